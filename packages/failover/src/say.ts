@@ -49,16 +49,32 @@ export function say<const Text extends string>(
   // The panel makes such sentences many times a second.
   if (values === undefined) return { sentence: text, said: [{ text, values: {} }] };
   const all: Readonly<Record<string, Value>> = values;
-  const used = Object.fromEntries(Object.entries(all).filter(([name]) => text.includes(`{${name}}`)));
-  const part = { text, values: used };
-  return { sentence: inEnglish(part), said: [part] };
+  const used: Record<string, Value> = {};
+  const sentence = fillIn(text, (name) => {
+    const value = all[name];
+    if (value !== undefined) used[name] = value;
+    return value;
+  });
+  return { sentence, said: [{ text, values: used }] };
+}
+
+/** Replaces each placeholder by its value in words. A placeholder without a value stays. */
+function fillIn(text: string, valueOf: (name: string) => Value | undefined): string {
+  let sentence = '';
+  let done = 0;
+  for (let open = text.indexOf('{'); open >= 0; open = text.indexOf('{', open + 1)) {
+    const close = text.indexOf('}', open);
+    const name = text.slice(open + 1, close);
+    const value = close < 0 ? undefined : valueOf(name);
+    if (value === undefined) continue;
+    sentence += text.slice(done, open) + inWords(name, value);
+    done = close + 1;
+  }
+  return sentence + text.slice(done);
 }
 
 function inEnglish({ text, values }: SaidText): string {
-  return text.replace(/\{(\w+)\}/g, (placeholder, name: string) => {
-    const value = values[name];
-    return value === undefined ? placeholder : inWords(name, value);
-  });
+  return fillIn(text, (name) => values[name]);
 }
 
 function inWords(name: string, value: Value): string {
