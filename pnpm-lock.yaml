@@ -579,6 +579,9 @@ importers:
       '@proxpanel/failover':
         specifier: workspace:*
         version: link:../failover
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
     devDependencies:
       '@proxpanel/config':
         specifier: workspace:*

@@ -1,11 +1,14 @@
 /** `pnpm sim`: runs the product in many simulated worlds, or repeats one and prints everything that happens in it. */
 import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { makeSlip } from './shell-files.ts';
 import { PLOTS, type PlotName } from './schedule/plots.ts';
+import type { ManyResult } from './simulate-many.ts';
+import { simulateOnCores } from './simulate-on-cores.ts';
 import { SLIPS } from './slips.ts';
 
-const USAGE = `pnpm sim --seeds 1000 [--from 1] [--slip NAME] [--plot NAME]
+const USAGE = `pnpm sim --seeds 1000 [--from 1] [--cores 2] [--slip NAME] [--plot NAME]
 pnpm sim --replay SEED [--slip NAME] [--faults 0,2]   with --faults, only these faults of the schedule happen
 pnpm sim --scenarios              writes the transcripts again; read the difference before you commit it
 pnpm sim --slips [--seeds 400]    whether each slip is noticed, and after how many schedules
@@ -17,6 +20,7 @@ const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '200' },
     from: { type: 'string', default: '1' },
+    cores: { type: 'string', default: String(availableParallelism()) },
     replay: { type: 'string' },
     faults: { type: 'string' },
     slip: { type: 'string' },
@@ -49,37 +53,43 @@ async function replay(seed: number): Promise<number> {
 }
 
 /** So many schedules run between two lines that tell how far it is. */
-const TELLS_EACH = 1_000;
+const TELLS_EACH = 10_000;
 
 async function runMany(from: number, seeds: number): Promise<number> {
-  const { simulateMany } = await import('./simulate-many.ts');
-  const { tellBroken } = await import('./tell-broken.ts');
   const began = process.cpuUsage();
-  let told = 0;
-  const tell = (count: number, lastedMs: number): void => {
+  const brokenSeeds: number[] = [];
+  let [count, lastedMs] = [0, 0];
+  const tell = (): void => {
     const { user, system } = process.cpuUsage(began);
     const seconds = (user + system) / 1_000_000;
     const each = `${(count / seconds).toFixed(1)} a second`;
     const hours = (lastedMs / 3_600_000).toFixed(1);
     print(
-      `${String(count)} schedules (${hours} h of their time) in ${seconds.toFixed(1)} s of one core, ${each}; broken: ${String(told)}`,
+      `${String(count)} schedules (${hours} h of their time) in ${seconds.toFixed(1)} s of one core, ${each}; broken: ${String(brokenSeeds.length)}`,
     );
   };
-  const { count, lastedMs, broken } = await simulateMany(
-    from,
-    (now) => {
-      for (const { seed, violation } of now.broken.slice(told)) print(`seed ${String(seed)}: ${violation}`);
-      told = now.broken.length;
-      if (now.count > 0 && now.count % TELLS_EACH === 0) tell(now.count, now.lastedMs);
-      // With a slip, the first broken seed is all that is wanted.
-      return now.count >= seeds || (slip !== null && told > 0);
-    },
-    plot,
-  );
-  tell(count, lastedMs);
-  const [first] = broken;
-  if (first !== undefined && slip === null) print(await tellBroken(first.seed, plot));
-  return told === 0 ? 0 : 1;
+  const add = (batch: ManyResult): void => {
+    for (const { seed, violation } of batch.broken) print(`seed ${String(seed)}: ${violation}`);
+    brokenSeeds.push(...batch.broken.map(({ seed }) => seed));
+    count += batch.count;
+    lastedMs += batch.lastedMs;
+    if (count % TELLS_EACH === 0 && count < seeds) tell();
+  };
+  // A slip and the count of lines exist only in this thread.
+  if (slip === null && !values.reach)
+    await simulateOnCores({ from, seeds, plot }, { cores: Number(values.cores) }, add);
+  else add(await runHere(from, seeds));
+  tell();
+  if (brokenSeeds.length === 0) return 0;
+  const { tellBroken } = await import('./tell-broken.ts');
+  if (slip === null) print(await tellBroken(Math.min(...brokenSeeds), plot));
+  return 1;
+}
+
+async function runHere(from: number, seeds: number): Promise<ManyResult> {
+  const { simulateMany } = await import('./simulate-many.ts');
+  // With a slip, the first broken seed is all that is wanted.
+  return simulateMany(from, ({ count, broken }) => count >= seeds || (slip !== null && broken.length > 0), plot);
 }
 
 async function tryAllSlips(from: number, seeds: number): Promise<number> {
@@ -118,5 +128,8 @@ async function run(): Promise<number> {
 }
 
 const isUnknown = (values.slip !== undefined && slip === null) || (plot !== null && !(plot in PLOTS));
-if (values.help || isUnknown) print(USAGE);
-else process.exitCode = await run();
+const isCounted = [values.from, values.seeds, values.cores].every((text) => /^[1-9]\d*$/.test(text));
+if (values.help || isUnknown || !isCounted) {
+  print(USAGE);
+  process.exitCode = values.help ? 0 : 2;
+} else process.exitCode = await run();

@@ -7,7 +7,7 @@ interface Broken {
   readonly violation: string;
 }
 
-interface ManyResult {
+export interface ManyResult {
   /** How many schedules ran. */
   readonly count: number;
   /** How long the simulated worlds lived together. */

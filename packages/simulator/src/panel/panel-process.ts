@@ -85,6 +85,16 @@ export function createPanelProcess(machine: Machine, onCall: (isSent: boolean) =
 export function createPanelClock(machine: Machine, process: PanelProcess, lateMs: number): ClockPort {
   const startTimer: ClockPort['startTimer'] = (durationMs, onEnd) =>
     durationMs === Infinity ? () => undefined : process.after(durationMs, onEnd);
+  // All loops sleep with one signal. One listener for all of them is much cheaper than a new one for each sleep.
+  const sleepers = new WeakMap<AbortSignal, Set<() => void>>();
+  const sleepersOf = (signal: AbortSignal): Set<() => void> => {
+    const known = sleepers.get(signal);
+    if (known !== undefined) return known;
+    const ends = new Set<() => void>();
+    sleepers.set(signal, ends);
+    signal.addEventListener('abort', () => ends.forEach((end) => end()));
+    return ends;
+  };
   return {
     nowMs: () => machine.wallMs(),
     bootSeconds: () => machine.bootMs() / 1_000,
@@ -94,13 +104,14 @@ export function createPanelClock(machine: Machine, process: PanelProcess, lateMs
     sleep: (durationMs, signal) =>
       new Promise((resolve) => {
         if (signal.aborted) return resolve();
+        const ends = sleepersOf(signal);
         const end = (): void => {
           cancel();
-          signal.removeEventListener('abort', end);
+          ends.delete(end);
           resolve();
         };
         const cancel = startTimer(durationMs + lateMs, end);
-        signal.addEventListener('abort', end);
+        ends.add(end);
       }),
     timeout(durationMs) {
       const limit = new AbortController();
