@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { subscribersOf, type JoinFixture } from './testing/join-fixture.ts';
+import { SLOT_NAME, subscribersOf, type JoinFixture } from './testing/join-fixture.ts';
 import { ENDLESS, failsOnce, programsWith } from './testing/stand-in-programs.ts';
 import { expectPartedAgain, test } from './testing/rejoin-fixture.ts';
 
@@ -140,14 +140,16 @@ test('nothing streams in time: the old data come back, read-only', async ({ stan
   const { fixture, own } = standing;
   fixture.panel.forget();
   const psql = `${join(own.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;
-  // Without the slot, PostgreSQL would say "streaming" for a moment, before main refuses it.
-  const refuse = `${psql} -qc 'ALTER ROLE replicator NOLOGIN' postgres >&2\n`;
-  const programs = await programsWith(fixture, 'pg_rewind', `"$real" "$@" || exit\n${refuse}`);
-  const environment = { PROXPANEL_PG_BINDIR: programs, PROXPANEL_STREAM_TIMEOUT: '2' };
+  const drop = `${psql} -qc "SELECT pg_drop_replication_slot('${SLOT_NAME}')" postgres >&2\n`;
+  // PostgreSQL says "streaming" from its sign-in until main refuses the missing slot.
+  // Without a pause between two tries, it says so very often.
+  const often = `echo 'wal_retrieve_retry_interval = 1' >>"\${1#*=}/postgresql.auto.conf"\n`;
+  const programs = await programsWith(fixture, 'pg_rewind', `"$real" "$@" || exit\n${drop}${often}`);
+  const environment = { PROXPANEL_PG_BINDIR: programs, PROXPANEL_STREAM_TIMEOUT: '4' };
   const result = await fixture.run(await standing.write(), { environment });
-  expect(result.output).toContain('Nothing was streamed from main within 2 s');
+  expect(result.output).toContain('Nothing was streamed from main within 4 s');
   expect(fixture.panel.said.slice(-2)).toEqual(['streaming:failed', 'rolled_back:completed']);
-  await fixture.main.query('ALTER ROLE replicator LOGIN');
+  await fixture.main.query(`SELECT pg_create_physical_replication_slot('${SLOT_NAME}', true)`);
   await expectPartedAgain(standing);
 });
 

@@ -47,8 +47,7 @@ choose_places() {
   name=proxpanel-$(date -u +%Y%m%dT%H%M%SZ)
   WAL_PLACE=$(tool_owner wal_place "$DATA_DIR" "$name-wal" </dev/null) || WAL_PLACE=
   if [[ -n $WAL_PLACE ]]; then check_place "$WAL_PLACE" 'This server has its WAL outside the data directory.'; fi
-  locations=$(run_with_passfile "${BIN_PREFIX}psql" -XAtqw -d "$MAIN_CONNINFO dbname=postgres" \
-    -c "SELECT location FROM pg_tablespace, pg_tablespace_location(oid) AS location WHERE location <> ''" 2>/dev/null) || locations=
+  locations=$(ask_main "SELECT location FROM pg_tablespace, pg_tablespace_location(oid) AS location WHERE location <> ''") || locations=
   while IFS= read -r location; do
     if [[ -z $location ]]; then continue; fi
     # Main may be a clone itself. Then its directory already has such a name at the end.
@@ -204,17 +203,27 @@ start_server() {
   end_phase 'PostgreSQL runs on the clone'
 }
 
+# PostgreSQL says "streaming" already while it connects, and main may still refuse it. A main without writes sends
+# nothing for a long time. So main itself says then whether somebody reads the slot.
+is_streaming() {
+  local is_read
+  ask_receiver
+  [[ $RECEIVER == "streaming|$SLOT|"* ]] || return 1
+  if [[ $HAS_HEARD == t ]]; then return 0; fi
+  # Main's pg_hba.conf may allow only replication. Then the word of this PostgreSQL must be enough.
+  is_read=$(ask_main "SELECT active FROM pg_replication_slots WHERE slot_name = '$SLOT'") || return 0
+  [[ $is_read == t ]]
+}
+
 wait_for_streaming() {
   local deadline=$((SECONDS + STREAM_TIMEOUT))
   begin_phase streaming 'waiting until the changes of main arrive'
-  ask_receiver
-  until [[ $RECEIVER == "streaming|$SLOT|"* ]]; do
+  until is_streaming; do
     control_is_running || fail_with_log 'PostgreSQL stopped again'
     if ((SECONDS >= deadline)); then
       fail_with_log "Nothing was streamed from main within $STREAM_TIMEOUT s"
     fi
     sleep 0.2
-    ask_receiver
   done
   end_phase "streaming from $MAIN_HOST"
 }

@@ -67,14 +67,19 @@ local_sql() {
   return 1
 }
 
-# Stores the state of the local WAL receiver in RECEIVER: status|slot|host|port. If the database cannot be
-# asked, reads the titles of its processes instead.
+# Prints main's answer to a statement. Needs the password.
+ask_main() { # statement
+  run_with_passfile "${BIN_PREFIX}psql" -XAtqw -v ON_ERROR_STOP=1 -d "$MAIN_CONNINFO dbname=postgres" -c "$1" 2>/dev/null
+}
+
+# Stores the state of the local WAL receiver in RECEIVER: status|slot|host|port. HAS_HEARD says whether main has
+# sent it anything. If the database cannot be asked, reads the titles of its processes instead.
 ask_receiver() {
-  RECEIVER=''
-  if local_sql "SELECT concat_ws('|', status, slot_name, sender_host, sender_port) FROM pg_stat_wal_receiver"; then
-    RECEIVER=$ANSWER
+  RECEIVER='' HAS_HEARD=f
+  if local_sql "SELECT concat_ws('|', latest_end_lsn IS NOT NULL, status, slot_name, sender_host, sender_port) FROM pg_stat_wal_receiver"; then
+    RECEIVER=${ANSWER#*|} HAS_HEARD=${ANSWER%%|*}
   elif grep -q 'walreceiver streaming' <<<"$(control_process_titles)"; then
-    RECEIVER="streaming|$FOLLOWS_SLOT|$MAIN_HOST|$MAIN_PORT"
+    RECEIVER="streaming|$FOLLOWS_SLOT|$MAIN_HOST|$MAIN_PORT" HAS_HEARD=t
   fi
 }
 
