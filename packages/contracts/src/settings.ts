@@ -50,6 +50,8 @@ export const clusterSettingsSchema = z.object({
   db_down_after_ms: interval,
   durability: z.enum(['async', 'sync']),
   auto_rejoin: autoRejoin.default('off'),
+  /** An old main that repairs itself keeps its whole old data directory if its disk has room, and not only the WAL. */
+  keep_old_data: z.boolean().default(false),
   tls: tls.default('off'),
   /**
    * A secondary does not take over by itself if it lacks more of main's WAL than this. The same is true if any WAL has been
@@ -76,6 +78,7 @@ export const defaultClusterSettings: Readonly<ClusterSettings> = Object.freeze({
   db_down_after_ms: 3_000,
   durability: 'async',
   auto_rejoin: 'on',
+  keep_old_data: false,
   tls: 'off',
   max_failover_lag_bytes: DEFAULT_FAILOVER_LAG_BYTES,
   max_failover_lag_seconds: DEFAULT_FAILOVER_LAG_SECONDS,
@@ -108,7 +111,12 @@ export function settingsForPeers(settings: ClusterSettings): ClusterSettings {
 
 export const settingsPatchSchema = clusterSettingsSchema
   // No default values here: a setting that is missing in the patch must not change.
-  .extend({ max_failover_lag_seconds: maxFailoverLagSeconds, auto_rejoin: autoRejoin, tls: tls.extract(['off', 'on']) })
+  .extend({
+    max_failover_lag_seconds: maxFailoverLagSeconds,
+    auto_rejoin: autoRejoin,
+    keep_old_data: z.boolean(),
+    tls: tls.extract(['off', 'on']),
+  })
   .partial()
   .strict()
   .refine((patch) => Object.keys(patch).length > 0, 'Name at least one setting to change.');

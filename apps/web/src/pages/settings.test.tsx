@@ -198,6 +198,19 @@ test('with an arbiter, the admin may let an old main come back by itself, also a
   });
 });
 
+test('the admin may let an old main keep all its old data', async () => {
+  statusIs(() => ({ ...mainStatus(), arbiter: arbiterAnswers() }));
+  const bodies = settingsAreSaved();
+  const user = openPanel('/settings/cluster/protection');
+  expect(await screen.findByText('An old main keeps its last writes')).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Keep all old data…' }));
+  const dialog = await screen.findByRole('dialog', { name: 'Keep all old data' });
+  await user.click(within(dialog).getByRole('button', { name: 'Keep all old data' }));
+  await waitFor(() => {
+    expect(bodies).toEqual([{ keep_old_data: true }]);
+  });
+});
+
 test('with an arbiter, an old main still waits if its panel may not stop PostgreSQL', async () => {
   const status = mainStatus();
   statusIs(() => ({

@@ -23,6 +23,8 @@ export const settingChoices = [
   'return',
   'return_always',
   'return_by_hand',
+  'keep_data',
+  'keep_wal',
   'tls_on',
   'tls_off',
 ] as const;

@@ -70,6 +70,8 @@ const words: Words = {
       : value === 'on'
         ? say('the return of an old main to by itself')
         : say('the return of an old main to always by itself'),
+  keep_old_data: (isOn) =>
+    say(isOn ? 'what an old main keeps to all its old data' : 'what an old main keeps to its last WAL'),
   tls: (value) =>
     value === 'on' || value === 'starting'
       ? say('TLS between the servers to on')

@@ -17,7 +17,7 @@ import usageRejoin from './sh/usage-rejoin.sh';
 /**
  * Makes rejoin.sh. Throws NOT_SECONDARY on main, and PREFLIGHT_FAILED when POSTGRES_CONTROL is not set.
  *
- * @param attempt set if the panel itself repairs this server. Of the old data, the script then keeps only the WAL.
+ * @param attempt set if the panel itself repairs this server. Of the old data, the script then keeps only the WAL, unless the setting `keep_old_data` is on.
  */
 export async function makeRejoinScript(context: ScriptsContext, attempt?: number): Promise<SetupSecondaryReply> {
   const { membership } = context.nodeFile.get();
@@ -27,12 +27,13 @@ export async function makeRejoinScript(context: ScriptsContext, attempt?: number
   const keepWalFrom = attempt === undefined ? null : (membership?.divergence?.fork_lsn ?? null);
   // Another secondary may have been off, and may later need this WAL from this server.
   const keepsOldWal = membership !== null && otherPeers(membership).length > 1;
+  const keepsOldData = membership?.settings.keep_old_data === true;
   return makeScript(context, {
     attempt,
     name: REJOIN_SCRIPT_NAME,
     databaseBytes: await ownDatabaseBytes(context),
     follows: false,
-    render: (input) => renderRejoinScript({ ...input, repair, keepWalFrom, keepsOldWal }),
+    render: (input) => renderRejoinScript({ ...input, repair, keepWalFrom, keepsOldData, keepsOldWal }),
   });
 }
 
@@ -59,6 +60,8 @@ export interface RejoinScriptInput extends ScriptInput {
   readonly repair: Divergence['repair'];
   /** Of the old data, keep only the WAL from this LSN on. Missing or null: keep all. */
   readonly keepWalFrom?: string | null;
+  /** Keep all old data in spite of `keepWalFrom`, if the disk has room for them. */
+  readonly keepsOldData?: boolean;
   /** Of the new data, keep also the WAL that this server itself does not need. */
   readonly keepsOldWal?: boolean;
 }
@@ -73,6 +76,7 @@ export function renderRejoinScript(input: RejoinScriptInput): string {
         ASIDE_LABEL: 'rejoin',
         REPAIR: input.repair,
         KEEP_WAL_FROM: input.keepWalFrom ?? '',
+        KEEP_OLD_DATA: input.keepsOldData === true ? 'yes' : 'no',
         KEEP_OLD_WAL: input.keepsOldWal === true ? 'yes' : 'no',
         NO_SLOT_REMEDY,
       },

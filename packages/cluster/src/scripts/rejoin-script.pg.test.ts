@@ -1,4 +1,4 @@
-import { chown, readdir, stat, writeFile } from 'node:fs/promises';
+import { chown, readdir, stat, statfs, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { rejoinPhases } from '@proxpanel/contracts/script-phases';
@@ -87,7 +87,11 @@ test('a repair that the panel began keeps only the WAL of the lost rows, so that
     .split('/')
     .map((part, index) => (index === 0 ? part : part.slice(0, -6)).padStart(8, '0'))
     .join('');
-  const result = await fixture.run(await parted.write({ keepWalFrom: lsn }));
+  // The admin wants all old data. But the disk has room for one copy of this size, and not for two.
+  const { bavail, bsize } = await statfs(own.dataDirectory);
+  const requiredBytes = (bavail * bsize) / 1.8;
+  const result = await fixture.run(await parted.write({ keepWalFrom: lsn, keepsOldData: true, requiredBytes }));
+  expect(result.output).toContain('too little room to keep the old data');
   expect(result.output).toContain('only the WAL is kept');
   expect(result.exitCode).toBe(0);
   const saved = (await keptBeside(own)).find((name) => name.includes('.before-rejoin-')) ?? 'none';
@@ -96,6 +100,18 @@ test('a repair that the panel began keeps only the WAL of the lost rows, so that
   const segments = (await readdir(join(directory, 'pg_wal'))).filter((name) => /^[0-9A-F]{24}$/.test(name));
   expect(segments[0]?.slice(8)).toBe(segment);
   expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);
+});
+
+test('a repair that the panel began clones a database that is smaller than the WAL of main, and can keep all old data', async ({
+  parted,
+}) => {
+  const { fixture } = parted;
+  for (let segment = 0; segment < 4; segment += 1) await fixture.main.query('CHECKPOINT; SELECT pg_switch_wal()');
+  const result = await fixture.run(await parted.write({ keepWalFrom: '0/0', keepsOldData: true }));
+  expect(result.output).toContain('a clone is faster than a rewind');
+  expect(fixture.panel.said).toContain('base_backup:completed');
+  expect(result.exitCode).toBe(0);
+  await expectRejoined(parted);
 });
 
 test('"pg_rewind fails on a crashed target": it is started read-only and stopped cleanly first', async ({ parted }) => {

@@ -105,6 +105,7 @@ case $action in
     ;;
   with_passfile) with_passfile "$@" ;;
   size) data_size ;;
+  tables_size) du -sk "$dir/base" | cut -f 1 ;;
   tablespaces) tablespaces ;;
   wal_place) wal_place "$@" ;;
   make_place) mkdir -p "$1" ;;

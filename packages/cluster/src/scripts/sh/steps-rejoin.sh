@@ -65,6 +65,20 @@ give_up_rewind() { # why
   REPAIR=base_backup
 }
 
+# pg_rewind fetches all the WAL that main keeps, up to 1 GB. For a smaller database, a clone is faster. An admin's
+# repair still rewinds, because the page has said so.
+choose_faster_repair() {
+  [[ $REPAIR == rewind && $NO_BASE_BACKUP == no && -n $KEEP_WAL_FROM && $KEEP_OLD_WAL == no ]] || return 0
+  local wal_kb tables_kb
+  wal_kb=$(ask_main "SELECT sum((pg_stat_file('pg_wal/' || name, true)).size)::bigint / 1024 FROM pg_ls_dir('pg_wal', true, false) AS name") ||
+    return 0
+  tables_kb=$(tool_mover tables_size "$DATA_DIR") || return 0
+  if ((wal_kb > tables_kb)); then
+    say "Main keeps more WAL than the database is large, so a clone is faster than a rewind."
+    REPAIR=base_backup
+  fi
+}
+
 # Asks main whether it is really main, and for the state of the slot. Then makes a checkpoint on main: without
 # it, pg_rewind may wrongly find nothing to do.
 prepare_source() {
@@ -83,6 +97,7 @@ prepare_source() {
   if [[ $answer == 'f|lost' ]]; then
     fail 2 "Main has given up the WAL of the slot $SLOT. On main run: SELECT pg_drop_replication_slot('$SLOT'); $NO_SLOT_REMEDY"
   fi
+  choose_faster_repair
   if [[ $REPAIR == rewind ]] && ! control_clone "$WORK/source.log" "${BIN_PREFIX}psql" -XAtqw -d "$SOURCE_CONNINFO" -c CHECKPOINT; then
     give_up_rewind "The checkpoint on main failed: $(reason_in "$WORK/source.log")."
   fi
@@ -172,10 +187,20 @@ rewind_copy() {
   tool_mover empty_target "$DATA_DIR" "$TARGET" || fail 1 'The rewound copy could not be removed.'
 }
 
+# The next repair needs room for one more copy, and the database needs room to grow meanwhile.
+has_room_for_old_data() {
+  inspect_disk
+  [[ -n $AVAILABLE_KB ]] && ((AVAILABLE_KB >= 2 * $(needed_kb)))
+}
+
 # The panel itself has begun this repair, and both servers have a list of the rows that only this server had. So
-# only the WAL with these rows is kept: after many repairs, whole copies would fill the disk.
+# only the WAL with these rows is kept, unless the admin wants more: after many repairs, whole copies would fill the disk.
 keep_only_wal() {
   [[ -n $KEEP_WAL_FROM ]] || return 0
+  if [[ $KEEP_OLD_DATA == yes ]]; then
+    if has_room_for_old_data; then return 0; fi
+    warn "The disk has too little room to keep the old data as a whole."
+  fi
   local segment_bytes first
   segment_bytes=$(control_datum 'Bytes per WAL segment')
   printf -v first '%08X%08X' "0x${KEEP_WAL_FROM%/*}" "$((0x${KEEP_WAL_FROM#*/} / segment_bytes))"

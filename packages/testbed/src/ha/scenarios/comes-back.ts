@@ -97,11 +97,11 @@ async function loseAndReturn(cluster: HaCluster, run: ScenarioRun, away: Away): 
   await waitUntilSteady(cluster);
 }
 
-/** Returns how long the last repair of this server has copied its data. */
+/** Returns how long the last repair of this server has copied its own data. 0: it was cloned, and the clone counts. */
 async function copyMsOf(cluster: HaCluster, node: HaNode): Promise<number> {
   const phases = (await cluster.status(node)).join?.phases ?? [];
   const endOf = (name: string): number => Date.parse(phases.find(({ phase }) => phase === name)?.at ?? '');
-  return endOf('copy') - endOf('move_aside');
+  return phases.some(({ phase }) => phase === 'copy') ? endOf('copy') - endOf('move_aside') : 0;
 }
 
 /** Returns whether the old main has main's data again, and gets its WAL. */

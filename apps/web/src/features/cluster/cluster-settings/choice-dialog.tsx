@@ -74,7 +74,26 @@ const choices = (): Record<SettingChoice, Choice> => ({
     meaning: t`After a failover, the old main stays read-only until you have it repaired.`,
     effects: [t`Until then, no other server can take over.`],
   },
+  ...oldDataChoices(),
   ...tlsChoices(),
+});
+
+const oldDataChoices = (): Record<'keep_data' | 'keep_wal', Choice> => ({
+  keep_data: {
+    title: t`Keep all old data`,
+    patch: { keep_old_data: true },
+    meaning: t`An old main that repairs itself keeps its whole old database beside the new one.`,
+    effects: [
+      t`Each copy is as large as the database, and stays until you delete it.`,
+      t`If the disk has too little room, only the WAL of its last writes is kept.`,
+    ],
+  },
+  keep_wal: {
+    title: t`Keep only the last writes`,
+    patch: { keep_old_data: false },
+    meaning: t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`,
+    effects: [t`Copies that exist already stay until you delete them.`],
+  },
 });
 
 const tlsChoices = (): Record<'tls_on' | 'tls_off', Choice> => ({

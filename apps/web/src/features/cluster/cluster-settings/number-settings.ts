@@ -11,7 +11,10 @@ import {
 import { latinDigits } from '../../../ui/amounts.ts';
 import { saidText } from '../said.tsx';
 
-export type NumberName = Exclude<keyof ClusterSettings, 'auto_failover' | 'durability' | 'auto_rejoin' | 'tls'>;
+export type NumberName = Exclude<
+  keyof ClusterSettings,
+  'auto_failover' | 'durability' | 'auto_rejoin' | 'keep_old_data' | 'tls'
+>;
 
 export interface NumberSetting {
   name: NumberName;

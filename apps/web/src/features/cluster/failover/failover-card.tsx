@@ -13,7 +13,7 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { agoText, dateTimeText, durationText } from '../../../ui/format.ts';
 import { TimeText, useServerTime } from '../../../ui/server-time.tsx';
 import { Said } from '../said.tsx';
-import { OldMainRow } from './old-main-row.tsx';
+import { OldDataRow, OldMainRow } from './old-main-row.tsx';
 
 /** Reasons that only mean that main is alive. If there are no others, automatic failover is ready. */
 const signsOfLife: ReadonlySet<string> = new Set([
@@ -52,6 +52,7 @@ export function FailoverCard({ status }: Pick<FailoverProps, 'status'>) {
         <Takeover status={status} failover={failover} hold={hold} />
         <Hold status={status} hold={hold} />
         <OldMainRow status={status} />
+        <OldDataRow status={status} />
         <LastFailover status={status} />
       </ActRows>
     </Card>

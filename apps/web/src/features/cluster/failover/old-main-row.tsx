@@ -63,3 +63,33 @@ export function OldMainRow({ status }: { status: ClusterStatus }) {
     </ActRow>
   );
 }
+
+/** Shows what an old main keeps of its data when it repairs itself. Shows nothing if it does not do that. */
+export function OldDataRow({ status }: { status: ClusterStatus }) {
+  const open = useOpenDialog();
+  const { cluster, arbiter, actions } = status;
+  if (cluster === null || arbiter === null || cluster.settings.auto_rejoin === 'off') return null;
+  const keepsAll = cluster.settings.keep_old_data;
+  return (
+    <ActRow
+      title={keepsAll ? t`An old main keeps all its old data` : t`An old main keeps its last writes`}
+      act={
+        <ReasonedButton
+          align="end"
+          reasons={blockedBy(actions.change_settings)}
+          onClick={() => {
+            open({ kind: 'settings', to: keepsAll ? 'keep_wal' : 'keep_data' });
+          }}
+        >
+          {keepsAll ? t`Keep only the last writes…` : t`Keep all old data…`}
+        </ReasonedButton>
+      }
+    >
+      <p>
+        {keepsAll
+          ? t`An old main that repairs itself keeps its whole old database beside the new one.`
+          : t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`}
+      </p>
+    </ActRow>
+  );
+}
