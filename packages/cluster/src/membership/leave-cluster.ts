@@ -10,6 +10,7 @@ import { endMembership, howToGoOn, stopWaitingForStandbys } from '../peers/end-m
 import { databaseUsersOf } from '../state/member-keys.ts';
 import { configuredRole, isFormerMain, mainPeer, targetOf } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { withLeavingBegun } from '../state/begin-and-end.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { withoutFence } from '../state/who-may-write.ts';
 
@@ -26,6 +27,8 @@ export function judgeLeave(membership: Membership | null): Reason[] {
 
 const FAREWELL_TIMEOUT_MS = 5_000;
 const PROMOTE_LIMIT_SECONDS = 60;
+
+const leavingBegun = say('This server has begun to leave the cluster. Press Leave Cluster to end this.');
 
 export interface LeaveReply extends Sentence {
   readonly ok: true;
@@ -45,6 +48,8 @@ export async function leaveCluster(context: MembershipContext, promoteDatabase: 
     if (membership === null || reason !== undefined) {
       throw new Fault(reason?.code === 'is_main' ? 'NOT_SECONDARY' : 'NOT_CONFIGURED', reason?.sentence ?? '');
     }
+    // Main may go on without a lease as soon as it hears of this. So this server must not take over, even after a power cut.
+    await context.nodeFile.update((file) => withLeavingBegun(file, context.clock.nowMs(), leavingBegun));
     const toldMain = await tellMain(context, membership);
     const recovery = (await context.database.look()).state === 'recovery';
     if (recovery) {
@@ -68,8 +73,8 @@ export async function leaveCluster(context: MembershipContext, promoteDatabase: 
   });
 }
 
-function sayWhatMainKeeps({ is_active: isActive }: Membership): Sentence {
-  return isActive
+function sayWhatMainKeeps({ is_active: isActive, is_leaving: isLeaving }: Membership): Sentence {
+  return isActive || isLeaving === true
     ? say('Main could not be told. When it runs again, remove this server there, in Settings → Cluster → Configure.')
     : say(
         'The former main does not answer. When its panel runs again, it stops keeping WAL for this server by itself.',

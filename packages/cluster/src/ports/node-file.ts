@@ -98,6 +98,8 @@ const membershipFieldsSchema = z.object({
    * (docs/joining.md#leaving).
    */
   removed_nodes: z.array(z.object({ node_id: nodeIdSchema, secret: z.string(), until: timestampSchema })),
+  /** This server has begun to leave its cluster, so `is_active` is false although main may still list it. */
+  is_leaving: z.literal(true).optional(),
   slot_name: z.string().nullable(),
   /** This server has joined, but main's database is not copied yet. Until then this server's own accounts are valid here. */
   awaits_copy: z.boolean().default(false),

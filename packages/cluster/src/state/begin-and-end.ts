@@ -72,6 +72,17 @@ export function withDisbandedCluster(file: NodeFile, nowMs: WallMs, sentence: Ph
   };
 }
 
+/**
+ * Returns node.json of a secondary that begins to leave. It never becomes main of this cluster from now on, but it can still tell main.
+ * Changes nothing if the cluster has ended already.
+ */
+export function withLeavingBegun(file: NodeFile, nowMs: WallMs, sentence: Phrase): NodeFile {
+  const { membership } = file;
+  if (membership?.is_active !== true) return file;
+  const ended = { at: new Date(nowMs).toISOString(), ...inTurn(sentence) };
+  return { ...file, membership: { ...membership, is_active: false, is_leaving: true }, ended_membership: ended };
+}
+
 /** Returns node.json after this server has left its cluster: without the secret, the other members and the script. */
 export function withoutCluster(file: NodeFile, nowMs: WallMs, sentence: Phrase): NodeFile {
   return { ...withDisbandedCluster(file, nowMs, sentence), membership: null, join_script: null };
