@@ -2,9 +2,9 @@
 import type { HeartbeatBody, HeartbeatReply } from '@proxpanel/contracts/peer';
 import { formatLsn } from '@proxpanel/failover/lsn';
 import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/failover/say';
 import type { HeartbeatContext } from './context.ts';
-import { endMembership, howToGoOn, stopWaitingForStandbys } from '../peers/end-membership.ts';
+import { acceptRemoval } from '../peers/end-membership.ts';
 import { withDisbandedCluster } from '../state/begin-and-end.ts';
 import { withMainsReply } from '../state/member-list.ts';
 import { mainPeer, ownEndpoints, standingOf, targetOf } from '../state/membership.ts';
@@ -21,14 +21,6 @@ import { bootMs, recordContact } from '../state/peer-contact.ts';
 import { changeMembership, tellsThatItWasMain, mergeHoldAndFailover } from '../state/change-membership.ts';
 
 const HEARTBEAT_TIMEOUT_MS = 5_000;
-
-function removedSentence(context: HeartbeatContext): Sentence {
-  return inTurn(
-    say('Main has removed this server from the cluster.'),
-    say('Its data is as it was at that moment, and read-only.'),
-    howToGoOn(context),
-  );
-}
 
 /**
  * Sends one heartbeat if this server is a secondary of an active cluster. If main does not accept the heartbeat, keeps the
@@ -54,8 +46,7 @@ export async function sendHeartbeat(context: HeartbeatContext, signal: AbortSign
     if (signal.aborted) return;
     const isByMain = stillFollows(context, membership);
     if (isByMain && error instanceof Fault && error.code === 'NODE_REMOVED') {
-      await stopWaitingForStandbys(context);
-      await endMembership(context, removedSentence(context));
+      await acceptRemoval(context);
       return;
     }
     if (isByMain && (await isDisbandedByRow(context, membership))) {

@@ -1,5 +1,5 @@
 /** After a restart, main is read-only. It then asks every other member: "Am I still main?" (docs/safety.md#terms) */
-import { messageOf } from '@proxpanel/contracts/fault';
+import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { LeaseContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf } from '../state/membership.ts';
 import { ownPromotions, readPromotionRows } from '../observing/promotions.ts';
@@ -13,6 +13,8 @@ export interface Confirmation {
   readonly confirmed: readonly string[];
   /** The name and the answer of a member that said no; null: no member said no. */
   readonly denied: string | null;
+  /** Every member says that this server was removed from the cluster. */
+  readonly isRemoved: boolean;
 }
 
 /**
@@ -28,6 +30,7 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
   const body = { node_id: membership.node_id, term: membership.term, promotion_ids: promotionIds };
   const confirmed: string[] = [];
   let denied: string | null = null;
+  let removals = 0;
   const peers = otherPeers(membership);
   await Promise.all(
     peers.map(async (peer) => {
@@ -45,9 +48,10 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
       } catch (error) {
         recordNoAnswer(context, peer.node_id, askedMs, error);
         contact.confirmsMain = null;
+        if (error instanceof Fault && error.code === 'NODE_REMOVED') removals += 1;
         context.log.info({ node_id: peer.node_id, reason: messageOf(error) }, 'did not say whether this is still main');
       }
     }),
   );
-  return { asked: peers.length, confirmed, denied };
+  return { asked: peers.length, confirmed, denied, isRemoved: removals > 0 && removals === peers.length };
 }

@@ -12,7 +12,7 @@ import type { BootMs } from '../ports/clocks.ts';
 import type { ArbiterView, DecidedOn, LeaseRequest } from '../ports/arbiter-ports.ts';
 import type { LeaseContext } from './context.ts';
 import { withGrant } from '../state/handover.ts';
-import { otherPeers, requireMembership } from '../state/membership.ts';
+import { configuredRole, otherPeers, requireMembership } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { isMachineRestarted, writePositionToArbiter } from '../observing/own-end.ts';
@@ -204,7 +204,7 @@ const PLANNED_RESTART_MS = 120_000;
 
 /**
  * Extends the lease. Called when this panel was told to end; not called after a crash. Does nothing if no hold is set, or if
- * this server has no lease. Also does nothing if its database is in recovery, for example in the middle of its promotion: then
+ * this server has no lease. Also does nothing in the middle of its promotion, or if its database is in recovery: then
  * another server may need the lease.
  *
  * If the lease cannot be extended, only logs the reason, so that the panel can end. In that case the lease ends after its
@@ -214,7 +214,7 @@ export async function extendLeaseForRestart(context: LeaseContext): Promise<void
   const { membership } = context.nodeFile.get();
   if (membership === null || !isInForce(membership.hold, context.clock.nowMs())) return;
   // A busy database may seem to be down.
-  if (context.database.view().state === 'recovery') return;
+  if (configuredRole(membership) !== 'main' || context.database.view().state === 'recovery') return;
   context.memory.isRestarting = true;
   await extendLease(context);
 }

@@ -109,7 +109,18 @@ test('safety.md#terms: a member that said yes and is silent now counts as silent
   const contact = context.memory.peerContacts.get(2);
   expect(contact).toMatchObject({ confirmsMain: true, heardMs, failedMs: null });
   delete answers.confirmMain;
-  expect(await askConfirmation(context)).toEqual({ asked: 2, confirmed: [], denied: null });
+  expect(await askConfirmation(context)).toEqual({ asked: 2, confirmed: [], denied: null, isRemoved: false });
   expect(contact).toMatchObject({ confirmsMain: null, heardMs });
   expect(contact?.failedMs).toBeGreaterThanOrEqual(heardMs);
+});
+
+test('safety.md#planned-restart: a server whose database is down in the middle of its promotion gets no long lease', async () => {
+  const until = '2030-01-01T00:00:00.000Z';
+  const hold = { until, set_at: until, actor: 'rania', reason: 'an update' };
+  await using candidate = await aServerInMemory({ node_id: 2, hold });
+  const { context, outside, calls } = candidate;
+  context.memory.lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs, lost: false };
+  outside.seeDatabase('down');
+  await extendLeaseForRestart(context);
+  expect([calls, context.memory.isRestarting]).toEqual([[], false]);
 });

@@ -61,6 +61,17 @@ export async function endMembership(context: PeersContext, sentence: Phrase): Pr
   context.memory.heartbeats.clear();
 }
 
+/** Ends the membership of a server that has heard of its removal. Its database stays as it is. */
+export async function acceptRemoval(context: PeersContext): Promise<void> {
+  await stopWaitingForStandbys(context);
+  const sentence = inTurn(
+    say('Main has removed this server from the cluster.'),
+    say('Its data is as it was at that moment, and read-only.'),
+    howToGoOn(context),
+  );
+  await endMembership(context, sentence);
+}
+
 /**
  * Switches synchronous replication off, so that commits do not wait for a standby any more. Call this when this server
  * leaves its cluster: `synchronous_standby_names` may still contain names from that cluster. If an admin then promoted this

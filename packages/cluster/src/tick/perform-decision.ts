@@ -13,6 +13,7 @@ import type { TickContext } from './context.ts';
 import { AUTOMATIC_ACTOR, failOver } from '../promotion/fail-over.ts';
 import { handOver } from '../switchover/hand-over-dead-main.ts';
 import { extendGuardDeadline, renewLease, takeLease } from '../lease/hold-lease.ts';
+import { acceptRemoval } from '../peers/end-membership.ts';
 import { fenceDatabase, enforceFence } from '../peers/fence-database.ts';
 import { meetEqualTerm, handleTerm } from '../peers/meet-term.ts';
 import { configuredRole } from '../state/membership.ts';
@@ -90,8 +91,7 @@ async function perform(context: TickContext, action: Action, decision: Decision)
     case 'ask_promises':
       return askPromisesOften(context);
     case 'ask_confirmation':
-      await askConfirmation(context);
-      return;
+      return askWhetherStillMain(context);
     case 'resume_main':
       await resumeMain(context, { actor: 'system', reason: decision, claimed: false });
       return;
@@ -110,6 +110,17 @@ async function perform(context: TickContext, action: Action, decision: Decision)
     case 'tell_blocked':
       return tellBlocked(context, action.reasons, decision, rule);
   }
+}
+
+/** A main that was replaced and removed while it was off sends no heartbeat. So only these answers tell it of its removal. */
+async function askWhetherStillMain(context: TickContext): Promise<void> {
+  const { isRemoved } = await askConfirmation(context);
+  if (!isRemoved || context.lock.running() !== null || context.database.view().state !== 'recovery') return;
+  await context.lock.run(say('leaving the cluster'), async () => {
+    // With its old deadline, the guard would shut this database as soon as an admin promotes it.
+    await context.guard.stop();
+    await acceptRemoval(context);
+  });
 }
 
 /**
