@@ -85,18 +85,18 @@ test('safety.md#promotion: no client writes before the promotion is recorded, an
   expect(context.roles.view().gateShutBy).toBeNull();
 });
 
-test('safety.md#promotions: the row of a promotion does not wait for the arbiter', async () => {
-  const { server, steps } = await aCandidate();
+test('safety.md#promotions: neither the row of a promotion nor the gate waits for the arbiter', async () => {
+  const { server, steps } = await aCandidate(undefined, { synchronousState: () => ({ names: '', nodeIds: [] }) });
   await using _ = server;
   const { context, outside } = server;
   outside.arbiter = arbiterWith({}, { main: null });
   context.memory.lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs, lost: false };
   const promotion = await promoteAndSave(context);
   context.arbiter.read = () => Promise.reject(new Fault('ARBITER_AWAY', 'The arbiter does not answer.'));
-  await expect(completePromotion(context, promotion, operation)).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
+  await completePromotion(context, promotion, operation);
   // Without the row, a secondary that restarts now takes the new timeline for its own.
-  expect(steps).toEqual(['record term 2']);
-  expect(context.roles.view().writesAllowed).toBe(false);
+  expect(steps[0]).toBe('record term 2');
+  expect(context.roles.view().gateShutBy).toBeNull();
 });
 
 test('safety.md#lease: a server whose guard ended its promotion does not begin another one without a lease', async () => {
@@ -113,7 +113,8 @@ test('safety.md#durability: a main without a lease does not acknowledge alone, b
   const waitsFor: unknown[] = [];
   const restoreAfterPromotion = (nodeIds: unknown) => void waitsFor.push(nodeIds);
   for (const holdsLease of [false, true]) {
-    const { server } = await aCandidate(undefined, { restoreAfterPromotion });
+    const synchronousState = () => ({ names: 'node_3', nodeIds: [3] });
+    const { server } = await aCandidate(undefined, { restoreAfterPromotion, synchronousState });
     await using _ = server;
     const { context, outside } = server;
     outside.arbiter = arbiterWith({});

@@ -9,8 +9,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
 import { completePromotionList, ownPromotions, haveSamePromotions, idsOf } from '../observing/promotions.ts';
 import { StepObsolete, type RunStep } from '../operations/run-plan.ts';
-import { recordAsyncBeforeWrites } from '../replication/change-durability.ts';
-import { changeMembership, isArbiterOverridden } from '../state/change-membership.ts';
+import { chooseFirstStandbys } from '../replication/first-standbys.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import { withSettings } from '../state/member-list.ts';
 import { configuredRole, otherPeers, requireMembership, slotNameOf } from '../state/membership.ts';
 import { flushJournal } from '../state/record-event.ts';
@@ -55,9 +55,7 @@ export async function completePromotion(
   // Clients may write to PostgreSQL already, and the arbiter may not answer for minutes. Until this row has arrived, a secondary
   // that restarts cannot know that the new timeline is main's.
   await writePromotion(context, promotion, cause);
-  const standbys = standbysToWaitFor(context);
-  if (standbys.length === 0) await recordAsyncBeforeWrites(context);
-  await context.replication.restoreAfterPromotion(standbys);
+  await context.replication.restoreAfterPromotion(await chooseFirstStandbys(context));
   // Remove the address of the former main from PostgreSQL's settings. Otherwise this main would follow that server after a
   // crash (docs/safety.md#fail-safe).
   await context.replication.clearStandbySource();
@@ -71,18 +69,6 @@ export async function completePromotion(
   }
   context.roles.openGate('promotion');
   await saveWholeList(context);
-}
-
-/**
- * Returns the standbys for which commits go on to wait. Without a lease, main cannot tell the arbiter that it goes on without
- * its standbys. A candidate would trust the old record, and lack what main has acknowledged alone
- * (docs/safety.md#durability).
- */
-function standbysToWaitFor({ arbiter, memory, nodeFile }: PromotionContext): readonly number[] {
-  const membership = requireMembership(nodeFile.get());
-  const hasLease = memory.lease?.lost === false;
-  if (!arbiter.configured || hasLease || isArbiterOverridden(membership)) return [];
-  return membership.durability?.node_ids.filter((nodeId) => nodeId !== membership.node_id) ?? [];
 }
 
 /**
