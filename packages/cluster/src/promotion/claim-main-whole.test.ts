@@ -139,3 +139,39 @@ test('an admin’s word ends the wait for a candidate that does not answer, and 
   end();
   await done;
 });
+
+test('safety.md#only-main: a main whose lease ran out while the arbiter was away writes at the word of an admin', async () => {
+  const away = () => Promise.reject(new Fault('ARBITER_AWAY', 'No answer.'));
+  await using main = await aWaitingMain({}, { other: { arbiter: { takeLease: away, read: away } } });
+  const { claim, context, clock, outside } = main;
+  outside.arbiter = arbiterWith({});
+  context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: outside.bootMs - 15_000, lost: false };
+  await claim();
+  await clock.runFor(100);
+  expect(outside.database.state).toBe('writable');
+});
+
+test('safety.md#lease: an admin has to wait while another main may count on a lease that the arbiter has forgotten', async () => {
+  await using main = await aWaitingMain();
+  const { claim, context, clock, outside } = main;
+  context.memory.arbiter.view = arbiterWith({});
+  outside.arbiter = arbiterWith({}, { arbiterId: 'another', main: null, term: null });
+  await expect(claim()).rejects.toMatchObject({ details: { reasons: [{ code: 'arbiter_forgot' }] } });
+  await clock.runFor(10_000);
+  await expect(claim()).resolves.toMatchObject({ kind: 'resume_main' });
+});
+
+test('safety.md#grant: with an arbiter, an admin’s word ends the wait for a candidate, and then takes the lease', async () => {
+  const id = 'a3f0c1de-0000-4000-8000-000000000009';
+  const asked = { operation_id: id, candidate_node_id: 2, term: 1, own_timeline: 1 };
+  const handover = { ...asked, side: 'main', state: 'granted', way: 'stop', good_until: null } as const;
+  await using main = await aWaitingMain({}, { changes: { handover } });
+  const { claim, context, clock, outside } = main;
+  outside.arbiter = arbiterWith({}, { main: null });
+  context.memory.handover.unheardId = id;
+  context.memory.operation = { id } as NonNullable<typeof context.memory.operation>;
+  const change = context.lock.run(say('a switchover'), () => new Promise<void>((end) => clock.startTimer(5_000, end)));
+  expect(await claim()).toMatchObject({ kind: 'resume_main' });
+  expect(outside.arbiter.main).toMatchObject({ nodeId: 1 });
+  await change;
+});

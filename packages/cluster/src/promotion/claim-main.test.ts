@@ -6,7 +6,7 @@ import { createClusterMemory, type ClusterContext } from '../loops/cluster-conte
 import type { Membership } from '../ports/node-file.ts';
 import type { DatabaseView, NodeFilePort } from '../ports/ports.ts';
 import type { ProbeMemory } from '../state/context.ts';
-import { aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
+import { arbiterWith, aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
 
 const fence = { kind: 'superseded', at: '2026-01-01T00:00:00.000Z', reason: 'Two mains.', term: 1 } as const;
 
@@ -96,7 +96,7 @@ async function aShutTwin(whileAsking: (file: NodeFilePort) => Promise<unknown> =
     peers: { call: () => Promise.reject(new Error('No answer.')) },
     arbiter: {
       configured: true,
-      read: () => Promise.resolve({ arbiterId: 'first', term: 1, durability: { modRevision: 0 } }),
+      read: () => Promise.resolve(arbiterWith({}, { main: null })),
       takeLease: async () => {
         await whileAsking(file);
         return { taken: true, leaseId: '7', term: 2, startedMs: 100_000, ttlMs: 10_000 };

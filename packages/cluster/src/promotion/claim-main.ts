@@ -6,6 +6,7 @@ import type { Operation } from '@proxpanel/contracts/operations';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, bytesInWords } from '@proxpanel/failover/say';
+import { absenceWaitMs } from '@proxpanel/failover/lease';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
 import type { PromotionContext } from './context.ts';
@@ -16,6 +17,9 @@ import { configuredRole, mainPeer, otherPeers, requireMembership } from '../stat
 import type { Membership } from '../ports/node-file.ts';
 import { overrideArbiter } from './take-lease-step.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
+import { readArbiter } from '../lease/read-arbiter.ts';
+import { candidateView } from '../observing/what-blocks-here.ts';
+import { waitBeforeRetry } from '../operations/run-plan.ts';
 import { probePeers } from '../peers/probe-peers.ts';
 import { resumeMain } from './resume-main.ts';
 import { judgeLostWal } from './returned-main.ts';
@@ -108,7 +112,12 @@ export async function claimMain(
     refuse([{ code: 'denied', sentence }]);
   }
   const { operation } = context.memory;
-  if (operation !== null && giveUpWaiting(context, `${actor} says that this is the only main.`)) return operation;
+  if (operation !== null && giveUpWaiting(context, `${actor} says that this is the only main.`)) {
+    // Without an arbiter, the change of main makes this server take writes again. With one, it needs the lease first.
+    if (!context.arbiter.configured) return operation;
+    await untilNoOperation(context);
+    if (context.database.view().state === 'writable') return operation;
+  }
   const choose = (now: Membership): Membership => (isTwin ? withTwinChosen(now) : now);
   const tookLease = await takeLeaseIfThere(context, membership, choose);
   try {
@@ -123,6 +132,16 @@ export async function claimMain(
     if (tookLease) await releaseLease(context).catch(() => undefined);
     throw error;
   }
+}
+
+/** A change of main asks its candidate for 4 s, and the arbiter twice for some seconds, before it ends. */
+const END_LIMIT_MS = 12_000;
+const END_POLL_MS = 50;
+
+/** Waits for at most some seconds. If an operation still runs then, the next one refuses to begin. */
+async function untilNoOperation(context: PromotionContext): Promise<void> {
+  const limit = context.clock.timeout(END_LIMIT_MS);
+  while (context.lock.running() !== null && !limit.aborted) await waitBeforeRetry(context, END_POLL_MS);
 }
 
 /**
@@ -153,7 +172,12 @@ async function takeLeaseIfThere(
   membership: Membership,
   choose: (now: Membership) => Membership,
 ): Promise<boolean> {
-  if (!context.arbiter.configured || context.memory.lease?.lost === false) return false;
+  const { arbiter, memory } = context;
+  if (!arbiter.configured) return false;
+  await readArbiter(context, context.clock.timeout(PROBE_LIMIT_MS));
+  // While the arbiter is away, nobody tells this server that its lease has ended. So this lease does not count then.
+  if (memory.lease?.lost === false && !memory.arbiter.silent) return false;
+  if (!memory.arbiter.silent) refuseBesideForgottenLease(context);
   try {
     await takeLease(context, null, { change: choose });
     return true;
@@ -164,4 +188,15 @@ async function takeLeaseIfThere(
     await overrideArbiter(context);
     return false;
   }
+}
+
+/** Another main may still take writes by a lease that the arbiter has forgotten (docs/safety.md#lease). */
+function refuseBesideForgottenLease(context: PromotionContext): void {
+  const { nowMs, arbiter, memory, policy } = candidateView(context, requireMembership(context.nodeFile.get()));
+  const waitMs = arbiter === null ? 0 : absenceWaitMs(nowMs, arbiter, { ...memory, leaseAbsentMs: null }, policy);
+  if (waitMs <= 0) return;
+  const why = say('The arbiter shows no lease, but its end was not seen: another {wait_ms} is waited.', {
+    wait_ms: waitMs,
+  });
+  refuse([{ code: 'arbiter_forgot', ...why }]);
 }

@@ -158,10 +158,12 @@ interface HandoverMemory {
    */
   end: { readonly operationId: string; readonly lastLsn: string; readonly isCheckpoint: boolean } | null;
   /**
-   * Main: the operation whose grant has run out while the candidate does not answer and there is no arbiter. Only an admin
-   * can decide what to do.
+   * Main: the operation whose grant has run out while the candidate does not answer, and no arbiter gives the lease
+   * back. Only an admin can decide what to do.
    */
   unheardId: string | null;
+  /** Main: the operation in which an admin has ended this wait. */
+  endedByAdminId: string | null;
   /**
    * Main: the operations for which it need not wait for the candidate any more, each with the reason. The candidate said
    * that it will not promote itself, or an admin ended the wait.
@@ -180,6 +182,7 @@ function createHandoverMemory(): HandoverMemory {
     shut: null,
     end: null,
     unheardId: null,
+    endedByAdminId: null,
     givenUp: new Map(),
     listeners: new Set(),
   };

@@ -204,12 +204,13 @@ export async function waitForHandoverChange(context: StateContext, ms: number, s
 
 /**
  * Ends main's wait for a candidate that does not answer, after an admin has said who is main (docs/safety.md#terms). Main
- * waits like this only when there is no arbiter. Returns false if main is not waiting for such a candidate.
+ * waits like this only when no arbiter can decide. Returns false if main is not waiting for such a candidate.
  */
 export function giveUpWaiting(context: StateContext, reason: string): boolean {
   const live = context.memory.handover;
   if (!isWaitingForSilentCandidate(context) || live.unheardId === null) return false;
   live.givenUp.set(live.unheardId, reason);
+  live.endedByAdminId = live.unheardId;
   notifyHandoverChange(context);
   return true;
 }

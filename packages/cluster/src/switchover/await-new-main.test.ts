@@ -124,7 +124,7 @@ test.each([
 });
 
 test('safety.md#lease: an arbiter that is away gives no lease back, and one without data needs none', async () => {
-  const away = await aMainThatWaits({ ...discarded, term: 1 }, leaseOf(1, 1));
+  const away = await aMainThatWaits(null, leaseOf(1, 1));
   await using _away = away.main;
   const silent = () => Promise.reject(new Fault('ARBITER_AWAY', 'It is silent.'));
   Object.assign(away.main.context.arbiter, { read: silent });

@@ -29,6 +29,7 @@ import { readArbiter } from '../lease/read-arbiter.ts';
 import { changeMembership, withTermAtLeast } from '../state/change-membership.ts';
 import { attachToMain, restoreSource } from '../replication/attach-to-main.ts';
 import { observeReplication, receiverStreams } from '../observing/observe-replication.ts';
+import { bootMs } from '../state/peer-contact.ts';
 import { recordEvent } from '../state/record-event.ts';
 
 /**
@@ -51,7 +52,8 @@ export const awaitNewMain: RunStep<SwitchoverContext> = async (context, operatio
     }
     const handover = requireHandover(context, 'main', operation.id);
     const givenUp = context.memory.handover.givenUp.get(operation.id);
-    if (givenUp !== undefined && !context.arbiter.configured) await goBack(context, operation, givenUp);
+    const needsLease = context.arbiter.configured && context.memory.handover.endedByAdminId !== operation.id;
+    if (givenUp !== undefined && !needsLease) await goBack(context, operation, givenUp);
     if (givenUp !== undefined || remainingGrantMs(context, handover) <= 0) await settle(context, operation, handover);
     signal.throwIfAborted();
     // Probe the candidate, because its reply names the new main early. The candidate sends its announcement only after its
@@ -70,7 +72,8 @@ export const awaitNewMain: RunStep<SwitchoverContext> = async (context, operatio
 async function settle(context: SwitchoverContext, operation: Operation, handover: MainsHandover): Promise<void> {
   const answer = await askToDiscard(context, operation.id, handover.candidate_node_id);
   const hasArbiter = context.arbiter.configured;
-  context.memory.handover.unheardId = answer.kind === 'silent' && !hasArbiter ? operation.id : null;
+  const live = context.memory.handover;
+  if (answer.kind !== 'silent') live.unheardId = null;
   if (answer.kind === 'promoted' || answer.kind === 'unsettled') return;
   const [discardedTerm, saidReason] = answer.kind === 'discarded' ? [answer.term, answer.reason] : [null, null];
   const reason =
@@ -83,6 +86,20 @@ async function settle(context: SwitchoverContext, operation: Operation, handover
   if (hasArbiter && (await regainLease(context, handover.candidate_node_id, discardedTerm))) {
     await goBack(context, operation, reason);
   }
+  if (answer.kind === 'silent') live.unheardId = operation.id;
+  if (discardedTerm !== null && isArbiterLost(context)) {
+    // The candidate has not used the grant. So this server is a main without a lease, and may write by the others' promises.
+    await ensureTermAtLeast(context, discardedTerm);
+    await goBack(context, operation, reason);
+  }
+}
+
+/** Returns whether the arbiter has been silent for so long that this server cannot count on its old lease any more. */
+function isArbiterLost(context: SwitchoverContext): boolean {
+  const { arbiter, lease } = context.memory;
+  const { leaseTtlMs } = policyOf(context, requireMembership(context.nodeFile.get()));
+  const heardMs = Math.max(arbiter.heardMs ?? context.own.startedMs, lease?.renewedMs ?? -Infinity);
+  return arbiter.silent && bootMs(context) - heardMs > leaseTtlMs;
 }
 
 /** Takes the change back, and always throws. */

@@ -8,6 +8,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { GrantTakenBack } from '../operations/run-plan.ts';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
+import { giveUpWaiting } from '../state/handover.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { awaitNewMain } from './await-new-main.ts';
@@ -126,28 +127,48 @@ test.each([
   expect({ ...done, isLate: afterMs >= 10_000 }).toMatchObject(expected);
 });
 
-test('safety.md#lease: an arbiter that is away gives no lease back, whatever it said before', async () => {
-  const { main, wait } = await aMainThatWaits(leaseOf(1, 5), discarded(5));
+/** Main has read the arbiter a moment before the end of the grant. From then on, the arbiter does not answer. */
+async function aMainWithoutArbiter(answer: object | null) {
+  const made = await aMainThatWaits(leaseOf(1, 5), answer);
+  const { context, outside } = made.main;
+  Object.assign(context.memory.arbiter, { view: outside.arbiter, heardMs: GRANT_ENDS_MS });
+  Object.assign(context.arbiter, { read: () => Promise.reject(new Fault('ARBITER_AWAY', 'It is silent.')) });
+  return made;
+}
+
+test('safety.md#lease: an arbiter that is away gives no lease back, and only an admin ends the wait for a silent candidate', async () => {
+  const { main, wait } = await aMainWithoutArbiter(silent);
   await using _ = main;
-  main.context.memory.arbiter.view = main.outside.arbiter;
-  Object.assign(main.context.arbiter, { read: () => Promise.reject(new Fault('ARBITER_AWAY', 'It is silent.')) });
   expect(await wait()).toMatchObject(waits);
+  expect(giveUpWaiting(main.context, 'An admin says so.')).toBe(true);
+  expect(await wait()).toMatchObject({ does: 'takes its role back', reason: 'An admin says so.', takesLease: false });
+});
+
+test('safety.md#grant: if the candidate gave up and the arbiter stays away, main goes back when its old lease has ended', async () => {
+  const { main, wait } = await aMainWithoutArbiter(discarded(6));
+  await using _ = main;
+  const waited = await wait();
+  expect(waited).toMatchObject({ does: 'takes its role back', term: 6, takesLease: false });
+  expect(waited.afterMs).toBeGreaterThan(10_000);
 });
 
 test.each([
   ['a restarted main', null],
   ['a main that has an earlier answer', arbiterWith({}, leaseOf(1, 5))],
-])('safety.md#lease: %s waits for an arbiter that accepts its question and never answers', async (_, earlier) => {
-  const { main, wait } = await aMainThatWaits(leaseOf(1, 5), discarded(5));
-  await using _main = main;
-  main.context.memory.arbiter.view = earlier;
-  const read = (_clusterId: string, signal: AbortSignal) =>
-    new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('It was stopped.'))));
-  Object.assign(main.context.arbiter, { read });
-  const waited = wait();
-  await main.clock.runFor(40_000);
-  expect(await waited).toMatchObject(waits);
-});
+])(
+  'safety.md#lease: %s takes no lease from an arbiter that accepts its question and never answers',
+  async (_, earlier) => {
+    const { main, wait } = await aMainThatWaits(leaseOf(1, 5), discarded(5));
+    await using _main = main;
+    main.context.memory.arbiter.view = earlier;
+    const read = (_clusterId: string, signal: AbortSignal) =>
+      new Promise((_resolve, reject) => signal.addEventListener('abort', () => reject(new Error('It was stopped.'))));
+    Object.assign(main.context.arbiter, { read });
+    const waited = wait();
+    await main.clock.runFor(40_000);
+    expect(await waited).toMatchObject({ does: 'takes its role back', takesLease: false });
+  },
+);
 
 test.each([
   ['is silent', silent, 'The candidate did not answer, and the lease is this server’s.'],
