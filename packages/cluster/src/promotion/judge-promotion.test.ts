@@ -120,3 +120,11 @@ test('while this server is busy, the page offers no promotion', async () => {
   });
   expect(judged(lost)).toEqual([null, null]);
 });
+
+test('safety.md#two-servers-alone: an arbiter without data cannot tell a dead main from a cut link either', async () => {
+  await using lost = await afterLossOfMain();
+  const { arbiter } = lost.context.memory;
+  expect(judged(lost)[0]).not.toBe('main_silent');
+  arbiter.view = arbiter.view === null ? null : { ...arbiter.view, term: null };
+  expect(judged(lost)).toEqual(['main_silent', MAIN]);
+});

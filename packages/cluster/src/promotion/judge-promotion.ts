@@ -118,7 +118,8 @@ function promotionFacts(
     lateAfterMs: settings.late_after_ms,
     offlineAfterMs: settings.offline_after_ms,
     mainContact: readMainContact(context, view),
-    hasArbiter: context.arbiter.configured,
+    // An arbiter without data has never given main a lease, or has forgotten it. So main may write without one.
+    hasArbiter: context.arbiter.configured && memory.arbiter.view?.term !== null,
     lossForecast: forecastLoss({
       mainWriteLsn: end?.lsn ?? null,
       // `askedMs` counts from the start of the machine. Convert it to a date for the admin.

@@ -46,7 +46,7 @@ function requireNoNewerMain(context: PromotionContext, claimed: Membership): voi
 }
 
 /** @param claimed the membership when this server began its promotion. */
-function hasNewerMain(now: Membership, claimed: Membership): boolean {
+export function hasNewerMain(now: Membership, claimed: Membership): boolean {
   // A main that gets its lease back during its promotion has a higher term, and is still main.
   return now.main_node_id !== now.node_id && (now.term > claimed.term || now.main_term >= claimed.term);
 }

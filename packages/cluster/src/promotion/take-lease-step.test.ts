@@ -6,6 +6,8 @@ import { acceptPromise } from '../lease/promises.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import type { LeaseRequest } from '../ports/arbiter-ports.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { changeMembership } from '../state/change-membership.ts';
+import { withMetTerm } from '../state/who-may-write.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { claimTerm, requireArbiterAway, takeLeaseStep } from './take-lease-step.ts';
@@ -139,4 +141,18 @@ test.each([
 ])('safety.md#arbiter-away: %s does not prove that the arbiter is away', async (_, error) => {
   await using server = await aServerInMemory({}, { arbiter: { read: () => Promise.reject(error) } });
   await expect(requireArbiterAway(server.context)).rejects.toBe(error);
+});
+
+test('safety.md#terms: an admin’s promotion does not wait for the lease of a server that has become main meanwhile', async () => {
+  await using server = await aServerInMemory({ node_id: 2, term: 2 });
+  const { context, outside, clock } = server;
+  outside.arbiter = arbiterWith({});
+  const operation = { kind: 'emergency_promotion', without_arbiter: false } as Operation;
+  const end = takeLeaseStep(context, operation, noLimit).catch((error: unknown) => error);
+  await clock.runFor(15_000);
+  await changeMembership(context, (now) => withMetTerm(now, { term: 3, mainNodeId: 3 }));
+  await clock.runFor(100);
+  outside.arbiter = arbiterWith({}, { main: null });
+  expect(await end).toMatchObject({ code: 'BLOCKED' });
+  expect(context.memory.lease).toBeNull();
 });

@@ -18,6 +18,8 @@ import type { LeaseRequest } from '../ports/arbiter-ports.ts';
 import type { LeaseContext } from '../lease/context.ts';
 import { changeMembership, withArbiterOverridden } from '../state/change-membership.ts';
 import { withNextTermClaimed } from '../state/who-may-write.ts';
+import type { Membership } from '../ports/node-file.ts';
+import { hasNewerMain } from './promote-database.ts';
 import type { PeersContext } from '../peers/context.ts';
 
 const POLL_MS = 200;
@@ -40,9 +42,12 @@ export const takeLeaseStep: RunStep<PromotionContext> = async (context, operatio
   // An admin's promotion waits until the lease of a silent main has run out. An automatic failover begins only after the
   // lease has run out, so it need not wait here.
   const waits = operation.kind === 'emergency_promotion';
+  const claimed = requireMembership(context.nodeFile.get());
   // This wait must not end at the step's time limit: LEASE_TTL_MS may be longer, and there would be two mains.
   if (waits) await waitBeforeRetry(context, unseenLeaseMs(context));
-  const term = waits ? await takeUntilFree(context, from, signal) : await takeAsChecked(context, from, operation);
+  const term = waits
+    ? await takeUntilFree(context, { from, claimed }, signal)
+    : await takeAsChecked(context, from, operation);
   const { lease } = context.memory;
   if (lease !== null) await extendGuardDeadline(context, lease.renewedMs + lease.ttlMs - leaseMarginMs(lease.ttlMs));
   return { detail: say("The lease of term {term} is this server's.", { term }) };
@@ -90,14 +95,24 @@ function takeAsChecked(
 /** A single lost answer does not end a promotion. After this time, the admin learns that the arbiter is away. */
 const AWAY_AFTER_MS = 5_000;
 
-/** Tries again until the lease is free. If an answer was lost, this server may have the lease already, and waits for its end. */
+/**
+ * Tries again until the lease is free. If an answer was lost, this server may have the lease already, and waits for its end.
+ *
+ * @throws Fault BLOCKED if another server has become main since this one `claimed` its term. The admin did not ask to replace that one.
+ */
 async function takeUntilFree(
   context: PromotionContext,
-  from: LeaseRequest['takeOverFrom'],
+  { from, claimed }: { readonly from: LeaseRequest['takeOverFrom']; readonly claimed: Membership },
   waitUntil: AbortSignal,
 ): Promise<number> {
   let unansweredSinceMs: number | null = null;
   for (;;) {
+    if (hasNewerMain(requireMembership(context.nodeFile.get()), claimed)) {
+      throw new Fault(
+        'BLOCKED',
+        say('Another server has become main in the meantime, so the promotion was not continued.'),
+      );
+    }
     const askedMs = bootMs(context);
     try {
       return await takeLease(context, from);
