@@ -27,7 +27,7 @@ describe('safety.md#terms', () => {
     const handover = { side: 'main', state: 'granted', goodUntilMs: NOW_MS + 1 } as const;
     const changes: Changes = { peer: { term: 6 }, self: { handover, operation: 'a switchover' } };
     expect(asMain({ ...changes, database: inRecovery }).rules[0]).toBe(24);
-    expect(asMain(changes).rules[0]).toBe(20);
+    expect(asMain(changes).rules[0]).toBe(86);
   });
 
   test('equal terms shut both, also if one of them is read-only at that moment', () => {

@@ -102,13 +102,20 @@ const isDown = ({ database, nowMs, policy }: View): boolean => {
 /**
  * What main does. The rows are tried in this order. Only the first row whose `when` returns true is used.
  *
- * - 20–23, 86: main must be fenced (must stop its writes). These come first, so nothing else can delay them.
+ * - 86, 20–23: main must be fenced (must stop its writes). These come first, so nothing else can delay them.
  * - 24: an operation controls the database.
  * - 25–28: main's database is down.
  * - 29–35: the database came up read-only.
  * - 36–39: the database takes writes.
  */
 export const MAIN_TRANSITIONS: readonly Transition[] = [
+  {
+    rule: 86,
+    // First, because main does not act on the higher term of its own candidate until that one is main.
+    when: (view) => view.self.handover?.side === 'main' && view.self.handover.state === 'granted' && takesWrites(view),
+    actions: () => [{ kind: 'fence', cause: 'lease', why: roleGivenAway }],
+    sentence: () => roleGivenAway,
+  },
   {
     rule: 20,
     when: (view) => higherTerm(view) !== null && !awaitsNewMain(view),
@@ -120,12 +127,6 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: twin,
     actions: () => [{ kind: 'fence', cause: 'equal_term', why: equalTerm }],
     sentence: () => equalTerm,
-  },
-  {
-    rule: 86,
-    when: (view) => view.self.handover?.side === 'main' && view.self.handover.state === 'granted' && takesWrites(view),
-    actions: () => [{ kind: 'fence', cause: 'lease', why: roleGivenAway }],
-    sentence: () => roleGivenAway,
   },
   {
     rule: 22,

@@ -111,3 +111,17 @@ test('safety.md#grant: a panel that ends during pg_promote fences nothing: its n
   await expect(promote()).rejects.toThrow('The panel ends.');
   expect(server.context.nodeFile.get().membership).toMatchObject({ fence: null, handover: { state: 'granted' } });
 });
+
+test('safety.md#grant: a late promotion is shut also while the disk with node.json hangs', async () => {
+  const { server, promote } = await aCandidate(10_000);
+  await using _ = server;
+  const { promise: works, resolve } = Promise.withResolvers<void>();
+  const { nodeFile } = server.context;
+  const update: typeof nodeFile.update = (change) => works.then(() => nodeFile.update(change));
+  Object.assign(server.context, { nodeFile: { ...nodeFile, update } });
+  const end = promote().catch((error: unknown) => error);
+  await server.clock.runFor(12_000);
+  expect(server.calls).toContain('replication.fence');
+  resolve();
+  expect(await end).toMatchObject({ code: 'GRANT_REFUSED' });
+});

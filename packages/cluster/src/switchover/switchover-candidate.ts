@@ -26,7 +26,7 @@ import type { WalPositions } from '../ports/postgres-ports.ts';
 import { prepareForPromotion, giveUpCandidacy } from './prepare-for-promotion.ts';
 import { promotionSteps } from '../promotion/promotion-steps.ts';
 import type { PlanRun, RunStep } from '../operations/run-plan.ts';
-import { cancelPromotion, enforceFence } from '../peers/fence-database.ts';
+import { cancelPromotion, enforceFence, fenceWithoutRecord } from '../peers/fence-database.ts';
 import { saveNewPromotion } from '../promotion/promote-database.ts';
 
 const REPLAY_POLL_MS = 10;
@@ -248,9 +248,11 @@ export async function fenceThisServer(context: SwitchoverContext, operationId: s
   const reason = say('Not promoted in time, so main may be main again: {fault}', { fault: messageOf(cause) });
   const at = new Date(context.clock.nowMs()).toISOString();
   context.roles.shutGate('fence', reason);
-  await changeHandover(context, 'candidate', operationId, (handover, membership) =>
+  const recorded = changeHandover(context, 'candidate', operationId, (handover, membership) =>
     discardedAndFenced(handover, membership, { at, reason }),
   );
+  await fenceWithoutRecord(context, recorded);
+  await recorded;
   await context.database.look();
   await cancelPromotion(context);
   await enforceFence(context);
