@@ -97,7 +97,7 @@ function checkOthersHoldLess(world: World, server: Server, last: WalRecord): voi
   if (world.network.lossRate > 0) return;
   const holder = world.servers.find((other) => {
     if (other.panel?.process.state !== 'running' || !world.network.isConnected(server.id, other.id)) return false;
-    if (undisturbedSinceMs(world, server, other) >= startedMs) return false;
+    if (other.machine.state !== 'running' || undisturbedSinceMs(world, server, other) >= startedMs) return false;
     const membership = membershipOf(other);
     const isCopy = other !== server && membership !== null && standingOf(membership) === 'following';
     return (

@@ -53,7 +53,7 @@ async function replay(seed: number): Promise<number> {
 }
 
 /** So many schedules run between two lines that tell how far it is. */
-const TELLS_EACH = 10_000;
+const TELLS_EACH = 5_000;
 
 async function runMany(from: number, seeds: number): Promise<number> {
   const began = process.cpuUsage();

@@ -15,8 +15,11 @@ export function excuseUnheard(world: World, server: Server): void {
   const operation = server.panel?.context.memory.operation ?? null;
   if (operation?.state !== 'running') return;
   const beganMs = world.time.nowMs - (server.machine.wallMs() - Date.parse(operation.started_at));
-  // Main's permission has run out. This server knows that, and shuts its PostgreSQL again.
-  if (world.time.nowMs - server.postgres.promotionBeganMs > GRANT_VALID_MS) {
+  // Main's permission has run out. This server knows that, and shuts its PostgreSQL again, unless its panel hangs.
+  if (
+    server.panel?.process.state === 'running' &&
+    world.time.nowMs - server.postgres.promotionBeganMs > GRANT_VALID_MS
+  ) {
     server.saidToBeOff = null;
     server.excusedUntilMs = world.time.nowMs + SHUT_WITHOUT_DISK_MS;
   }
@@ -47,7 +50,7 @@ export function excuseUnheard(world: World, server: Server): void {
 const SHUT_AGAIN_MS = 1_000;
 
 /**
- * Called when a panel ends. If its PostgreSQL was promoted a moment ago, the panel had no time to shut it. Without an arbiter, there
+ * Called when a panel ends or hangs. If its PostgreSQL was promoted a moment ago, the panel had no time to shut it. Without an arbiter, there
  * is no guard that does this.
  */
 export function excuseWithoutPanel({ arbiter, time }: World, server: Server): void {

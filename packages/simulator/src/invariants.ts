@@ -1,4 +1,5 @@
 /** What must always be true, whatever happens (docs/safety.md). */
+import { isArbiterOverridden } from '@proxpanel/cluster/state/change-membership';
 import { configuredRole, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import type { Operation } from '@proxpanel/contracts/operations';
@@ -37,9 +38,15 @@ export function checkWriters(world: World): void {
     world.violation ??= `${one.name} and ${other.name} hear each other, and both go on taking writes.`;
   }
   if (arbiter === null && config.settings.auto_failover) return;
-  const writers = members.filter((server) => !isExcused(world, server));
+  // An admin has let a server write without a lease. So the arbiter cannot keep another one from writing (docs/safety.md#arbiter-away).
+  const writers = members.filter((server) => !isExcused(world, server) && !writesWithoutLease(world, server));
   if (writers.length < 2) return;
   world.violation ??= `${writers.map(({ name }) => name).join(' and ')} take writes at the same time.`;
+}
+
+function writesWithoutLease({ arbiter }: World, server: Server): boolean {
+  const membership = membershipOf(server);
+  return arbiter?.isUp === true && membership !== null && isArbiterOverridden(membership);
 }
 
 /**
@@ -68,8 +75,11 @@ function wellSinceMs(world: World, server: Server): number {
 function membersThatWrite({ servers, arbiter }: World): readonly Server[] {
   const writers = servers.filter((server) => takesWrites(server) && membershipOf(server)?.is_active === true);
   // The arbiter forgets a server before main removes it, so this server has no lease any more (docs/safety.md#leavers).
-  if (arbiter !== null) return writers;
-  return writers.filter((server) => !writers.some((other) => other !== server && hasRemoved(other, server)));
+  // But after the last removal, the arbiter forgets the whole cluster. An admin can then make the removed server main there.
+  const counts = (server: Server): boolean => arbiter !== null && !server.isChosen;
+  return writers.filter(
+    (server) => counts(server) || !writers.some((other) => other !== server && hasRemoved(other, server)),
+  );
 }
 
 /** A removed server may not have heard of that yet, and main counts it no more. */

@@ -5,13 +5,15 @@ import { membershipOf } from './world/read-membership.ts';
 import { startPanel } from './panel/start-panel.ts';
 import { choose, disbandIfUnknown, isMain, mainOf, remove, repair, settleAll } from './world/admin.ts';
 import { createWorld } from './world/create-world.ts';
+import { place } from './schedule/fault.ts';
+import { ARBITER } from './world/network.ts';
 import { makeSchedule, type Schedule } from './schedule/make-schedule.ts';
 import type { PlotName } from './schedule/plots.ts';
 import { boot, wake } from './world/power.ts';
 import { strike } from './world/strike.ts';
 import { serverOf, type Server, type Trace, type World } from './world/world.ts';
 
-/** How long the cluster may take after the last fault. */
+/** How long the cluster may take after the last fault, beside its waits for the end of a lease. */
 const SETTLE_LIMIT_MS = 120_000;
 /** If only an admin can tell who is main, the admin does so after this time. */
 const ADMIN_WAITS_MS = 45_000;
@@ -46,18 +48,41 @@ export function simulate(
 
 async function runSchedule(seed: number, schedule: Schedule, trace: Trace): Promise<RunResult> {
   const world = await runFaults(seed, schedule, trace);
-  makePeace(world);
+  const { brokenPlaces = [] } = schedule;
+  if (brokenPlaces.length > 0) await goOnWithout(world, brokenPlaces);
+  makePeace(world, []);
   let looks = 0;
-  while (world.violation === null && looks < SETTLED_LOOKS) {
-    await runUntil(world, world.time.nowMs + LOOK_MS);
-    const sinceMs = world.time.nowMs - schedule.peaceMs;
+  await runUntilWell(world, 'the cluster is not well', (sinceMs) => {
     looks = isSettled(world) ? looks + 1 : 0;
-    if (looks === 0) intervene(world, sinceMs);
-    if (sinceMs > SETTLE_LIMIT_MS) {
-      world.violation ??= `${String(SETTLE_LIMIT_MS / 1_000)} s after the last fault the cluster is not well: ${describeWorld(world).join(' ')}`;
-    }
-  }
+    if (looks === 0) intervene(world, sinceMs, ADMIN_WAITS_MS);
+    return looks === SETTLED_LOOKS;
+  });
   return { violation: world.violation, lastedMs: world.time.nowMs };
+}
+
+/** Where no server takes writes, an admin has a way, also while a server or the arbiter stays away (docs/safety.md#standings). */
+async function goOnWithout(world: World, places: readonly number[]): Promise<void> {
+  makePeace(world, places);
+  await runUntilWell(world, 'no server takes writes', (sinceMs) => {
+    if (sinceMs < world.config.leaseTtlMs) return false;
+    const main = mainOf(world);
+    if (main?.panel?.context.roles.view().writesAllowed === true) return true;
+    if (main === undefined) intervene(world, sinceMs, ADMIN_REPEATS_MS);
+    return world.servers.every((server) => server.isBroken || membershipOf(server)?.is_active !== true);
+  });
+}
+
+/** Asks `isWell` once a second, with the time since this call. */
+async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: number) => boolean): Promise<void> {
+  const { time, config, arbiter } = world;
+  const beganMs = time.nowMs;
+  while (world.violation === null) {
+    await runUntil(world, time.nowMs + LOOK_MS);
+    const sinceMs = time.nowMs - beganMs;
+    if (isWell(sinceMs)) return;
+    if (sinceMs <= SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.forgottenTtlMs ?? 0)) continue;
+    world.violation ??= `${String(sinceMs / 1_000)} s after the last fault ${otherwise}: ${describeWorld(world).join(' ')}`;
+  }
 }
 
 /** Creates a world, and lets the faults of this schedule happen in it. */
@@ -76,9 +101,11 @@ async function runUntil(world: World, untilMs: number): Promise<void> {
   });
 }
 
-/** Ends all faults. */
-function makePeace(world: World): void {
-  world.trace(world.time.nowMs, 'world', 'peace: everything is mended');
+/** Ends all faults. The `broken` places end their work, and do not start again. */
+function makePeace(world: World, broken: readonly number[]): void {
+  if (world.violation !== null) return;
+  const except = broken.length === 0 ? '' : `, but ${broken.map(place).join(' and ')} cannot be started`;
+  world.trace(world.time.nowMs, 'world', `peace: everything is mended${except}`);
   world.disturbedMs = world.time.nowMs;
   world.network.mendAll();
   world.network.lossRate = 0;
@@ -89,8 +116,18 @@ function makePeace(world: World): void {
     postgres.goOnArchiving();
     postgres.isDiskFull = false;
   }
-  if (world.arbiter?.isUp === false) world.arbiter.start();
+  const { arbiter } = world;
+  if (arbiter !== null) {
+    arbiter.isBroken = broken.includes(ARBITER);
+    if (arbiter.isBroken) arbiter.isUp = false;
+    else if (!arbiter.isUp) arbiter.start();
+  }
   for (const server of world.servers) {
+    server.isBroken = broken.includes(server.id);
+    if (server.isBroken) {
+      strike(world, { kind: 'power_cut', node: server.id, forMs: 0 });
+      continue;
+    }
     Object.assign(server, {
       version: '1.0.0',
       receivesNothing: false,
@@ -117,7 +154,7 @@ function removeLeavers(world: World, main: Server): void {
 }
 
 /** Does what an admin would do now: ends a hold, has servers repaired, and chooses a main if no server can. */
-function intervene(world: World, sinceMs: number): void {
+function intervene(world: World, sinceMs: number, waitsMs: number): void {
   settleAll(world);
   if (sinceMs % ADMIN_REPEATS_MS >= LOOK_MS) return;
   const main = mainOf(world);
@@ -129,7 +166,7 @@ function intervene(world: World, sinceMs: number): void {
     }
     return;
   }
-  if (sinceMs < ADMIN_WAITS_MS) return;
+  if (sinceMs < waitsMs) return;
   const candidates = world.servers.filter(
     (server) => server.panel !== null && server.postgres.process === 'up' && membershipOf(server)?.is_active === true,
   );

@@ -155,11 +155,19 @@ function createOperationFiles(world: World, server: Server, process: PanelProces
   const { operations } = server.disk;
   const read = (text: string): Operation => JSON.parse(text) as Operation;
   const ask = <Answer>(answer: () => Answer): Promise<Answer> => process.ask(localCallMs(world), answer);
+  // As on a real disk, an earlier state never overwrites a later one.
+  const written = new Map<string, number>();
+  let asked = 0;
   return {
     save(operation) {
       springAtStep(world, server, operation);
       const text = JSON.stringify(operation);
-      return writeState(world, server, process, () => void operations.set(operation.id, text));
+      const number = (asked += 1);
+      return writeState(world, server, process, () => {
+        if (number < (written.get(operation.id) ?? 0)) return;
+        written.set(operation.id, number);
+        operations.set(operation.id, text);
+      });
     },
     read: (id) => ask(() => (operations.has(id) ? read(operations.get(id) ?? '') : null)),
     list: () => ask(() => [...operations.values()].reverse().map(read)),

@@ -93,6 +93,7 @@ function acknowledge(world: World, server: Server): void {
   if (world.isLossAllowed || membershipOf(server) === null) return;
   if (isExcused(world, server) || lsn <= end.timeline.forkLsn) return;
   const record = recordAt(end, lsn);
+  if (world.forgivenRecord !== null && hasRecord(world.forgivenRecord, record)) return;
   const before = world.protectedRecord;
   if (before !== null && before !== record && !hasRecord(end, before) && world.choices === 0) {
     world.violation ??= `Server ${String(server.id)} acknowledges writes without the acknowledged write at ${String(before.lsn)}.`;

@@ -1,6 +1,7 @@
 /** The world of one seed, and the faults that happen in it. */
 import { defaultClusterSettings } from '@proxpanel/contracts/settings';
 import type { StepName } from '@proxpanel/failover/plans';
+import { ARBITER } from '../world/network.ts';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';
 import { PLOTS, type PlotName } from './plots.ts';
@@ -11,6 +12,8 @@ export interface Schedule {
   readonly faults: readonly PlannedFault[];
   /** From this time on nothing goes wrong any more. */
   readonly peaceMs: number;
+  /** These places break at that time, and stay broken until a server takes writes without them. 0 is the arbiter. */
+  readonly brokenPlaces?: readonly number[];
 }
 
 /** The share of schedules that have a plot (see plots.ts). In the others all faults are random. */
@@ -22,7 +25,17 @@ export function makeSchedule(seed: number, plot: PlotName | null): Schedule {
   const names = Object.keys(PLOTS) as PlotName[];
   const name = plot ?? (random.chance(PLOT_RATE) ? random.pick(names) : null);
   const schedule = name === null ? makeRandom(random) : makePlotted(random, name);
-  return { ...schedule, faults: [...schedule.faults, ...makeMore(random, schedule)] };
+  const faults = [...schedule.faults, ...makeMore(random, schedule)];
+  return { ...schedule, faults, brokenPlaces: random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [] };
+}
+
+/** The share of schedules in which something is not mended in time. */
+const BROKEN_RATE = 0.1;
+
+/** Returns one server, the arbiter, or both. */
+function chooseBroken(random: Random, { nodes, hasArbiter }: WorldConfig): readonly number[] {
+  const node = random.between(1, nodes);
+  return hasArbiter ? random.pick([[node], [ARBITER], [ARBITER, node]]) : [node];
 }
 
 function makePlotted(random: Random, name: PlotName): Schedule {

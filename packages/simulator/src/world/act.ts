@@ -1,7 +1,7 @@
 /** What people do to a server: an admin on the page, or somebody who uses psql and a shell. */
 import { slotNameOf } from '@proxpanel/cluster/state/membership';
 import type { ServerFault } from '../schedule/fault.ts';
-import { choose, hold, leave, remove, repair } from './admin.ts';
+import { choose, hold, isMain, leave, remove, repair } from './admin.ts';
 import type { Server, World } from './world.ts';
 
 type OfPeople = Extract<
@@ -38,6 +38,9 @@ export function act(world: World, server: Server, fault: OfPeople): void {
       // An admin promotes this server on the page, and has not stopped the other main yet.
       if (isChosenNow(server)) return;
       server.isPromotedByHand ||= postgres.state === 'recovery';
+      // An arbiter without data knows no newer main. So it lets a main go on that takes writes, and this person has chosen one.
+      if (world.arbiter?.view.term === null && isMain(server)) world.isLossAllowed = true;
+      if (world.isLossAllowed) world.protectedRecord = null;
       postgres.promote();
       return;
     case 'slots_dropped':

@@ -139,8 +139,11 @@ async function countChoice(world: World, choice: Promise<unknown>): Promise<void
  * (docs/safety.md#two-servers-alone).
  */
 function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void {
-  if (arbiter?.isUp === true) return;
+  // An arbiter without data is no help either: main of a new cluster has no lease and no guard yet.
+  const isEmpty = arbiter?.view.term === null;
+  if (arbiter?.isUp === true && !isEmpty) return;
   for (const other of servers) {
+    if (arbiter?.isUp === true && other.guard.isAlive()) continue;
     // It takes writes, or something makes it main just now. Or it was main, and its panel will take a change back.
     const isBusy = other.panel?.context.lock.running() != null;
     const canWrite = other.postgres.state === 'writable' || other.postgres.isPromoting;

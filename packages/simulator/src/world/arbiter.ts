@@ -26,6 +26,10 @@ type Refusal = string;
 
 export class Arbiter {
   isUp = true;
+  /** It does not start until somebody has repaired it. */
+  isBroken = false;
+  /** The length of the longest lease that it has forgotten. The servers wait for its end all the same. */
+  forgottenTtlMs = 0;
   view = EMPTY;
   /** Called when the key `main` has changed, and when the arbiter is there again. */
   readonly watchers = new Set<() => void>();
@@ -96,6 +100,7 @@ export class Arbiter {
 
   /** Starts the arbiter with the data that it had. As in etcd, its lease then lasts for its whole length again. */
   start(): void {
+    if (this.isBroken) return;
     this.isUp = true;
     this.#countDown();
     this.#tell();
@@ -104,6 +109,7 @@ export class Arbiter {
   /** Puts another arbiter in its place: an empty one, or one with older data. The lease of the older data has ended. */
   replaceBy(older: ArbiterView = EMPTY): void {
     this.#count += 1;
+    this.forgottenTtlMs = Math.max(this.forgottenTtlMs, this.view.main?.grantedTtlMs ?? 0);
     this.#cancelEnd();
     this.view = { ...older, main: null, end: null, arbiterId: `arbiter ${String(this.#count)}` };
     this.#tell();

@@ -42,7 +42,14 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
       const file = { ...(files[id - 1] ?? firstFile('')), membership };
       return createServer({ id, drift, file, first });
     }),
-    ...{ strike: () => undefined, disturbedMs: 0, protectedRecord: null, choices: 0, violation: null },
+    ...{
+      strike: () => undefined,
+      disturbedMs: 0,
+      protectedRecord: null,
+      forgivenRecord: null,
+      choices: 0,
+      violation: null,
+    },
     isLossAllowed: config.settings.durability === 'async' || !config.hasArbiter,
   };
   function createServer(made: { id: number; drift: number; file: NodeFile; first: WalRecord }): Server {
@@ -63,7 +70,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
         lostRows: new Map(),
         script: '',
       },
-      ...{ panel: null, receivesNothing: false, trap: null, callTrap: null, isDiverged: false },
+      ...{ isBroken: false, panel: null, receivesNothing: false, trap: null, callTrap: null, isDiverged: false },
       ...{
         disturbedMs: 0,
         signalRemovedMs: -Infinity,

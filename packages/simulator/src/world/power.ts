@@ -11,6 +11,13 @@ export function endPanel(world: World, server: Server): void {
   server.panel = null;
 }
 
+export function hangPanel(world: World, server: Server, forMs: number): void {
+  const { panel } = server;
+  excuseWithoutPanel(world, server);
+  panel?.process.hang();
+  world.time.after(forMs, () => panel?.process.goOn());
+}
+
 export function cutPower(world: World, server: Server, lostWrites: number): void {
   server.machine.cutPower();
   endPanel(world, server);
@@ -20,7 +27,7 @@ export function cutPower(world: World, server: Server, lostWrites: number): void
 }
 
 export function boot(world: World, server: Server): void {
-  if (server.machine.state !== 'off') return;
+  if (server.machine.state !== 'off' || server.isBroken) return;
   server.machine.boot();
   server.postgres.start();
   world.time.after(world.config.isCalm ? 1_000 : world.random.between(0, 4_000), () => startPanel(world, server));

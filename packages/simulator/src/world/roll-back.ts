@@ -37,7 +37,9 @@ function takeSnapshot(world: World, server: Server): () => void {
     postgres.slots.clear();
     for (const name of slots) postgres.slots.add(name);
     Object.assign(server, { isPromotedByHand, disturbedMs: world.time.nowMs });
-    if (isLossUnknown(world, server)) world.protectedRecord = null;
+    if (!isLossUnknown(world, server)) return;
+    world.forgivenRecord = world.protectedRecord;
+    world.protectedRecord = null;
   };
 }
 

@@ -4,7 +4,7 @@ import { describeFault, place, type Fault, type ServerFault } from '../schedule/
 import { startPanel } from '../panel/start-panel.ts';
 import { act } from './act.ts';
 import { demote, hold, installUpdate, makeMain, setDurability } from './admin.ts';
-import { boot, cutPower, endPanel, wake } from './power.ts';
+import { boot, cutPower, endPanel, hangPanel, wake } from './power.ts';
 import { setBack } from './roll-back.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
@@ -98,7 +98,7 @@ const SIGNAL_IS_WRITTEN_MS = 60;
 
 function strikeServer(world: World, server: Server, fault: ServerFault): void {
   const { time } = world;
-  const { machine, postgres, panel } = server;
+  const { machine, postgres } = server;
   // PostgreSQL has removed the file itself, a moment ago. A panel empties the source before it promotes, so if there is one, a
   // person has promoted this server. Then it comes up writable, and its panel shuts it.
   const isByPanel = postgres.source === null;
@@ -116,8 +116,7 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
       restartPanel(world, server, fault.forMs);
       return;
     case 'panel_hung':
-      panel?.process.hang();
-      time.after(fault.forMs, () => panel?.process.goOn());
+      hangPanel(world, server, fault.forMs);
       return;
     case 'suspended':
       machine.suspend();

@@ -72,6 +72,8 @@ export interface Server {
   readonly guard: Guard;
   readonly disk: StateDirectory;
   version: string;
+  /** Its machine does not start until somebody has repaired it. */
+  isBroken: boolean;
   /** null: the panel does not run. */
   panel: Panel | null;
   /** The connection to main lives, but no WAL arrives. */
@@ -135,6 +137,8 @@ export interface World {
   disturbedMs: number;
   /** The newest write that was acknowledged and must never be lost. null: none yet, or the settings allow a loss. */
   protectedRecord: WalRecord | null;
+  /** A snapshot has taken acknowledged writes up to this one away, and no panel can know it. */
+  forgivenRecord: WalRecord | null;
   /** The settings allow that acknowledged writes are lost. */
   isLossAllowed: boolean;
   /** How many choices of a main an admin has begun. Until the chosen one takes writes, the admin decides which writes are kept. */
