@@ -5,10 +5,12 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { pauseProcess } from '@proxpanel/testbed/pause-process';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { StockRadius } from '@proxpanel/testbed/stock-radius';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import { record, sessionsOf } from './support/radius.ts';
 import {
@@ -36,7 +38,7 @@ beforeAll(async () => {
   const sold = { name: 'Fair', download_kbps: 20_000, upload_kbps: 5_000, monthly_quota_bytes: 1_000_000 };
   const body = { ...sold, slow_download_kbps: 1_000, slow_upload_kbps: 500 };
   const { id } = await panel.expectOk(panel.post<{ id: number }>('/api/services', body));
-  for (const username of ['anna', 'bert']) {
+  for (const username of ['anna', 'bert', 'arrived', 'stayed']) {
     const subscriber = { username, password: `${username}-password`, service_id: id };
     await panel.expectOk(panel.post('/api/subscribers', subscriber));
   }
@@ -117,8 +119,12 @@ interface Router {
   readonly stop: () => Promise<number>;
 }
 
-/** Sends growing counters of one session to both servers in turn, each until it is acknowledged. */
-function startRouter(session: string): Router {
+/**
+ * Sends growing counters of one session to both servers in turn, each until it is acknowledged.
+ *
+ * @param sendMore sends something else together with each record.
+ */
+function startRouter(session: string, sendMore?: (number: number) => Promise<unknown>): Router {
   const state = { sent: 0, isStopped: false };
   const run = async (): Promise<number> => {
     await account(radius[0], record('bert', session, 'Start', router));
@@ -126,7 +132,7 @@ function startRouter(session: string): Router {
       const number = state.sent + 1;
       const used = { ...router, 'Acct-Session-Time': number, 'Acct-Output-Octets': number * 100 };
       const packet = record('bert', session, 'Interim-Update', used);
-      await Promise.all(radius.map((each) => account(each, packet)));
+      await Promise.all([...radius.map((each) => account(each, packet)), sendMore?.(number)]);
       state.sent = number;
     }
     return state.sent * 100;
@@ -165,24 +171,60 @@ test('through a planned change of main every acknowledged byte counts, and count
   for (const each of radius) expect(await signIn(each, 'anna', 'anna-password')).toContain('Access-Accept');
 }, 300_000);
 
-test('through the death of main too, once the other server has got the records', async () => {
-  const before = await usedBy(pair.other, 'bert');
-  const sender = startRouter('killed');
+/** Ends one session of bert with these bytes. No later record could make up for a lost one, as it does within a session. */
+function endSession(on: RadiusServer, session: string, bytes: number): Promise<number> {
+  return account(
+    on,
+    record('bert', session, 'Stop', { ...router, 'Acct-Session-Time': 60, 'Acct-Output-Octets': bytes }),
+  );
+}
+
+async function pidIn(server: TestServer, view: string): Promise<number> {
+  const [row] = await server.postgres.query<{ pid: number }>(`SELECT pid FROM ${view}`);
+  if (row === undefined) throw new Error(`${view} of ${server.name} is empty.`);
+  return row.pid;
+}
+
+/** Sends a record for a subscriber of its own, and returns when main has written it, and has answered or waits for the secondary. */
+async function sendIntoPause(main: TestServer, username: string, bytes: number) {
+  const used = { ...router, 'Acct-Session-Time': 60, 'Acct-Output-Octets': bytes };
+  let isAnswered = false;
+  const answer = account(radius[0], record(username, username, 'Stop', used)).then(() => (isAnswered = true));
+  const waiting = `SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND query LIKE '%' || $1 || '%'`;
+  await waitFor(async () => isAnswered || (await main.postgres.query(waiting, [username])).length > 0, {
+    describe: `main to write the record of ${username}`,
+  });
+  return { answer };
+}
+
+test('with sync, main may die in the middle of the records: every acknowledged byte counts, and counts once', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  const [mainsPanel, panel] = [panelOf(pair, main), panelOf(pair, secondary)];
+  await mainsPanel.expectOk(mainsPanel.patch('/api/cluster/settings', { durability: 'sync' }));
+  await waitForStatus(mainsPanel, 'commits to wait', ({ durability }) => durability?.state === 'sync');
+  await waitForStatus(panel, 'the secondary to know it', ({ durability }) => durability?.wanted === 'sync');
+  const before = await usedBy(main, 'bert');
+  const sender = startRouter('killed', (number) => endSession(radius[1], `short-${String(number)}`, 7));
   await waitForRecords(sender);
-  const first = await sender.stop();
-  await waitFor(() => usedBy(pair.one, 'bert'), {
-    ...{ describe: 'the secondary to have the records' },
-    until: (used) => used === before + first,
-  });
-  await pair.other.kill();
-  const late = record('bert', 'killed', 'Stop', {
-    ...router,
-    'Acct-Session-Time': 9_999,
-    'Acct-Output-Octets': first + 50,
-  });
-  const answers = Promise.all(radius.map((each) => account(each, late)));
-  await promoteWhenLost(panelOf(pair, pair.one), { reason: 'main burnt down' });
-  await answers;
-  expect(await usedBy(pair.one, 'bert')).toBe(before + first + 50);
+
+  // Make the two worst moments certain. The secondary gets one record whose answer is lost, and never gets another one.
+  const receiver = await pidIn(secondary, 'pg_stat_wal_receiver');
+  await pauseProcess(receiver);
+  const arrived = await sendIntoPause(main, 'arrived', 1_000);
+  const allSent = 'SELECT FROM pg_stat_replication WHERE sent_lsn >= pg_current_wal_flush_lsn()';
+  await waitFor(async () => (await main.postgres.query(allSent)).length > 0, { describe: 'main to send its WAL' });
+  await pauseProcess(await pidIn(main, 'pg_stat_replication'));
+  const stayed = await sendIntoPause(main, 'stayed', 2_000);
+  process.kill(receiver, 'SIGCONT');
+  await waitFor(async () => (await usedBy(secondary, 'arrived')) === 1_000, { describe: 'the record that was sent' });
+  await main.kill();
+  expect(await usedBy(secondary, 'stayed')).toBe(0);
+
+  await promoteWhenLost(panel, { reason: 'main burnt down' });
+  await Promise.all([arrived.answer, stayed.answer]);
+  await waitForRecords(sender);
+  const acknowledged = await sender.stop();
+  expect([await usedBy(secondary, 'arrived'), await usedBy(secondary, 'stayed')]).toEqual([1_000, 2_000]);
+  expect(await usedBy(secondary, 'bert')).toBe(before + acknowledged + sender.sent * 7);
   for (const each of radius) expect(await signIn(each, 'anna', 'anna-password')).toContain('Access-Accept');
 }, 300_000);
