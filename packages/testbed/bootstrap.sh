@@ -35,6 +35,7 @@ has_package() {
     freeradius-postgresql) [ -e /usr/lib/freeradius/rlm_sql_postgresql.so ] ;;
     freeradius-utils) has_program radclient ;;
     docker.io) has_program dockerd && has_program docker ;;
+    libc6-dev) [ -e /usr/include/locale.h ] ;;
     binutils) has_program strip ;;
     apt-utils) has_program apt-ftparchive ;;
     gnupg) has_program gpg ;;
@@ -56,7 +57,7 @@ packages_for() {
     bench | gallery) echo "$servers etcd-server iproute2 nftables e2fsprogs chromium-headless-shell fonts-liberation" ;;
     test)
       echo "$servers etcd-server iproute2 nftables e2fsprogs shellcheck chromium-headless-shell fonts-liberation" \
-        'freeradius freeradius-postgresql freeradius-utils haproxy nginx keepalived pgbouncer docker.io'
+        'freeradius freeradius-postgresql freeradius-utils haproxy nginx keepalived pgbouncer docker.io gcc libc6-dev'
       ;;
   esac
 }

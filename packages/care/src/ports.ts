@@ -1,4 +1,5 @@
 /** What the doctor needs to know of PostgreSQL and the arbiter. Adapters find it out. */
+import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 
 export interface SlotFacts {
@@ -22,8 +23,8 @@ export interface DatabaseFacts {
   readonly slots: readonly SlotFacts[];
   /** Lines of pg_hba.conf that PostgreSQL does not understand. */
   readonly hbaErrors: readonly string[];
-  /** Databases and collations whose sort order was made by another version of the C library. */
-  readonly foreignCollations: readonly string[];
+  /** Databases whose sort order was made by another version of the C library. */
+  readonly foreignCollations: readonly ForeignOrder[];
   /** null: it could not be measured. */
   readonly oldData: readonly OldData[] | null;
 }

@@ -26,6 +26,7 @@ export type PromotionWarningCode =
   | 'slot_inactive'
   | 'slot_unknown'
   | 'versions_unknown'
+  | 'text_order_differs'
   | 'node_fenced'
   | 'node_unproved'
   | 'node_diverged'
@@ -45,8 +46,8 @@ export type MainContact = 'answers' | 'refuses' | 'silent';
 export interface PromotionFacts extends Omit<ReadinessFacts, 'secondaryInRecovery'> {
   /** The result of `whatBlocks` for the asker `emergency`. */
   readonly blockers: readonly Reason[];
-  /** The result of `whatWarnsAdmin`. */
-  readonly risks: readonly Reason<FailoverBlockerCode>[];
+  /** The result of `whatWarnsAdmin`, and the warning of another order of text. */
+  readonly risks: readonly Reason<PromotionWarningCode>[];
   /** Status in the candidate's row of cluster_nodes. null: it has no row. */
   readonly nodeStatus: NodeHealthStatus | null;
   /** Whether the candidate's data match main's (docs/safety.md#standings). */

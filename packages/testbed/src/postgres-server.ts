@@ -186,9 +186,14 @@ export class PostgresServer {
     return readFileSync(this.logPath, 'utf8');
   }
 
-  /** Runs one of PostgreSQL's programs on the server's host, as PostgreSQL's user. */
-  async runProgram(program: string, args: readonly string[], timeoutMs = 60_000): Promise<string> {
-    const command = this.#account.wrap([join(this.binDirectory, program), ...args]);
+  /** Runs one of PostgreSQL's programs on the server's host, as PostgreSQL's user. `variables`: `NAME=value`. */
+  async runProgram(
+    program: string,
+    args: readonly string[],
+    timeoutMs = 60_000,
+    variables: readonly string[] = [],
+  ): Promise<string> {
+    const command = this.#account.wrap(['env', ...variables, join(this.binDirectory, program), ...args]);
     const options = { cwd: this.#directory, timeoutMs: timeoutMs + 5_000 };
     return (await runChecked(this.#placement.wrap(command), options)).stdout;
   }

@@ -1,6 +1,7 @@
 /** Judges what only a superuser of the local PostgreSQL can see. */
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 import { panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
+import { remakeIndexesCommand } from '@proxpanel/contracts/remake-indexes';
 import { FULL_PERCENT, WARN_PERCENT } from '@proxpanel/failover/disk-room';
 import { bytesInWords } from '@proxpanel/failover/say';
 import type { DatabaseFacts } from '../ports.ts';
@@ -52,21 +53,14 @@ function judgeSlots({ slots, inRecovery }: DatabaseFacts, commands: HostCommands
   return [ok('slots', `${String(slots.length)} replication slots, and none keeps too much WAL.`)];
 }
 
-function judgeCollations({ foreignCollations: names, inRecovery }: DatabaseFacts, commands: HostCommands): Finding {
+function judgeCollations({ foreignCollations: orders, inRecovery }: DatabaseFacts, commands: HostCommands): Finding {
+  const names = orders.map(({ database }) => database);
   if (names.length === 0) return ok('libraries', 'The C library sorts text as it did when the indexes were made.');
   const sentence = `Another version of the C library has made the indexes of ${names.join(', ')}: a search may miss rows.`;
   const fix = inRecovery
     ? 'Install the same version of Debian on both servers.'
-    : names.map((name) => remakeIndexes(commands, name)).join(' && ');
+    : remakeIndexesCommand(commands, orders);
   return fault('libraries', sentence, fix);
-}
-
-/** PostgreSQL makes the indexes of a database again only from inside this database. */
-function remakeIndexes({ psql }: HostCommands, name: string): string {
-  // Somebody who may create databases chooses their names, and root pastes this command.
-  const database = /^[a-z_][a-z0-9_]*$/.test(name) ? name : 'NAME';
-  const statements = [`REINDEX DATABASE ${database}`, `ALTER DATABASE ${database} REFRESH COLLATION VERSION`];
-  return sqlCommand({ psql: `${psql} -d ${database}` }, ...statements);
 }
 
 function judgeOldData(oldData: DatabaseFacts['oldData'], commands: HostCommands): Finding {

@@ -6,7 +6,13 @@ import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
 /** Notices that repeat another line of the report. */
-const TOLD_ELSEWHERE: ReadonlySet<string> = new Set(['database_down', 'redis_down', 'versions_differ', 'arbiter_away']);
+const TOLD_ELSEWHERE: ReadonlySet<string> = new Set([
+  'database_down',
+  'redis_down',
+  'versions_differ',
+  'arbiter_away',
+  'text_order',
+]);
 
 /** @param panelRuns false: the panel is stopped, and the command has asked for the status itself. */
 export function judgeStatus(status: ClusterStatus, panelRuns: boolean): Finding[] {

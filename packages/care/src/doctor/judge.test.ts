@@ -28,7 +28,9 @@ test.each<[string, Partial<DatabaseFacts>, string]>([
   ['warning', { slots: [{ name: 'old_backup', ...kept }] }, "pg_drop_replication_slot('old_backup')"],
   ['fault', { slots: [{ name: 'replica_2', ...kept, lost: true }] }, 'Copy main again'],
   ['fault', { hbaErrors: ['line 3: nonsense'] }, 'line 3'],
-  ['fault', { foreignCollations: ['proxpanel'] }, 'REINDEX'],
+  ['fault', { foreignCollations: [{ database: 'proxpanel', collations: [] }] }, 'REINDEX'],
+  ['fault', { foreignCollations: [{ database: 'host=x', collations: [] }] }, '-d NAME'],
+  ['fault', { foreignCollations: [{ database: 'shop', collations: ['"a; b"'] }] }, 'COLLATION NAME'],
   ['warning', { oldData: [{ path: '/data.before-join-1', bytes: 3_000_000_000 }] }, '3.0 GB'],
 ])('PostgreSQL: a %s for %j', (state, changes, text) => {
   const bad = badOf(judgeDatabaseFacts({ ...database, ...changes }, commands));

@@ -1,5 +1,6 @@
 /** What the code in `parity/` uses, and what it keeps in memory. */
 import type { ParityFacts } from '@proxpanel/contracts/parity';
+import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
 import type { Ports } from '../ports/ports.ts';
 import type { StateMemory, StateContext } from '../state/context.ts';
 
@@ -9,12 +10,14 @@ export interface ParityMemory {
    * or this server belongs to no cluster.
    */
   parity: ParityFacts | null;
+  /** The databases whose indexes another version of a library has sorted, as last read. */
+  foreignOrders: readonly ForeignOrder[];
   /** On a secondary: the running fetch of main's pictures. */
   uploadsPull: Promise<void> | null;
 }
 
 export function createParityMemory(): ParityMemory {
-  return { parity: null, uploadsPull: null };
+  return { parity: null, foreignOrders: [], uploadsPull: null };
 }
 
 export interface ParityContext

@@ -1,26 +1,30 @@
 import { expect, test } from 'vitest';
 import { seenByMain } from '../testing/seen-cluster.ts';
 import { measureParity } from './compare-parity.ts';
-import { watchTextOrder } from './watch-text-order.ts';
+import { noticeOfTextOrder, watchTextOrder } from './watch-text-order.ts';
 
 test('a main whose indexes another C library has made says so, until they are made again', async () => {
   const { context } = seenByMain();
-  let foreign = ['proxpanel'];
+  let foreign = [{ database: 'proxpanel', collations: [] }];
   const textOrder = () => Promise.resolve({ installed: {}, used: { c: 'glibc 2.41' }, foreign });
   Object.assign(context, { replication: { textOrder } });
   expect(await watchTextOrder(context)).toEqual({ c: 'glibc 2.41' });
-  expect(context.memory.standingFaults.get('text_order')).toMatchObject({
-    sentence: expect.stringMatching(/indexes of proxpanel: .*proxpanel-cluster doctor/) as string,
-  });
+  expect(noticeOfTextOrder(context)).toMatchObject([
+    {
+      sentence: expect.stringContaining('indexes of proxpanel: ') as string,
+      command: expect.stringContaining('REINDEX DATABASE proxpanel') as string,
+    },
+  ]);
   foreign = [];
   await watchTextOrder(context);
-  expect(context.memory.standingFaults.has('text_order')).toBe(false);
+  expect(noticeOfTextOrder(context)).toEqual([]);
 });
 
 test('a server outside a cluster watches it, too', async () => {
   const { context } = seenByMain();
-  const textOrder = () => Promise.resolve({ installed: {}, used: { c: 'glibc 2.41' }, foreign: ['proxpanel'] });
+  const textOrder = () =>
+    Promise.resolve({ installed: {}, used: { c: 'glibc 2.41' }, foreign: [{ database: 'proxpanel', collations: [] }] });
   Object.assign(context, { replication: { textOrder }, nodeFile: { get: () => ({ membership: null }) } });
   await measureParity(context);
-  expect(context.memory.standingFaults.has('text_order')).toBe(true);
+  expect(noticeOfTextOrder(context)).toHaveLength(1);
 });

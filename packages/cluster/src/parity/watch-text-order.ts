@@ -3,35 +3,65 @@
  * not so, and nothing else shows it: searches miss rows, and a unique index accepts a text twice.
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import { say } from '@proxpanel/failover/say';
-import type { TextOrder } from '@proxpanel/failover/text-order';
+import type { Reason } from '@proxpanel/contracts/primitives';
+import { remakeIndexesCommand } from '@proxpanel/contracts/remake-indexes';
+import type { Notice } from '@proxpanel/contracts/status';
+import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { sayOtherTextOrder, type TextOrder } from '@proxpanel/failover/text-order';
+import type { Membership } from '../ports/node-file.ts';
+import { mainPeer } from '../state/membership.ts';
 import type { ParityContext } from './context.ts';
 
-const FAULT_NAME = 'text_order';
-
 /**
- * Returns the libraries that sort the text of this server's data; empty if PostgreSQL cannot be asked. If this server takes
- * writes, and another version has made its indexes, the page gets a notice.
+ * Returns the libraries that sort the text of this server's data; empty if PostgreSQL cannot be asked. Remembers which indexes
+ * another version has made.
  */
 export async function watchTextOrder(context: ParityContext): Promise<TextOrder> {
-  const { standingFaults } = context.memory;
   const { state } = context.database.view();
   if (state !== 'writable' && state !== 'recovery') return {};
   try {
     const { used, foreign } = await context.replication.textOrder();
-    if (foreign.length === 0 || state === 'recovery') standingFaults.delete(FAULT_NAME);
-    else {
-      const command = panelCommand(context.own.commands, 'doctor');
-      const notice = say(
-        'Another version of the library that sorts text has made the indexes of {names}: a search may miss rows. Make them again: {command} shows how.',
-        { names: foreign, command },
-      );
-      standingFaults.set(FAULT_NAME, notice);
-    }
+    context.memory.foreignOrders = foreign;
     return used;
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     return {};
   }
+}
+
+/**
+ * Returns the warning for an admin who wants to promote this secondary. It never keeps the server from taking over by itself,
+ * because then nobody would take writes.
+ */
+export function warnOfTextOrder(
+  { memory }: Pick<ParityContext, 'memory'>,
+  membership: Membership,
+): (Reason & Sentence & { code: 'text_order_differs' })[] {
+  const name = membership.display_name;
+  const mainsOrder = memory.probes.get(membership.main_node_id)?.reply?.parity?.text_order ?? null;
+  const differs = sayOtherTextOrder(
+    { name: mainPeer(membership)?.display_name ?? '', order: mainsOrder },
+    { name, order: memory.parity?.text_order ?? null },
+  );
+  if (differs !== null) return [{ code: 'text_order_differs', ...differs }];
+  // This panel may have started after main was lost. But the database itself knows which version has made its indexes.
+  return memory.foreignOrders.length === 0 ? [] : [{ code: 'text_order_differs', ...sayForeign(memory) }];
+}
+
+/**
+ * Returns the notice of a server that takes writes with such indexes. A secondary knows them already, so the notice is there with
+ * the first write.
+ */
+export function noticeOfTextOrder({ memory, database, own }: ParityContext): Notice[] {
+  if (memory.foreignOrders.length === 0 || database.view().state !== 'writable') return [];
+  const notice = inTurn(sayForeign(memory), say('Make them again now. Writes to a table wait meanwhile.'));
+  const command = remakeIndexesCommand(own.commands, memory.foreignOrders);
+  return [{ code: 'text_order', severity: 'critical', ...notice, command }];
+}
+
+function sayForeign({ foreignOrders }: ParityContext['memory']): Sentence {
+  return say(
+    'Another version of the library that sorts text has made the indexes of {names}: a search may miss rows, and a unique index may accept a text twice.',
+    { names: foreignOrders.map(({ database }) => database) },
+  );
 }

@@ -4,6 +4,7 @@ import type { Login, PostgresLimits } from '@proxpanel/contracts/peer';
 import type { CloneProgress } from '@proxpanel/contracts/script';
 import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/observation';
 import type { Reason } from '@proxpanel/failover/reason';
+import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
 import type { TextOrder } from '@proxpanel/failover/text-order';
 import type { BootMs, WallMs } from './clocks.ts';
 import type { DiskUsage } from './disk-usage.ts';
@@ -71,8 +72,8 @@ export interface WalPositions {
 export interface TextOrderFacts {
   readonly installed: TextOrder;
   readonly used: TextOrder;
-  /** Databases and collations whose indexes another version has made. */
-  readonly foreign: readonly string[];
+  /** Databases whose indexes another version has made. */
+  readonly foreign: readonly ForeignOrder[];
 }
 
 export interface SettingPending {

@@ -16,6 +16,7 @@ import {
 } from '@proxpanel/failover/promotion-blockers';
 import { mainOf } from '@proxpanel/failover/silence';
 import { whatWarnsAdmin } from '@proxpanel/failover/what-blocks';
+import { warnOfTextOrder } from '../parity/watch-text-order.ts';
 import type { PromotionContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -108,7 +109,7 @@ function promotionFacts(
   const end = lastMainsPosition(context);
   return {
     blockers: whatBlocksHere(context, 'emergency', ignoreLock),
-    risks: whatWarnsAdmin(view),
+    risks: [...whatWarnsAdmin(view), ...warnOfTextOrder(context, membership)],
     nodeStatus: membership.fence === null ? 'online' : 'fenced',
     standing: standingForDecision(context, membership),
     mainTakesWrites:

@@ -23,6 +23,7 @@ import { apiUrlAt, mayRunRepair } from '../ports/own-server.ts';
 import type { SettingPending } from '../ports/postgres-ports.ts';
 import { readActions } from './status-actions.ts';
 import { readChangeOfMain } from './status-failover.ts';
+import { noticeOfTextOrder } from '../parity/watch-text-order.ts';
 import { readIndicators } from './status-indicators.ts';
 import { readJoinProgress } from './status-join.ts';
 import { readNodes } from './status-nodes.ts';
@@ -85,7 +86,11 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
     reachable: await readReachable(context),
     operation,
     rehearsal: rows.rehearsal,
-    notices: [...noticeOfLowered(context.own.commands, lowered), ...readNotices(context, nodes)],
+    notices: [
+      ...noticeOfLowered(context.own.commands, lowered),
+      ...noticeOfTextOrder(context),
+      ...readNotices(context, nodes),
+    ],
     actions: readActions(context),
     promote: readPromote(context),
     ...change,

@@ -11,6 +11,7 @@ import { judgeOwnPromotion } from '../promotion/judge-promotion.ts';
 import { configuredRole, mainPeer } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { ownLag } from '../observing/observe-replication.ts';
+import { warnOfTextOrder } from '../parity/watch-text-order.ts';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
 
 type Promote = ClusterStatus['promote'];
@@ -43,14 +44,15 @@ function promoteOther(context: StatusContext): Promote {
   return planned(candidate?.node_id ?? null, candidate?.display_name ?? null, blockers, warnings);
 }
 
-function promoteSelfPlanned(context: StatusContext, { node_id: id, display_name: name }: Membership): Promote {
+function promoteSelfPlanned(context: StatusContext, membership: Membership): Promote {
   const blockers = whatBlocksHere(context, 'planned');
   const { seconds } = ownLag(context, context.memory.positions);
   const isLate = seconds !== null && seconds > WARN_LAG_SECONDS;
   const why = say('This server is {seconds} s behind: writes are shut until it has caught up.', {
     seconds: (seconds ?? 0).toFixed(0),
   });
-  return planned(id, name, blockers, isLate ? [{ code: 'lag_over_5_s', ...why }] : []);
+  const warnings = [...(isLate ? [{ code: 'lag_over_5_s', ...why }] : []), ...warnOfTextOrder(context, membership)];
+  return planned(membership.node_id, membership.display_name, blockers, warnings);
 }
 
 function planned(
@@ -129,6 +131,7 @@ const FIXES: Readonly<Record<string, Sentence>> = {
   fenced: say('Wait until it follows main again.'),
   diverged: say('Repair it first: open Repair on that server.'),
   unproved: say('It is compared with main as soon as main answers.'),
+  text_order_differs: say('After the promotion, the page shows the command that makes the indexes again.'),
   slot_inactive: say('Look at the slot of this server on main.'),
 };
 

@@ -16,5 +16,7 @@ test('the library of an index is told with its version, and an index of another 
 
   // So it is on a new main whose library is not the one with which the old main has made its indexes.
   await server.query(`UPDATE pg_collation SET collversion = '1' WHERE collname = 'und-x-icu'`);
-  expect((await readTextOrder(connections.cluster)).foreign).toEqual(['the collation und-x-icu']);
+  expect((await readTextOrder(connections.cluster)).foreign).toEqual([
+    { database: 'proxpanel', collations: ['"und-x-icu"'] },
+  ]);
 });

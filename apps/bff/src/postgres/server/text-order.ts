@@ -1,5 +1,6 @@
 /** Reads which libraries sort PostgreSQL's text, and which indexes another version of them has made. Works in recovery, too. */
 import type { TextOrderFacts } from '@proxpanel/cluster/ports/postgres-ports';
+import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 
@@ -8,11 +9,11 @@ import { onlyRow, type Session } from '../connections/session.ts';
  * on a secondary it is main's. It is null for an order that no library decides, such as "C".
  */
 const ORDERS = `
-  SELECT datname AS name, datlocprovider AS provider, datcollversion AS made_with,
+  SELECT datname AS database, NULL AS collation_name, datlocprovider AS provider, datcollversion AS made_with,
          pg_database_collation_actual_version(oid) AS actual
     FROM pg_database
    UNION ALL
-  SELECT 'the collation ' || collname, collprovider, collversion, pg_collation_actual_version(oid)
+  SELECT current_database(), oid::regcollation::text, collprovider, collversion, pg_collation_actual_version(oid)
     FROM pg_collation WHERE oid IN (SELECT unnest(indcollation) FROM pg_index)`;
 
 // Every collation of the C library has the same version. (musl, the C library of Alpine Linux, does not tell its version.) A
@@ -39,12 +40,12 @@ export async function readTextOrder(pool: DatabasePool): Promise<TextOrderFacts>
 }
 
 /**
- * Returns the names of databases and collations whose indexes another version of the library has made. Never returns any on musl:
+ * Returns the databases whose indexes another version of the library has made. Never returns any on musl:
  * PostgreSQL could not store there that the indexes were made again.
  */
-export async function readForeignOrders(session: Session): Promise<string[]> {
-  const rows = await session.query<{ name: string }>(
-    `SELECT name FROM (${ORDERS}) AS orders WHERE made_with <> actual`,
+export async function readForeignOrders(session: Session): Promise<ForeignOrder[]> {
+  return session.query<ForeignOrder>(
+    `SELECT database, array_remove(array_agg(collation_name), NULL) AS collations
+       FROM (${ORDERS}) AS orders WHERE made_with <> actual GROUP BY database ORDER BY database`,
   );
-  return rows.map(({ name }) => name);
 }
