@@ -12,9 +12,8 @@ test('the description holds every served row, with body, parameters and reply', 
   );
   expect(described.sort()).toEqual((Object.keys(endpoints) as EndpointName[]).sort());
 
-  const create = json.paths['/api/subscribers'].post;
-  expect(create.requestBody.content['application/json'].schema.properties.username.maxLength).toBe(64);
-  expect(create.responses['201'].content['application/json'].schema.properties.id.type).toBe('integer');
+  expect(json.components.schemas.CreateSubscriberBody.properties.username.maxLength).toBe(64);
+  expect(json.components.schemas.Subscriber.properties.id.type).toBe('integer');
   expect(json.paths['/api/cluster/nodes/{id}'].delete.parameters).toMatchObject([{ name: 'id', in: 'path' }]);
   expect(json.paths['/api/subscribers'].get.parameters.map(({ name }: { name: string }) => name)).toEqual([
     'search',
