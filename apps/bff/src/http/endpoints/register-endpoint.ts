@@ -9,6 +9,7 @@ import type { PeerAuthPort, VerifiedPeer } from '@proxpanel/cluster/ports/peer-p
 import { Fault } from '@proxpanel/contracts/fault';
 import { FORWARDED_HEADER } from '../../forwarded-header.ts';
 import type { ForwardedCall, Register, RegisterOptions } from './call.ts';
+import { compressReply, mayCompress } from './compress-reply.ts';
 import type { EndpointRegistry } from './endpoint-registry.ts';
 import { markAuthenticated } from '../connections/connections.ts';
 import { RawReply, StreamReply } from './raw-reply.ts';
@@ -67,11 +68,15 @@ export function createRegistrar(router: Router, registry: EndpointRegistry, deps
     // TypeScript has already checked these types in the call of `register`. The code below handles all endpoints in the same
     // way.
     const work = handler as unknown as (call: unknown) => Promise<unknown>;
+    const compresses = mayCompress(endpoint);
     router[verbs[endpoint.method]](endpoint.path, async (request, response) => {
       const admitted = await admit(name, endpoint, request, response, deps);
       const reply = await answer({ name, endpoint, work, options }, admitted, { request, response }, deps);
       if (reply instanceof StreamReply) await sendStream(response, reply);
-      else await sendReply(response, reply, endpoint.successStatus ?? 200, deps.peerAuth);
+      else {
+        const sent = compresses ? compressReply(reply, request) : reply;
+        await sendReply(response, sent, endpoint.successStatus ?? 200, deps.peerAuth);
+      }
     });
   };
 }
