@@ -13,7 +13,7 @@ export function readIndicators(context: StatusContext, nodes: readonly StatusNod
   const ageOf = (atMs: number | null): number | null => (atMs === null ? null : Math.max(0, nowMs - atMs));
   const age = (at: string | null): number | null => ageOf(at === null ? null : Date.parse(at));
   return nodes
-    .filter((node) => !node.is_main && node.status !== 'removed')
+    .filter((node) => !node.is_main && node.status !== 'removed' && !awaitsCopy(context, node))
     .flatMap((node) =>
       readinessIndicators({
         lateAfterMs: context.nodeFile.get().membership?.settings.late_after_ms ?? 0,
@@ -28,6 +28,13 @@ export function readIndicators(context: StatusContext, nodes: readonly StatusNod
         secondaryVersion: knownVersion(node),
       }).map((indicator): Indicator => ({ ...indicator, node_id: node.id })),
     );
+}
+
+/** A server without a whole copy cannot take over at all. Its checks would only call faults what a join is like. */
+function awaitsCopy({ memory, nodeFile }: StatusContext, node: StatusNode): boolean {
+  if (node.status !== 'syncing') return node.status === 'joining';
+  if (node.is_self) return nodeFile.get().join_script?.finished === false;
+  return node.clone !== null || memory.heartbeats.get(node.id)?.cloning === true;
 }
 
 function inRecovery(context: StatusContext, node: StatusNode): boolean | null {
