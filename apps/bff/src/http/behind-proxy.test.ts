@@ -1,5 +1,6 @@
 /** What the panel believes of a proxy in front of it (docs/load-balancers.md#behind-a-proxy). */
 import { expect, test } from 'vitest';
+import { RawReply } from './endpoints/raw-reply.ts';
 import { PASSWORDS, startTestApp } from './testing/test-app.ts';
 
 const signIn = async (trustedProxies: string[]) => {
@@ -27,4 +28,14 @@ test('what another caller says of itself does not count', async () => {
   for (let guesses = 0; guesses < 10; guesses += 1) await from(`203.0.113.${String(guesses)}`, 'guess');
   const answer = await from('203.0.113.20', PASSWORDS.admin);
   expect([answer.status, answer.headers.get('strict-transport-security')]).toEqual([429, null]);
+});
+
+test('what a proxy says counts only if it is an address, because it may be written into pg_hba.conf', async () => {
+  const { app, ask } = await startTestApp({ trustedProxies: ['127.0.0.0/8'] });
+  app.register('peerStatus', ({ remoteAddress }) => Promise.resolve(RawReply.json(remoteAddress)));
+  const seenFor = async (said: string): Promise<unknown> =>
+    (await ask('GET', '/api/cluster/peer-status', { headers: { 'x-cluster-token': 'good', 'x-forwarded-for': said } }))
+      .json;
+  const said = ['::ffff:203.0.113.1', '2001:db8::1', '203.0.113.1:4711', 'unknown'];
+  expect(await Promise.all(said.map(seenFor))).toEqual(['203.0.113.1', '2001:db8::1', '127.0.0.1', '127.0.0.1']);
 });

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { WalPositions } from '../ports/postgres-ports.ts';
-import { measureClones } from './observe-replication.ts';
+import { cloneOf, measureClones } from './observe-replication.ts';
+import { membershipOf, peerOf } from '../testing/node-file.ts';
+import { mainsPositions } from '../testing/seen-cluster.ts';
 import type { CloneSample } from './context.ts';
 
 function clone(streamed: number, total: number | null = 1_000): WalPositions['clones'][number] {
@@ -45,4 +47,14 @@ test('two clients at once are told apart, and a finished one is forgotten', () =
   );
   expect(second.clones.map((one) => one.bytes_per_s)).toEqual([100, 200]);
   expect(measureClones({ clones: [], askedMs: 5_000 }, second.samples).samples).toEqual([]);
+});
+
+test.each([
+  ['behind a proxy, PostgreSQL sees the address that the member says', '127.0.0.1', '10.0.0.2'],
+  ['behind NAT, it sees the one that the panel sees', '198.51.100.7', '198.51.100.7'],
+])('a clone belongs to its member: %s', (_case, seen, clientAddress) => {
+  const peer = peerOf(2, { address: '10.0.0.2', seen_address: seen, status: 'syncing' });
+  const membership = membershipOf({ node_id: 1, peers: [peerOf(1), peer] });
+  const { clones } = measureClones({ clones: [{ ...clone(400), clientAddress }], askedMs: 0 }, []);
+  expect(cloneOf(mainsPositions({ clones }), peer, membership)).toMatchObject({ streamed_bytes: 400 });
 });

@@ -130,9 +130,10 @@ export function cloneOf(
 ): CloneProgress | null {
   const clones = positions?.clones ?? [];
   if (peer === null || clones.length === 0) return null;
-  const address = peer.seen_address ?? peer.address;
-  const sharers = otherPeers(membership).filter((other) => (other.seen_address ?? other.address) === address);
-  const fromThere = clones.filter((clone) => clone.clientAddress === address);
+  // Behind a proxy, only PostgreSQL sees the address that the member says. Behind NAT, it sees the same one as the panel.
+  const isAt = (member: Peer, at: string | null): boolean => at === member.address || at === member.seen_address;
+  const fromThere = clones.filter((clone) => isAt(peer, clone.clientAddress));
+  const sharers = otherPeers(membership).filter((other) => fromThere.some((clone) => isAt(other, clone.clientAddress)));
   const waiting = sharers.filter((other) => other.status === 'joining' || other.status === 'syncing');
   const sole = waiting.length === 1 && waiting[0]?.node_id === peer.node_id;
   const clone = fromThere.length === 1 && (sharers.length === 1 || sole) ? fromThere[0] : undefined;

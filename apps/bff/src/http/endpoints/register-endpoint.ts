@@ -2,6 +2,7 @@
  * Turns rows of the endpoint table into routes (docs/decisions.md#one-endpoint-table). The row says who may call, what the
  * input looks like, which server answers, and what form the reply has.
  */
+import { isIP } from 'node:net';
 import type { Endpoint } from '@proxpanel/contracts/endpoint';
 import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
 import type { Request, Response, Router } from 'express';
@@ -224,8 +225,10 @@ function mediaTypeOf(request: Request): string | null {
   return declared === undefined || declared === '' ? null : declared;
 }
 
-function remoteAddressOf(request: Request): string {
-  return (request.ip ?? '').replace(/^::ffff:(?=\d+\.)/, '');
+/** A proxy may send any text, for example an address with a port. Then the proxy's own address counts. */
+function remoteAddressOf({ ip = '', socket }: Request): string {
+  const own = socket.remoteAddress ?? '';
+  return (ip === own || isIP(ip) !== 0 ? ip : own).replace(/^::ffff:(?=\d+\.)/, '');
 }
 
 function signalOf(response: Response): AbortSignal {
