@@ -164,14 +164,14 @@ test('a body without an end is refused once it is too long, and its connection i
   send();
   const [reply] = await response;
   expect([reply.statusCode, await json(reply)]).toMatchObject([413, { code: 'BODY_TOO_LARGE' }]);
-  expect(sentBytes).toBeGreaterThan(5 * 1024 ** 2);
+  expect(sentBytes).toBeGreaterThan(5_000_000);
   await closed.promise;
   expect(await readdir(directory)).toEqual([]);
 });
 
 test('one byte over the limit is too large, and the limit itself is not', async () => {
   const { testApp, token } = await start();
-  const limit = 5 * 1024 ** 2;
+  const limit = 5_000_000;
   const padded = (bytes: number) => Buffer.concat([png, Buffer.alloc(bytes - png.length)]);
   expect((await put(testApp, token, padded(limit))).status).toBe(200);
   expect((await put(testApp, token, padded(limit + 1))).status).toBe(413);
