@@ -153,7 +153,7 @@ create_variables() {
   fi
   install -m 0600 /dev/stdin "$ENV_FILE.new" <<VARIABLES
 DATABASE_URL=postgresql://proxpanel:$DATABASE_PASSWORD@127.0.0.1:$PORT/proxpanel
-REDIS_URL=redis://:$REDIS_PASSWORD@127.0.0.1:6379
+REDIS_URL=redis://default:$REDIS_PASSWORD@127.0.0.1:6379
 NODE_ADDRESS=$ADDRESS
 PANEL_ENCRYPTION_KEY=$ENCRYPTION_KEY
 UPLOADS_DIR=/var/lib/proxpanel/uploads

@@ -86,7 +86,8 @@ SQL
 }
 
 configure_redis() {
-  REDIS_PASSWORD=$(known REDIS_URL | sed -n 's|^redis://:\([0-9A-Za-z]*\)@.*|\1|p')
+  # Older versions wrote the URL without the user's name.
+  REDIS_PASSWORD=$(known REDIS_URL | sed -n 's|^redis://\(default\)\{0,1\}:\([0-9A-Za-z]*\)@.*|\2|p')
   # A Redis that has a password does not answer this.
   if [[ -n $REDIS_PASSWORD && $(redis-cli ping) != PONG ]]; then return; fi
   REDIS_PASSWORD=${REDIS_PASSWORD:-$(sed -n 's/^requirepass "\{0,1\}\([^" ]*\).*/\1/p' $REDIS_FILE)}

@@ -200,7 +200,7 @@ test('a planned change between two versions works after a warning; the old main 
   await secondary.check([...promote, '--confirm', await hostNameOf(secondary)], { timeoutMs: SETUP_LIMIT_MS });
   await waitUntilItFollows(main);
   expect((await main.check(['systemctl', 'is-active', 'postgresql@15-main'])).trim()).toBe('active');
-  const readPassword = String.raw`sed -n 's|^REDIS_URL=redis://:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env`;
+  const readPassword = String.raw`sed -n 's|^REDIS_URL=redis://default:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env`;
   const info = ['bash', '-c', `REDISCLI_AUTH=$(${readPassword}) redis-cli info replication`];
   await waitFor(() => main.check(info), {
     ...{ describe: "main's old Redis to follow", until: (text: string) => text.includes('master_link_status:up') },

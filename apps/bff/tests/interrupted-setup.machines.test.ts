@@ -83,7 +83,7 @@ test('main: PostgreSQL, Redis and the panel run with their settings, and the pas
   const { said, kills } = await setUpInPieces(main, main.host.address);
   expect(kills).toBeGreaterThan(5);
   expect(await askPostgres(main, 'SHOW listen_addresses')).toBe('*');
-  const redis = String.raw`REDISCLI_AUTH=$(sed -n 's|^REDIS_URL=redis://:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env) redis-cli`;
+  const redis = String.raw`REDISCLI_AUTH=$(sed -n 's|^REDIS_URL=redis://default:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env) redis-cli`;
   expect(await bash(main, `${redis} CONFIG GET appendonly`)).toContain('yes');
   password = [...said.matchAll(/as admin with the password (\w+)/g)].at(-1)?.[1] ?? '';
   await new PanelClient(`http://${main.host.managementAddress}`, password).signIn();

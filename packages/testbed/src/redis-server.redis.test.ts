@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { Redis } from 'ioredis';
 import { expect, test } from 'vitest';
+import { run } from './command.ts';
 import { listProcesses, commandLineOf } from './processes.ts';
 import { startRedis } from './redis-server.ts';
 import { waitFor } from './wait-for.ts';
@@ -22,6 +23,8 @@ test('it asks for its password, which no argument shows', async () => {
   known.disconnect();
   const showing = listProcesses().filter(({ pid }) => commandLineOf(pid)?.includes(redis.password));
   expect(showing).toEqual([]);
+  // `npm start` prints this URL for a person. redis-cli takes an empty name before the password for a user without a name.
+  expect((await run(['redis-cli', '-u', redis.url(), 'ping'])).stdout).toContain('PONG');
 });
 
 test('CONFIG REWRITE lasts over a restart', async () => {

@@ -69,7 +69,7 @@ export class RedisServer {
 
   /** Returns the connection URL. `host` is the address that the caller can reach. Default: the address for other servers. */
   url(host = this.host): string {
-    return `redis://:${encodeURIComponent(this.password)}@${host}:${this.port}`;
+    return `redis://default:${encodeURIComponent(this.password)}@${host}:${this.port}`;
   }
 
   /**

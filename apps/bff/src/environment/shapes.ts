@@ -120,7 +120,7 @@ export const redisUrl = z
   .string()
   .refine(
     (value) => /^rediss?:\/\//.test(value) && URL.canParse(value) && new URL(value).hostname !== '',
-    'must be a Redis URL like redis://:password@host:6379',
+    'must be a Redis URL like redis://default:password@host:6379',
   );
 
 /** The port of a URL that `postgresUrl` has accepted. */
