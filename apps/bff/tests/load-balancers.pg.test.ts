@@ -5,6 +5,7 @@
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { AuditEntry } from '@proxpanel/contracts/records';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -120,6 +121,18 @@ async function signInFrom(localAddress: string, { url }: Balancer, password: str
   response.resume();
   return response.statusCode ?? 0;
 }
+
+test('behind a balancer, the audit log has the address of each caller, also of callers at the same time', async () => {
+  const panel = await new PanelClient(haproxy.url, pair.one.adminPassword).signIn();
+  const addresses = Array.from({ length: 20 }, (_, index) => `127.0.9.${String(index + 1)}`);
+  const headers = { 'x-forwarded-for': '203.0.113.66' };
+  const add = (localAddress: string) =>
+    panel.post('/api/subscribers', { username: localAddress }, { localAddress, headers });
+  await Promise.all(addresses.map((address) => panel.expectOk(add(address))));
+  const { rows } = await panel.expectOk(panel.get<{ rows: AuditEntry[] }>('/api/audit-log?limit=20'));
+  expect(rows.map(({ address }) => address)).toEqual(rows.map(({ changes }) => changes['username']));
+  expect(rows.map(({ address }) => address).toSorted()).toEqual(addresses.toSorted());
+});
 
 test('behind a balancer, wrong passwords keep out only the address that they come from', async () => {
   for (const [index, balancer] of [haproxy, nginx].entries()) {

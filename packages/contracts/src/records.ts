@@ -22,6 +22,8 @@ export const auditEntrySchema = z.object({
   id: z.int(),
   at: timestampSchema,
   actor: z.string(),
+  /** From where the person or the program called. null: on the server itself, or an older panel has written the row. */
+  address: z.string().nullable().default(null),
   action: z.string(),
   entity: z.string(),
   entity_id: z.string(),

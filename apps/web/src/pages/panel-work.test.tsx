@@ -156,6 +156,7 @@ test('the audit log says who did what, in words, page by page', async () => {
       .getAllByRole('listitem')
       .map((item) => item.textContent),
   ).toEqual(['Note: nothing → “pays in cash”', 'Password: changed']);
+  expect(screen.getByRole('cell', { name: /^admin ?203\.0\.113\.7$/ })).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Next' }));
   expect(await screen.findByRole('cell', { name: 'Create bandwidth rule 7' })).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Next' })).toHaveProperty('disabled', true);

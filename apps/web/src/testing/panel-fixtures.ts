@@ -165,6 +165,7 @@ export function auditEntry(changes: Partial<AuditEntry> = {}): AuditEntry {
     id: 100,
     at: agoIso(60_000),
     actor: 'admin',
+    address: '203.0.113.7',
     action: 'change',
     entity: 'subscriber',
     entity_id: '1',

@@ -8,6 +8,7 @@ import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
 import type { Request, Response, Router } from 'express';
 import type { PeerAuthPort, VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
+import { callerAddress } from '../../caller-address.ts';
 import { FORWARDED_HEADER } from '../../forwarded-header.ts';
 import type { ForwardedCall, Register, RegisterOptions } from './call.ts';
 import { compressReply, mayCompress } from './compress-reply.ts';
@@ -115,19 +116,24 @@ async function answer(
   }
   request.body = body;
   for (const middleware of route.options.before ?? []) await runMiddleware(middleware, request, response);
-  const result = await route.work({
+  const remoteAddress = remoteAddressOf(request);
+  const call = {
     ...caller,
     body,
     mediaType: mediaTypeOf(request),
     query,
     wasForwarded: request.headers[FORWARDED_HEADER] !== undefined,
     params: request.params,
-    remoteAddress: remoteAddressOf(request),
+    remoteAddress,
     userAgent: request.get('user-agent') ?? '',
     calledUrl: `${request.protocol}://${request.headers.host ?? ''}`,
     isHttps: request.secure,
     signal,
-  });
+  };
+  // Only changes get a row in the audit log.
+  const result = await (endpoint.method === 'GET'
+    ? route.work(call)
+    : callerAddress.run(remoteAddress, route.work, call));
   return result instanceof RawReply || result instanceof StreamReply ? result : RawReply.json(result);
 }
 

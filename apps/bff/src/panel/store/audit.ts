@@ -2,9 +2,10 @@
  * Functions for all changes of the panel's rows. Each change writes a row of the audit log in the same transaction. It also
  * checks that nobody else has changed the row since the caller read it.
  */
-import type { Transaction } from 'kysely';
+import { sql, type Transaction } from 'kysely';
 import pg from 'pg';
 import { Fault, type ErrorCode } from '@proxpanel/contracts/fault';
+import { callerAddress } from '../../caller-address.ts';
 import type { DatabasePool } from '../../postgres/connections/pool.ts';
 import type { Tables } from '../../postgres/connections/tables.ts';
 import type { AuditedAct, AuditTrail } from '../ports.ts';
@@ -20,11 +21,16 @@ export async function withAuditRow<Result>(
   panel: DatabasePool,
   work: (db: Changing, audit: (act: AuditedAct) => Promise<void>) => Promise<Result>,
 ): Promise<Result> {
+  const address = callerAddress.getStore();
   let committing = false;
   const run = async (db: Changing): Promise<Result> => {
     const result = await work(db, async ({ actor, action, entity, entityId, changes }) => {
       const values = { actor, action, entity, entity_id: String(entityId), changes: JSON.stringify(changes) };
-      await db.insertInto('audit_log').values(values).execute();
+      const from = address !== undefined && (await hasAddresses(db)) ? { address } : {};
+      await db
+        .insertInto('audit_log')
+        .values({ ...values, ...from })
+        .execute();
     });
     committing = true;
     return result;
@@ -35,6 +41,12 @@ export async function withAuditRow<Result>(
     if (committing && error instanceof Fault && error.code === 'DATABASE_DOWN') throw outcomeUnknown(error);
     throw error;
   }
+}
+
+/** A server that takes over from an older panel takes writes a moment before it has added this column. They must not fail. */
+async function hasAddresses(db: Changing): Promise<boolean> {
+  const column = sql`SELECT FROM pg_attribute WHERE attrelid = 'audit_log'::regclass AND attname = 'address'`;
+  return (await column.execute(db)).rows.length > 0;
 }
 
 /**

@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { auditPageReplySchema, invoiceSchema, transactionSchema, type PageQuery } from '@proxpanel/contracts/records';
 import type { RecordStore } from '../ports.ts';
+import { callerAddress } from '../../caller-address.ts';
+import { createAuditTrail } from './audit.ts';
 import { createRecordStore } from './records.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import { createResellerStore, createUserStore } from './users.ts';
@@ -140,4 +142,19 @@ test('pages go on where they were, newest first, whatever is written between the
     code: 'INVALID_REQUEST',
     details: { field: 'cursor' },
   });
+});
+
+test('a change is saved also while the audit log is that of an older panel, without addresses', async () => {
+  const act = { actor: 'admin', action: 'upload', entity: 'picture', entityId: 'logo', changes: {} };
+  const trail = createAuditTrail(database.panel);
+  const change = () => callerAddress.run('203.0.113.7', () => trail.around(act, () => Promise.resolve()));
+  await database.server.query('ALTER TABLE audit_log DROP COLUMN address');
+  await change();
+  await database.server.query('ALTER TABLE audit_log ADD COLUMN address text');
+  await change();
+  const { rows } = await records.listAudit({ limit: 2 });
+  expect(rows.map(({ entity, address }) => [entity, address])).toEqual([
+    ['picture', '203.0.113.7'],
+    ['picture', null],
+  ]);
 });

@@ -239,4 +239,16 @@ export const migrations: Readonly<Record<string, Migration>> = {
       await runStatements(db, ...RADIUS_WRITES, ...RADIUS_SERVICE_WRITES);
     },
   },
+  '0013_audit_address': {
+    up: (db) =>
+      runStatements(
+        db,
+        'ALTER TABLE audit_log ADD COLUMN IF NOT EXISTS address text',
+        `CREATE OR REPLACE FUNCTION panel_audit(action text, entity text, id integer, changes jsonb) RETURNS void
+           LANGUAGE sql SET search_path = public, pg_temp AS $$
+           INSERT INTO audit_log (actor, address, action, entity, entity_id, changes)
+           VALUES (session_user || ' (SQL)', host(inet_client_addr()), action, entity, id, changes)
+         $$`,
+      ),
+  },
 };

@@ -99,6 +99,8 @@ test('rows in radcheck and radusergroup make, change and shut a subscriber of th
 
   const audit = await database.newAudit();
   expect(audit[0]).toMatchObject({ actor: 'billing (SQL)', action: 'create', entity: 'subscriber' });
+  const addresses = `SELECT DISTINCT address FROM audit_log WHERE actor = 'billing (SQL)'`;
+  expect(await database.server.query(addresses)).toEqual([{ address: '127.0.0.1' }]);
   expect(JSON.stringify(audit)).not.toMatch(/first|cond/);
 });
 

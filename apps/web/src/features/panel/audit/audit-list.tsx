@@ -23,7 +23,22 @@ const columns = (): readonly Column<AuditEntry>[] => [
       </time>
     ),
   },
-  { key: 'actor', title: t`Who`, cell: ({ actor }) => <bdi className="break-all">{actorText(actor)}</bdi> },
+  {
+    key: 'actor',
+    title: t`Who`,
+    cell: ({ actor, address }) => (
+      <>
+        <bdi className="break-all">{actorText(actor)}</bdi>
+        {address === null ? null : (
+          <div className="text-sm text-muted">
+            <bdi dir="ltr" className="break-all">
+              {address}
+            </bdi>
+          </div>
+        )}
+      </>
+    ),
+  },
   {
     key: 'what',
     title: t`What`,
@@ -50,7 +65,7 @@ function Changes({ changes }: Pick<AuditEntry, 'changes'>) {
   );
 }
 
-/** Shows the audit log: who did what, newest first. */
+/** Shows the audit log: who did what and from where, newest first. */
 export function AuditList() {
   const [limit, setLimit] = useState<number>(50);
   const pages = useCursorPages(`audit ${String(limit)}`);
