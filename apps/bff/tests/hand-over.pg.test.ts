@@ -2,13 +2,16 @@
  * Main's PostgreSQL dies while its panel lives. Main permits the promotion at once (the grant), and the secondary takes over
  * by itself (docs/safety.md#database-down).
  */
+import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/judge';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import { findPostmaster } from '@proxpanel/testbed/postmaster';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { readNodeFile } from './support/panel-status.ts';
+import { paste } from './support/command-line.ts';
+import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf } from './support/promotions.ts';
-import { makePair, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { makePair, panelOf, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 
@@ -17,6 +20,40 @@ beforeAll(async () => {
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
+
+test('a slow restart by the command of the page leaves main main, and gives it no variable of root', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  const panel = panelOf(pair, main);
+  const term = readNodeFile(main).membership?.term;
+  await main.postgres.query('ALTER SYSTEM SET max_files_per_process = 900');
+  await main.postgres.query('SELECT pg_reload_conf()');
+  const { database } = await waitForStatus(panel, 'the restart', (now) => now.database.restart_command !== null);
+  // PostgreSQL's stop waits for this process. So the restart lasts until main has decided what it does about it.
+  const [slow] = await main.postgres.query<{ pid: number }>(
+    "SELECT pid FROM pg_stat_activity WHERE backend_type = 'background writer'",
+  );
+  if (slow === undefined) throw new Error('PostgreSQL has no background writer.');
+  process.kill(slow.pid, 'SIGSTOP');
+  const pasted = paste(main, database.restart_command ?? 'false', { PGPASSWORD: 'of root' });
+  try {
+    await waitFor(() => main.bff.readLog(), {
+      describe: 'main to decide about its PostgreSQL, which is down',
+      deadlineMs: 60_000,
+      until: (log) => /"rules":\[2[67]\b/.test(log),
+    });
+  } finally {
+    process.kill(slow.pid, 'SIGCONT');
+  }
+  const { exitCode, stderr } = await pasted;
+  expect(exitCode, stderr).toBe(0);
+  expect((await waitUntilSettled(pair)).main.name).toBe(main.name);
+  expect(readNodeFile(secondary).membership).toMatchObject({ term, last_failover: null });
+  const after = await readStatus(panel);
+  expect(after.database.pending_restart).toEqual([]);
+  expect(after.events.map(({ type }) => type)).toEqual(expect.arrayContaining(['hold_set', 'hold_ended']));
+  const pid = findPostmaster(main.postgres.dataDirectory)?.pid;
+  expect(readFileSync(`/proc/${String(pid)}/environ`, 'utf8')).not.toContain('PGPASSWORD');
+});
 
 test('safety.md#database-down: main writes the grant and hands over, and comes back as a standby', async () => {
   const before = await waitUntilSettled(pair);

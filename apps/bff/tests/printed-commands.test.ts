@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandsOfMember, hostCommands } from '@proxpanel/cluster/ports/host-commands';
-import { panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
+import { panelCommand, restartUnderHold, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
 import { readRepository, repositoryRoot } from '@proxpanel/config/tidy/repository-files.ts';
 import { installedBy, PACKAGED_PROGRAMS } from '../src/installed-by.ts';
 import { printedCommands } from './support/printed-commands.ts';
@@ -74,6 +74,10 @@ test('without-the-panel.md has the same commands', () => {
       expect(page).toContain(`\`${command}\``);
     }
   }
+});
+
+test("failover.md has the command that restarts main's PostgreSQL", () => {
+  expect(textOf('docs/failover.md')).toContain(`\`${restartUnderHold(commandsOf('debian'))}\``);
 });
 
 /** Returns the part of each match that is in brackets, each one once. */

@@ -1,5 +1,6 @@
 /** `proxpanel-cluster hold`: suspends automatic failover for a while, or ends the hold. */
 import { Fault } from '@proxpanel/contracts/fault';
+import { endHoldAfterRestart, holdBeforeRestart } from './hold-for-restart.ts';
 import type { OpenPanel } from './panel.ts';
 import type { Terminal } from './terminal.ts';
 
@@ -7,6 +8,8 @@ export interface HoldOptions {
   readonly for?: string;
   readonly reason?: string;
   readonly end?: boolean;
+  readonly beforeRestart?: boolean;
+  readonly afterRestart?: boolean;
 }
 
 /**
@@ -14,6 +17,13 @@ export interface HoldOptions {
  * refuses.
  */
 export async function runHold(panel: OpenPanel, terminal: Terminal, options: HoldOptions): Promise<void> {
+  if (options.beforeRestart === true || options.afterRestart === true) {
+    if (Object.keys(options).length > 1) {
+      throw new Fault('INVALID_REQUEST', '--before-restart and --after-restart take no other option.');
+    }
+    await (options.beforeRestart === true ? holdBeforeRestart : endHoldAfterRestart)(panel, terminal);
+    return;
+  }
   if (options.end === true) {
     const { hold } = await panel.api.call('endHold');
     terminal.say(

@@ -67,3 +67,12 @@ export function sqlCommand({ psql }: Pick<HostCommands, 'psql'>, ...statements: 
 export function panelCommand({ in_panel: inPanel }: Pick<HostCommands, 'in_panel'>, words: string): string {
   return `${inPanel}proxpanel-cluster ${words}`;
 }
+
+/**
+ * Returns the command that restarts the PostgreSQL of a main that has a secondary. Without the hold, main would give its role
+ * away if the restart took longer than `db_down_after_ms` (docs/failover.md#restarting-mains-postgresql).
+ */
+export function restartUnderHold(commands: HostCommands): string {
+  const before = panelCommand(commands, 'hold --before-restart');
+  return `${before} && ${commands.restart_postgres} && ${panelCommand(commands, 'hold --after-restart')}`;
+}

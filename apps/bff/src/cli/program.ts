@@ -106,6 +106,8 @@ program
   .option('--for <time>', 'such as 30m, 2h, 1d; at most 7 days')
   .option('--reason <text>', 'why')
   .option('--end', 'end the hold')
+  .option('--before-restart', "hold for a restart of main's PostgreSQL, for 15 minutes")
+  .option('--after-restart', 'wait until PostgreSQL is back, then end that hold')
   .action((options: HoldOptions) => withPanel('hold', (panel) => runHold(panel, terminal, options)));
 
 program

@@ -1,6 +1,7 @@
 /** Runs `proxpanel-cluster` on a test server, as root would type it on the host. */
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { quoted } from '@proxpanel/contracts/host-commands';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import type { CommandResult } from '@proxpanel/testbed/command';
 import type { Daemon } from '@proxpanel/testbed/daemon';
@@ -31,4 +32,19 @@ export async function cli(server: TestServer, ...words: string[]): Promise<Comma
 /** Starts the command and returns at once, so that a test can kill it before its end. */
 export function startCli(server: TestServer, ...words: string[]): Promise<Daemon> {
   return server.startProgram(commandOn(server, words), join(server.directory, 'cli.log'));
+}
+
+/** Runs a command of the page in a shell of root, in which `proxpanel-cluster` is the one of this server. */
+export function paste(
+  server: TestServer,
+  command: string,
+  variables: Readonly<Record<string, string>> = {},
+): Promise<CommandResult> {
+  const programs = join(server.directory, 'programs');
+  mkdirSync(programs, { recursive: true });
+  const program = `#!/bin/sh\nexec ${commandOn(server, []).map(quoted).join(' ')} "$@"\n`;
+  writeFileSync(join(programs, 'proxpanel-cluster'), program, { mode: 0o755 });
+  // The test's servers have their sockets in directories of their own.
+  const environment = { PATH: `${programs}:/usr/sbin:/usr/bin:/sbin:/bin`, PGHOST: server.postgres.socketDirectory };
+  return server.run(['bash', '-c', command], { environment: { ...environment, ...variables }, timeoutMs: 110_000 });
 }

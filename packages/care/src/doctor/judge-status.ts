@@ -101,7 +101,7 @@ const parityTopics = {
 
 const parityFixes = {
   uploads: 'They are copied within a minute; the log of the panel says why if not.',
-  environment: 'Copy the value to the other server, and restart the panel there.',
+  environment: 'Copy the value to the other server, and restart the panel there. On main, set a hold first.',
   certificate: 'Renew it on the server that the line names.',
   clock: 'timedatectl set-ntp true, on both',
   panel_version: 'Update the older server.',

@@ -4,6 +4,7 @@
  */
 import type { Rehearsal } from '@proxpanel/contracts/change-of-main';
 import type { ClusterEvent } from '@proxpanel/contracts/events';
+import { restartUnderHold } from '@proxpanel/contracts/host-commands';
 import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { describeEffectiveRole } from '@proxpanel/failover/effective-role';
@@ -17,6 +18,7 @@ import { readCurrentOperation } from './read-change.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { readLastBackup } from '../state/record-backup.ts';
 import { reasonOf } from '../state/change-membership.ts';
+import { configuredRole, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { apiUrlAt, mayRunRepair } from '../ports/own-server.ts';
@@ -158,7 +160,7 @@ function readServices(
   const view = context.database.view();
   const redis = context.redis.view();
   const roles = context.roles.view();
-  const { restart_postgres: restart } = context.own.commands;
+  const restart = restartCommand(context);
   return {
     database: {
       state: view.state,
@@ -171,6 +173,13 @@ function readServices(
     redis: { state: redis.state, link_up: redis.linkUp, ...inTurn(redis) },
     writes: { allowed: roles.writesAllowed && view.state === 'writable', ...inTurn(roles) },
   };
+}
+
+/** A main without a secondary needs no hold: no server could take over. */
+function restartCommand({ nodeFile, own: { commands } }: StatusContext): string {
+  const { membership } = nodeFile.get();
+  const isMain = membership?.is_active === true && configuredRole(membership) === 'main';
+  return isMain && otherPeers(membership).length > 0 ? restartUnderHold(commands) : commands.restart_postgres;
 }
 
 async function pendingRestart(context: StatusContext): Promise<readonly SettingPending[]> {
