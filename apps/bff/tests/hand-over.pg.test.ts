@@ -8,7 +8,7 @@ import { findOverlap } from '@proxpanel/testbed/ha/judge';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { findPostmaster } from '@proxpanel/testbed/postmaster';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { paste } from './support/command-line.ts';
+import { cli, paste } from './support/command-line.ts';
 import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf } from './support/promotions.ts';
 import { makePair, panelOf, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
@@ -82,4 +82,15 @@ test('safety.md#database-down: main writes the grant and hands over, and comes b
   expect(await eventTypesOf(before.secondary)).toContain('failover_completed');
   await before.main.postgres.start();
   expect(await before.main.postgres.isInRecovery()).toBe(true);
+});
+
+test('while the failover blocks the next one, `status` does not end with 0, and the doctor warns', async () => {
+  const { main } = await waitUntilSettled(pair);
+  await waitForStatus(panelOf(pair, main), 'only the failover to be left', ({ verdict, nodes, indicators }) => {
+    const isWell = nodes.every(({ status }) => status === 'online') && indicators.every(({ ok }) => ok !== false);
+    return isWell && verdict.code === 'failover_unseen';
+  });
+  const { exitCode, stdout } = await cli(main, 'status');
+  expect(exitCode, stdout).toBe(1);
+  expect((await cli(main, 'doctor')).stdout).toMatch(/^WARNING verdict /m);
 });

@@ -44,6 +44,22 @@ test('if only the verdict asks for something, the next step says what, and where
   expect(next({ code: 'cloning', level: 'changing', act: null })).toBe('Wait, and ask again.');
 });
 
+test.each([
+  ['protected', 0],
+  ['by_hand', 0],
+  ['unprotected', 0],
+  ['at_risk', 1],
+  ['changing', 1],
+  ['no_news', 1],
+  ['act_now', 2],
+] as const)('a verdict that is %s ends with %i, as the headline and under "also"', (level, exitCode) => {
+  const { verdict } = wellMain();
+  for (const changes of [{ level }, { also: [{ ...verdict, level }] }]) {
+    const judged = judgeStatus(on(wellMain({ verdict: { ...verdict, ...changes } })));
+    expect([judged.exitCode, judged.next === 'Nothing.']).toEqual([exitCode, exitCode === 0]);
+  }
+});
+
 test('a main that waits read-only is 2, and is told by which command it goes on', () => {
   const { database, actions } = wellMain();
   const waiting = wellMain({

@@ -1,6 +1,8 @@
 /** Tells an admin whether all is well, and what to do next. A pure function. */
 import { panelCommand } from '@proxpanel/contracts/host-commands';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { Finding } from '@proxpanel/contracts/verdict';
+import { worstOf } from '@proxpanel/contracts/verdict-levels';
 
 export interface StatusFacts {
   readonly status: ClusterStatus;
@@ -13,7 +15,7 @@ export interface StatusFacts {
 }
 
 export interface StatusJudgement {
-  /** 0: all is well. 1: something is not well. 2: this server knows no main that takes writes. */
+  /** 0: all is well. 1: something is not well. 2: act now, or this server knows no main that takes writes. */
   readonly exitCode: 0 | 1 | 2;
   /** The problems, one sentence for each. */
   readonly faults: readonly string[];
@@ -24,7 +26,14 @@ export interface StatusJudgement {
 export function judgeStatus(facts: StatusFacts): StatusJudgement {
   const faults = faultsOf(facts);
   const writable = isSomebodyWritable(facts);
-  return { exitCode: writable ? (faults.length === 0 ? 0 : 1) : 2, faults, next: nextStep(facts, writable, faults) };
+  return { exitCode: writable ? exitCodeOf(facts, faults) : 2, faults, next: nextStep(facts, writable, faults) };
+}
+
+/** The verdict decides. A fault that it does not know, such as a full disk, makes a 1 out of its 0. */
+function exitCodeOf({ status, panelRuns }: StatusFacts, faults: readonly string[]): StatusJudgement['exitCode'] {
+  // A stopped panel has no verdict.
+  const exitCode = panelRuns ? worstOf<Finding>(status.verdict).exitCode : 1;
+  return exitCode === 0 && faults.length > 0 ? 1 : exitCode;
 }
 
 function isSomebodyWritable({ status, mainTakesWrites }: StatusFacts): boolean {
@@ -72,7 +81,8 @@ function nextStep(facts: StatusFacts, writable: boolean, faults: readonly string
 
 /** Everything works here. So only the verdict may still ask for something, such as the list after a failover. */
 function verdictsNext({ verdict, server }: ClusterStatus): string {
-  const { act, level, params, also } = verdict;
+  const { act, params, also } = verdict;
+  const { level } = worstOf<Finding>(verdict).finding;
   const page = `${server.api_url}/settings/cluster`;
   if (act?.code === 'copy_command') return `Run: ${String(params['command'])}`;
   const list = [verdict, ...also].find((finding) => finding.act?.code === 'go_on_with_list');

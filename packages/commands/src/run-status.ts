@@ -5,10 +5,7 @@ import type { OpenPanel } from './panel.ts';
 import { showStatus } from './show-status.ts';
 import type { Terminal } from './terminal.ts';
 
-/**
- * Resolves with the exit code. 0: all is well. 1: something is not well. 2: this server knows no main that takes
- * writes.
- */
+/** Prints the status. Resolves with the exit code (docs/command-line.md#status). */
 export async function runStatus(
   panel: OpenPanel,
   terminal: Terminal,

@@ -28,3 +28,25 @@ const takesOverByItself: ReadonlySet<string> = new Set(['main_lost_counting', 'm
 export function isOnlyLost({ code, level }: { readonly code: string; readonly level: VerdictLevel }): boolean {
   return level === 'act_now' && takesOverByItself.has(code);
 }
+
+/** `changing` and `no_news` are 1: a program that waits for 0 must not go on before it is known that all is well. */
+const exitCodes: Readonly<Record<VerdictLevel, 0 | 1 | 2>> = {
+  protected: 0,
+  by_hand: 0,
+  unprotected: 0,
+  at_risk: 1,
+  changing: 1,
+  no_news: 1,
+  act_now: 2,
+};
+
+/** Returns the finding of a verdict that is worst for a monitor, with its exit code (docs/command-line.md#status). */
+export function worstOf<Finding extends { readonly level: VerdictLevel }>(
+  verdict: Finding & { readonly also: readonly Finding[] },
+): { readonly finding: Finding; readonly exitCode: 0 | 1 | 2 } {
+  const finding = verdict.also.reduce<Finding>(
+    (worst, other) => (exitCodes[other.level] > exitCodes[worst.level] ? other : worst),
+    verdict,
+  );
+  return { finding, exitCode: exitCodes[finding.level] };
+}

@@ -74,7 +74,7 @@ async function withPanel<Result>(
 
 program
   .command('status')
-  .description('exit code 0: well; 1: degraded; 2: no main that takes writes is known')
+  .description('exit code 0: well; 1: at risk, or changing; 2: act now, or no main that takes writes is known')
   .option('--json', "the API's status")
   .action(async (options: { json?: boolean }) => {
     onlyLooks = true;

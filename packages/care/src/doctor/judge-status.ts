@@ -1,8 +1,11 @@
 /** Judges what the panel itself knows: its status has been measured already (docs/api.md#the-status). */
 import { panelCommand } from '@proxpanel/contracts/host-commands';
+import { withLocalTimes } from '@proxpanel/contracts/local-times';
 import type { ClusterPath } from '@proxpanel/contracts/paths';
 import type { ParityLine } from '@proxpanel/contracts/parity';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { Finding as VerdictFinding } from '@proxpanel/contracts/verdict';
+import { worstOf } from '@proxpanel/contracts/verdict-levels';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
 /** Notices that repeat another line of the report. */
@@ -21,6 +24,8 @@ export function judgeStatus(status: ClusterStatus, panelRuns: boolean): Finding[
     panelRuns
       ? ok('panel', `It runs, version ${status.server.version}.`)
       : fault('panel', 'It is stopped: nothing on this server acts by itself.', commands.restart_panel),
+    // A stopped panel has no verdict.
+    ...(panelRuns ? [judgeVerdict(status)] : []),
     ...judgeDatabase(status),
     status.redis.state === 'down'
       ? fault('redis', status.redis.sentence, commands.restart_redis)
@@ -37,6 +42,14 @@ export function judgeStatus(status: ClusterStatus, panelRuns: boolean): Finding[
         severity === 'critical' ? fault('cluster', sentence, command) : warning('cluster', sentence, command),
       ),
   ];
+}
+
+/** Every part may work while no server would take over, for example in the hour after a failover. */
+function judgeVerdict({ verdict }: ClusterStatus): Finding {
+  const { finding, exitCode } = worstOf<VerdictFinding>(verdict);
+  const sentence = withLocalTimes(finding.sentence);
+  if (exitCode === 0) return ok('verdict', sentence);
+  return (exitCode === 1 ? warning : fault)('verdict', sentence, 'Settings → Cluster says more.');
 }
 
 function judgeDatabase({ database, server: { commands } }: ClusterStatus): Finding[] {
