@@ -19,6 +19,7 @@ import { fingerprintOf } from '../state/shared-values.ts';
 
 /** The first term is 1, because 0 is the term of a server that has never known a main. */
 const FIRST_TERM = 1;
+const HBA_LINE = 'host replication +replicator <secondary_ip>/32 scram-sha-256';
 
 /**
  * Makes this server the main of a new cluster. If a step fails, the server stays standalone.
@@ -56,13 +57,14 @@ export async function setupMain(
     await context.redis.ensureReplicationUsers().catch((error: unknown) => {
       context.log.warn({ reason: messageOf(error) }, 'the login of Redis replication could not be made yet');
     });
+    context.log.info({ line: HBA_LINE }, 'each secondary needs this line in pg_hba.conf; its join adds it');
     return {
       cluster_id: membership.cluster_id,
       cluster_secret: membership.secret,
       secret_fingerprint: fingerprintOf(membership.secret),
       node_id: membership.node_id,
       role: 'main',
-      hba_line: 'host replication +replicator <secondary_ip>/32 scram-sha-256',
+      hba_line: HBA_LINE,
       pending_restart: pending,
       restart_command: pending.length === 0 ? null : context.own.commands.restart_postgres,
       advice,

@@ -45,6 +45,7 @@ type Elsewhere<T> = (session: Session, client: pg.Client) => Promise<T>;
 export interface DatabasePool {
   /** The clock with which callers measure time and wait. */
   readonly clock: AdapterClock;
+  readonly log: LogPort;
   /** Typed queries. Run them inside `guard`, so that their errors become Faults. */
   readonly db: Kysely<Tables>;
   guard<T>(work: () => Promise<T>): Promise<T>;
@@ -104,6 +105,7 @@ export const createDatabasePool = (options: PoolOptions): DatabasePool => new Sw
 
 class SwitchingPool implements DatabasePool {
   readonly clock: AdapterClock;
+  readonly log: LogPort;
   readonly db: Kysely<Tables>;
   readonly #options: PoolOptions;
   readonly #pools = new Map<string, pg.Pool>();
@@ -118,6 +120,7 @@ class SwitchingPool implements DatabasePool {
   constructor(options: PoolOptions) {
     this.#options = options;
     this.clock = options.clock;
+    this.log = options.log;
     // Kysely asks for a connection for each query or transaction, so it uses a changed login at once.
     const pool: PostgresPool = {
       options: {},
@@ -261,10 +264,8 @@ class SwitchingPool implements DatabasePool {
     });
     pool.on('remove', (client) => this.#clients.delete(client));
     pool.on('error', (error) => {
-      this.#options.log.info(
-        { pool: this.#options.applicationName, reason: messageOf(error) },
-        'an idle database connection was lost',
-      );
+      const fields = { pool: this.#options.applicationName, reason: messageOf(error) };
+      this.log.info(fields, 'an idle database connection was lost');
     });
     this.#pools.set(key, pool);
     return pool;
@@ -293,7 +294,7 @@ class SwitchingPool implements DatabasePool {
 
   #end(pool: pg.Pool): void {
     pool.end().catch((error: unknown) => {
-      this.#options.log.warn({ reason: messageOf(error) }, 'an old pool of database connections did not close cleanly');
+      this.log.warn({ reason: messageOf(error) }, 'an old pool of database connections did not close cleanly');
     });
   }
 }

@@ -1,4 +1,5 @@
 /** Writes pg_hba.conf so that a mistake can lock nobody out (docs/joining.md#pg_hba). */
+import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { IS_IN_MAIN_HBA_FILE } from '@proxpanel/failover/postgres-versions';
 import { withHbaBlock } from '@proxpanel/postgres-formats/hba-block';
@@ -23,7 +24,8 @@ interface HbaState {
 
 /**
  * Makes our marked block contain exactly these lines. Writes nothing when it already does. PostgreSQL's own parser checks
- * the new file before PostgreSQL loads it. If the parser finds an error, the old bytes are restored.
+ * the new file before PostgreSQL loads it. If the parser finds an error, the old bytes are restored. Each change is
+ * logged with the new lines, because they say who may connect.
  *
  * Main and secondary use the same method. Large objects (`lo_export`) are no alternative: they cannot be created in
  * recovery, they need a commit, and they empty the file before they write it. Here the bytes go as base64 through a pipe
@@ -36,14 +38,14 @@ export async function writeHbaBlock(pool: DatabasePool, lines: readonly string[]
     async (session) => {
       // If two calls write at the same time, the second must see what the first has written.
       await session.query('SELECT pg_advisory_lock($1)', [HBA_LOCK]);
-      await writeLocked(session, lines);
+      await writeLocked(session, lines, pool.log);
       await session.query('SELECT pg_advisory_unlock($1)', [HBA_LOCK]);
     },
     { timeoutMs: WRITE_TIMEOUT_MS },
   );
 }
 
-async function writeLocked(session: Session, lines: readonly string[]): Promise<void> {
+async function writeLocked(session: Session, lines: readonly string[], log: LogPort): Promise<void> {
   const old = await readHba(session);
   const wanted = withHbaBlock(old.bytes, lines);
   if (wanted.equals(old.bytes)) {
@@ -60,6 +62,7 @@ async function writeLocked(session: Session, lines: readonly string[]): Promise<
     if (!left.bytes.equals(old.bytes)) await writeBytes(session, old.path, old.bytes);
     throw error;
   }
+  log.info({ path: old.path, lines }, 'the block of the cluster in pg_hba.conf was changed');
   await reloadConfiguration(session);
 }
 

@@ -40,6 +40,15 @@ afterAll(async () => {
   await server.dispose();
 });
 
+test('each change of the block is logged with its lines, and a call that changes nothing is not', async () => {
+  const from = connections.log.lines.length;
+  for (const wanted of [lines, lines, [], []]) await replication.writeHbaBlock(wanted);
+  expect(connections.log.lines.slice(from).filter((line) => line.includes('pg_hba.conf'))).toEqual([
+    expect.stringContaining(JSON.stringify(lines)),
+    expect.stringContaining('"lines":[]'),
+  ]);
+});
+
 test('the block stands first, takes effect at once, and its removal gives the old file back byte for byte', async () => {
   const weird = Buffer.concat([
     Buffer.from('# "quoted" \'single\' back\\slash $(id) `id` %d\t tab\r\n# '),
