@@ -207,6 +207,13 @@ test('a dialog has an address: a link opens it, and closing it leads to its page
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 
+test('Protection says how long a report on a secondary may run', async () => {
+  statusIs(() => mainStatus());
+  openPanel('/settings/cluster/protection');
+  const card = await screen.findByRole('region', { name: 'Long reports on a secondary' });
+  expect(card.textContent).toMatch(/two hours.*at most 30 s/);
+});
+
 test('a dialog that a button opened closes to the page of that button', async () => {
   statusIs(() => mainStatus());
   const user = openPanel('/settings/cluster/protection');

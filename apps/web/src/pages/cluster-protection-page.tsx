@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { DurabilityCard } from '../features/cluster/durability/durability-card.tsx';
+import { ReportsCard } from '../features/cluster/durability/reports-card.tsx';
 import { ArbiterCard } from '../features/cluster/failover/arbiter-card.tsx';
 import { ChecksCard } from '../features/cluster/failover/checks-card.tsx';
 import { FailoverCard } from '../features/cluster/failover/failover-card.tsx';
@@ -20,6 +21,7 @@ const cards = () => [
   { part: t`The list of rehearsals`, Card: RehearsalsCard },
   { part: t`The list of checks`, Card: ChecksCard },
   { part: t`The comparison of the servers`, Card: ParityCard },
+  { part: t`Long reports on a secondary`, Card: ReportsCard },
   { part: t`The choice of notifications`, Card: NotificationsCard },
 ];
 

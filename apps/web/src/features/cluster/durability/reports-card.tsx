@@ -1,0 +1,21 @@
+import { t } from '@lingui/core/macro';
+import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { ActRow, ActRows } from '../../../ui/act-row.tsx';
+import { Card } from '../../../ui/card.tsx';
+
+/** Says what happens to a long report on a secondary, and what it costs (docs/safety.md#reports). */
+export function ReportsCard({ status }: { status: ClusterStatus }) {
+  if (status.cluster === null) return null;
+  return (
+    <Card title={t`Long reports on a secondary`} anchor="reports">
+      <ActRows>
+        <ActRow title={t`A report may run for two hours`}>
+          {t`Main keeps the old rows that the report still needs, so its tables grow meanwhile. After two hours, the panel ends the report.`}
+        </ActRow>
+        <ActRow title={t`A report never delays the copy for long`}>
+          {t`Some changes on main need a whole table, for example TRUNCATE. If a report reads this table, the secondary waits for at most 30 s, and then ends the report. A promotion ends all reports at once.`}
+        </ActRow>
+      </ActRows>
+    </Card>
+  );
+}
