@@ -1,7 +1,6 @@
-/** Tests settings of main's PostgreSQL that an admin has changed by hand, and that the page would otherwise hide. */
-import { execFile } from 'node:child_process';
-import { promisify } from 'node:util';
+/** Tests what an admin or another program has changed in PostgreSQL, and what the page would otherwise hide. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { cli, paste } from './support/command-line.ts';
 import { readStatus, waitForStatus } from './support/panel-status.ts';
 import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
@@ -30,9 +29,7 @@ test('writes that wait for an unknown standby are told, and the command of the n
   );
   const notice = notices.find(({ code }) => code === 'commits_held');
   expect(notice?.sentence).toContain('set synchronous_standby_names to "reports"');
-  // The test's servers have their sockets in directories of their own.
-  const env = { ...process.env, PGHOST: main.postgres.socketDirectory };
-  await promisify(execFile)('bash', ['-c', notice?.command ?? 'false'], { env });
+  expect(await paste(main, notice?.command ?? 'false')).toMatchObject({ exitCode: 0 });
   await written;
   await waitForStatus(panel, 'the notice to go', (status) =>
     status.notices.every(({ code }) => code !== 'commits_held'),
@@ -51,4 +48,25 @@ test('safety.md#fail-safe: a main that was told by hand to follow another server
     { severity: 'warning', message: expect.not.stringContaining('hidden') as string },
   ]);
   expect(await main.postgres.query('SHOW primary_conninfo')).toEqual([{ primary_conninfo: '' }]);
+});
+
+test('the slot of a backup tool that a switchover leaves behind is named on both pages, and can be dropped', async () => {
+  const { main: old, secondary: next } = await waitUntilSettled(pair);
+  await old.postgres.query("SELECT pg_create_physical_replication_slot('barman', true)");
+  const name = (await readStatus(panelOf(pair, next))).server.display_name ?? '';
+  expect(await cli(old, 'promote', '--yes', '--confirm', name)).toMatchObject({ exitCode: 0 });
+  expect((await waitUntilSettled(pair)).main.name).toBe(next.name);
+  const commands: unknown[] = [];
+  for (const server of [old, next]) {
+    const { notices } = await waitForStatus(panelOf(pair, server), 'the slot to be named', (status) =>
+      status.notices.some(({ sentence }) => /slot barman .* keeps \d.* does not move with main/.test(sentence)),
+    );
+    commands.push(...notices.filter(({ code }) => code === 'foreign_slot').map(({ command }) => command));
+  }
+  expect(commands).toEqual([commands[0], commands[0]]);
+  expect((await cli(old, 'doctor')).stdout).toMatch(/^WARNING slots +Nobody reads "barman"/m);
+  expect(await paste(old, String(commands[0]))).toMatchObject({ exitCode: 0 });
+  await waitForStatus(panelOf(pair, next), 'the notice to go', (status) =>
+    status.notices.every(({ code }) => code !== 'foreign_slot'),
+  );
 });

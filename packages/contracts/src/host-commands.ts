@@ -76,3 +76,8 @@ export function restartUnderHold(commands: HostCommands): string {
   const before = panelCommand(commands, 'hold --before-restart');
   return `${before} && ${commands.restart_postgres} && ${panelCommand(commands, 'hold --after-restart')}`;
 }
+
+/** Returns the command that drops a replication slot. PostgreSQL refuses that while a program reads from the slot. */
+export function dropSlotCommand(commands: Pick<HostCommands, 'psql'>, name: string): string {
+  return sqlCommand(commands, `SELECT pg_drop_replication_slot('${name}')`);
+}

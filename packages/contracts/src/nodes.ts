@@ -1,6 +1,7 @@
 /** A row of the table cluster_nodes, and further facts for the page (docs/architecture.md#tables). */
 import { z } from 'zod';
 import { hostCommandsSchema } from './host-commands.ts';
+import { ownReplicationSchema } from './own-replication.ts';
 import {
   lsnSchema,
   nodeIdSchema,
@@ -66,5 +67,6 @@ export const statusNodeSchema = clusterNodeRowSchema.extend({
   remove: availabilitySchema,
   /** What an admin can run on this node. Missing: it has not said that. */
   commands: hostCommandsSchema.optional(),
+  ...ownReplicationSchema.shape,
 });
 export type StatusNode = z.infer<typeof statusNodeSchema>;

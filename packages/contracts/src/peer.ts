@@ -23,6 +23,7 @@ import { cloneProgressSchema } from './script.ts';
 import { holdSchema, lastFailoverSchema, promotionSchema, timelineForkSchema } from './change-of-main.ts';
 import { clusterEventSchema } from './events.ts';
 import { installationSchema } from './host-commands.ts';
+import { ownReplicationSchema } from './own-replication.ts';
 import { parityFactsSchema, textOrderSchema } from './parity.ts';
 import { whatIsSeenSchema } from './paths.ts';
 import { rotationIdSchema } from './signed-calls.ts';
@@ -262,6 +263,7 @@ export const peerStatusReplySchema = z.object({
    * make a reply invalid.
    */
   installation: installationSchema.optional().catch(undefined),
+  ...ownReplicationSchema.shape,
   /** null: not measured yet, or an older version. */
   parity: parityFactsSchema.nullable().default(null),
   at: timestampSchema,

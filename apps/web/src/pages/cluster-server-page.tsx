@@ -1,5 +1,6 @@
 import { Navigate, useParams } from 'react-router';
 import { haveVersionsThatDiffer, membersOf } from '../api/members.ts';
+import { ForeignSlots } from '../features/cluster/nodes/foreign-slots.tsx';
 import { NodeCard } from '../features/cluster/nodes/node-card.tsx';
 import { ServerFacts } from '../features/cluster/nodes/server-facts.tsx';
 import { WhyNoWal } from '../features/cluster/overview/why-no-wal.tsx';
@@ -23,6 +24,7 @@ export function ClusterServerPage() {
     <ClusterContent>
       <NodeCard node={node} isSilent={isSilent(node, status)} versionsDiffer={haveVersionsThatDiffer(status)} />
       <WhyNoWal node={node} status={status} />
+      <ForeignSlots node={node} status={status} />
       <LastHour node={node} />
       <SixHours node={node} />
       {parity.length === 0 ? null : <ParityCard status={{ ...status, parity }} />}

@@ -103,3 +103,22 @@ test.each([
     });
   },
 );
+
+test('slots of other programs are listed with the commands that fit each of them', async () => {
+  const slot = { is_logical: false, active: false, kept_bytes: 3_000_000_000, full_in_ms: null };
+  const slots = [
+    { ...slot, name: 'left', full_in_ms: 7_200_000 },
+    { ...slot, name: 'on_both', active: true },
+    { ...slot, name: 'decoded', is_logical: true },
+  ];
+  const nodes = [mainNode({ foreign_slots: [{ ...slot, name: 'on_both' }] }), secondaryNode({ foreign_slots: slots })];
+  statusIs(() => mainStatus({ nodes }));
+  openPanel('/settings/cluster/servers/2');
+  const card = await screen.findByRole('region', { name: 'Slots of other programs' });
+  expect(card.textContent).toMatch(/leftNobody reads it\. It keeps 3(\.0)?\sGB of WAL\. .* full in 2\sh/);
+  expect(card.textContent.match(/pg_\w+\('\w+'/g)).toEqual([
+    "pg_create_physical_replication_slot('left'",
+    "pg_drop_replication_slot('left'",
+    "pg_drop_replication_slot('decoded'",
+  ]);
+});

@@ -1,7 +1,7 @@
 /** Judges what only a superuser of the local PostgreSQL can see. */
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
-import { panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
 import { remakeIndexesCommand } from '@proxpanel/contracts/remake-indexes';
+import { dropSlotCommand, panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
 import { FULL_PERCENT, WARN_PERCENT } from '@proxpanel/failover/disk-room';
 import { bytesInWords } from '@proxpanel/failover/say';
 import type { DatabaseFacts } from '../ports.ts';
@@ -37,15 +37,16 @@ export function judgeDisk(what: string, usage: DiskUsage | null): Finding {
 }
 
 function judgeSlots({ slots, inRecovery }: DatabaseFacts, commands: HostCommands): Finding[] {
-  // A secondary has slots that wait for a change of main. Main's slots are the ones that fill a disk.
   const bad = slots.flatMap(({ name, active, lost, keptBytes }): Finding[] => {
     const isOurs = /^replica_\d+$/.test(name);
-    const drop = `If nothing needs it: ${sqlCommand(commands, `SELECT pg_drop_replication_slot('${name}')`)}`;
+    const drop = `If nothing needs it: ${dropSlotCommand(commands, name)}`;
     if (lost) {
       const fix = isOurs ? 'Copy main again: Settings → Cluster, on the page of that server.' : drop;
       return [fault('slots', `The reader of "${name}" was away for too long, and WAL is missing for it.`, fix)];
     }
-    if (active || inRecovery || keptBytes < MUCH_WAL_BYTES) return [];
+    // On a secondary, our slots wait for a change of main. Any other slot was most probably left behind by such a change.
+    const isHarmless = inRecovery ? isOurs || keptBytes === 0 : keptBytes < MUCH_WAL_BYTES;
+    if (active || isHarmless) return [];
     const fix = isOurs ? 'Start that server, or remove it in Settings → Cluster.' : drop;
     return [warning('slots', `Nobody reads "${name}", which keeps ${bytesInWords(keptBytes)} of WAL.`, fix)];
   });

@@ -15,6 +15,7 @@ const TOLD_ELSEWHERE: ReadonlySet<string> = new Set([
   'versions_differ',
   'arbiter_away',
   'text_order',
+  'foreign_slot',
 ]);
 
 /** @param panelRuns false: the panel is stopped, and the command has asked for the status itself. */

@@ -26,6 +26,7 @@ test.each<[string, Partial<DatabaseFacts>, string]>([
   ['warning', { walDisk: { usedPercent: 90, freeBytes: 1 } }, 'WAL is 90 % full'],
   ['fault', { dataDisk: { usedPercent: 99, freeBytes: 1 } }, 'the data is 99 % full'],
   ['warning', { slots: [{ name: 'old_backup', ...kept }] }, "pg_drop_replication_slot('old_backup')"],
+  ['warning', { inRecovery: true, slots: [{ name: 'barman', ...kept, keptBytes: 1 }] }, "slot('barman')"],
   ['fault', { slots: [{ name: 'replica_2', ...kept, lost: true }] }, 'Copy main again'],
   ['fault', { hbaErrors: ['line 3: nonsense'] }, 'line 3'],
   ['fault', { foreignCollations: [{ database: 'proxpanel', collations: [] }] }, 'REINDEX'],

@@ -9,6 +9,7 @@ import type { PeersContext } from './context.ts';
 import { configuredRole, standingOf, otherPeers } from '../state/membership.ts';
 import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
 import { ownWalPosition } from '../observing/own-end.ts';
+import { ownReplication } from '../observing/own-replication.ts';
 import { tellsThatItWasMain } from '../state/change-membership.ts';
 import { isPromotionListComplete, ownForks, ownPromotions } from '../observing/promotions.ts';
 import { blocksForOthers } from '../observing/what-blocks-here.ts';
@@ -52,6 +53,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     blocks: blocksForOthers(context),
     sees: whatIsSeen(context, membership),
     installation: context.own.installation,
+    ...ownReplication(context.memory),
     parity: context.memory.parity,
     at: new Date(context.clock.nowMs()).toISOString(),
   };

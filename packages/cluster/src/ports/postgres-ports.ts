@@ -9,6 +9,7 @@ import type { TextOrder } from '@proxpanel/failover/text-order';
 import type { BootMs, WallMs } from './clocks.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { MainSettingsOptions, ReportPort } from './shared/report-ports.ts';
+import type { Slot } from './shared/slot-ports.ts';
 import type { StandbySource, TlsPort } from './shared/tls-ports.ts';
 
 export type { LowerSetting, ReplayFacts, StandbySource };
@@ -54,7 +55,7 @@ export interface WalPositions {
   readonly replay: ReplayFacts | null;
   readonly senders: readonly WalSender[];
   readonly receiver: WalReceiver | null;
-  readonly slots: readonly { readonly name: string; readonly active: boolean; readonly restartLsn: bigint | null }[];
+  readonly slots: readonly Slot[];
   /** Running base backups (pg_stat_progress_basebackup). `applicationName` is empty if unknown. */
   readonly clones: readonly (CloneProgress & {
     readonly applicationName: string;

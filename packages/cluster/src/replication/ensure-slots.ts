@@ -3,7 +3,7 @@
  * (docs/safety.md#slots).
  */
 import type { ReplicationContext } from './context.ts';
-import { isAttached, otherPeers, peerById, slotNameOf } from '../state/membership.ts';
+import { isAttached, isOwnSlot, otherPeers, peerById, slotNameOf } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -13,8 +13,6 @@ import { bootMs } from '../state/peer-contact.ts';
  * are stopped. The time from then until the grant (main's permission to be promoted) is shorter than this limit.
  */
 const GRACE_MS = 120_000;
-/** Names of the slots that the cluster makes. This file never drops other slots. */
-const OWN_NAME = /^replica_\d+$/;
 
 type SlotKeeping = Pick<ReplicationContext, 'clock' | 'lock' | 'memory' | 'replication'>;
 
@@ -59,7 +57,7 @@ export async function dropIdleSlots(context: SlotKeeping, membership: Membership
   const isOpen = ['shutting', 'asked', 'granted'].includes(membership.handover?.state ?? '');
   if (!isAttached(membership) || isOpen || !receiverStreams(memory.positions)) return;
   const { slots } = await context.replication.positions();
-  const idle = slots.filter((slot) => OWN_NAME.test(slot.name) && !slot.active);
+  const idle = slots.filter((slot) => isOwnSlot(slot.name) && !slot.active);
   for (const name of memory.idleSlots.keys()) {
     if (!idle.some((slot) => slot.name === name)) memory.idleSlots.delete(name);
   }
@@ -82,5 +80,5 @@ export async function dropIdleSlots(context: SlotKeeping, membership: Membership
  */
 export async function markSlotsOfFormerReign(context: SlotKeeping): Promise<void> {
   const { slots } = await context.replication.positions();
-  for (const { name } of slots) if (OWN_NAME.test(name)) context.memory.idleSlots.set(name, -Infinity);
+  for (const { name } of slots) if (isOwnSlot(name)) context.memory.idleSlots.set(name, -Infinity);
 }

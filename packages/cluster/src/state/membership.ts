@@ -129,6 +129,11 @@ export function slotNameOf(nodeId: number): string {
   return `replica_${String(nodeId)}`;
 }
 
+/** Says whether the cluster has made this slot. The panel never changes another one. */
+export function isOwnSlot(name: string): boolean {
+  return /^replica_\d+$/.test(name);
+}
+
 export function applicationNameOf(nodeId: number): string {
   return `node_${String(nodeId)}`;
 }

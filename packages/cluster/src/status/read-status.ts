@@ -23,6 +23,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { apiUrlAt, mayRunRepair } from '../ports/own-server.ts';
 import type { SettingPending } from '../ports/postgres-ports.ts';
+import { replicationNotices } from './replication-notices.ts';
 import { readActions } from './status-actions.ts';
 import { readChangeOfMain } from './status-failover.ts';
 import { noticeOfTextOrder } from '../parity/watch-text-order.ts';
@@ -92,6 +93,7 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
       ...noticeOfLowered(context.own.commands, lowered),
       ...noticeOfTextOrder(context),
       ...readNotices(context, nodes),
+      ...replicationNotices(nodes, context.own.commands),
     ],
     actions: readActions(context),
     promote: readPromote(context),

@@ -3,6 +3,7 @@
  * the database cannot be read.
  */
 import type { ClusterNodeRow, StatusNode } from '@proxpanel/contracts/nodes';
+import type { OwnReplication } from '@proxpanel/contracts/own-replication';
 import type { Peer } from '@proxpanel/contracts/peer';
 import { formatLsn } from '@proxpanel/failover/lsn';
 import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/failover/say';
@@ -12,6 +13,7 @@ import { judgeNode } from '../heartbeat/judge-nodes.ts';
 import { configuredRole, peerById, slotNameOf } from '../state/membership.ts';
 import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { ownReplication } from '../observing/own-replication.ts';
 import { takesWrites } from './takes-writes.ts';
 import {
   lagSeenByMain,
@@ -87,7 +89,15 @@ function readNode(context: StatusContext, membership: Membership, row: ClusterNo
     clone: cloneShown(context, membership, row, isSelf),
     remove: removable(context, membership, row),
     commands: isSelf ? context.own.commands : commandsOfMember(probe?.reply?.installation),
+    ...(isSelf ? ownReplication(context.memory) : toldReplication(context, row.id)),
   };
+}
+
+/** What a silent member said before may not be true any more. */
+function toldReplication({ memory }: StatusContext, nodeId: number): OwnReplication {
+  const probe = memory.probes.get(nodeId);
+  if (probe?.reply == null || probe.lastFailedAtMs !== null) return {};
+  return { foreign_slots: probe.reply.foreign_slots };
 }
 
 function ownFigures(context: StatusContext): Partial<StatusNode> {

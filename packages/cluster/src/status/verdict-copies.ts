@@ -6,6 +6,7 @@ import { diskFullInMs } from '@proxpanel/failover/wal-fills-disk';
 import { judgeNode } from '../heartbeat/judge-nodes.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { lagSeenByMain, ownLag, receiverStreams, senderOf, cloneOf } from '../observing/observe-replication.ts';
+import { LEAST_KEPT_BYTES } from '../observing/own-replication.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { isComingBack } from '../replication/come-back.ts';
@@ -68,9 +69,6 @@ function standingOfPeer({ memory }: StatusContext, { node_id: nodeId, status }: 
   const said = isProbeNewer ? probe?.reply?.standing : heartbeat?.standing;
   return said ?? (status === 'diverged' || status === 'fenced' ? status : 'following');
 }
-
-/** Less WAL than this is no danger yet. Without this limit, a burst of writes an hour ago would look like one. */
-const LEAST_KEPT_BYTES = 64_000_000;
 
 function fullInMs(context: StatusContext, nodeId: number): number | null {
   const { positions, lsnHistory } = context.memory;

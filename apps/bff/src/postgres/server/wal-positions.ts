@@ -38,7 +38,8 @@ const POSITIONS_SQL = `
                    'timeoutMs', extract(epoch FROM current_setting('wal_receiver_timeout')::interval) * 1000)
             FROM pg_stat_wal_receiver) AS receiver,
          (SELECT coalesce(json_agg(json_build_object(
-                   'name', slot_name, 'active', active, 'restartLsn', restart_lsn::text) ORDER BY slot_name), '[]')
+                   'name', slot_name, 'active', active, 'restartLsn', restart_lsn::text,
+                   'kind', CASE WHEN temporary THEN 'temporary' ELSE slot_type END) ORDER BY slot_name), '[]')
             FROM pg_replication_slots) AS slots,
          (SELECT coalesce(json_agg(json_build_object(
                    'applicationName', coalesce(application_name, ''), 'clientAddress', host(client_addr),

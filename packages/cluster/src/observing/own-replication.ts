@@ -1,0 +1,40 @@
+/** Says what only this server can see of its replication, for its own page and for the other members. */
+import type { ForeignSlot, OwnReplication } from '@proxpanel/contracts/own-replication';
+import { lsnDistanceBytes } from '@proxpanel/failover/lsn';
+import { diskFullInMs } from '@proxpanel/failover/wal-fills-disk';
+import type { WalPositions } from '../ports/postgres-ports.ts';
+import { isOwnSlot } from '../state/membership.ts';
+import type { ObservingContext } from './context.ts';
+import { freeForWal } from './watch-disks.ts';
+
+type Memory = ObservingContext['memory'];
+
+/** Less WAL than this is no danger yet. Without this limit, a burst of writes an hour ago would look like one. */
+export const LEAST_KEPT_BYTES = 64_000_000;
+
+/** Returns nothing while PostgreSQL does not answer. */
+export function ownReplication(memory: Memory): OwnReplication {
+  const { positions } = memory;
+  if (positions === null) return {};
+  return { foreign_slots: foreignSlots(memory, positions) };
+}
+
+/** A slot keeps WAL on a secondary too. Nothing drops it there after a change of main. */
+function foreignSlots(memory: Memory, positions: WalPositions): ForeignSlot[] {
+  const end = positions.currentLsn ?? positions.receiveLsn;
+  return positions.slots
+    .filter(({ name, kind }) => !isOwnSlot(name) && kind !== 'temporary')
+    .map(({ name, kind, active, restartLsn }) => {
+      const keptBytes = end === null || restartLsn === null ? 0 : lsnDistanceBytes(end, restartLsn);
+      const fullInMs = active ? null : fillsDiskInMs(memory, positions, keptBytes);
+      return { name, is_logical: kind === 'logical', active, kept_bytes: keptBytes, full_in_ms: fullInMs };
+    });
+}
+
+function fillsDiskInMs(memory: Memory, { slotLimitBytes, askedMs }: WalPositions, keptBytes: number): number | null {
+  const freeBytes = freeForWal(memory);
+  if (freeBytes === null || keptBytes < LEAST_KEPT_BYTES) return null;
+  // PostgreSQL gives the slot up before the disk is full.
+  if (slotLimitBytes !== null && slotLimitBytes - keptBytes < freeBytes) return null;
+  return diskFullInMs(memory.lsnHistory, freeBytes, askedMs);
+}

@@ -1,0 +1,22 @@
+/** What only a server itself can see of its replication. It tells the other members, so that every page can show it. */
+import { z } from 'zod';
+
+/** A replication slot that the cluster has not made, for example the slot of a backup tool (docs/backup.md#slots-of-other-programs). */
+export const foreignSlotSchema = z.object({
+  /** PostgreSQL allows only these characters. The name becomes part of a command for root (docs/safety.md#root). */
+  name: z.string().regex(/^[a-z0-9_]{1,63}$/),
+  is_logical: z.boolean(),
+  /** A program reads from it now. */
+  active: z.boolean(),
+  kept_bytes: z.number().nonnegative(),
+  /** The time until its WAL fills the disk. null: it does not fill the disk, or that is not known. */
+  full_in_ms: z.number().nonnegative().nullable(),
+});
+export type ForeignSlot = z.infer<typeof foreignSlotSchema>;
+
+/** A field is missing if an older panel does not say it, or if it is not known now. */
+export const ownReplicationSchema = z.object({
+  // These facts only help the page. So a value that this version does not know must not make a reply invalid.
+  foreign_slots: z.array(foreignSlotSchema).optional().catch(undefined),
+});
+export type OwnReplication = z.infer<typeof ownReplicationSchema>;
