@@ -70,3 +70,22 @@ test('the slot of a backup tool that a switchover leaves behind is named on both
     status.notices.every(({ code }) => code !== 'foreign_slot'),
   );
 });
+
+test('a secondary that was started with PGPASSWORD says so on both pages, and the offered restart cures it', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  const { restart_postgres: restart } = (await readStatus(panelOf(pair, secondary))).server.commands;
+  const ofRoot = { PGPASSWORD: 'password-of-root' };
+  const byHand = restart.replace('env -i ', 'env ');
+  expect(await paste(secondary, byHand, ofRoot)).toMatchObject({ exitCode: 0 });
+  for (const server of [secondary, main]) {
+    const status = await waitForStatus(panelOf(pair, server), 'the error of the receiver', ({ notices }) =>
+      notices.some(({ sentence }) => /the variable PGPASSWORD.*password authentication failed/.test(sentence)),
+    );
+    expect(JSON.stringify(status)).not.toContain(ofRoot.PGPASSWORD);
+  }
+  expect(await paste(secondary, restart, ofRoot)).toMatchObject({ exitCode: 0 });
+  await waitUntilSettled(pair);
+  await waitForStatus(panelOf(pair, main), 'the notice to go', ({ notices }) =>
+    notices.every(({ code }) => code !== 'receiver_error'),
+  );
+});

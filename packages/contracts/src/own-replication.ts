@@ -14,9 +14,25 @@ export const foreignSlotSchema = z.object({
 });
 export type ForeignSlot = z.infer<typeof foreignSlotSchema>;
 
+export const RECEIVER_MESSAGE_LENGTH = 600;
+
+/** Why the PostgreSQL of a secondary gets no WAL from a main that works (docs/postgresql-replication.md#why-no-wal-arrives). */
+export const receiverErrorSchema = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('no_connection'),
+    /** PostgreSQL's own words. */
+    message: z.string().max(RECEIVER_MESSAGE_LENGTH),
+    /** PostgreSQL was started with the variable PGPASSWORD, which it prefers to its password file. */
+    has_pgpassword: z.boolean(),
+  }),
+  z.object({ kind: z.enum(['slot_missing', 'slot_lost']) }),
+]);
+export type ReceiverError = z.infer<typeof receiverErrorSchema>;
+
 /** A field is missing if an older panel does not say it, or if it is not known now. */
 export const ownReplicationSchema = z.object({
   // These facts only help the page. So a value that this version does not know must not make a reply invalid.
   foreign_slots: z.array(foreignSlotSchema).optional().catch(undefined),
+  receiver_error: receiverErrorSchema.optional().catch(undefined),
 });
 export type OwnReplication = z.infer<typeof ownReplicationSchema>;

@@ -26,6 +26,8 @@ export const noticeSchema = reasonSchema.extend({
   severity: severitySchema,
   /** The command that solves the problem. null: no command does. */
   command: z.string().nullable(),
+  /** Set if the page of this server shows the notice too. */
+  node_id: nodeIdSchema.optional(),
 });
 export type Notice = z.infer<typeof noticeSchema>;
 

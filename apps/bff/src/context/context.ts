@@ -40,7 +40,7 @@ import { createApp, type App } from '../http/app.ts';
 import {
   createClusterLoops,
   shutGateUntilAsked,
-  createChecklistLoop,
+  createNetworkLoops,
   createParityLoops,
 } from '@proxpanel/cluster/loops/cluster-loops';
 import { createDecideServices } from '@proxpanel/cluster/loops/decide-loop';
@@ -273,7 +273,7 @@ function createServices(
     createOwnEndService(cluster),
     ...createClusterLoops(cluster),
     ...createParityLoops(cluster),
-    createChecklistLoop(cluster),
+    ...createNetworkLoops(cluster),
     createOldMainLoop(cluster),
     ...createDecideServices(cluster),
     ...createPanelServices(panel, cluster, canAsk),

@@ -19,6 +19,7 @@ import {
   switchWal,
 } from './shutting/promotion.ts';
 import { raiseSettings } from './server/raise-settings.ts';
+import { readReceiverError } from './server/receiver-error.ts';
 import { endLongReports, releaseOldRows } from './server/reports.ts';
 import { createEnsureReplicatorRole, ensureRole } from './server/roles.ts';
 import { checkForShutdown } from './shutting/shutdown-checks.ts';
@@ -94,6 +95,7 @@ export function createReplication(
     countRowsSince: (since) => countRowsSince(pool, since),
     upstreamInRecovery,
     refusesLogin,
+    receiverError: () => readReceiverError(pool),
     fence: (signal) => fence(pool, psql, signal),
     cancelPromotion: (signal) => cancelPromotion(pool, psql, signal),
   };

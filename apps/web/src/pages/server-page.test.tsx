@@ -122,3 +122,17 @@ test('slots of other programs are listed with the commands that fit each of them
     "pg_drop_replication_slot('decoded'",
   ]);
 });
+
+test('the cause that a secondary has found stands above the likely ones, and only on its own page', async () => {
+  const wal: StatusNode['wal'] = { ...secondaryNode().wal, state: 'none' };
+  const notice = { code: 'receiver_error', severity: 'warning', command: null } as const;
+  const notices = [
+    { ...notice, node_id: 3, sentence: 'Another server.' },
+    { ...notice, node_id: 2, sentence: 'no pg_hba.conf entry for replication' },
+  ];
+  statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode({ wal })], notices }));
+  openPanel('/settings/cluster/servers/2');
+  const card = await screen.findByRole('region', { name: 'Why no WAL may arrive' });
+  expect(card.textContent).toMatch(/no pg_hba.conf entry for replication.*The connection is blocked/);
+  expect(card.textContent).not.toContain('Another server.');
+});

@@ -9,6 +9,7 @@ import { mendReplay } from '../replication/mend-replay.ts';
 import { judgeNodes, writeOwnRow } from '../heartbeat/judge-nodes.ts';
 import { measureResources } from '../observing/measure-resources.ts';
 import { watchDisks } from '../observing/watch-disks.ts';
+import { watchReceiver } from '../observing/watch-receiver.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { lookAtRedis } from '../peers/follow-main-redis.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
@@ -199,7 +200,7 @@ const CHECKLIST_INTERVAL_MS = 5_000;
  * Creates the loop that maintains the checklist after a failover. It asks DNS and makes other calls over the network, which
  * may take seconds. So it runs beside the other loops, and does not delay them.
  */
-export function createChecklistLoop(context: ClusterContext): Service {
+function createChecklistLoop(context: ClusterContext): Service {
   return createTicker(context, {
     name: 'checklist',
     intervalMs: () => CHECKLIST_INTERVAL_MS,
@@ -213,6 +214,23 @@ export function createChecklistLoop(context: ClusterContext): Service {
       }
     },
   });
+}
+
+/** Each round without WAL is one more connection to main, and some lines in the logs of both servers. */
+const RECEIVER_INTERVAL_MS = 5_000;
+
+/** Creates the loop that finds out why no WAL arrives. It may wait for main for seconds, so it runs beside the other loops. */
+function createReceiverLoop(context: ClusterContext): Service {
+  return createTicker(context, {
+    name: 'receiver',
+    intervalMs: () => RECEIVER_INTERVAL_MS,
+    tick: () => ignoringFaults(context, () => watchReceiver(context)),
+  });
+}
+
+/** Creates the loops that ask other machines for facts that only the page needs. */
+export function createNetworkLoops(context: ClusterContext): Service[] {
+  return [createChecklistLoop(context), createReceiverLoop(context)];
 }
 
 const PARITY_INTERVAL_MS = 5_000;

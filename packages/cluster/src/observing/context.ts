@@ -3,6 +3,7 @@
  * decision loop.
  */
 import type { Promotion, TimelineFork } from '@proxpanel/contracts/change-of-main';
+import type { ReceiverError } from '@proxpanel/contracts/own-replication';
 import type { Decision } from '@proxpanel/failover/decision';
 import type { DiskName, DiskRoom } from '@proxpanel/failover/disk-room';
 import type { LsnSample } from '@proxpanel/failover/lsn';
@@ -163,6 +164,8 @@ interface ObservingMemory extends DecisionFacts {
   receivedTimeline: number | null;
   /** Secondary: when the panel began to doubt that this server is on main's timeline (boot clock, ms); null: no doubt. */
   lineInDoubtSinceMs: BootMs | null;
+  /** Secondary: why it receives no WAL. `unasked`: this was seen only once. null: WAL arrives, or no cause is known. */
+  receiverError: ReceiverError | 'unasked' | null;
   resources: Resources;
   /** The disks of this server, as last measured. */
   disks: readonly DiskRoom[];
@@ -209,6 +212,7 @@ export function createObservingMemory(): ObservingMemory {
     lineSeenFor: null,
     receivedTimeline: null,
     lineInDoubtSinceMs: null,
+    receiverError: null,
     resources: { cpuPercent: null, memoryPercent: null, diskPercent: null, subscriberCount: null },
     disks: [],
     diskSamples: [],

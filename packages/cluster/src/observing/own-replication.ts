@@ -5,6 +5,7 @@ import { diskFullInMs } from '@proxpanel/failover/wal-fills-disk';
 import type { WalPositions } from '../ports/postgres-ports.ts';
 import { isOwnSlot } from '../state/membership.ts';
 import type { ObservingContext } from './context.ts';
+import { receiverStreams } from './observe-replication.ts';
 import { freeForWal } from './watch-disks.ts';
 
 type Memory = ObservingContext['memory'];
@@ -14,9 +15,14 @@ export const LEAST_KEPT_BYTES = 64_000_000;
 
 /** Returns nothing while PostgreSQL does not answer. */
 export function ownReplication(memory: Memory): OwnReplication {
-  const { positions } = memory;
+  const { positions, receiverError } = memory;
   if (positions === null) return {};
-  return { foreign_slots: foreignSlots(memory, positions) };
+  const isKnown = receiverError !== null && receiverError !== 'unasked';
+  const isStillSo = positions.inRecovery && !receiverStreams(positions);
+  return {
+    foreign_slots: foreignSlots(memory, positions),
+    receiver_error: isKnown && isStillSo ? receiverError : undefined,
+  };
 }
 
 /** A slot keeps WAL on a secondary too. Nothing drops it there after a change of main. */

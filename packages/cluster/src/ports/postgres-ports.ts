@@ -9,7 +9,7 @@ import type { TextOrder } from '@proxpanel/failover/text-order';
 import type { BootMs, WallMs } from './clocks.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { MainSettingsOptions, ReportPort } from './shared/report-ports.ts';
-import type { Slot } from './shared/slot-ports.ts';
+import type { ReceiverPort, Slot } from './shared/slot-ports.ts';
 import type { StandbySource, TlsPort } from './shared/tls-ports.ts';
 
 export type { LowerSetting, ReplayFacts, StandbySource };
@@ -84,7 +84,7 @@ export interface SettingPending {
 }
 
 /** Everything that the panel does to the local PostgreSQL itself, as superuser. */
-export interface ReplicationPort extends ReportPort, TlsPort {
+export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   positions(): Promise<WalPositions>;
   limits(): Promise<PostgresLimits>;
   textOrder(): Promise<TextOrderFacts>;

@@ -1,9 +1,9 @@
 /** The notices about what each server sees of its own replication. Every page shows them for all servers. */
 import { dropSlotCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
 import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ForeignSlot } from '@proxpanel/contracts/own-replication';
+import type { ForeignSlot, ReceiverError } from '@proxpanel/contracts/own-replication';
 import type { Notice } from '@proxpanel/contracts/status';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
 
 /** So much WAL is normal after a short break of the reader. */
 const MUCH_WAL_BYTES = 1_000_000_000;
@@ -12,7 +12,36 @@ const DAY_MS = 24 * HOUR_MS;
 
 /** @param usual the commands for a server that does not say how it is installed. */
 export function replicationNotices(nodes: readonly StatusNode[], usual: HostCommands): Notice[] {
-  return nodes.flatMap((node) => (node.foreign_slots ?? []).flatMap((slot) => noticeOfSlot(node, slot, usual)));
+  return nodes.flatMap((node) => [
+    ...noticeOfReceiver(node),
+    ...(node.foreign_slots ?? []).flatMap((slot) => noticeOfSlot(node, slot, usual)),
+  ]);
+}
+
+function noticeOfReceiver({ id, receiver_error: error, display_name: name }: StatusNode): Notice[] {
+  if (error === undefined) return [];
+  return [{ code: 'receiver_error', severity: 'warning', ...sayWhyNoWal(error, name), command: null, node_id: id }];
+}
+
+function sayWhyNoWal(error: ReceiverError, name: string): Sentence {
+  switch (error.kind) {
+    case 'slot_missing':
+      return say('"{name}" gets no WAL, because its slot on main is missing. Main makes it again.', { name });
+    case 'slot_lost':
+      return say('"{name}" gets no WAL, because main has given up the WAL of its slot. It has to copy main again.', {
+        name,
+      });
+    case 'no_connection':
+      return inTurn(
+        error.has_pgpassword
+          ? say(
+              'PostgreSQL on "{name}" was started with the variable PGPASSWORD, and uses that password. Restart it without this variable.',
+              { name },
+            )
+          : null,
+        say('"{name}" cannot connect to main for WAL: {message}', { name, message: error.message }),
+      );
+  }
 }
 
 /** A slot whose program keeps up needs no notice. The page of its server lists it. */

@@ -97,7 +97,7 @@ function readNode(context: StatusContext, membership: Membership, row: ClusterNo
 function toldReplication({ memory }: StatusContext, nodeId: number): OwnReplication {
   const probe = memory.probes.get(nodeId);
   if (probe?.reply == null || probe.lastFailedAtMs !== null) return {};
-  return { foreign_slots: probe.reply.foreign_slots };
+  return { foreign_slots: probe.reply.foreign_slots, receiver_error: probe.reply.receiver_error };
 }
 
 function ownFigures(context: StatusContext): Partial<StatusNode> {

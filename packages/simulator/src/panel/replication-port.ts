@@ -172,6 +172,7 @@ const harmless = {
   restoreDelays: nothing,
   checkpoint: nothing,
   switchWal: nothing,
+  receiverError: () => Promise.resolve(null),
   refusesLogin: () => Promise.resolve(false),
   countRowsSince: () => Promise.resolve([]),
 } satisfies Partial<ReplicationPort>;

@@ -86,6 +86,27 @@ test('pointing a standby at the source that it has changes nothing; a new passwo
   await pair.secondary.replication.setStandbySource(pair.source);
 });
 
+test('a standby finds out what main would answer its receiver', async () => {
+  const { main, secondary, source } = pair;
+  const errorWith = async (changes: Partial<typeof source>) => {
+    await secondary.replication.setStandbySource({ ...source, ...changes });
+    return secondary.replication.receiverError();
+  };
+  const refused = (words: string) => ({
+    ...{ kind: 'no_connection', has_pgpassword: false },
+    message: expect.stringContaining(words) as string,
+  });
+  expect(await errorWith({})).toBeNull();
+  expect(await errorWith({ login: { ...source.login, password: 'x' } })).toEqual(refused('password authentication'));
+  expect(await errorWith({ port: 1 })).toEqual(refused('Connection refused'));
+  expect(await errorWith({ slotName: 'replica_9' })).toEqual({ kind: 'slot_missing' });
+  await main.replication.writeHbaBlock(['host replication replicator 127.0.0.1/32 reject']);
+  expect(await errorWith({ slotName: 'replica_9' })).toEqual(refused('pg_hba.conf rejects'));
+  await main.replication.writeHbaBlock(hbaLines);
+  expect(await errorWith({})).toBeNull();
+  await waitForStreaming(main);
+});
+
 test('in recovery pg_hba, slots and sizes can be asked for and changed too', async () => {
   const { replication, server } = pair.secondary;
   const lines = [...hbaLines, 'host replication replicator 10.9.8.7/32 scram-sha-256'];
@@ -151,4 +172,22 @@ test('without a source a standby stays where it is and keeps no password', async
   expect(row).toEqual({ conninfo: '', slot: '', passfile: null });
   await pair.secondary.replication.setStandbySource(pair.source);
   await waitForStreaming(pair.main);
+});
+
+test('a standby finds out that main has given up the WAL of its slot', async () => {
+  const { main, secondary } = pair;
+  await secondary.replication.clearStandbySource();
+  await main.replication.createSlot('replica_2');
+  await main.server.query("ALTER SYSTEM SET max_slot_wal_keep_size = '1MB'");
+  await main.server.query('ALTER SYSTEM SET wal_keep_size = 0');
+  await main.server.query('SELECT pg_reload_conf()');
+  const [own] = await main.server.query<{ file: string }>('SELECT pg_walfile_name(pg_current_wal_lsn()) AS file');
+  const writeOn = async () => {
+    await main.server.query('SELECT txid_current(), pg_switch_wal()');
+    await main.server.query('CHECKPOINT');
+    return main.server.query('SELECT FROM pg_ls_waldir() WHERE name = $1', [own?.file]);
+  };
+  await waitFor(writeOn, { describe: 'the WAL of the standby to be removed', until: (rows) => rows.length === 0 });
+  await secondary.replication.setStandbySource(pair.source);
+  expect(await secondary.replication.receiverError()).toEqual({ kind: 'slot_lost' });
 });

@@ -1,4 +1,5 @@
-/** What PostgreSQL says about its replication slots. */
+/** What PostgreSQL says about its replication slots, and about the slot from which it reads. */
+import type { ReceiverError } from '@proxpanel/contracts/own-replication';
 
 /** One row of pg_replication_slots. */
 export interface Slot {
@@ -8,4 +9,12 @@ export interface Slot {
   readonly restartLsn: bigint | null;
   /** A `temporary` slot ends with its connection, for example that of pg_basebackup. Default: `physical`. */
   readonly kind?: 'physical' | 'logical' | 'temporary';
+}
+
+export interface ReceiverPort {
+  /**
+   * On a standby: connects to main as the WAL receiver does, and asks for its slot. Takes some seconds if main does not
+   * answer. null: both work, or the standby follows no server.
+   */
+  receiverError(): Promise<ReceiverError | null>;
 }

@@ -3,8 +3,10 @@ import { quoted, sqlCommand } from '@proxpanel/contracts/host-commands';
 import type { StatusNode } from '@proxpanel/contracts/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { runningChange } from '../../../api/cluster-status.ts';
+import { Banner } from '../../../ui/banner.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
+import { Said } from '../said.tsx';
 import { isJoining, isSilent, shownServers } from './node-words.ts';
 
 /** Says whether this secondary runs, but gets none of main's WAL. */
@@ -55,7 +57,10 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
   ];
 }
 
-/** If a secondary gets no WAL, shows the likely causes, the most frequent first. Each has a command that checks or mends it. */
+/**
+ * If a secondary gets no WAL, shows the cause that this server has found. Below it are the likely causes, the most frequent
+ * first. Each has a command that checks or mends it.
+ */
 export function WhyNoWal({ node, status }: { node: StatusNode; status: ClusterStatus }) {
   const { main } = shownServers(status);
   if (main === null || !isWithoutWal(node, status)) return null;
@@ -63,8 +68,18 @@ export function WhyNoWal({ node, status }: { node: StatusNode; status: ClusterSt
   // (`unreachable`) does not hide them.
   const isLost = main.status === 'offline' || status.verdict.code.startsWith('main_lost');
   if (isLost || runningChange(status) !== null) return null;
+  const found = status.notices.find(({ code, node_id: id }) => code === 'receiver_error' && id === node.id);
   return (
     <Card title={t`Why no WAL may arrive`}>
+      {found === undefined ? null : (
+        <div className="mb-4">
+          <Banner tone="warn">
+            <p>
+              <Said of={found} />
+            </p>
+          </Banner>
+        </div>
+      )}
       <ol className="flex flex-col divide-y divide-line">
         {causesOf(node, main, status).map(({ title, cure, where, command }) => (
           <li key={command} className="flex flex-col gap-2 py-3 first:pt-0 last:pb-0">
