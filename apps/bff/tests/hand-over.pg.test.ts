@@ -27,16 +27,21 @@ test('a slow restart by the command of the page leaves main main, and gives it n
   const term = readNodeFile(main).membership?.term;
   await main.postgres.query('ALTER SYSTEM SET max_files_per_process = 900');
   await main.postgres.query('SELECT pg_reload_conf()');
-  const { database } = await waitForStatus(panel, 'the restart', (now) => now.database.restart_command !== null);
+  const { database } = await waitForStatus(
+    panel,
+    'the restart, and a secondary that would take over',
+    (now) => now.database.restart_command !== null && now.verdict.code === 'protected',
+  );
   // PostgreSQL's stop waits for this process. So the restart lasts until main has decided what it does about it.
   const [slow] = await main.postgres.query<{ pid: number }>(
     "SELECT pid FROM pg_stat_activity WHERE backend_type = 'background writer'",
   );
   if (slow === undefined) throw new Error('PostgreSQL has no background writer.');
   process.kill(slow.pid, 'SIGSTOP');
+  const loggedBefore = main.bff.readLog().length;
   const pasted = paste(main, database.restart_command ?? 'false', { PGPASSWORD: 'of root' });
   try {
-    await waitFor(() => main.bff.readLog(), {
+    await waitFor(() => main.bff.readLog().slice(loggedBefore), {
       describe: 'main to decide about its PostgreSQL, which is down',
       deadlineMs: 60_000,
       until: (log) => /"rules":\[2[67]\b/.test(log),
