@@ -9,7 +9,9 @@ export async function hashPassword(password: string): Promise<string> {
   return hash(password);
 }
 
+/** A user from the list of an old main has no hash until somebody sets a password. Then no password matches. */
 export async function passwordMatches(passwordHash: string, password: string): Promise<boolean> {
+  if (!passwordHash.startsWith('$argon2')) return false;
   const { verify } = await import('@node-rs/argon2');
   return verify(passwordHash, password);
 }

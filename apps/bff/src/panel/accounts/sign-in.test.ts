@@ -34,6 +34,10 @@ test('a wrong user and a wrong password get the same words', async () => {
   }
 });
 
+test('a user without a hash cannot sign in, also not with the text that stands in its place', async () => {
+  expect(await passwordMatches('hidden', 'hidden')).toBe(false);
+});
+
 test('a wrong user costs as much work as a wrong password', async () => {
   const user: StoredUser = {
     username: 'ann',
