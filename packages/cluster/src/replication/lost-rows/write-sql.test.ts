@@ -90,7 +90,7 @@ test('the file says what is missing, and lets main count on after the new rows',
     expect.stringMatching(/^-- Lines that begin/),
     expect.stringMatching(/^-- Passwords/),
     '-- 3 newer changes are missing.',
-    ...['SET standard_conforming_strings = on;', "SET timezone = 'UTC';", 'BEGIN;'],
+    ...['SET standard_conforming_strings = on;', 'BEGIN;'],
     expect.stringMatching(/^INSERT INTO public.users /),
     `SELECT setval(pg_get_serial_sequence('public.users', 'id'), greatest((SELECT max("id") FROM public.users), ` +
       `pg_sequence_last_value(pg_get_serial_sequence('public.users', 'id')::regclass), 1));`,

@@ -22,7 +22,7 @@ export async function* asSql(
     '-- Lines that begin with -- do nothing: main has changed these rows too, or a person has to decide.',
     '-- Passwords and other secrets are not in this file. Set them again on the page.',
     ...list.gaps.map(({ sentence }) => `-- ${inComment(sentence)}`),
-    ...['SET standard_conforming_strings = on;', "SET timezone = 'UTC';", 'BEGIN;', ''],
+    ...['SET standard_conforming_strings = on;', 'BEGIN;', ''],
   ].join('\n');
   for (const table of tables) {
     for await (const rows of rowsIn(table)) {
