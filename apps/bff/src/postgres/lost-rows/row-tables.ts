@@ -18,7 +18,7 @@ const LONGEST_VALUE = 10_000;
 /** So that a row always fits into one call to main. */
 const LONGEST_ROW = 50_000;
 /** The columns of the panel's own secrets, and others that probably contain one. FreeRADIUS has a column `pass`. */
-const SECRET = /pass|secret|sealed|token|private_key/i;
+const SECRET = /pass|secret|sealed|token|private_key|second_factor/i;
 /** FreeRADIUS' table `radcheck` has a password in the column `value` if `attribute` says so. */
 const SECRET_ATTRIBUTE = /pass|secret/i;
 
