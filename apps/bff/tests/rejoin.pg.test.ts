@@ -6,6 +6,7 @@ import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { AddedRow, LostRowList } from '@proxpanel/contracts/lost-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
@@ -33,6 +34,9 @@ beforeAll(async () => {
   ]);
   await joinServers(old, main);
   [oldPanel, mainPanel] = await Promise.all([old.panel().signIn(), main.panel().signIn()]);
+  await old.postgres.query(`
+    INSERT INTO nas_devices (name, address, type, secret_sealed)
+      SELECT name, name, 'other', 'a secret' FROM unnest(ARRAY['to change', 'to delete', 'for both']) AS name`);
   await addSubscriber(oldPanel, 'before-the-fork');
   await waitFor(() => subscribersOf(main), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
   await old.kill();
@@ -42,6 +46,12 @@ beforeAll(async () => {
   await rm(join(old.postgres.dataDirectory, 'standby.signal'), { force: true });
   await old.postgres.start();
   await old.postgres.query(`INSERT INTO subscribers (username) VALUES ('only-on-the-old-main')`);
+  await old.postgres.query(`
+    INSERT INTO invoices (id, subscriber_id, subscriber_name, amount_minor) OVERRIDING SYSTEM VALUE
+      SELECT 500, id, $$'); DROP TABLE users; --$$, 5 FROM subscribers WHERE username = 'only-on-the-old-main';
+    INSERT INTO users (username, role, password_hash) VALUES ('karim', 'admin', 'a hash'), ('twice', 'admin', 'a hash');
+    UPDATE nas_devices SET ports = 8 WHERE name IN ('to change', 'for both');
+    DELETE FROM nas_devices WHERE name = 'to delete'`);
   await old.start();
   // PostgreSQL is read-only a moment before its panel knows it, and the panel refuses a repair until then.
   const isReadOnly = ({ database }: ClusterStatus): boolean => database.state === 'recovery';
@@ -58,15 +68,18 @@ test('a server that has not parted from main is refused, with the reason', async
 const listsOf = (panel: PanelClient) =>
   panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows')).then(({ lists }) => lists);
 
+const countsOf = (list: LostRowList | undefined) =>
+  list?.tables.map(({ name, created, changed, deleted }) => [name, created, changed, deleted].join(' ')).toSorted();
+
 test('failover.md#rows-of-the-old-main: both servers keep a list of them', async () => {
   const [list] = await waitFor(() => listsOf(oldPanel), {
     ...{ describe: 'the list', until: (lists) => lists.length > 0 },
   });
   expect(list).toMatchObject({ node_name: 'DC1 Primary', gaps: [] });
-  expect(list?.tables).toMatchObject([{ name: 'subscribers', created: 1, changed: 0, deleted: 0 }]);
+  expect(countsOf(list)).toEqual(['invoices 1 0 0', 'nas_devices 0 2 1', 'subscribers 1 0 0', 'users 2 0 0']);
   expect(await listsOf(mainPanel)).toEqual([list]);
   const page = await mainPanel.expectOk(
-    mainPanel.get<ReplyOf<'lostRows'>>(`/api/cluster/lost-rows/${String(list?.id)}/rows`),
+    mainPanel.get<ReplyOf<'lostRows'>>(`/api/cluster/lost-rows/${String(list?.id)}/rows?table=subscribers`),
   );
   expect(page).toMatchObject({ rows: [{ act: 'created', old: { username: 'only-on-the-old-main' } }], next: null });
   const directory = join(main.stateDirectory, 'lost-rows');
@@ -82,6 +95,39 @@ test('on the command line, rejoin first says which rows only this server has', a
   expect(stdout).toContain('Both servers keep these rows in a list.');
   expect(stdout).toContain('rejoin.sh');
   expect(exitCode).toBe(0);
+});
+
+/** Adds the listed row that contains this text, from the page of the old main. */
+async function add(table: string, text: string, withNewKey = false) {
+  const path = `/api/cluster/lost-rows/${String((await listsOf(oldPanel))[0]?.id)}`;
+  const { rows } = await oldPanel.expectOk(oldPanel.get<ReplyOf<'lostRows'>>(`${path}/rows?table=${table}`));
+  const number = rows.find((row) => JSON.stringify(row.old ?? row.main).includes(text))?.number;
+  return oldPanel.post<AddedRow>(`${path}/added`, { number, with_new_key: withNewKey });
+}
+
+test('failover.md#add-a-row-to-main: a change and a deletion arrive, unless main has changed the row', async () => {
+  await main.postgres.query(`
+    UPDATE nas_devices SET type = 'cisco' WHERE name = 'for both'`);
+  await oldPanel.expectOk(add('nas_devices', 'to change'));
+  await oldPanel.expectOk(add('nas_devices', 'to delete'));
+  expectRefusal(await add('nas_devices', 'for both'), 'ROW_CHANGED', /Main has changed this row too/);
+  expect(
+    await main.postgres.query(
+      `SELECT name, ports, encode(secret_sealed, 'escape') AS secret FROM nas_devices ORDER BY id`,
+    ),
+  ).toEqual([
+    { name: 'to change', ports: 8, secret: 'a secret' },
+    { name: 'for both', ports: null, secret: 'a secret' },
+  ]);
+});
+
+test('failover.md#add-a-row-to-main: a user arrives without a password, and a constraint has its sentence', async () => {
+  await main.postgres.query(`
+    INSERT INTO users (id, username, role, password_hash) OVERRIDING SYSTEM VALUE VALUES (900, 'twice', 'admin', '')`);
+  expectRefusal(await add('users', 'twice'), 'DUPLICATE', /same value \(users_username_key\)/);
+  expect((await oldPanel.expectOk(add('users', 'karim'))).missing_secrets).toEqual(['password_hash']);
+  const signIn = await main.panel().post('/api/auth/login', { username: 'karim', password: 'hidden' });
+  expectRefusal(signIn, 'BAD_CREDENTIALS', /wrong/);
 });
 
 test('Rejoin makes the script, which repairs the server; then the fence is gone and main’s promotions are its own', async () => {
@@ -121,18 +167,46 @@ test('Rejoin makes the script, which repairs the server; then the fence is gone 
   expect(events.events).toHaveLength(1);
 });
 
-test('the list outlives the repair, and its SQL brings the row to main', async () => {
+test('the list outlives the repair, and its SQL runs on main', async () => {
   const [list] = await listsOf(oldPanel);
   expect(await listsOf(mainPanel)).toEqual([list]);
-  const sql = await mainPanel.get<string>(`/api/cluster/lost-rows/${String(list?.id)}/rows.sql`);
+  const sql = await mainPanel.get<string>(`/api/cluster/lost-rows/${String(list?.id)}/rows.sql?table=subscribers`);
   // Both servers have given the same number to another row, so a person has to choose a new one.
   expect(sql.body).toMatch(/^-- INSERT INTO public\.subscribers .*'only-on-the-old-main'/m);
-  await main.postgres.query(sql.body.replace(/^-- (INSERT.*VALUES \()'\d+'/m, "$1'4711'"));
+  await main.postgres.query(sql.body.replace(/^-- (INSERT.*VALUES \()'\d+', '[\w-]+'/m, "$1'4711', 'by-the-file'"));
   await waitFor(() => subscribersOf(old), {
-    ...{ describe: 'the row on both servers', until: (names) => names.includes('only-on-the-old-main') },
+    ...{ describe: 'the row on both servers', until: (names) => names.includes('by-the-file') },
   });
   const csv = await oldPanel.get<string>(`/api/cluster/lost-rows/${String(list?.id)}/rows.csv`);
   expect(csv.body).toContain('only-on-the-old-main');
+});
+
+test('failover.md#add-a-row-to-main: an invoice follows its subscriber to a new number, once', async () => {
+  expectRefusal(await add('invoices', 'DROP'), 'NOT_AVAILABLE', /new row of "subscribers"/);
+  expectRefusal(await add('subscribers', 'only-on'), 'CONFIRMATION_NEEDED', /needs a new number/);
+  const twice = await Promise.all([1, 2].map(() => oldPanel.expectOk(add('subscribers', 'only-on', true))));
+  expect(twice[0]).toMatchObject({ by: 'admin', new_key: { id: '4712' } });
+  expect(twice[1]).toEqual(twice[0]);
+  await oldPanel.expectOk(add('invoices', 'DROP'));
+  // Main must not give the invoice's number to its next one.
+  await main.postgres.query(`INSERT INTO invoices (subscriber_name, amount_minor) VALUES ('next', 1)`);
+  expect(
+    await main.postgres.query(`
+      SELECT invoices.id::int, subscriber_name, username
+        FROM invoices LEFT JOIN subscribers ON subscribers.id = subscriber_id ORDER BY 1`),
+  ).toEqual([
+    { id: 500, subscriber_name: `'); DROP TABLE users; --`, username: 'only-on-the-old-main' },
+    { id: 501, subscriber_name: 'next', username: null },
+  ]);
+  const audited = await main.postgres.query<{ deed: string }>(
+    `SELECT concat_ws(' ', actor, action, entity_id) AS deed FROM audit_log WHERE entity = 'lost_row' ORDER BY id`,
+  );
+  expect(audited.map(({ deed }) => deed)).toEqual([
+    ...['admin change nas_devices 1', 'admin remove nas_devices 2', expect.stringMatching(/^admin create users \d+$/)],
+    ...['admin create subscribers 4712', 'admin create invoices 500'],
+  ]);
+  const path = `/api/cluster/lost-rows/${String((await listsOf(oldPanel))[0]?.id)}/added`;
+  expect((await oldPanel.expectOk(oldPanel.get<ReplyOf<'addedRows'>>(path))).added).toHaveLength(5);
 });
 
 test('it is done: another Rejoin is refused, and another run has nothing to do', async () => {

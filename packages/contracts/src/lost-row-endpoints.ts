@@ -3,6 +3,7 @@ import type { Endpoint } from './endpoint.ts';
 import * as lostRows from './lost-rows.ts';
 
 const people = { access: 'admin', runsOn: 'any' } as const;
+const onMain = { access: 'admin', runsOn: 'main' } as const;
 
 export const lostRowEndpoints = {
   lostRowLists: {
@@ -19,6 +20,21 @@ export const lostRowEndpoints = {
     summary: 'These rows, newest first',
     query: lostRows.lostRowsQuerySchema,
     reply: lostRows.lostRowsReplySchema,
+  },
+  addLostRow: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/added',
+    summary: 'Add one of these rows to main. A second call changes nothing',
+    body: lostRows.addLostRowBodySchema,
+    reply: lostRows.addedRowSchema,
+  },
+  addedRows: {
+    ...onMain,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/added',
+    summary: 'Which of these rows were added to main',
+    reply: lostRows.addedRowsReplySchema,
   },
   lostRowsAsCsv: {
     ...people,

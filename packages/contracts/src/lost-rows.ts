@@ -87,7 +87,32 @@ export const lostRowsQuerySchema = someLostRowsQuerySchema.extend({
   after: z.coerce.number().int().nonnegative().default(0),
   limit: pageLimitSchema,
 });
-export const lostRowsReplySchema = z.object({ rows: z.array(lostRowSchema), next: z.int().nullable() });
+/** `number`: the row's place in its list, from 0. It is the same on both servers. */
+export const numberedRowSchema = lostRowSchema.extend({ number: z.int().nonnegative() });
+export type NumberedRow = z.infer<typeof numberedRowSchema>;
+export const lostRowsReplySchema = z.object({ rows: z.array(numberedRowSchema), next: z.int().nullable() });
+
+export const addLostRowBodySchema = z
+  .object({
+    /** The row's `number` in the list. */
+    number: z.int().nonnegative(),
+    /** If main has given the key of a created row to another row, the database counts a new key. */
+    with_new_key: z.boolean().default(false),
+  })
+  .strict();
+
+/** A row of a list that is on main now. */
+export const addedRowSchema = z.object({
+  number: z.int().nonnegative(),
+  at: timestampSchema,
+  by: z.string(),
+  /** The key that the row has on main. null: it is the one in the list. */
+  new_key: valuesSchema.nullable(),
+  /** Its secrets that are not on main, because no list has them. A person must set them again. */
+  missing_secrets: z.array(z.string()),
+});
+export type AddedRow = z.infer<typeof addedRowSchema>;
+export const addedRowsReplySchema = z.object({ added: z.array(addedRowSchema) });
 
 /** A row of the old main, before main's version of it is known. */
 export const foundRowSchema = lostRowSchema.omit({ main: true, is_changed_on_main: true }).extend({

@@ -25,6 +25,7 @@ import {
   type Panel,
   type ClusterFactsForPanel,
 } from './panel.ts';
+import { openLostRowPorts } from './lost-rows.ts';
 import type { Environment } from '../environment/environment.ts';
 import { createClock, random } from '../host/clock.ts';
 import { createLogSpaceCheck } from '../host/log-room.ts';
@@ -34,7 +35,6 @@ import { openNodeFile } from '../host/state/node-file-store.ts';
 import { openOperationFiles } from '../host/state/operation-files.ts';
 import { createGuardUnit } from '../host/postgres/guard-unit.ts';
 import { createPostgresControl } from '../host/postgres/postgres-control.ts';
-import { openLostRowFiles } from '../host/state/lost-row-files.ts';
 import { createUploadFiles } from '../host/upload-files.ts';
 import { createApp, type App } from '../http/app.ts';
 import {
@@ -65,7 +65,6 @@ import { createConnections } from '../postgres/connections/connection.ts';
 import { createDatabaseWatch } from '../postgres/connections/database-watch.ts';
 import { createGuard } from '../postgres/shutting/guard.ts';
 import { prepareDatabase } from '../panel/store/panel-role.ts';
-import { createLostRows } from '../postgres/lost-rows/lost-rows.ts';
 import { createReplication } from '../postgres/replication.ts';
 import { stopFromInside } from '../postgres/shutting/stop-from-inside.ts';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
@@ -192,8 +191,7 @@ async function openAdapters(environment: Environment, log: Logger) {
     seal: createSeal(),
     panelFacts: describePanel(connections.panel),
     uploads,
-    lostRows: createLostRows(connections.cluster),
-    lostRowFiles: await openLostRowFiles({ stateDir, log }),
+    ...(await openLostRowPorts(connections, stateDir, log)),
   };
   return {
     ...{ own, arbiter, uploads, ports, connections, database, redis, peerHttp },

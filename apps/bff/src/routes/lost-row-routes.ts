@@ -1,6 +1,7 @@
 /** Routes for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
 import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import { addLostRow } from '@proxpanel/cluster/replication/lost-rows/add-lost-row';
 import { pageOfRows, requireList, rowsOf } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
 import { asSql } from '@proxpanel/cluster/replication/lost-rows/write-sql';
 import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
@@ -14,6 +15,10 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   register('takeLostRows', (call) => memberAnswers.takeLostRows(context, call));
   register('lostRowLists', () => Promise.resolve({ lists: [...context.lostRowFiles.list()] }));
   register('lostRows', ({ params, query }) => pageOfRows(context, params.id, query));
+  register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
+  register('addedRows', async ({ params }) => ({
+    added: await context.addedRows.list(requireList(context, params.id).id),
+  }));
   register('lostRowsAsCsv', ({ params, query }) => {
     const list = requireList(context, params.id);
     return Promise.resolve(fileOf(list, 'csv', csvFile(columns, asCells(rowsOf(context, list, query.table)))));

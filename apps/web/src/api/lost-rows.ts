@@ -1,6 +1,7 @@
 /** Rows that only an old main had. They are read only when a page shows them. */
+import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
 import type { LostRowList } from '@proxpanel/contracts/lost-rows';
-import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { addressOf, call } from './client.ts';
 import { queryKeys } from './query-keys.ts';
 
@@ -23,6 +24,24 @@ export function useLostRows(id: string, table: string, after: string | undefined
     queryFn: ({ signal }) => call('lostRows', { signal, params: { id }, query: { table, after: after ?? 0 } }),
     placeholderData: keepPreviousData,
     staleTime: Infinity,
+  });
+}
+
+/** Main knows which rows of a list were added. Without main, the rows can still be read. */
+export function useAddedRows(id: string, enabled: boolean) {
+  return useQuery({
+    queryKey: queryKeys.addedRows(id),
+    queryFn: ({ signal }) => call('addedRows', { signal, params: { id } }),
+    enabled,
+  });
+}
+
+export function useAddLostRow(id: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: BodyInputOf<'addLostRow'>) => call('addLostRow', { params: { id }, body }),
+    // Also after a failure: the row may have been saved.
+    onSettled: () => client.invalidateQueries({ queryKey: queryKeys.addedRows(id) }),
   });
 }
 

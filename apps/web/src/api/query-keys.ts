@@ -10,6 +10,7 @@ export const queryKeys = {
   rehearsals: (lastAt: string) => ['cluster', 'rehearsals', lastAt],
   checklist: (promotionId: string) => ['cluster', 'checklist', promotionId],
   lostRowLists: ['cluster', 'lost_rows'],
+  addedRows: (id: string) => ['cluster', 'added_rows', id],
   lostRows: (id: string, table: string, after: string) => ['cluster', 'lost_rows', id, table, after],
   figures: ['cluster', 'figures'],
   metrics: (nodeId: number) => ['cluster', 'metrics', nodeId],

@@ -1,3 +1,4 @@
+import type { AddedRow } from '@proxpanel/contracts/lost-rows';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -81,4 +82,32 @@ test('without a list, Rejoin makes it first, unless the admin wants none', async
   await user.click(screen.getByRole('checkbox', { name: 'Repair it also without a list of these rows' }));
   await user.click(screen.getByRole('button', { name: 'Rejoin' }));
   await expect.poll(() => bodies).toEqual([{ without_list: false }, { without_list: true }]);
+});
+
+test('an admin adds a row to main, with a new number only after a second question, and the list says so', async () => {
+  statusIs(() => mainStatus());
+  const bodies: unknown[] = [];
+  const added: AddedRow[] = [];
+  server.use(
+    listsAre(lostRowList()),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: lostRows(), next: null })),
+    http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added })),
+    http.post('/api/cluster/lost-rows/:id/added', async ({ request }) => {
+      bodies.push(await request.json());
+      const asksAgain = { error: 'It needs a new number.', code: 'CONFIRMATION_NEEDED', field: 'with_new_key' };
+      if (bodies.length === 1) return HttpResponse.json(asksAgain, { status: 409 });
+      const at = new Date().toISOString();
+      added.push({ number: 1, at, by: 'admin', new_key: { id: '57' }, missing_secrets: ['password_sealed'] });
+      return HttpResponse.json(added[0]);
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await user.click(await screen.findByRole('button', { name: 'Rows of subscribers' }));
+  await user.click(await screen.findByRole('button', { name: 'Add to main: id: 13 · username: omar' }));
+  const dialog = within(await screen.findByRole('dialog'));
+  await user.click(dialog.getByRole('button', { name: 'Add to main' }));
+  await user.click(await dialog.findByRole('button', { name: 'Add with a new number' }));
+  expect(await screen.findByText(/Its new number is 57\. Set this again: password_sealed\./)).toBeTruthy();
+  expect(bodies).toEqual([false, true].map((withNewKey) => ({ number: 1, with_new_key: withNewKey })));
+  await expect.poll(() => screen.queryAllByRole('button', { name: /^Add to main: / })).toHaveLength(1);
 });

@@ -38,6 +38,7 @@ export const server = setupServer(
   http.get('/api/uploads', () => HttpResponse.json({ uploads: [] })),
   http.get('/api/settings', () => HttpResponse.json(panelSettings())),
   http.get('/api/cluster/status', () => HttpResponse.json(standaloneStatus())),
+  http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added: [] })),
   http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: [] })),
 );
 

@@ -1,5 +1,5 @@
 /** Test data: two servers that hold different rows. */
-import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { divergence } from './change-fixtures.ts';
 import { agoIso, allowed, mainNode, refused, secondaryNode } from './node-fixtures.ts';
@@ -85,11 +85,11 @@ export function lostRowList(changes: Partial<LostRowList> = {}): LostRowList {
   };
 }
 
-export function lostRows(): LostRow[] {
+export function lostRows(): NumberedRow[] {
   const row = { table: 'subscribers', at: agoIso(600_000), by: 'karim', is_changed_on_main: false };
   const old = { id: '12', username: 'rania', password_sealed: 'hidden:abc' };
   return [
-    { ...row, act: 'changed', old, main: { ...old, username: 'ranya' }, is_changed_on_main: true },
-    { ...row, act: 'created', old: { ...old, id: '13', username: 'omar' }, main: null },
+    { ...row, number: 0, act: 'changed', old, main: { ...old, username: 'ranya' }, is_changed_on_main: true },
+    { ...row, number: 1, act: 'created', old: { ...old, id: '13', username: 'omar' }, main: null },
   ];
 }

@@ -37,6 +37,6 @@ export function createReplicationMemory(): ReplicationMemory {
   };
 }
 
-export interface ReplicationContext extends PeersContext, Pick<Ports, 'lostRows' | 'lostRowFiles'> {
+export interface ReplicationContext extends PeersContext, Pick<Ports, 'lostRows' | 'lostRowFiles' | 'addedRows'> {
   readonly memory: PeersContext['memory'] & ReplicationMemory;
 }

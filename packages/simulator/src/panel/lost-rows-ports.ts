@@ -2,7 +2,7 @@
  * The rows that only an old main has, and the lists of them in STATE_DIR (docs/failover.md#rows-of-the-old-main). In this world, each
  * record of the WAL is a row that was created.
  */
-import type { LostRowFilesPort, LostRowsPort } from '@proxpanel/cluster/ports/lost-row-ports';
+import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { FoundRow } from '@proxpanel/contracts/lost-rows';
 import { hasRecord, type WalRecord } from '../postgres/wal.ts';
 import { membershipOf } from '../world/read-membership.ts';
@@ -22,7 +22,7 @@ export function createLostRowsPorts(
   { postgres, disk }: Server,
   process: PanelProcess,
   writeState: (write: () => void) => Promise<void>,
-): { readonly lostRows: LostRowsPort; readonly lostRowFiles: LostRowFilesPort } {
+): Pick<Ports, 'lostRows' | 'lostRowFiles' | 'addedRows'> {
   const ask = <Answer>(answer: () => Answer): Promise<Answer> =>
     process.ask(localCallMs(world), () => {
       requireUp(postgres);
@@ -37,6 +37,10 @@ export function createLostRowsPorts(
       },
       compare: (rows) =>
         ask(() => rows.map(() => ({ act: 'created' as const, main: null, is_changed_on_main: false }))),
+    },
+    addedRows: {
+      list: () => Promise.resolve([]),
+      change: () => Promise.reject(new Error('No admin of this world adds a row of a list to main.')),
     },
     lostRowFiles: {
       list: () => disk.lostRowLists,

@@ -30,6 +30,7 @@ const PANEL_TABLES = [
   'panel_settings',
   'reseller_counts',
   'radacct',
+  'added_rows',
 ] as const;
 
 /** The views of the panel's tables that FreeRADIUS reads for authentication (`panel-migration.ts`). */

@@ -7,12 +7,14 @@ import type { FoundRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { FoundRow, MainsVersion } from '@proxpanel/contracts/lost-rows';
 import { parseLsn } from '@proxpanel/failover/lsn';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { createAddedRows } from '../../panel/store/added-rows.ts';
 import { prepareDatabase } from '../../panel/store/panel-role.ts';
 import { createSubscriberStore } from '../../panel/store/subscribers.ts';
 import { startPair, type Node, type Pair } from '../testing/standby.ts';
 import { createLostRows } from './lost-rows.ts';
 
-const SESSIONS = 100_000;
+const SESSIONS = 1_000_000;
+const SESSIONS_AT_ONCE = 50_000;
 const THINGS = 1_000;
 const noLimit = new AbortController().signal;
 const hide = (secret: string): string => String(secret.length);
@@ -86,15 +88,22 @@ beforeAll(async () => {
 afterAll(() => pair[Symbol.asyncDispose]());
 
 async function fill({ server }: Node): Promise<void> {
+  // Each statement has a time limit. Most sessions have ended, so the indexes of open sessions cost no time.
+  for (let first = 1; first <= SESSIONS; first += SESSIONS_AT_ONCE) {
+    await server.query(`
+      SET session_replication_role = replica;
+      INSERT INTO radacct (radacctid, acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime, acctstoptime)
+        SELECT i, i, 10000000 + i, 'user-' || i, '10.0.0.1', now(), CASE WHEN i > 1000 THEN now() END
+          FROM generate_series(${String(first)}, ${String(first + SESSIONS_AT_ONCE - 1)}) i`);
+  }
   await server.query(`
-    SET session_replication_role = replica;
-    INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime)
-      SELECT i, i, 'user-' || i, '10.0.0.1', now() FROM generate_series(1, ${String(SESSIONS)}) i;
     CREATE TABLE plain (note text);
     INSERT INTO plain SELECT 'note ' || i FROM generate_series(1, 20) i;
     CREATE TABLE short_lived AS SELECT 1 AS id;
     CREATE TABLE things (id integer PRIMARY KEY, text text, api_token text DEFAULT 'a secret');
     INSERT INTO things SELECT i, 'thing ' || i FROM generate_series(1, ${String(THINGS)}) i`);
+  // As on a real server, these rows are older than the WAL around the fork.
+  await server.query('SELECT pg_switch_wal(); CHECKPOINT');
   for (let id = 1; id <= THINGS; id += 1) things.set(id, `thing ${String(id)}`);
 }
 
@@ -168,7 +177,7 @@ async function writeOfAllKinds({ server, connections }: Node): Promise<void> {
   things.set(1, 'changed on both').set(2, 'changed on both');
   await server.query(`INSERT INTO things VALUES (3000, 'on the old main')`);
   things.set(3000, 'on the old main');
-  await server.query(`UPDATE radacct SET acctstoptime = now() WHERE acctsessionid = '777'`);
+  await server.query(`UPDATE radacct SET acctstoptime = now() WHERE radacctid = 777`);
   await server.query(`UPDATE plain SET note = 'changed' WHERE note = 'note 3'`);
   await server.query('DROP TABLE short_lived');
   const subscribers = createSubscriberStore(connections.panel);
@@ -243,4 +252,35 @@ test('a change of a table without any row is no row, but is said to be missing; 
   expect(afterWork).toMatchObject({ structure: 0, removedTables: 0, elsewhere: 0 });
   expect(afterAlter).toMatchObject({ removedTables: 0 });
   expect(afterAlter.structure).toBeGreaterThan(0);
+});
+
+const added = { number: 0, at: new Date().toISOString(), by: 'admin', new_key: null, missing_secrets: [] };
+
+test('no name of a list becomes SQL, and only the panel’s own tables take its rows', async () => {
+  const { connections, server } = pair.secondary;
+  await prepareDatabase({ connections, nodeFile: connections.nodeFile, log: connections.log, radius: null });
+  await createAddedRows(connections).change(crypto.randomUUID(), async (adding) => {
+    for (const name of ['things', 'cluster_nodes', 'added_rows', 'pg_catalog.pg_authid', 'users; DROP TABLE things']) {
+      expect(await adding.table(name), name).toBeNull();
+    }
+    await (await adding.table('subscribers'))?.insert({ id: '900000', username: 'a', 'note) VALUES (1); --': '' });
+    return added;
+  });
+  const next = await server.query(`INSERT INTO subscribers (username) VALUES ('b') RETURNING id`);
+  expect(next).toEqual([{ id: 900_001 }]);
+});
+
+test('main’s row has its times as a list has them, and traffic counts for the database’s own day', async () => {
+  const { connections, server } = pair.secondary;
+  await server.query(`ALTER ROLE proxpanel_panel SET timezone = 'Asia/Tokyo'`);
+  await connections.panel.endIdle(5_000);
+  await createAddedRows(connections).change(crypto.randomUUID(), async (adding) => {
+    const subscriber = await (await adding.table('subscribers'))?.lock({ id: '900000' });
+    expect(subscriber?.['created_at']).toMatch(/\+00$/);
+    const session = { radacctid: '1500000', acctsessionid: 'a', acctuniqueid: 'a', nasipaddress: '10.0.0.1/32' };
+    const traffic = { username: 'a', acctupdatetime: '2026-01-01 20:00:00+00', acctinputoctets: '5' };
+    await (await adding.table('radacct'))?.insert({ ...session, ...traffic });
+    return added;
+  });
+  expect(await server.query('SELECT day::text FROM fup_counters')).toEqual([{ day: '2026-01-02' }]);
 });

@@ -23,8 +23,8 @@ const SECRET = /pass|secret|sealed|token|private_key|second_factor/i;
 const SECRET_ATTRIBUTE = /pass|secret/i;
 
 /**
- * Every table that keeps rows on disk. Left out are the cluster's own tables, which describe servers, and `reseller_counts`, which
- * the database counts by itself.
+ * Every table that keeps rows on disk. Left out are the cluster's own tables, which describe servers, `reseller_counts`, which
+ * the database counts by itself, and `added_rows`, which describes these lists.
  */
 const TABLES_SQL = `
   SELECT pg_relation_filenode(class.oid)::bigint AS file,
@@ -49,9 +49,10 @@ const TABLES_SQL = `
     LEFT JOIN pg_index AS key ON key.indrelid = class.oid AND key.indisprimary
    WHERE class.relkind = 'r' AND class.relpersistence = 'p'
      AND space.nspname NOT IN ('pg_catalog', 'information_schema')
-     AND NOT (space.nspname = 'public' AND (class.relname LIKE 'cluster\\_%' OR class.relname = 'reseller_counts'))`;
+     AND NOT (space.nspname = 'public' AND (class.relname LIKE 'cluster\\_%' OR class.relname IN ('reseller_counts', 'added_rows')))`;
 
-export const readTables = (session: Session): Promise<TableOnDisk[]> => session.query<TableOnDisk>(TABLES_SQL);
+export const readTables = (session: Pick<Session, 'query'>): Promise<TableOnDisk[]> =>
+  session.query<TableOnDisk>(TABLES_SQL);
 
 /**
  * The tables in which PostgreSQL describes tables, functions and rights, and keeps large objects. Left out are its statistics,
@@ -108,6 +109,9 @@ export function valuesSql({ columns }: RowTable, alias: string): string {
   );
   return `ARRAY[${texts.join(', ')}]::text[]`;
 }
+
+/** Returns whether a list hides values of this column. */
+export const mayBeSecret = (column: string): boolean => SECRET.test(column) || column === 'value';
 
 /** Names the values, hides the secrets, and leaves out what is too long. */
 export function namedValues(

@@ -22,6 +22,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0011_second_factor': '5b9cfb859258e927389381e064295d7057d687251822ee4a82b315c369280691',
   '0012_radius': '315c8cb9809b02e2bc3615fcd6ad2eb945b81a7a87a9284d049627f273aae484',
   '0013_audit_address': 'a69c9ded13825c052a22cede54ab456535a9c09cdee3d21d108eb44ee6535422',
+  '0014_added_rows': '3729b77ff7382b39401932bafc718ec0dbd50d166baafbefa1149fca0ef3b24c',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -251,4 +251,18 @@ export const migrations: Readonly<Record<string, Migration>> = {
          $$`,
       ),
   },
+  '0014_added_rows': {
+    up: (db) =>
+      runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS added_rows (
+           list_id uuid NOT NULL,
+           number integer NOT NULL,
+           at timestamptz(3) NOT NULL,
+           actor text NOT NULL,
+           new_key jsonb,
+           missing_secrets text[] NOT NULL,
+           PRIMARY KEY (list_id, number))`,
+      ),
+  },
 };

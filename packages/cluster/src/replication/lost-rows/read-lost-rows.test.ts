@@ -1,11 +1,12 @@
 /** Tests how the page and a download read a kept list. */
-import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
+import type { LostRow, LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
 import { expect, test } from 'vitest';
 import type { LostRowFilesPort } from '../../ports/lost-row-ports.ts';
 import { pageOfRows, rowsOf } from './read-lost-rows.ts';
 
 const lists = ['first', 'second'].map((id) => ({ id }) as LostRowList);
-const rowOf = (number: number) => ({ table: number % 2 === 0 ? 'nas' : 'users', by: String(number) }) as LostRow;
+const rowOf = (number: number) =>
+  ({ table: number % 2 === 0 ? 'nas' : 'users', by: String(number), number }) as NumberedRow;
 
 /** Returns lists whose second one has the rows 0 to 9, in pieces of four. `read` has how many pieces were read. */
 function keptLists() {
@@ -13,7 +14,8 @@ function keptLists() {
   const rows = async function* (id: string) {
     for (const from of id === 'second' ? [0, 4, 8] : []) {
       read.push(from);
-      yield [0, 1, 2, 3].map((more) => rowOf(from + more)).filter(({ by }) => Number(by) < 10);
+      const some = [0, 1, 2, 3].map((more) => rowOf(from + more)).filter(({ number }) => number < 10);
+      yield some.map(({ number: _, ...row }) => row);
     }
   };
   const lostRowFiles = { list: () => lists, rows } as unknown as LostRowFilesPort;

@@ -1,7 +1,7 @@
 /** Reads the kept lists for the page and for downloads. */
 import type { ReplyOf } from '@proxpanel/contracts/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
 import type { ReplicationContext } from '../context.ts';
 
 type Reader = Pick<ReplicationContext, 'lostRowFiles'>;
@@ -18,10 +18,26 @@ export async function* rowsOf(
   { lostRowFiles }: Reader,
   list: LostRowList,
   table: string | undefined,
-): AsyncGenerator<readonly LostRow[]> {
+): AsyncGenerator<readonly NumberedRow[]> {
+  let passed = 0;
   for await (const rows of lostRowFiles.rows(list.id)) {
-    yield table === undefined ? rows : rows.filter((row) => row.table === table);
+    const numbered = rows.map((row, index) => ({ ...row, number: passed + index }));
+    passed += rows.length;
+    yield table === undefined ? numbered : numbered.filter((row) => row.table === table);
   }
+}
+
+/** Returns the newest row of a list that fits. */
+export async function findRow(
+  context: Reader,
+  list: LostRowList,
+  fits: (row: NumberedRow) => boolean,
+): Promise<NumberedRow | undefined> {
+  for await (const rows of rowsOf(context, list, undefined)) {
+    const found = rows.find(fits);
+    if (found !== undefined) return found;
+  }
+  return undefined;
 }
 
 export async function pageOfRows(
@@ -29,7 +45,7 @@ export async function pageOfRows(
   id: string,
   { table, after, limit }: { readonly table?: string | undefined; readonly after: number; readonly limit: number },
 ): Promise<ReplyOf<'lostRows'>> {
-  const found: LostRow[] = [];
+  const found: NumberedRow[] = [];
   let passed = 0;
   for await (const rows of rowsOf(context, requireList(context, id), table)) {
     found.push(...rows.slice(Math.max(0, after - passed)));

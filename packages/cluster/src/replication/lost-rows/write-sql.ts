@@ -5,7 +5,7 @@
 import { HIDDEN, type LostRow, type LostRowList, type LostTable, type RowValues } from '@proxpanel/contracts/lost-rows';
 
 /** The database counts these rows from `radacct`, so they would count twice. */
-const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);
+export const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);
 
 /**
  * Yields the file in pieces, one table after the other: a row can only be inserted after the rows to which it refers.

@@ -1,45 +1,87 @@
 import { t } from '@lingui/core/macro';
-import { HIDDEN, type LostRow, type LostRowList, type LostTable } from '@proxpanel/contracts/lost-rows';
+import type { AddedRow, LostRow, LostRowList, LostTable, NumberedRow } from '@proxpanel/contracts/lost-rows';
+import { Check } from 'lucide-react';
+import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useLostRows } from '../../../api/lost-rows.ts';
+import { useAddedRows, useLostRows } from '../../../api/lost-rows.ts';
+import { Button } from '../../../ui/button.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
+import { listText } from '../words.ts';
+import { AddRowDialog } from './add-row-dialog.tsx';
+import { actText, valuesOf } from './row-words.ts';
 import { thingsIn } from './sides.ts';
 
 const SHOWN_VALUES = 6;
 
+interface LostRowPagesProps {
+  list: LostRowList;
+  table: LostTable;
+  /** An admin may add these rows to main. */
+  canAdd: boolean;
+}
+
 /** The rows of one table, newest first. */
-export function LostRowPages({ list, table }: { list: LostRowList; table: LostTable }) {
+export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
   const pages = useCursorPages(`${list.id} ${table.name}`);
   const rows = useLostRows(list.id, table.name, pages.cursor);
+  const added = useAddedRows(list.id, canAdd);
+  const [adding, setAdding] = useState<NumberedRow | null>(null);
   if (rows.data === undefined) return <NotLoaded {...notLoaded(rows)} skeleton={null} />;
-  const numbered = rows.data.rows.map((row, place) => ({ ...row, place }));
+  const addedAs = ({ number }: NumberedRow) => added.data?.added.find((each) => each.number === number);
+  const add: Column<NumberedRow> = {
+    ...{ key: 'add', title: t`Add to main`, hideTitle: true, alignEnd: true },
+    cell: (row) =>
+      addedAs(row) === undefined ? (
+        <Button
+          compact
+          aria-label={t`Add to main: ${{ row: valuesOf(table, row).slice(0, 2).join(' · ') }}`}
+          onClick={() => {
+            setAdding(row);
+          }}
+        >
+          {t`Add…`}
+        </Button>
+      ) : null,
+  };
   return (
     <div className="flex flex-col gap-2">
+      {added.isError ? <p className="text-sm text-muted">{t`Main does not say now which rows were added.`}</p> : null}
       <Table
         label={t`Rows of ${{ table: thingsIn(table.name) }}`}
-        columns={columnsFor(table)}
-        rows={numbered}
-        rowKey={({ place }) => place}
+        columns={[...columnsFor(table, addedAs), ...(canAdd ? [add] : [])]}
+        rows={rows.data.rows}
+        rowKey={({ number }) => number}
       />
       <Pager pages={pages} next={rows.data.next?.toString() ?? null} busy={rows.isFetching} />
+      {adding === null ? null : (
+        <AddRowDialog
+          {...{ list, table, row: adding }}
+          onClose={() => {
+            setAdding(null);
+          }}
+        />
+      )}
     </div>
   );
 }
 
-function columnsFor(table: LostTable): Column<LostRow>[] {
-  const acts = { created: t`Created`, changed: t`Changed`, deleted: t`Deleted` };
+function columnsFor(table: LostTable, addedAs: (row: NumberedRow) => AddedRow | undefined): Column<NumberedRow>[] {
+  const timeOf = ({ at }: LostRow): string => (at === null ? '–' : dateTimeText(at));
   return [
-    { key: 'at', title: t`Time`, cell: ({ at }) => (at === null ? '–' : dateTimeText(at)) },
-    { key: 'act', title: t`What`, cell: ({ act }) => acts[act] },
+    { key: 'at', title: t`Time`, onlyWide: true, cell: timeOf },
+    { key: 'act', title: t`What`, onlyWide: true, cell: ({ act }) => actText(act) },
     {
       ...{ key: 'row', title: t`Row` },
       cell: (row) => (
         <>
-          <bdi className="break-words">{valuesOf(table, row).join(' · ')}</bdi>
-          {row.is_changed_on_main ? <span className="block text-sm text-muted">{mainsPart(row)}</span> : null}
+          <span className="block text-sm text-muted md:hidden">
+            {actText(row.act)} · {timeOf(row)}
+          </span>
+          <bdi className="wrap-anywhere">{valuesOf(table, row).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
+          <Remark row={row} added={addedAs(row)} />
         </>
       ),
     },
@@ -47,23 +89,24 @@ function columnsFor(table: LostTable): Column<LostRow>[] {
   ];
 }
 
+function Remark({ row, added }: { row: LostRow; added: AddedRow | undefined }) {
+  if (added === undefined) {
+    return row.is_changed_on_main ? <span className="block text-sm text-muted">{mainsPart(row)}</span> : null;
+  }
+  const { at, by, new_key: newKey, missing_secrets: secrets } = added;
+  return (
+    <span className="block text-sm">
+      <span className="text-good">
+        <Check aria-hidden="true" className="me-1 inline size-3.5" />
+        {t`Added to main ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`}
+      </span>{' '}
+      {newKey === null ? null : t`Its new number is ${{ number: Object.values(newKey).join(' ') }}.`}{' '}
+      {secrets.length === 0 ? null : t`Set this again: ${{ secrets: listText(secrets) }}.`}
+    </span>
+  );
+}
+
 function mainsPart({ act, main }: LostRow): string {
   if (act === 'created') return t`Main has given this key to another row.`;
   return main === null ? t`Main has no such row any more.` : t`Main has changed this row too.`;
-}
-
-/** The key, and then what was changed. For a new or deleted row: the first values. */
-function valuesOf({ columns }: LostTable, { act, old, main }: LostRow): string[] {
-  const row = old ?? main ?? {};
-  const keys = columns.filter((column) => column.is_key && row[column.name] != null);
-  const others = columns.filter(({ name, is_key: isKey, is_generated: isGenerated }) => {
-    if (isKey || isGenerated) return false;
-    return act === 'changed' && main !== null ? row[name] !== main[name] : row[name] != null && row[name] !== '';
-  });
-  const shown = (value: string | null | undefined): string =>
-    value == null ? '–' : value.startsWith(HIDDEN) ? '•••' : value;
-  return [...keys, ...others].slice(0, SHOWN_VALUES).map(({ name, is_key: isKey }) => {
-    const isChange = act === 'changed' && main !== null && !isKey;
-    return isChange ? `${name}: ${shown(main[name])} → ${shown(row[name])}` : `${name}: ${shown(row[name])}`;
-  });
 }

@@ -44,7 +44,7 @@ function ListCard({ list }: { list: LostRowList }) {
               rows={list.tables}
               rowKey={({ name }) => name}
             />
-            {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} />}
+            {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} canAdd />}
             <Downloads list={list} />
           </>
         )}

@@ -21,6 +21,7 @@ const things = (): Readonly<Record<string, string>> => ({
   transaction: t`transaction`,
   settings: t`settings`,
   picture: t`picture`,
+  lost_row: t`row of an old main`,
 });
 
 /** Returns who did it. The server itself is named if no person was signed in: for the first user, and on the command line. */

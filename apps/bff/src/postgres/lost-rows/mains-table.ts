@@ -1,0 +1,129 @@
+/**
+ * On main: writes one row of a list into its table. Each name in a statement is from main's own catalog, and each value is a
+ * parameter. So a list can contain no SQL.
+ */
+import pg from 'pg';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { RowValues } from '@proxpanel/contracts/lost-rows';
+import type { MainsTable, Reference } from '@proxpanel/cluster/ports/added-row-ports';
+import { say } from '@proxpanel/failover/say';
+import type { DatabasePool } from '../connections/pool.ts';
+import { onlyRow, type Session } from '../connections/session.ts';
+import { mayBeSecret, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
+
+type Transaction = Pick<Session, 'query'>;
+
+const FACTS_SQL = `
+  SELECT (SELECT bool_and(has_table_privilege($1::regclass, kind))
+            FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS kind) AS may_change,
+         ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = $1::regclass AND attnotnull) AS required,
+         (SELECT coalesce(json_agg(json_build_object(
+                   'table', CASE WHEN nspname = 'public' THEN relname ELSE nspname || '.' || relname END,
+                   'columns', (SELECT json_agg(json_build_array(own.attname, theirs.attname))
+                                 FROM unnest(conkey, confkey) AS pair (own_number, their_number)
+                                 JOIN pg_attribute AS own ON own.attrelid = conrelid AND own.attnum = own_number
+                                 JOIN pg_attribute AS theirs ON theirs.attrelid = confrelid AND theirs.attnum = their_number))), '[]')
+            FROM pg_constraint
+            JOIN pg_class ON pg_class.oid = confrelid
+            JOIN pg_namespace ON pg_namespace.oid = relnamespace
+           WHERE conrelid = $1::regclass AND contype = 'f') AS "references"`;
+
+/**
+ * Returns null if there is no such table, or if the role of the transaction may not change it.
+ *
+ * @param superuser reads the catalog and moves the sequences: the panel's role may do neither in every schema.
+ */
+export async function openMainsTable(
+  transaction: Transaction,
+  superuser: DatabasePool,
+  name: string,
+): Promise<MainsTable | null> {
+  const table = (await readTables(superuser)).find((each) => each.name === name);
+  if (table === undefined) return null;
+  const { oid } = onlyRow(
+    await superuser.query<{ oid: string }>('SELECT $1::regclass::oid::text AS oid', [table.sql_name]),
+  );
+  const facts = onlyRow(
+    await transaction.query<{ may_change: boolean; required: string[]; references: Reference[] }>(FACTS_SQL, [oid]),
+  );
+  if (!facts.may_change) return null;
+  return {
+    columns: table.columns.map((column) => ({
+      ...{ ...column, may_be_secret: mayBeSecret(column.name), is_required: facts.required.includes(column.name) },
+    })),
+    references: facts.references,
+    ...statementsOf(transaction, superuser, table),
+  };
+}
+
+function statementsOf(
+  transaction: Transaction,
+  superuser: DatabasePool,
+  table: TableOnDisk,
+): Omit<MainsTable, 'columns' | 'references'> {
+  const columnsIn = (row: RowValues) => table.columns.filter(({ name }) => Object.hasOwn(row, name));
+  const valuesIn = (row: RowValues) => columnsIn(row).map(({ name }) => row[name]);
+  const equals = (row: RowValues, first = 1): string[] =>
+    columnsIn(row).map(({ name }, index) => `${pg.escapeIdentifier(name)} = $${String(first + index)}`);
+  const where = (key: RowValues): string => `WHERE ${equals(key).join(' AND ')}`;
+  const run = async (text: string, values: readonly unknown[]): Promise<void> => {
+    await transaction.query(text, values).catch(refuse);
+  };
+  return {
+    async lock(key) {
+      // A list has its times in UTC. But the triggers count traffic by the database's own days, so only this statement gets UTC.
+      await transaction.query("SET LOCAL timezone = 'UTC'");
+      const [found] = await transaction.query<{ values: (string | null)[] }>(
+        `SELECT ${valuesSql(table, 'mains')} AS values FROM ONLY ${table.sql_name} AS mains ${where(key)} FOR UPDATE`,
+        valuesIn(key),
+      );
+      await transaction.query('SET LOCAL timezone TO DEFAULT');
+      return found === undefined ? null : namedValues(table, found.values, () => '').row;
+    },
+    async nextNumber(column) {
+      const sql = 'SELECT nextval(pg_get_serial_sequence($1, $2))::text AS number';
+      return onlyRow(await superuser.query<{ number: string }>(sql, [table.sql_name, column])).number;
+    },
+    async insert(row) {
+      const columns = columnsIn(row);
+      const names = columns.map(({ name }) => pg.escapeIdentifier(name)).join(', ');
+      const places = columns.map((_, index) => `$${String(index + 1)}`).join(', ');
+      await run(`INSERT INTO ${table.sql_name} (${names}) OVERRIDING SYSTEM VALUE VALUES (${places})`, valuesIn(row));
+      for (const { name, is_counted: isCounted } of columns) {
+        if (isCounted) await superuser.query(PASS_NUMBER_SQL, [table.sql_name, name, row[name]]);
+      }
+    },
+    update(key, row) {
+      const sets = equals(row, columnsIn(key).length + 1).join(', ');
+      return run(`UPDATE ONLY ${table.sql_name} SET ${sets} ${where(key)}`, [...valuesIn(key), ...valuesIn(row)]);
+    },
+    remove: (key) => run(`DELETE FROM ONLY ${table.sql_name} ${where(key)}`, valuesIn(key)),
+  };
+}
+
+/**
+ * Moves a sequence to a number, but never back. Other sessions take numbers meanwhile, so `setval` could move it back. It is used
+ * only for a number that they cannot reach so soon.
+ */
+const PASS_NUMBER_SQL = `
+  SELECT CASE WHEN missing > 100000 THEN setval(sequence, $3::bigint)
+              ELSE cardinality(ARRAY(SELECT nextval(sequence) FROM generate_series(1, missing))) END
+    FROM (SELECT pg_get_serial_sequence($1, $2)::regclass AS sequence) AS found,
+         LATERAL (SELECT $3::bigint - coalesce(pg_sequence_last_value(sequence), 0) AS missing) AS gap`;
+
+/** Class 23: a constraint. P0001: a trigger. 428C9: a column that only the database may set. */
+const REFUSALS = /^(23...|P0001|428C9)$/;
+
+/** Says which rule of the database refuses the row. PostgreSQL's `detail` has the row's values, so it is left out. */
+function refuse(error: unknown): never {
+  if (!(error instanceof pg.DatabaseError) || !REFUSALS.test(error.code ?? '')) throw error;
+  const [details, rule] = [{ cause: error }, error.constraint ?? ''];
+  if (error.code === '23505') {
+    throw new Fault('DUPLICATE', say('Main has another row with the same value ({rule}).', { rule }), details);
+  }
+  if (error.code === '23503') {
+    const sentence = say('A row would then refer to a row that main does not have ({rule}).', { rule });
+    throw new Fault('IN_USE', sentence, details);
+  }
+  throw new Fault('NOT_AVAILABLE', say('Main’s database refuses this row: {fault}', { fault: error.message }), details);
+}
