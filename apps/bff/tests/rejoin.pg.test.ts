@@ -36,7 +36,9 @@ beforeAll(async () => {
   [oldPanel, mainPanel] = await Promise.all([old.panel().signIn(), main.panel().signIn()]);
   await old.postgres.query(`
     INSERT INTO nas_devices (name, address, type, secret_sealed)
-      SELECT name, name, 'other', 'a secret' FROM unnest(ARRAY['to change', 'to delete', 'for both']) AS name`);
+      SELECT name, name, 'other', 'a secret' FROM unnest(ARRAY['to change', 'to delete', 'for both']) AS name;
+    INSERT INTO services (name, download_kbps, upload_kbps, price_minor, expiry_unit, pool)
+      VALUES ('deleted on main', 1, 1, 0, 'day', '')`);
   await addSubscriber(oldPanel, 'before-the-fork');
   await waitFor(() => subscribersOf(main), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
   await old.kill();
@@ -87,6 +89,31 @@ test('failover.md#rows-of-the-old-main: both servers keep a list of them', async
     (await readdir(directory)).map(async (name) => (await stat(join(directory, name))).mode),
   );
   expect(modes.map((mode) => mode & 0o777)).toEqual([0o600, 0o600]);
+});
+
+test('failover.md#rows-of-both-sides: on request, both pages list what only main has', async () => {
+  await main.postgres.query(`
+    UPDATE subscribers SET note = 'on main' WHERE username = 'before-the-fork';
+    DELETE FROM services`);
+  const partingOn = async (panel: PanelClient) =>
+    (await panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows'))).parting;
+  await waitFor(() => partingOn(mainPanel), { describe: 'main to know the fork', until: (found) => found !== null });
+  for (const [asked, other] of [
+    [oldPanel, mainPanel],
+    [mainPanel, oldPanel],
+  ] as const) {
+    const before = (await partingOn(other))?.lists.map(({ id }) => id);
+    await asked.expectOk(asked.post('/api/cluster/lost-rows/comparison', {}));
+    const parting = await partingOn(other);
+    expect(parting?.mains_bytes).toBeGreaterThan(0);
+    const list = parting?.lists.find(({ id }) => before?.includes(id) === false);
+    expect([list?.gaps, countsOf(list)]).toEqual([[], expect.arrayContaining(['services 0 0 1', 'subscribers 1 1 0'])]);
+    const path = `/api/cluster/lost-rows/${String(list?.id)}`;
+    const csv = await other.get<string>(`${path}/rows.csv`);
+    expect(csv.body).toMatch(/own,other[^]*deleted on main[^]*on-the-new-main/);
+    expectRefusal(await other.post(`${path}/added`, { number: 0 }), 'NOT_FOUND', /no such list/);
+  }
+  expect(await listsOf(mainPanel)).toHaveLength(1);
 });
 
 test('on the command line, rejoin first says which rows only this server has', async () => {

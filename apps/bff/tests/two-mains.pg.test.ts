@@ -2,6 +2,7 @@
  * Tests two mains of the same term: two secondaries that did not hear each other were both promoted (docs/safety.md#terms).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ReplyOf } from '@proxpanel/contracts/endpoints';
 import { joinSecondary, joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -59,6 +60,21 @@ test('safety.md#terms: once they hear each other both are shut, also if one was 
     expect(status.writes.allowed).toBe(false);
   }
   expect(await writableServers(b, c)).toEqual([]);
+});
+
+test('failover.md#rows-of-both-sides: before the choice, both pages list the rows of both servers', async () => {
+  await panels.b.expectOk(panels.b.post('/api/cluster/lost-rows/comparison', {}));
+  for (const panel of Object.values(panels)) {
+    const { lists, parting } = await panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows'));
+    expect([lists, parting?.at]).toEqual([[], expect.any(String)]);
+    const found: Record<string, unknown> = {};
+    for (const { id, node_name: name, gaps } of parting?.lists ?? []) {
+      const path = `/api/cluster/lost-rows/${id}/rows?table=subscribers`;
+      const { rows } = await panel.expectOk(panel.get<ReplyOf<'lostRows'>>(path));
+      found[name] = [...gaps, ...rows.map(({ act, by, old }) => [act, by, old?.['username']])];
+    }
+    expect(found).toEqual({ b: [['created', 'admin', 'on-b']], c: [['created', 'admin', 'on-c']] });
+  }
 });
 
 test('safety.md#terms: the chosen one is not shut again by the other, which hears of the choice later', async () => {

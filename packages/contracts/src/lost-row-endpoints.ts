@@ -1,6 +1,7 @@
 /** Endpoints for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
 import type { Endpoint } from './endpoint.ts';
 import * as lostRows from './lost-rows.ts';
+import { emptyBodySchema, okReplySchema } from './primitives.ts';
 
 const people = { access: 'admin', runsOn: 'any' } as const;
 const onMain = { access: 'admin', runsOn: 'main' } as const;
@@ -12,6 +13,14 @@ export const lostRowEndpoints = {
     path: '/api/cluster/lost-rows',
     summary: 'Rows that only an old main had: how many in each table',
     reply: lostRows.lostRowListsReplySchema,
+  },
+  compareSides: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/comparison',
+    summary: 'List the rows that only main has, or after a split those of both servers',
+    body: emptyBodySchema,
+    reply: okReplySchema,
   },
   lostRows: {
     ...people,

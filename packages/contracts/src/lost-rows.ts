@@ -60,6 +60,8 @@ export const lostRowListSchema = z.object({
   /** Where the histories of the two servers part, and where the old main's ends. */
   fork_lsn: lsnSchema,
   last_lsn: lsnSchema,
+  /** The WAL between these two. Missing: a list of an older panel. */
+  bytes: z.number().nonnegative().optional(),
   made_at: timestampSchema,
   /** Each table comes after the ones to which its rows refer. */
   tables: z.array(lostTableSchema),
@@ -76,10 +78,30 @@ export function isListOf(
   return list.fork_lsn === divergence?.fork_lsn && list.last_lsn === divergence.own_last_lsn;
 }
 
+/** This server and another one hold different rows now (docs/failover.md#rows-of-both-sides). */
+export const partingSchema = z.object({
+  fork_lsn: lsnSchema,
+  /** When the promotion was made at which the histories part. null: nobody has recorded it. */
+  at: timestampSchema.nullable(),
+  other_node_id: nodeIdSchema,
+  /** The WAL that main has written since the fork. null: not known, or no server takes writes. */
+  mains_bytes: z.number().nonnegative().nullable(),
+  /**
+   * The newest list of each of the two servers that has one. In the rows of each list, `old` is the version of the server
+   * `node_id`, and `main` is the other server's.
+   */
+  lists: z.array(lostRowListSchema),
+});
+export type Parting = z.infer<typeof partingSchema>;
+
 export const lostRowListsReplySchema = z.object({
   /** Newest first. */
   lists: z.array(lostRowListSchema),
+  /** null: no two servers differ, or it is not known where they part. */
+  parting: partingSchema.nullable().default(null),
 });
+
+export const listOwnRowsBodySchema = z.object({ fork_lsn: lsnSchema }).strict();
 
 export const someLostRowsQuerySchema = z.object({ table: z.string().max(200).optional() });
 export const lostRowsQuerySchema = someLostRowsQuerySchema.extend({

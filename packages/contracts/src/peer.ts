@@ -243,6 +243,8 @@ export const peerStatusReplySchema = z.object({
   hold: holdSchema.nullable(),
   last_failover: lastFailoverSchema.nullable(),
   standing: z.enum(['following', 'fenced', 'diverged']),
+  /** From a server that has diverged: where its history and main's part. Missing: not known, or an older panel. */
+  fork_lsn: lsnSchema.optional(),
   /**
    * This server was main of `term` too. It shut its writes when it met the other main of that term, and an admin has not
    * chosen between them yet (docs/safety.md#terms). Missing: an older panel.

@@ -155,6 +155,22 @@ export const serverEndpoints = {
     body: lostRows.takeLostRowsBodySchema,
     reply: lostRows.takeLostRowsReplySchema,
   },
+  listOwnRows: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/own-rows',
+    summary: 'List the rows that were written here since a fork, and hand them to the caller',
+    body: lostRows.listOwnRowsBodySchema,
+    reply: okReplySchema,
+  },
+  takeComparedRows: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/compared-rows',
+    summary: 'A server hands over rows that it has written since a fork',
+    body: lostRows.takeLostRowsBodySchema,
+    reply: lostRows.takeLostRowsReplySchema,
+  },
   takeSignIns: {
     ...servers,
     method: 'POST',

@@ -10,6 +10,8 @@ export async function openLostRowPorts(connections: Connections, stateDir: strin
   return {
     lostRows: createLostRows(connections.cluster),
     lostRowFiles: await openLostRowFiles({ stateDir, log }),
+    // The newest list of each side is shown. An admin may still be reading the ones before them.
+    comparedRowFiles: await openLostRowFiles({ stateDir, log, name: 'compared-rows', kept: 4 }),
     addedRows: createAddedRows(connections),
   };
 }

@@ -2,7 +2,9 @@
 import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { addLostRow } from '@proxpanel/cluster/replication/lost-rows/add-lost-row';
-import { pageOfRows, requireList, rowsOf } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
+import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-sides';
+import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
+import { pageOfRows, readerOf, requireList, rowsOf } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
 import { asSql } from '@proxpanel/cluster/replication/lost-rows/write-sql';
 import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
 import { csvFile } from '../http/csv.ts';
@@ -10,18 +12,30 @@ import type { Register } from '../http/endpoints/call.ts';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
 
 const columns = ['at', 'by', 'table', 'act', 'old', 'main', 'is_changed_on_main'] as const;
+/** In a comparison, the other server is not main. */
+const comparedColumns = ['at', 'by', 'table', 'act', 'own', 'other', 'is_changed_on_both'] as const;
 
 export function registerLostRowRoutes(register: Register, context: ClusterContext): void {
   register('takeLostRows', (call) => memberAnswers.takeLostRows(context, call));
-  register('lostRowLists', () => Promise.resolve({ lists: [...context.lostRowFiles.list()] }));
-  register('lostRows', ({ params, query }) => pageOfRows(context, params.id, query));
+  register('takeComparedRows', (call) => memberAnswers.takeComparedRows(context, call));
+  register('listOwnRows', (call) => memberAnswers.listOwnRows(context, call));
+  register('lostRowLists', () =>
+    Promise.resolve({ lists: [...context.lostRowFiles.list()], parting: findParting(context) }),
+  );
+  register('compareSides', async () => {
+    await compareSides(context);
+    return { ok: true as const };
+  });
+  register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
   register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
   register('addedRows', async ({ params }) => ({
     added: await context.addedRows.list(requireList(context, params.id).id),
   }));
   register('lostRowsAsCsv', ({ params, query }) => {
-    const list = requireList(context, params.id);
-    return Promise.resolve(fileOf(list, 'csv', csvFile(columns, asCells(rowsOf(context, list, query.table)))));
+    const reader = readerOf(context, params.id);
+    const list = requireList(reader, params.id);
+    const cells = asCells(rowsOf(reader, list, query.table));
+    return Promise.resolve(fileOf(list, 'csv', csvFile(reader.isCompared ? comparedColumns : columns, cells)));
   });
   register('lostRowsAsSql', ({ params, query }) => {
     const list = requireList(context, params.id);
@@ -33,7 +47,10 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
 
 async function* asCells(batches: AsyncIterable<readonly LostRow[]>) {
   for await (const rows of batches) {
-    yield rows.map((row) => ({ ...row, old: textOf(row.old), main: textOf(row.main) }));
+    yield rows.map((row) => {
+      const [old, main] = [textOf(row.old), textOf(row.main)];
+      return { ...row, old, main, own: old, other: main, is_changed_on_both: row.is_changed_on_main };
+    });
   }
 }
 

@@ -27,6 +27,23 @@ export function useLostRows(id: string, table: string, after: string | undefined
   });
 }
 
+/** null: no two servers differ, or it is not known where they part. */
+export function useParting() {
+  return useLostRowLists().data?.parting ?? null;
+}
+
+/** Each server may need two minutes for its list. */
+const COMPARISON_MS = 130_000;
+
+export function useCompareSides() {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: () => call('compareSides', { body: {}, timeout_ms: COMPARISON_MS }),
+    // Also after a failure: one of the two lists may be there.
+    onSettled: () => client.invalidateQueries({ queryKey: queryKeys.lostRowLists, exact: true }),
+  });
+}
+
 /** Main knows which rows of a list were added. Without main, the rows can still be read. */
 export function useAddedRows(id: string, enabled: boolean) {
   return useQuery({

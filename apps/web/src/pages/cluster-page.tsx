@@ -73,7 +73,7 @@ function afterFailover(status: ClusterStatus) {
 
 /** Returns the pages that have a link. "Repair" appears only if two servers hold different rows. */
 function shownPages(status: ClusterStatus) {
-  const isDifferent = differenceOf(status) !== null;
+  const isDifferent = differenceOf(status) !== null || status.nodes.some((node) => node.status === 'diverged');
   const isAlone = status.cluster === null && status.events.length === 0 && !status.actions.leave.allowed;
   return isAlone ? [] : [...pages(), ...afterFailover(status), ...(isDifferent ? [repair()] : [])];
 }

@@ -1,4 +1,5 @@
 import { t } from '@lingui/core/macro';
+import { useParting } from '../api/lost-rows.ts';
 import { BothSides } from '../features/cluster/divergence/both-sides.tsx';
 import { LostRows } from '../features/cluster/divergence/lost-rows.tsx';
 import { differenceOf } from '../features/cluster/divergence/sides.ts';
@@ -13,14 +14,16 @@ export function ClusterRepairPage() {
   const { status, verdict } = useClusterView();
   const { join } = status;
   const difference = differenceOf(status);
+  const parting = useParting();
   const isRepaired = join !== null && !join.finished;
   return (
     <ClusterContent head={difference === null ? undefined : <VerdictCard verdict={verdict}>{null}</VerdictCard>}>
       <Joining />
-      {difference === null ? (
+      {difference === null && parting === null ? (
         <p className="text-muted">{t`This server holds no rows that main does not have.`}</p>
-      ) : null}
-      {difference === null ? null : <BothSides status={status} />}
+      ) : (
+        <BothSides status={status} parting={parting} />
+      )}
       <LostRows />
       {difference === null || isRepaired ? null : <WhoseRows status={status} difference={difference} />}
     </ClusterContent>

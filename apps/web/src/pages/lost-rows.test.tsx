@@ -1,9 +1,10 @@
-import type { AddedRow } from '@proxpanel/contracts/lost-rows';
+import type { AddedRow, Parting } from '@proxpanel/contracts/lost-rows';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
-import { divergedStatus, lostRowList, lostRows } from '../testing/repair-fixtures.ts';
+import { divergedStatus, lostRowList, lostRows, splitStatus } from '../testing/repair-fixtures.ts';
+import { mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { mainStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -22,19 +23,19 @@ test('main shows the rows that the old main had, also after its repair', async (
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  const counts = within(await screen.findByRole('region', { name: 'Rows by table' }));
+  const counts = within(await screen.findByRole('region', { name: 'Rows by table (DC1 Primary)' }));
   expect(
     counts
       .getAllByRole('cell')
       .slice(0, 4)
       .map((cell) => cell.textContent),
-  ).toEqual(['subscribers', '1', '1', '0']);
+  ).toEqual(['subscribersCreated: 1 · Changed: 1', '1', '1', '0']);
   expect(screen.getByText('7 changes are missing.')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'SQL file' }).getAttribute('href')).toBe(
     '/api/cluster/lost-rows/44444444-4444-4444-8444-444444444444/rows.sql',
   );
-  await user.click(screen.getByRole('button', { name: 'Rows of subscribers' }));
-  const rows = within(await screen.findByRole('region', { name: 'Rows of subscribers' }));
+  await user.click(screen.getByRole('button', { name: 'Show Rows of subscribers' }));
+  const rows = within(await screen.findByRole('region', { name: 'Rows of subscribers (DC1 Primary)' }));
   expect(rows.getByText('id: 12 · username: ranya → rania')).toBeTruthy();
   expect(rows.getByText('Main has changed this row too.')).toBeTruthy();
   expect(rows.getByText('id: 13 · username: omar · password_sealed: •••')).toBeTruthy();
@@ -102,7 +103,7 @@ test('an admin adds a row to main, with a new number only after a second questio
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Rows of subscribers' }));
+  await user.click(await screen.findByRole('button', { name: 'Show Rows of subscribers' }));
   await user.click(await screen.findByRole('button', { name: 'Add to main: id: 13 · username: omar' }));
   const dialog = within(await screen.findByRole('dialog'));
   await user.click(dialog.getByRole('button', { name: 'Add to main' }));
@@ -110,4 +111,73 @@ test('an admin adds a row to main, with a new number only after a second questio
   expect(await screen.findByText(/Its new number is 57\. Set this again: password_sealed\./)).toBeTruthy();
   expect(bodies).toEqual([false, true].map((withNewKey) => ({ number: 1, with_new_key: withNewKey })));
   await expect.poll(() => screen.queryAllByRole('button', { name: /^Add to main: / })).toHaveLength(1);
+});
+
+const ofOther = lostRowList({
+  ...{ id: '55555555-5555-4555-8555-555555555555', node_id: 2, node_name: 'DC2 Secondary', bytes: 2_000 },
+  gaps: [{ code: 'too_long', sentence: 'It covers only the beginning.' }],
+});
+
+/** The server knows `before`, and after a comparison also `compared`. */
+function partingIs(before: Partial<Parting>, compared: Parting['lists']) {
+  const parting = {
+    fork_lsn: '0/5A44C58',
+    at: '2026-01-01T03:14:06.000Z',
+    other_node_id: 2,
+    mains_bytes: null,
+    ...before,
+  };
+  const kept = before.lists ?? [];
+  let lists = kept;
+  server.use(
+    http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: kept, parting: { ...parting, lists } })),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: lostRows(), next: null })),
+    http.post('/api/cluster/lost-rows/comparison', () => {
+      lists = [...kept, ...compared];
+      return HttpResponse.json({ ok: true });
+    }),
+  );
+}
+
+const figure = (name: string) =>
+  [...(screen.getByRole('rowheader', { name }).parentElement?.children ?? [])].slice(1).map((cell) => cell.textContent);
+
+test('main’s rows are listed on request, say what they cover, and are only for reading', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()], mains_bytes: 9_000 }, [ofOther]);
+  const user = openPanel('/settings/cluster/repair');
+  const list = await screen.findByRole('button', { name: 'List main’s rows' });
+  expect(screen.getByText(/Their histories parted .*2026.*, at/)).toBeTruthy();
+  expect(figure('Written after they parted')).toEqual(['4.2 MB', '9.0 kB']);
+  expect(figure('Rows that only it has')).toEqual(['2 subscribers', 'not listed yet']);
+  expect(screen.getAllByRole('region', { name: 'Rows that only “DC1 Primary” had' })).toHaveLength(1);
+  await user.click(list);
+  const card = within(await screen.findByRole('region', { name: 'Rows that only “DC2 Secondary” has' }));
+  expect(card.getByText(/between the parting and .* Later changes/)).toBeTruthy();
+  expect(card.getByText('It covers only the beginning.')).toBeTruthy();
+  await user.click(card.getByRole('button', { name: 'Show Rows of subscribers' }));
+  expect(await card.findByText('The other server has changed this row too.')).toBeTruthy();
+  expect(card.queryByRole('button', { name: /^Add/ })).toBeNull();
+  expect(card.getAllByRole('link').map((link) => link.textContent)).toEqual(['CSV file']);
+});
+
+test('after a split, the admin sees the rows of both servers before the choice', async () => {
+  statusIs(() => splitStatus());
+  partingIs({}, [lostRowList({ bytes: 1_000, tables: [] }), ofOther]);
+  const user = openPanel('/settings/cluster/repair');
+  await user.click(await screen.findByRole('button', { name: 'List the rows of both' }));
+  await user.click(await screen.findByRole('tab', { name: 'DC2 Secondary Own rows: 2' }));
+  expect(screen.getByRole('tab', { name: 'DC1 Primary Own rows: 0', selected: false })).toBeTruthy();
+  expect(figure('Wrote until')).toEqual(['–', expect.stringMatching(/ or later$/)]);
+  expect(figure('Written after they parted')).toEqual(['1.0 kB', '2.0 kB']);
+  expect(screen.getByText(/takes writes again at once.* Rows that leave: 2 subscribers\.$/)).toBeTruthy();
+});
+
+test('main has a link to the page Repair while another server has diverged, and shows both sides there', async () => {
+  statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode({ status: 'diverged' })] }));
+  partingIs({ lists: [ofOther], mains_bytes: 9_000 }, []);
+  const user = openPanel('/settings/cluster/history');
+  await user.click(await screen.findByRole('link', { name: 'Repair' }));
+  await screen.findByRole('button', { name: 'List main’s rows' });
+  expect(figure('Written after they parted')).toEqual(['9.0 kB', '2.0 kB']);
 });

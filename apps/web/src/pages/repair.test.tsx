@@ -26,9 +26,10 @@ test('a diverged server shows the same figures of both sides, and says what it d
   expect(main?.[1]).toMatch(/, by admin$/);
   expect(rows).toEqual([
     ['Promotions only here', '0', '1'],
+    ['Wrote until', unknown, 'It still writes'],
     ['Written after they parted', '4.2 MB', unknown],
     ['New rows, by their dates', '12 subscribers, 3 invoices', unknown],
-    ['Subscribers in all', '12,480', '12,480'],
+    ['Subscribers in all', '12,480', unknown],
   ]);
 });
 

@@ -17,7 +17,8 @@ import { answerPeerStatus } from '../peers/answer-peer-status.ts';
 import { acceptUpdate } from '../peers/install-update.ts';
 import type { PeerEndpointName, VerifiedPeer } from '../ports/peer-ports.ts';
 import { acceptHold } from '../promotion/set-hold.ts';
-import { takeLostRows } from '../replication/lost-rows/take-lost-rows.ts';
+import { answerListOwnRows } from '../replication/lost-rows/compare-sides.ts';
+import { takeComparedRows, takeLostRows } from '../replication/lost-rows/take-lost-rows.ts';
 import { acceptPrepare } from '../switchover/accept-prepare.ts';
 import { answerDiscard } from '../switchover/answer-discard.ts';
 import { answerGrant } from '../switchover/answer-grant.ts';
@@ -65,6 +66,11 @@ export const memberAnswers: MemberAnswers = {
     return { uploads: list === null ? null : [...list] };
   },
   takeLostRows: (context, { body, peer }) => takeLostRows(context, body, peer),
+  takeComparedRows: (context, { body, peer }) => takeComparedRows(context, body, peer),
+  async listOwnRows(context, { body, peer }) {
+    await answerListOwnRows(context, body.fork_lsn, peer);
+    return ok;
+  },
   upload: (context, { params, query }) => answerUpload(context, params['sha256'] ?? '', query.offset),
   async noteHold(context, { body }) {
     await acceptHold(context, body.hold);

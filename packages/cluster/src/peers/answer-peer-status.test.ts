@@ -1,6 +1,7 @@
 /** Tests what a server tells the other members of itself, and of how it sees them. */
 import { expect, test } from 'vitest';
 import { contactWith } from '../state/peer-contact.ts';
+import { anOldMain } from '../testing/old-main-in-memory.ts';
 import { seenByMain, senderOfNode, mainsPositions } from '../testing/seen-cluster.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { answerPeerStatus, whatIsSeen } from './answer-peer-status.ts';
@@ -33,6 +34,12 @@ test('a secondary tells how far it has received and replayed, and how old these 
   expect(answerPeerStatus(context).receive_lsn_age_ms).toBe(0);
   await context.nodeFile.update((file) => ({ ...file, membership: null }));
   expect(() => answerPeerStatus(context)).toThrow('belongs to no cluster');
+});
+
+test('a server that has diverged tells where, so that main can list its own rows', async () => {
+  await using old = await anOldMain();
+  Object.assign(old.context, { redis });
+  expect(answerPeerStatus(old.context).fork_lsn).toBe('0/3000000');
 });
 
 test('main tells to whom it sends WAL, and who answers it', () => {

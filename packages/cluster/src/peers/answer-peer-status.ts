@@ -49,6 +49,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     hold: membership.hold,
     last_failover: membership.last_failover,
     standing: standingOf(membership),
+    fork_lsn: membership.divergence?.fork_lsn ?? undefined,
     was_main: tellsThatItWasMain(membership),
     blocks: blocksForOthers(context),
     sees: whatIsSeen(context, membership),

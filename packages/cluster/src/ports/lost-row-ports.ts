@@ -1,5 +1,16 @@
-/** How the rows are found that only an old main has, and where their list is kept (docs/failover.md#rows-of-the-old-main). */
-import type { FoundRow, LostRow, LostRowList, LostTable, MainsVersion } from '@proxpanel/contracts/lost-rows';
+/**
+ * How the rows are found that only an old main has, where their list is kept, and how one of them is added to main
+ * (docs/failover.md#rows-of-the-old-main).
+ */
+import type {
+  AddedRow,
+  FoundRow,
+  LostRow,
+  LostRowList,
+  LostTable,
+  MainsVersion,
+  RowValues,
+} from '@proxpanel/contracts/lost-rows';
 
 /** The tables of the found rows, without their counts. */
 export type RowTable = Pick<LostTable, 'name' | 'sql_name' | 'columns'>;
@@ -20,6 +31,8 @@ export interface MissingRows {
   readonly shortened: number;
   /** A transaction may have begun in WAL that PostgreSQL has removed already. */
   readonly mayBeginEarlier: boolean;
+  /** PostgreSQL has removed WAL from after the fork already. */
+  readonly isStartRemoved: boolean;
   /** What pg_waldump said when it could not read on. null: it has read everything. */
   readonly unreadable: string | null;
 }
@@ -32,6 +45,8 @@ export interface FoundRows {
 export interface ReadRowsOptions {
   readonly fork: bigint;
   readonly end: bigint;
+  /** The most changes that are read. Missing: as many as the memory of a small server allows. */
+  readonly mostChanges?: number;
   /** Turns a secret into a code. The code changes with the secret, and nobody can compute the secret from it. */
   readonly hide: (secret: string) => string;
   /**
@@ -49,11 +64,11 @@ export interface CompareOptions extends Pick<ReadRowsOptions, 'hide'> {
 
 export interface LostRowsPort {
   /**
-   * Reads the rows that committed transactions have changed between `fork` and `end`. Works in recovery, and reads no table as a
-   * whole. Throws the faults of the database, and HOST_FAULT if pg_waldump cannot be run.
+   * Reads the rows that committed transactions have changed between `fork` and `end`. Works also in recovery, and reads no table
+   * as a whole. Throws the faults of the database, and HOST_FAULT if pg_waldump cannot be run.
    */
   read(options: ReadRowsOptions): Promise<FoundRows>;
-  /** On main: returns its own version of each row, in the same order. */
+  /** On the other server: returns its own version of each row, in the same order. */
   compare(rows: readonly FoundRow[], options: CompareOptions): Promise<readonly MainsVersion[]>;
 }
 
@@ -68,4 +83,60 @@ export interface LostRowFilesPort {
   finish(list: LostRowList): Promise<void>;
   /** Reads the rows of a complete list, newest first. Throws NOT_FOUND. */
   rows(id: string): AsyncIterable<readonly LostRow[]>;
+}
+
+export type MainsColumn = LostTable['columns'][number] & {
+  /** A list may have only a code in place of this column's value. */
+  readonly may_be_secret: boolean;
+  readonly is_required: boolean;
+};
+
+/** A foreign key. */
+export interface Reference {
+  /** The table to which it refers, as a list names it. */
+  readonly table: string;
+  /** Each own column, with the column of that table. */
+  readonly columns: readonly (readonly [own: string, theirs: string])[];
+}
+
+/**
+ * One table as main's own catalog describes it. Another server has sent the list, so no name of a list goes into a statement. Each
+ * method throws a Fault with one sentence if a constraint refuses the row.
+ */
+export interface MainsTable {
+  readonly columns: readonly MainsColumn[];
+  readonly references: readonly Reference[];
+  /** Returns the row with this key, with codes in place of its secrets. Nobody else can change it until the transaction ends. */
+  lock(key: RowValues): Promise<RowValues | null>;
+  /** Returns the next number that the database counts for this column. */
+  nextNumber(column: string): Promise<string>;
+  /** Afterwards, the database never gives a number of this row to another row. */
+  insert(values: RowValues): Promise<void>;
+  update(key: RowValues, values: RowValues): Promise<void>;
+  remove(key: RowValues): Promise<void>;
+}
+
+/** What the audit log says about an added row. */
+export interface AddedDeed {
+  readonly act: LostRow['act'];
+  /** The table and the key, such as `subscribers 13`. */
+  readonly row: string;
+  /** Each column with its value, or with [before, after]. Never a secret. */
+  readonly changes: Readonly<Record<string, unknown>>;
+}
+
+/** One transaction on main. No other row of a list is added at the same time. */
+export interface Adding {
+  /** null: main has no such table, or the panel may not change it. */
+  table(name: string): Promise<MainsTable | null>;
+  /** null: this row of the list was not added yet. */
+  added(number: number): Promise<AddedRow | null>;
+  /** Notes that the row was added, also in the audit log. */
+  record(added: AddedRow, deed: AddedDeed): Promise<void>;
+}
+
+export interface AddedRowsPort {
+  list(listId: string): Promise<AddedRow[]>;
+  /** Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does. */
+  change(listId: string, work: (adding: Adding) => Promise<AddedRow>): Promise<AddedRow>;
 }

@@ -30,6 +30,8 @@ export type PeerEndpointName = Extract<
   | 'takeRotation'
   | 'renewLogins'
   | 'takeLostRows'
+  | 'listOwnRows'
+  | 'takeComparedRows'
 >;
 
 export interface PeerTarget {

@@ -15,8 +15,7 @@ import type { Phrase, Sentence } from '@proxpanel/failover/say';
 import type { SteadyMs, WallMs } from './clocks.ts';
 import type { ArbiterPort, GuardPort } from './arbiter-ports.ts';
 import type { ChecklistRows, OutsideViewPort, RouterRow } from './checklist-ports.ts';
-import type { AddedRowsPort } from './added-row-ports.ts';
-import type { LostRowFilesPort, LostRowsPort } from './lost-row-ports.ts';
+import type { AddedRowsPort, LostRowFilesPort, LostRowsPort } from './lost-row-ports.ts';
 import type { MemberRows } from './member-ports.ts';
 import type { NodeFile } from './node-file.ts';
 import type { PeerPort, PortProbePort, SealPort } from './peer-ports.ts';
@@ -275,5 +274,7 @@ export interface Ports {
   readonly uploads: UploadFilesPort;
   readonly lostRows: LostRowsPort;
   readonly lostRowFiles: LostRowFilesPort;
+  /** STATE_DIR/compared-rows. An admin can make these lists again and again, so they must not push the others out. */
+  readonly comparedRowFiles: LostRowFilesPort;
   readonly addedRows: AddedRowsPort;
 }

@@ -31,7 +31,7 @@ export const foundRow: FoundRow = {
 };
 const nothingMissing: MissingRows = {
   ...{ vanished: 0, removedTables: 0, structure: 0, elsewhere: 0, leftOut: 0, shortened: 0 },
-  ...{ mayBeginEarlier: false, unreadable: null },
+  ...{ mayBeginEarlier: false, isStartRemoved: false, unreadable: null },
 };
 
 /** What the test decides, and what it can look at afterwards. */

@@ -13,8 +13,12 @@ import { requireUp } from './replication-port.ts';
 const TABLE = { name: 'writes', sql_name: 'writes', columns: [] };
 const NOTHING_MISSING = {
   ...{ vanished: 0, removedTables: 0, structure: 0, elsewhere: 0, leftOut: 0, shortened: 0 },
-  ...{ mayBeginEarlier: false, unreadable: null },
+  ...{ mayBeginEarlier: false, isStartRemoved: false, unreadable: null },
 };
+
+function notAsked(): never {
+  throw new Error('No admin of this world compares the two sides, or adds a row to main.');
+}
 
 /** @param writeState writes into STATE_DIR. */
 export function createLostRowsPorts(
@@ -22,7 +26,7 @@ export function createLostRowsPorts(
   { postgres, disk }: Server,
   process: PanelProcess,
   writeState: (write: () => void) => Promise<void>,
-): Pick<Ports, 'lostRows' | 'lostRowFiles' | 'addedRows'> {
+): Pick<Ports, 'lostRows' | 'lostRowFiles' | 'comparedRowFiles' | 'addedRows'> {
   const ask = <Answer>(answer: () => Answer): Promise<Answer> =>
     process.ask(localCallMs(world), () => {
       requireUp(postgres);
@@ -38,10 +42,8 @@ export function createLostRowsPorts(
       compare: (rows) =>
         ask(() => rows.map(() => ({ act: 'created' as const, main: null, is_changed_on_main: false }))),
     },
-    addedRows: {
-      list: () => Promise.resolve([]),
-      change: () => Promise.reject(new Error('No admin of this world adds a row of a list to main.')),
-    },
+    addedRows: { list: () => Promise.resolve([]), change: notAsked },
+    comparedRowFiles: { list: () => [], begin: notAsked, append: notAsked, finish: notAsked, rows: notAsked },
     lostRowFiles: {
       list: () => disk.lostRowLists,
       begin: (id) => writeState(() => void disk.lostRows.set(id, [])),

@@ -54,6 +54,13 @@ test('the newest 20 lists stay', async () => {
   expect(await readdir(join(stateDir, 'lost-rows'))).toHaveLength(40);
 });
 
+test('lists in another directory push only each other out', async () => {
+  await keep(await openLostRowFiles({ stateDir, log }), 1);
+  const others = await openLostRowFiles({ stateDir, log, name: 'others', kept: 2 });
+  for (const number of [2, 3, 4]) await keep(others, number);
+  expect([numbersIn(others), numbersIn(await openLostRowFiles({ stateDir, log }))]).toEqual([[4, 3], [1]]);
+});
+
 test('the oldest lists leave when all together are too large, but never the newest', async () => {
   const bytes = JSON.stringify(row).length + 1;
   const files = await openLostRowFiles({ stateDir, log, keptBytes: 3 * bytes });

@@ -28,12 +28,15 @@ const ROWS_AT_ONCE = 200;
 export async function openLostRowFiles(parts: {
   readonly stateDir: string;
   readonly log: LogPort;
+  /** The directory in STATE_DIR, and how many lists it keeps. */
+  readonly name?: string;
+  readonly kept?: number;
   /** For tests. */
   readonly longestBytes?: number;
   readonly keptBytes?: number;
 }): Promise<LostRowFilesPort> {
-  const { longestBytes = LONGEST_BYTES, keptBytes = KEPT_BYTES } = parts;
-  const directory = join(parts.stateDir, 'lost-rows');
+  const { name = 'lost-rows', kept = KEPT, longestBytes = LONGEST_BYTES, keptBytes = KEPT_BYTES } = parts;
+  const directory = join(parts.stateDir, name);
   await openPrivateDirectory(directory);
   const pathOf = (id: string, ending: 'json' | 'rows'): string => join(directory, `${id}.${ending}`);
   let lists = await readHeads(directory, parts.log);
@@ -64,7 +67,7 @@ export async function openLostRowFiles(parts: {
         await writeFileAtomically(pathOf(list.id, 'json'), `${JSON.stringify(list)}\n`, 0o600);
         const all = [list, ...lists.filter(({ id }) => id !== list.id)];
         const sizes = await Promise.all(all.map(({ id }) => sizeOf(pathOf(id, 'rows'))));
-        const count = howManyFit(sizes, keptBytes);
+        const count = howManyFit(sizes, kept, keptBytes);
         lists = all.slice(0, count);
         for (const { id } of all.slice(count)) await remove(id);
       }),
@@ -75,11 +78,11 @@ export async function openLostRowFiles(parts: {
 const sizeOf = async (path: string): Promise<number> => (await orNull(stat(path), 'ENOENT'))?.size ?? 0;
 
 /** The newest list always stays. */
-function howManyFit(sizes: readonly number[], keptBytes: number): number {
+function howManyFit(sizes: readonly number[], kept: number, keptBytes: number): number {
   let sum = 0;
   const tooMany = sizes.findIndex((size, index) => {
     sum += size;
-    return index >= KEPT || (index > 0 && sum > keptBytes);
+    return index >= kept || (index > 0 && sum > keptBytes);
   });
   return tooMany === -1 ? sizes.length : tooMany;
 }

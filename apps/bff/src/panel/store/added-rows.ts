@@ -4,7 +4,7 @@
  */
 import { CompiledQuery } from 'kysely';
 import type { AddedRow } from '@proxpanel/contracts/lost-rows';
-import type { AddedRowsPort } from '@proxpanel/cluster/ports/added-row-ports';
+import type { AddedRowsPort } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { Connections } from '../../postgres/connections/connection.ts';
 import type { Session } from '../../postgres/connections/session.ts';
 import { openMainsTable } from '../../postgres/lost-rows/mains-table.ts';

@@ -6,11 +6,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { FoundRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { FoundRow, MainsVersion } from '@proxpanel/contracts/lost-rows';
 import { parseLsn } from '@proxpanel/failover/lsn';
-import { waitFor } from '@proxpanel/testbed/wait-for';
+import { segmentOf } from '@proxpanel/postgres-formats/wal-files';
 import { createAddedRows } from '../../panel/store/added-rows.ts';
 import { prepareDatabase } from '../../panel/store/panel-role.ts';
 import { createSubscriberStore } from '../../panel/store/subscribers.ts';
-import { startPair, type Node, type Pair } from '../testing/standby.ts';
+import { lsnOf, promoteSecondary, startPair, type Node, type Pair } from '../testing/standby.ts';
 import { createLostRows } from './lost-rows.ts';
 
 const SESSIONS = 1_000_000;
@@ -24,6 +24,7 @@ let found: FoundRows;
 /** What is missing if the histories had parted later: before some usual work, and before a change of a table's columns. */
 let afterWork: FoundRows['missing'];
 let afterAlter: FoundRows['missing'];
+let forkLsn: bigint;
 let rows: (FoundRow & MainsVersion)[];
 /** How often PostgreSQL has read whole tables on the old main while the list was made. */
 let scans: number;
@@ -81,6 +82,7 @@ beforeAll(async () => {
       .missing;
   afterWork = await readPart(beforeWork, beforeAlter);
   afterAlter = await readPart(beforeAlter, end);
+  forkLsn = fork;
   const mains = createLostRows(secondary.connections.cluster);
   const versions = await mains.compare(read, { nextXid, hide });
   rows = read.map((row, index) => ({ ...row, ...(versions[index] as MainsVersion) }));
@@ -105,25 +107,6 @@ async function fill({ server }: Node): Promise<void> {
   // As on a real server, these rows are older than the WAL around the fork.
   await server.query('SELECT pg_switch_wal(); CHECKPOINT');
   for (let id = 1; id <= THINGS; id += 1) things.set(id, `thing ${String(id)}`);
-}
-
-async function lsnOf({ server }: Node): Promise<bigint> {
-  const [row] = await server.query<{ lsn: string }>('SELECT pg_current_wal_flush_lsn()::text AS lsn');
-  return parseLsn(row?.lsn ?? '0/0');
-}
-
-/** Cuts the secondary off, and promotes it. Returns where the histories part. */
-async function promoteSecondary({ main, secondary }: Pair): Promise<bigint> {
-  const end = await lsnOf(main);
-  await waitFor(() => secondary.replication.positions(), {
-    ...{ describe: 'the secondary to have it all', deadlineMs: 60_000 },
-    until: ({ replayLsn }) => replayLsn !== null && replayLsn >= end,
-  });
-  await secondary.replication.clearStandbySource();
-  await waitFor(() => secondary.replication.positions(), {
-    ...{ describe: 'the receiver to end', until: ({ receiver }) => receiver === null },
-  });
-  return parseLsn((await secondary.replication.promote(30, noLimit)).forkLsn);
 }
 
 /** Many small transactions. Some are rolled back, and VACUUM gives places to new rows between them. */
@@ -243,6 +226,15 @@ test('it knows when and by whom, and no secret is in it', () => {
   expect(times).toEqual(times.toSorted((a, b) => b - a));
 });
 
+test('it says so if PostgreSQL has removed the WAL after the fork', async () => {
+  const { main } = pair;
+  const [oldest] = await main.server.query<{ name: string }>('SELECT min(name) AS name FROM pg_ls_waldir()');
+  const first = segmentOf(oldest?.name.slice(8) ?? '', 16 * 1024 * 1024);
+  const options = { fork: first - 1n, end: first + 1_000n, hide, take: () => Promise.resolve(), signal: noLimit };
+  expect((await createLostRows(main.connections.cluster).read(options)).missing.isStartRemoved).toBe(true);
+  expect(found.missing.isStartRemoved).toBe(false);
+});
+
 test('it counts what is missing', () => {
   expect(found.missing).toMatchObject({ vanished: 0, leftOut: 0, mayBeginEarlier: false, unreadable: null });
   expect(found.missing.removedTables).toBeGreaterThan(0);
@@ -255,6 +247,24 @@ test('a change of a table without any row is no row, but is said to be missing; 
 });
 
 const added = { number: 0, at: new Date().toISOString(), by: 'admin', new_key: null, missing_secrets: [] };
+
+test('main lists its own rows while it takes writes, also up to a limit in the middle of a record', async () => {
+  const { secondary } = pair;
+  const readTo = async (end: bigint, mostChanges = 100) => {
+    const ids: unknown[] = [];
+    const take = (more: readonly FoundRow[]) => Promise.resolve(void ids.push(...more.map(({ old }) => old?.['id'])));
+    const options = { fork: forkLsn, end, mostChanges, hide, take, signal: noLimit };
+    return { ids, ...(await createLostRows(secondary.connections.cluster).read(options)).missing };
+  };
+  await secondary.server.query(`INSERT INTO things VALUES (3001, 'after the limit')`);
+  const end = await lsnOf(secondary);
+  const whole = { unreadable: null, isStartRemoved: false, mayBeginEarlier: false, leftOut: 0 };
+  expect(await readTo(end)).toMatchObject({ ...whole, ids: ['3001', '3000', undefined, '1'] });
+  expect((await readTo(end, 1)).leftOut).toBeGreaterThanOrEqual(3);
+  const [{ lsn } = { lsn: '' }] = await secondary.server.query<{ lsn: string }>(`
+    INSERT INTO things VALUES (3002, 'after the limit') RETURNING pg_current_wal_insert_lsn()::text AS lsn`);
+  expect(await readTo(parseLsn(lsn) - 12n)).toMatchObject({ ...whole, ids: ['3001', '3000', undefined, '1'] });
+});
 
 test('no name of a list becomes SQL, and only the panel’s own tables take its rows', async () => {
   const { connections, server } = pair.secondary;

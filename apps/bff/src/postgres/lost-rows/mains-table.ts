@@ -5,7 +5,7 @@
 import pg from 'pg';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RowValues } from '@proxpanel/contracts/lost-rows';
-import type { MainsTable, Reference } from '@proxpanel/cluster/ports/added-row-ports';
+import type { MainsTable, Reference } from '@proxpanel/cluster/ports/lost-row-ports';
 import { say } from '@proxpanel/failover/say';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';

@@ -3,7 +3,7 @@
  * changed since then, and where they are. So no table is read as a whole, and changes by plain SQL are found too.
  */
 import type { FoundRow } from '@proxpanel/contracts/lost-rows';
-import type { FoundRows, ReadRowsOptions } from '@proxpanel/cluster/ports/lost-row-ports';
+import type { FoundRows, MissingRows, ReadRowsOptions } from '@proxpanel/cluster/ports/lost-row-ports';
 import { createWalChangeReader, type RowChange, type WalChanges } from '@proxpanel/postgres-formats/wal-changes';
 import { partsOfWal, segmentOf } from '@proxpanel/postgres-formats/wal-files';
 import type { DatabasePool } from '../connections/pool.ts';
@@ -33,7 +33,7 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
     await readCatalogFiles(session),
   ]);
   const isWanted = (file: number): boolean => tables.has(file) || catalogs.has(file);
-  const { found, unreadable } = await findChanges(pool, isWanted, options);
+  const { found, ...ofWal } = await findChanges(pool, isWanted, options);
   const ofRows = found.changes.filter(({ file }) => tables.has(file));
   const users = await readUsers(pool, tables, ofRows);
   const counts = { vanished: 0, shortened: 0 };
@@ -57,7 +57,7 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
       elsewhere: found.elsewhere,
       leftOut: found.leftOut,
       mayBeginEarlier: found.mayBeginEarlier,
-      unreadable,
+      ...ofWal,
     },
   };
 }
@@ -69,8 +69,8 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
 async function findChanges(
   pool: DatabasePool,
   isWanted: (file: number) => boolean,
-  { fork, end, signal }: ReadRowsOptions,
-): Promise<{ readonly found: WalChanges; readonly unreadable: string | null }> {
+  { fork, end, signal, mostChanges = MOST_CHANGES }: ReadRowsOptions,
+): Promise<{ readonly found: WalChanges } & Pick<MissingRows, 'unreadable' | 'isStartRemoved'>> {
   const {
     database,
     segment_bytes: segmentBytes,
@@ -88,13 +88,14 @@ async function findChanges(
     const wanted = fork - (fork % BigInt(segmentBytes)) - back * BigInt(segmentBytes);
     const from = wanted < first ? first : wanted;
     const reader = createWalChangeReader({
-      ...{ fork, database, isWanted, limit: MOST_CHANGES },
+      ...{ fork, database, isWanted, limit: mostChanges },
     });
     const problems: (string | null)[] = [];
     for (const part of partsOfWal(history, from, end)) problems.push(await dumpWal(pool, part, reader.take, signal));
     const found = reader.result();
     const isWhole = !found.mayBeginEarlier && found.nextXidAtFork !== 0;
-    if (isWhole || from === first) return { found, unreadable: problems.find((each) => each !== null) ?? null };
+    if (!isWhole && from !== first) continue;
+    return { found, isStartRemoved: first > fork, unreadable: problems.find((each) => each !== null) ?? null };
   }
 }
 

@@ -5,6 +5,7 @@ import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
 import type { ReplicationPort, StandbySource } from '@proxpanel/cluster/ports/postgres-ports';
+import { parseLsn } from '@proxpanel/failover/lsn';
 import { createReplication } from '../replication.ts';
 import { clock, connect, type TestConnections } from './test-database.ts';
 
@@ -65,6 +66,26 @@ export async function waitForStreaming(main: Node): Promise<void> {
     describe: 'the secondary to stream',
     deadlineMs: 60_000,
   });
+}
+
+/** Returns the end of a main's WAL. */
+export async function lsnOf({ server }: Node): Promise<bigint> {
+  const [row] = await server.query<{ lsn: string }>('SELECT pg_current_wal_flush_lsn()::text AS lsn');
+  return parseLsn(row?.lsn ?? '0/0');
+}
+
+/** Cuts the secondary off, and promotes it. Returns where the histories part. */
+export async function promoteSecondary({ main, secondary }: Pair): Promise<bigint> {
+  const end = await lsnOf(main);
+  await waitFor(() => secondary.replication.positions(), {
+    ...{ describe: 'the secondary to have it all', deadlineMs: 60_000 },
+    until: ({ replayLsn }) => replayLsn !== null && replayLsn >= end,
+  });
+  await secondary.replication.clearStandbySource();
+  await waitFor(() => secondary.replication.positions(), {
+    ...{ describe: 'the receiver to end', until: ({ receiver }) => receiver === null },
+  });
+  return parseLsn((await secondary.replication.promote(30, new AbortController().signal)).forkLsn);
 }
 
 async function cloneInto(main: PostgresServer, secondary: PostgresServer): Promise<void> {

@@ -1,7 +1,7 @@
 /** Main, whose tables are in memory, takes rows of a list (docs/failover.md#add-a-row-to-main). */
 import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/lost-rows';
 import { expect, test } from 'vitest';
-import type { AddedDeed, Adding, MainsColumn, MainsTable } from '../../ports/added-row-ports.ts';
+import type { AddedDeed, Adding, MainsColumn, MainsTable } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
 import { addLostRow } from './add-lost-row.ts';
 
@@ -22,6 +22,18 @@ const tables: Readonly<Record<string, Pick<MainsTable, 'columns' | 'references'>
   },
   bills: { columns: [id, column('person_id'), column('sum')], references: refersTo('people', 'person_id') },
   words: { columns: [column('place', { is_counted: true }), column('word', { is_key: true })], references: [] },
+  pairs: {
+    columns: [id, column('a'), column('b')],
+    references: [
+      {
+        table: 'people',
+        columns: [
+          ['a', 'id'],
+          ['b', 'name'],
+        ],
+      },
+    ],
+  },
   notes: { columns: [column('note')], references: [] },
   tokens: {
     columns: [column('id', { is_key: true }), column('token', { is_key: true, may_be_secret: true })],
@@ -136,6 +148,14 @@ test('a reference stays if its row has kept its key, is older than the fork, is 
   ]);
 });
 
+test('a reference of two columns counts if one of them changes, and means the row that has both values', async () => {
+  const pair = { id: '1', a: '7', b: 'omar' };
+  const listed = ['anna', 'lina'].map((b) => rowOf('pairs', { ...pair, b }, pair));
+  const { add } = aMain([...listed, rowOf('people', anna, null)], { pairs: [pair] });
+  await expect(add(0)).rejects.toThrow('Add that row first');
+  await expect(add(1)).resolves.toMatchObject({ number: 1 });
+});
+
 test('a change sets only what differs, and no session or new code of a secret on main is in its way', async () => {
   const main = { ...other, boss_id: null, open_sessions: '0', token: 'hidden:a', hash: 'hidden:b' };
   const old = { ...main, name: 'anna', open_sessions: '1', token: null, hash: 'hidden:c' };
@@ -166,6 +186,7 @@ test('a deleted row leaves main, and a created row needs no key', async () => {
 test.each([
   ['created', rowOf('people', { ...anna, hash: 'hidden:a' }, null), [anna], ['hash']],
   ['changed', rowOf('people', anna, other, { is_changed_on_main: true }), [anna], []],
+  ['counted', rowOf('people', { ...anna, open_sessions: '1' }, { ...anna, open_sessions: '0' }), [anna], []],
   ['deleted', rowOf('people', null, anna), [], []],
 ])('a %s row that is on main already as it should be is only noted', async (_, row, people, secrets) => {
   const { add, writes, deeds } = aMain([row], { people });
@@ -209,6 +230,7 @@ test('a row arrives as a whole or not at all', async () => {
   const listed = [rowOf('people', { ...anna, age: '3' }, null)];
   await expect(aMain(listed, {}, headWith('id', 'boss_id')).add()).rejects.toThrow('"boss_id" was too long');
   await expect(aMain(listed, {}, headWith('id', 'age')).add()).rejects.toThrow('has no column "age"');
+  await expect(aMain([rowOf('people', null, anna)], {}, headWith('id')).add()).resolves.toMatchObject({ number: 0 });
   await expect(aMain(listed, {}, headWith('id', 'name')).add()).resolves.toMatchObject({ number: 0 });
 });
 

@@ -3,7 +3,7 @@ import type { BodyOf } from '@proxpanel/contracts/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { AddedRow, LostRow, LostRowList, NumberedRow, RowValues } from '@proxpanel/contracts/lost-rows';
 import { say } from '@proxpanel/failover/say';
-import type { Adding, MainsTable } from '../../ports/added-row-ports.ts';
+import type { Adding, MainsTable } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
 import { findRow, requireList } from './read-lost-rows.ts';
 import { differing, isHidden, keyOf, pick, requireWholeRow, writableIn } from './row-values.ts';

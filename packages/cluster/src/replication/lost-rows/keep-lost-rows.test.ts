@@ -106,6 +106,7 @@ test('what main has too is not in the list, and what nobody has any more is coun
 test.each([
   [{ unreadable: 'a record is damaged' }, 'unreadable'],
   [{ mayBeginEarlier: true }, 'began_earlier'],
+  [{ isStartRemoved: true }, 'start_removed'],
   [{ leftOut: 1 }, 'too_many'],
   [{ vanished: 1 }, 'unknown_rows'],
   [{ removedTables: 1 }, 'removed_tables'],

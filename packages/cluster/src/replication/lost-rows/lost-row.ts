@@ -58,6 +58,12 @@ export function gapsOf(missing: MissingRows, unknownRows: number): Reason[] {
             fault: unreadable,
           }),
         },
+    missing.isStartRemoved
+      ? {
+          code: 'start_removed',
+          ...say('The oldest rows are missing: PostgreSQL has removed that part of its log.'),
+        }
+      : null,
     mayBeginEarlier
       ? {
           code: 'began_earlier',

@@ -2,7 +2,7 @@
 import type { LostRow, LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
 import { expect, test } from 'vitest';
 import type { LostRowFilesPort } from '../../ports/lost-row-ports.ts';
-import { pageOfRows, rowsOf } from './read-lost-rows.ts';
+import { pageOfRows, readerOf, rowsOf } from './read-lost-rows.ts';
 
 const lists = ['first', 'second'].map((id) => ({ id }) as LostRowList);
 const rowOf = (number: number) =>
@@ -48,4 +48,11 @@ test('a list that is not there is not found, and a download has the rows of one 
   const found: LostRow[] = [];
   for await (const rows of rowsOf(context, lists[1] as LostRowList, 'nas')) found.push(...rows);
   expect(found).toEqual([0, 2, 4, 6, 8].map(rowOf));
+});
+
+test('a list of a comparison is read from its own files', () => {
+  const { lostRowFiles: comparedRowFiles } = keptLists().context;
+  const context = { comparedRowFiles, lostRowFiles: {} as LostRowFilesPort };
+  expect(readerOf(context, 'second')).toEqual({ isCompared: true, lostRowFiles: comparedRowFiles });
+  expect(readerOf(context, 'third')).toEqual({ isCompared: false, lostRowFiles: {} });
 });

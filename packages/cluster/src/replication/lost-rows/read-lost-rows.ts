@@ -6,6 +6,15 @@ import type { ReplicationContext } from '../context.ts';
 
 type Reader = Pick<ReplicationContext, 'lostRowFiles'>;
 
+/** Returns the files that have this list. A list of a comparison may only be read: it is nothing that main has lost. */
+export function readerOf(
+  context: Pick<ReplicationContext, 'lostRowFiles' | 'comparedRowFiles'>,
+  id: string,
+): Reader & { readonly isCompared: boolean } {
+  const isCompared = context.comparedRowFiles.list().some((list) => list.id === id);
+  return { isCompared, lostRowFiles: isCompared ? context.comparedRowFiles : context.lostRowFiles };
+}
+
 /** @throws Fault NOT_FOUND. */
 export function requireList({ lostRowFiles }: Reader, id: string): LostRowList {
   const list = lostRowFiles.list().find((each) => each.id === id);

@@ -2,7 +2,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { HIDDEN, type LostRowList, type RowValues } from '@proxpanel/contracts/lost-rows';
 import { say } from '@proxpanel/failover/say';
-import type { MainsTable } from '../../ports/added-row-ports.ts';
+import type { MainsTable } from '../../ports/lost-row-ports.ts';
 
 type Table = Pick<MainsTable, 'columns'>;
 

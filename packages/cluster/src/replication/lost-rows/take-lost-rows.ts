@@ -2,6 +2,7 @@
 import type { BodyOf, ReplyOf } from '@proxpanel/contracts/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { LostRow, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type { LostRowFilesPort } from '../../ports/lost-row-ports.ts';
 import type { VerifiedPeer } from '../../ports/peer-ports.ts';
 import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
@@ -19,14 +20,33 @@ export async function takeLostRows(
 ): Promise<ReplyOf<'takeLostRows'>> {
   const membership = requireMembership(context.nodeFile.get());
   if (membership.main_node_id !== membership.node_id) throw new Fault('NOT_MAIN', 'This server is not main.');
+  return takePart(context, context.lostRowFiles, body, caller);
+}
+
+/** As `takeLostRows`, for a comparison of both sides. Every member answers: after a split, no server is main. */
+export function takeComparedRows(
+  context: ReplicationContext,
+  body: BodyOf<'takeComparedRows'>,
+  caller: VerifiedPeer,
+): Promise<ReplyOf<'takeComparedRows'>> {
+  return takePart(context, context.comparedRowFiles, body, caller);
+}
+
+async function takePart(
+  context: ReplicationContext,
+  files: LostRowFilesPort,
+  body: BodyOf<'takeLostRows'>,
+  caller: VerifiedPeer,
+): Promise<ReplyOf<'takeLostRows'>> {
+  const membership = requireMembership(context.nodeFile.get());
   const { list_id: id, list, rows } = body;
   if (caller.usedPreviousSecret || (list !== null && (list.node_id !== caller.nodeId || list.id !== id))) {
     throw new Fault('NODE_UNKNOWN', 'A server hands over only its own rows.');
   }
-  if (context.lostRowFiles.list().some((kept) => kept.id === id)) {
+  if (files.list().some((kept) => kept.id === id)) {
     throw new Fault('DUPLICATE', 'This list of rows is complete already.');
   }
-  if (body.is_first) await context.lostRowFiles.begin(id);
+  if (body.is_first) await files.begin(id);
   const hide = (secret: string): string => context.seal.prove(membership.secret, secret).slice(0, 12);
   const versions: readonly MainsVersion[] =
     rows.length === 0 ? [] : await context.lostRows.compare(rows, { nextXid: body.next_xid, hide });
@@ -35,7 +55,7 @@ export async function takeLostRows(
     const both = version === undefined ? null : asLostRow(row, version);
     return both === null ? [] : [both];
   });
-  await context.lostRowFiles.append(id, lost);
-  if (list !== null) await context.lostRowFiles.finish(list);
+  await files.append(id, lost);
+  if (list !== null) await files.finish(list);
   return { versions: [...versions] };
 }

@@ -50,8 +50,8 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
     <div className="flex flex-col gap-2">
       {added.isError ? <p className="text-sm text-muted">{t`Main does not say now which rows were added.`}</p> : null}
       <Table
-        label={t`Rows of ${{ table: thingsIn(table.name) }}`}
-        columns={[...columnsFor(table, addedAs), ...(canAdd ? [add] : [])]}
+        label={`${t`Rows of ${{ table: thingsIn(table.name) }}`} (${list.node_name})`}
+        columns={[...columnsFor(table, addedAs, canAdd ? mainsPart : othersPart), ...(canAdd ? [add] : [])]}
         rows={rows.data.rows}
         rowKey={({ number }) => number}
       />
@@ -68,7 +68,11 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
   );
 }
 
-function columnsFor(table: LostTable, addedAs: (row: NumberedRow) => AddedRow | undefined): Column<NumberedRow>[] {
+function columnsFor(
+  table: LostTable,
+  addedAs: (row: NumberedRow) => AddedRow | undefined,
+  partOf: (row: LostRow) => string,
+): Column<NumberedRow>[] {
   const timeOf = ({ at }: LostRow): string => (at === null ? '–' : dateTimeText(at));
   return [
     { key: 'at', title: t`Time`, onlyWide: true, cell: timeOf },
@@ -81,7 +85,7 @@ function columnsFor(table: LostTable, addedAs: (row: NumberedRow) => AddedRow | 
             {actText(row.act)} · {timeOf(row)}
           </span>
           <bdi className="wrap-anywhere">{valuesOf(table, row).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
-          <Remark row={row} added={addedAs(row)} />
+          <Remark conflict={row.is_changed_on_main ? partOf(row) : null} added={addedAs(row)} />
         </>
       ),
     },
@@ -89,9 +93,9 @@ function columnsFor(table: LostTable, addedAs: (row: NumberedRow) => AddedRow | 
   ];
 }
 
-function Remark({ row, added }: { row: LostRow; added: AddedRow | undefined }) {
+function Remark({ conflict, added }: { conflict: string | null; added: AddedRow | undefined }) {
   if (added === undefined) {
-    return row.is_changed_on_main ? <span className="block text-sm text-muted">{mainsPart(row)}</span> : null;
+    return conflict === null ? null : <span className="block text-sm text-muted">{conflict}</span>;
   }
   const { at, by, new_key: newKey, missing_secrets: secrets } = added;
   return (
@@ -109,4 +113,10 @@ function Remark({ row, added }: { row: LostRow; added: AddedRow | undefined }) {
 function mainsPart({ act, main }: LostRow): string {
   if (act === 'created') return t`Main has given this key to another row.`;
   return main === null ? t`Main has no such row any more.` : t`Main has changed this row too.`;
+}
+
+/** In the list of a comparison, `main` is the version of the other server. */
+function othersPart({ act, main }: LostRow): string {
+  if (act === 'created') return t`The other server has given this key to another row.`;
+  return main === null ? t`The other server has no such row any more.` : t`The other server has changed this row too.`;
 }

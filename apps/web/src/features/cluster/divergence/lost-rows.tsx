@@ -8,25 +8,31 @@ import { countText, dateTimeText } from '../../../ui/format.ts';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { Said } from '../said.tsx';
 import { LostRowPages } from './lost-row-pages.tsx';
+import { actText } from './row-words.ts';
 import { thingsIn } from './sides.ts';
 
-/** Shows each kept list of rows that only an old main had. They stay here after its repair. */
+/** Shows the kept lists of rows that only an old main had. They stay here after its repair. Until then, `BothSides` has its list. */
 export function LostRows() {
   const { data } = useLostRowLists();
-  return data?.lists.map((list) => <ListCard key={list.id} list={list} />);
+  const earlier = data?.lists.filter(({ id }) => data.parting?.lists.some((list) => list.id === id) !== true);
+  return earlier?.map((list) => <ListCard key={list.id} list={list} />);
 }
 
-function ListCard({ list }: { list: LostRowList }) {
+/** The rows of a kept list may be added to main. The list of a comparison is only for reading. */
+export function ListCard({ list }: { list: LostRowList }) {
+  const isKept = useLostRowLists().data?.lists.some(({ id }) => id === list.id) === true;
   const [shown, setShown] = useState<string | null>(null);
   const table = list.tables.find(({ name }) => name === shown);
   return (
-    <Card title={t`Rows that only “${{ name: list.node_name }}” had`}>
+    <Card
+      title={
+        isKept
+          ? t`Rows that only “${{ name: list.node_name }}” had`
+          : t`Rows that only “${{ name: list.node_name }}” has`
+      }
+    >
       <div className="flex flex-col gap-3">
-        <p className="max-w-prose text-muted">
-          {list.tables.length === 0
-            ? t`No rows differ. This was checked ${{ time: dateTimeText(list.made_at) }}.`
-            : t`Both servers keep this list from ${{ time: dateTimeText(list.made_at) }}, also after a repair.`}
-        </p>
+        <p className="max-w-prose text-muted">{headOf(list, isKept)}</p>
         {list.gaps.length === 0 ? null : (
           <ul className="list-disc ps-5">
             {list.gaps.map((gap) => (
@@ -39,13 +45,13 @@ function ListCard({ list }: { list: LostRowList }) {
         {list.tables.length === 0 ? null : (
           <>
             <Table
-              label={t`Rows by table`}
+              label={`${t`Rows by table`} (${list.node_name})`}
               columns={columnsOf(shown, setShown)}
               rows={list.tables}
               rowKey={({ name }) => name}
             />
-            {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} canAdd />}
-            <Downloads list={list} />
+            {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} canAdd={isKept} />}
+            <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />
           </>
         )}
       </div>
@@ -53,12 +59,32 @@ function ListCard({ list }: { list: LostRowList }) {
   );
 }
 
+function headOf({ node_name: name, tables, made_at: madeAt }: LostRowList, isKept: boolean): string {
+  const time = dateTimeText(madeAt);
+  if (tables.length === 0) return t`No rows differ. This was checked ${time}.`;
+  if (isKept) return t`Both servers keep this list from ${time}, also after a repair.`;
+  return t`${name} created, changed or deleted these rows between the parting and ${time}. Later changes, passwords and the cluster’s own tables are not in this list.`;
+}
+
+/** A narrow screen has no room for three columns of counts, so they stand below the name. */
+function TableName({ table }: { table: LostTable }) {
+  const acts = (['created', 'changed', 'deleted'] as const).filter((act) => table[act] > 0);
+  return (
+    <>
+      <bdi>{thingsIn(table.name)}</bdi>
+      <span className="block text-sm text-muted md:hidden">
+        {acts.map((act) => `${actText(act)}: ${countText(table[act])}`).join(' · ')}
+      </span>
+    </>
+  );
+}
+
 function columnsOf(shown: string | null, show: (name: string | null) => void): Column<LostTable>[] {
   return [
-    { key: 'table', title: t`Table`, cell: ({ name }) => <bdi>{thingsIn(name)}</bdi> },
-    { key: 'created', title: t`Created`, alignEnd: true, cell: ({ created }) => countText(created) },
-    { key: 'changed', title: t`Changed`, alignEnd: true, cell: ({ changed }) => countText(changed) },
-    { key: 'deleted', title: t`Deleted`, alignEnd: true, cell: ({ deleted }) => countText(deleted) },
+    { key: 'table', title: t`Table`, cell: (table) => <TableName table={table} /> },
+    { key: 'created', title: t`Created`, alignEnd: true, onlyWide: true, cell: ({ created }) => countText(created) },
+    { key: 'changed', title: t`Changed`, alignEnd: true, onlyWide: true, cell: ({ changed }) => countText(changed) },
+    { key: 'deleted', title: t`Deleted`, alignEnd: true, onlyWide: true, cell: ({ deleted }) => countText(deleted) },
     {
       ...{ key: 'newest', title: t`Newest`, onlyWide: true },
       cell: ({ newest_at: at }) => (at === null ? '–' : dateTimeText(at)),
@@ -68,23 +94,31 @@ function columnsOf(shown: string | null, show: (name: string | null) => void): C
       cell: ({ name }) => (
         <Button
           aria-expanded={shown === name}
-          aria-label={t`Rows of ${{ table: thingsIn(name) }}`}
           onClick={() => {
             show(shown === name ? null : name);
           }}
         >
-          {shown === name ? t`Hide` : t`Show`}
+          {shown === name ? t`Hide` : t`Show`}{' '}
+          <span className="sr-only">{t`Rows of ${{ table: thingsIn(name) }}`}</span>
         </Button>
       ),
     },
   ];
 }
 
+const FORMATS = ['csv', 'sql'] as const;
+
+interface DownloadsProps {
+  list: LostRowList;
+  formats?: readonly (typeof FORMATS)[number][];
+  onDownload?: () => void;
+}
+
 /** The SQL is for a person who reads it before it runs on main. */
-export function Downloads({ list, onDownload }: { list: LostRowList; onDownload?: () => void }) {
+export function Downloads({ list, formats = FORMATS, onDownload }: DownloadsProps) {
   return (
     <div className="flex flex-wrap gap-2">
-      {(['csv', 'sql'] as const).map((format) => (
+      {formats.map((format) => (
         <a
           key={format}
           href={lostRowsAddress(format, list)}

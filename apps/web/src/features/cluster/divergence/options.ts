@@ -4,6 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Divergence } from '@proxpanel/contracts/change-of-main';
+import type { Parting } from '@proxpanel/contracts/lost-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { bytesText } from '../../../ui/format.ts';
@@ -33,15 +34,14 @@ const repairs = (): Record<Divergence['repair'], string> => ({
  * Returns one option for each server, and then "later". The servers have the same order as in the table above. So main does
  * not come first only because it is main.
  */
-export function optionsOf(status: ClusterStatus, difference: Difference): Option[] {
-  const sides = sidesOf(status);
+export function optionsOf(status: ClusterStatus, difference: Difference, parting: Parting | null): Option[] {
+  const sides = sidesOf(status, parting);
   const here = sides.find(({ isHere }) => isHere)?.name ?? t`this server`;
   const there = sides.find(({ isHere }) => !isHere)?.name ?? t`the other server`;
-  const ofSides = sides.map(({ isHere }) =>
-    difference === 'split'
-      ? afterSplit(status, { here, there, isHere })
-      : afterDivergence(status, { here, there, isHere }),
-  );
+  const ofSides = sides.map(({ isHere }) => {
+    const names = { here, there, isHere, leaving: sides.find((side) => side.isHere !== isHere)?.rows ?? null };
+    return difference === 'split' ? afterSplit(status, names) : afterDivergence(status, names);
+  });
   const isSplit = difference === 'split';
   const later: Option = {
     ...{ key: 'later', label: t`Decide later`, elsewhere: null, leaves: null, act: null, steps: '' },
@@ -57,9 +57,11 @@ interface Names {
   there: string;
   /** True if the option keeps the rows of this server. */
   isHere: boolean;
+  /** The listed rows that leave with this option. */
+  leaving: string | null;
 }
 
-function afterDivergence(status: ClusterStatus, { here, there, isHere }: Names): Option {
+function afterDivergence(status: ClusterStatus, { here, there, isHere, leaving }: Names): Option {
   const { divergence } = status;
   if (isHere) {
     const sentence = t`Not while ${there} is main: it has gone on since. If ${there} is lost, Promote to Main makes ${here} main.`;
@@ -73,7 +75,7 @@ function afterDivergence(status: ClusterStatus, { here, there, isHere }: Names):
     };
   }
   const bytes = divergence?.bytes_past_fork ?? null;
-  const rows = rowsText(status);
+  const rows = leaving ?? rowsText(status);
   const written = bytes === null ? null : t`${{ size: bytesText(bytes) }} of writes`;
   const lost = listText([written, rows].filter((part) => part !== null));
   const kept = t`This server’s present data directory is kept beside the new one: look there for those rows afterwards.`;
@@ -87,16 +89,19 @@ function afterDivergence(status: ClusterStatus, { here, there, isHere }: Names):
   };
 }
 
-function afterSplit({ nodes }: ClusterStatus, { here, there, isHere }: Names): Option {
+function afterSplit({ nodes }: ClusterStatus, { here, there, isHere, leaving }: Names): Option {
+  const withRows = (text: string): string => (leaving === null ? text : `${text} ${t`Rows that leave: ${leaving}.`}`);
   if (isHere) {
     return {
       ...{ key: 'here', label: t`Keep ${here}’s rows`, elsewhere: null, leaves: there, act: 'claim_main' },
-      cost: t`${here} takes writes again at once. ${there} keeps its rows aside until it is repaired from ${here}.`,
+      cost: withRows(
+        t`${here} takes writes again at once. ${there} keeps its rows aside until it is repaired from ${here}.`,
+      ),
       steps: t`${here} becomes the only main. After that, open this page on ${there}: it shows what only ${there} holds, and repairs it.`,
     };
   }
   const url = nodes.find((node) => !node.is_self && node.display_name === there)?.api_url;
-  const sentence = t`${there} has to say itself that it is the only main.`;
+  const sentence = withRows(t`${there} has to say itself that it is the only main.`);
   const link = url === undefined ? null : { to: `${url}${CLUSTER_TAB}/repair`, label: t`Open ${there}` };
   return {
     ...{ key: 'there', label: t`Keep ${there}’s rows`, cost: '', leaves: here, act: null, steps: '' },

@@ -10,15 +10,15 @@ export function SideList({ side, known }: { side: Side; known: readonly boolean[
   const id = useId();
   const { name, isHere, doing, figures } = side;
   return (
-    <section aria-labelledby={id}>
-      <h3 id={id} className="text-lg font-semibold break-words">
+    <section aria-labelledby={id} className="rounded-lg border border-line bg-surface px-3.5 pt-4 pb-2 md:hidden">
+      <h2 id={id} className="text-lg font-semibold break-words">
         <bdi>{name}</bdi>
-      </h3>
+      </h2>
       <p className="text-sm text-muted">
         {doing}
         {isHere ? <> · {t`you are here`}</> : null}
       </p>
-      <dl className="mt-2 divide-y divide-line border-y border-line">
+      <dl className="mt-2 divide-y divide-line border-t border-line">
         {figureNames().map((label, index) =>
           known[index] === true ? (
             <div key={label} className="flex flex-wrap justify-between gap-x-4 py-2">

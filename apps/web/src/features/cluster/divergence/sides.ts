@@ -1,6 +1,7 @@
 /** The two servers that hold different rows, as far as this server knows them (docs/safety.md#rejoin). */
 import { t } from '@lingui/core/macro';
 import type { Divergence } from '@proxpanel/contracts/change-of-main';
+import type { LostRowList, LostTable, Parting } from '@proxpanel/contracts/lost-rows';
 import type { StatusNode } from '@proxpanel/contracts/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { bytesText, countText, dateTimeText } from '../../../ui/format.ts';
@@ -13,8 +14,12 @@ import { actorText, listText } from '../words.ts';
 export type Difference = 'diverged' | 'split';
 
 export interface Side {
+  id: number;
   name: string;
   isHere: boolean;
+  /** The rows that only this server has, as a list and in words. null: they are not listed yet. */
+  list: LostRowList | null;
+  rows: string | null;
   doing: string;
   /** In the order of `figureNames`. null: not known on this server. */
   figures: readonly (string | null)[];
@@ -24,7 +29,9 @@ export const figureNames = () => [
   t`Term`,
   t`Became main`,
   t`Promotions only here`,
+  t`Wrote until`,
   t`Written after they parted`,
+  t`Rows that only it has`,
   t`New rows, by their dates`,
   t`Subscribers in all`,
 ];
@@ -38,32 +45,72 @@ export function differenceOf({ divergence, verdict }: ClusterStatus): Difference
  * Returns this server and the server with different rows. The server that joined the cluster first comes first, whatever its
  * role is.
  */
-export function sidesOf(status: ClusterStatus): Side[] {
-  const { nodes, divergence, cluster } = status;
+export function sidesOf(status: ClusterStatus, parting: Parting | null): Side[] {
+  const { nodes, divergence } = status;
   const others = nodes.filter((node) => !node.is_self && node.status !== 'removed');
+  const otherId = divergence?.main_node_id ?? parting?.other_node_id;
   // If both servers were main, this server now regards the other one as main. So take that server, and not a third one.
   const other =
-    divergence === null
-      ? (others.find((node) => node.is_main) ?? others[0])
-      : nodes.find((node) => node.id === divergence.main_node_id);
+    otherId === undefined ? (others.find((node) => node.is_main) ?? others[0]) : nodes.find(({ id }) => id === otherId);
   const both = nodes.filter((node) => node.is_self || node === other).sort((a, b) => a.id - b.id);
-  return both.map((node) => {
-    const term = divergence === null ? cluster?.term : node.is_self ? divergence.own_term : divergence.main_term;
-    return {
-      name: node.display_name,
-      isHere: node.is_self,
-      doing:
-        node.takes_writes === true ? t`Takes writes` : node.takes_writes === false ? t`Read-only` : t`Not heard now`,
-      figures: [
-        term === undefined ? null : String(term),
-        becameMain(status, node),
-        divergence === null ? null : String(promotionsOnlyOn(divergence, node).length),
-        node.is_self && divergence?.bytes_past_fork != null ? bytesText(divergence.bytes_past_fork) : null,
-        node.is_self ? rowsText(status) : null,
-        node.subscriber_count === null ? null : countText(node.subscriber_count),
-      ],
-    };
-  });
+  return both.map((node) => sideOf(status, parting, node));
+}
+
+function sideOf(status: ClusterStatus, parting: Parting | null, node: StatusNode): Side {
+  const { divergence } = status;
+  const list = parting?.lists.find(({ node_id: nodeId }) => nodeId === node.id) ?? null;
+  const bytes = bytesOf(status, parting, node, list);
+  const rows = list === null ? null : listedText(list);
+  const notListed = parting === null ? null : t`not listed yet`;
+  return {
+    ...{ id: node.id, name: node.display_name, isHere: node.is_self, list, rows },
+    doing: node.takes_writes === true ? t`Takes writes` : node.takes_writes === false ? t`Read-only` : t`Not heard now`,
+    figures: [
+      termOf(status, node)?.toString() ?? null,
+      becameMain(status, node),
+      divergence === null ? null : String(promotionsOnlyOn(divergence, node).length),
+      node.takes_writes === true ? t`It still writes` : list === null ? notListed : wroteUntil(list),
+      bytes === null ? null : bytesText(bytes),
+      rows ?? notListed,
+      node.is_self && list === null ? rowsText(status) : null,
+      // This server's row about the other one is from before the fork.
+      node.is_self && node.subscriber_count !== null ? countText(node.subscriber_count) : null,
+    ],
+  };
+}
+
+function termOf(status: ClusterStatus, { is_self: isSelf }: StatusNode): number | undefined {
+  const { divergence, cluster } = status;
+  if (divergence !== null) return isSelf ? divergence.own_term : divergence.main_term;
+  // Main does not know the last term of a server that has diverged.
+  return isSelf || differenceOf(status) === 'split' ? cluster?.term : undefined;
+}
+
+function bytesOf({ divergence }: ClusterStatus, parting: Parting | null, node: StatusNode, list: LostRowList | null) {
+  if (node.is_self && divergence !== null) return divergence.bytes_past_fork;
+  if (node.is_main && parting?.mains_bytes != null) return parting.mains_bytes;
+  return list?.bytes ?? null;
+}
+
+/** Returns the time of the newest row in a server's list. */
+function wroteUntil({ tables, gaps }: LostRowList): string {
+  const newest = tables
+    .flatMap(({ newest_at: at }) => at ?? [])
+    .sort()
+    .at(-1);
+  if (newest === undefined) return '–';
+  const time = dateTimeText(newest);
+  return gaps.some(({ code }) => code === 'too_many' || code === 'too_long') ? t`${time} or later` : time;
+}
+
+const countIn = ({ created, changed, deleted }: LostTable): number => created + changed + deleted;
+
+/** Returns how many rows a list has. */
+export const countOf = ({ tables }: LostRowList): number => tables.reduce((sum, table) => sum + countIn(table), 0);
+
+/** "12 subscribers, 3 invoices" */
+function listedText({ tables }: LostRowList): string {
+  return countsText(tables.map((table) => ({ table: table.name, rows: countIn(table) }))) ?? t`none`;
 }
 
 function promotionsOnlyOn(divergence: Divergence, { is_self: isSelf }: StatusNode): string[] {
@@ -84,7 +131,10 @@ function becameMain({ events }: ClusterStatus, { id }: StatusNode): string | nul
 
 /** "12 subscribers, 3 invoices". null: they cannot be counted. */
 export function rowsText({ divergence }: ClusterStatus): string | null {
-  const tables = divergence?.rows_since_fork ?? [];
+  return countsText(divergence?.rows_since_fork.filter(({ rows }) => rows > 0) ?? []);
+}
+
+function countsText(tables: Divergence['rows_since_fork']): string | null {
   if (tables.length === 0) return null;
   return listText(tables.map(({ table, rows }) => t`${{ count: countText(rows) }} ${{ things: thingsIn(table) }}`));
 }

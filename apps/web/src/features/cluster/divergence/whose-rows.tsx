@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { Link } from 'react-router';
 import { useClaimMain, useRejoin } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useParting } from '../../../api/lost-rows.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
@@ -25,7 +26,7 @@ interface WhoseRowsProps {
  */
 export function WhoseRows({ status, difference }: WhoseRowsProps) {
   const [chosen, setChosen] = useState<Option['key'] | null>(null);
-  const options = optionsOf(status, difference);
+  const options = optionsOf(status, difference, useParting());
   const option = options.find(({ key }) => key === chosen);
   return (
     <Card title={t`Whose rows stay?`}>

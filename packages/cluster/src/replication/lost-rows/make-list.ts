@@ -1,0 +1,107 @@
+/** Lists the rows that this server has written since a fork. Another server adds its own versions, and keeps the list too. */
+import { Fault } from '@proxpanel/contracts/fault';
+import type { FoundRow, LostRow, LostRowList, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type { Reason } from '@proxpanel/contracts/primitives';
+import type { Peer } from '@proxpanel/contracts/peer';
+import { lsnDistanceBytes, parseLsn } from '@proxpanel/failover/lsn';
+import type { LostRowFilesPort, MissingRows, ReadRowsOptions } from '../../ports/lost-row-ports.ts';
+import type { Membership } from '../../ports/node-file.ts';
+import { targetOf } from '../../state/membership.ts';
+import type { ReplicationContext } from '../context.ts';
+import { asLostRow, createRowCounter } from './lost-row.ts';
+
+const PART_TIMEOUT_MS = 30_000;
+/** Another server reads at most 256 kB. */
+const PART_BYTES = 200_000;
+const PART_ROWS = 100;
+
+interface ListOrder {
+  readonly other: Peer;
+  /** Where the other server takes the rows. */
+  readonly route: 'takeLostRows' | 'takeComparedRows';
+  readonly files: LostRowFilesPort;
+  readonly read: Omit<ReadRowsOptions, 'hide' | 'take'>;
+  readonly head: Pick<LostRowList, 'fork_lsn' | 'last_lsn'>;
+  readonly gapsOf: (missing: MissingRows, unknownRows: number) => Reason[];
+}
+
+/** @throws Fault of the database, of the disk, or of the other server. Then there is no list. */
+export async function makeList(
+  context: ReplicationContext,
+  membership: Membership,
+  order: ListOrder,
+): Promise<LostRowList> {
+  const { files } = order;
+  const id = context.random.uuid();
+  const counter = createRowCounter();
+  const send = createSender(context, membership, id, order);
+  await files.begin(id);
+  const { tables, missing } = await context.lostRows.read({
+    ...order.read,
+    hide: (secret) => context.seal.prove(membership.secret, secret).slice(0, 12),
+    async take(found, nextXid) {
+      for (const part of partsOf(found)) {
+        const versions = await send({ rows: part, next_xid: nextXid, list: null });
+        const rows = part.map((row, index) => lostRowOf(row, versions[index]));
+        for (const [index, row] of part.entries()) counter.add(row, rows[index] ?? null);
+        await files.append(
+          id,
+          rows.filter((row) => row !== null),
+        );
+      }
+    },
+  });
+  const list: LostRowList = {
+    ...{ id, node_id: membership.node_id, node_name: membership.display_name, ...order.head },
+    bytes: lsnDistanceBytes(parseLsn(order.head.last_lsn), order.read.fork),
+    made_at: new Date(context.clock.nowMs()).toISOString(),
+    tables: counter.tables(tables),
+    gaps: order.gapsOf(missing, counter.unknownRows()),
+  };
+  // The other server has the list first. If this server stops before it has written its own, it makes a new one.
+  await send({ rows: [], next_xid: 0, list });
+  await files.finish(list);
+  return list;
+}
+
+function lostRowOf(found: FoundRow, version: MainsVersion | undefined): LostRow | null {
+  if (version === undefined)
+    throw new Fault('BAD_REPLY', 'The other server has answered for fewer rows than it was sent.');
+  return asLostRow(found, version);
+}
+
+interface Part {
+  readonly rows: FoundRow[];
+  readonly next_xid: number;
+  readonly list: LostRowList | null;
+}
+
+function createSender(
+  context: ReplicationContext,
+  membership: Membership,
+  id: string,
+  { other, route, read }: ListOrder,
+) {
+  let isFirst = true;
+  return async (part: Part): Promise<readonly MainsVersion[]> => {
+    const body = { list_id: id, is_first: isFirst, ...part };
+    isFirst = false;
+    const options = { timeoutMs: PART_TIMEOUT_MS, signal: read.signal };
+    return (await context.peers.call(route, targetOf(membership, other), body, options)).body.versions;
+  };
+}
+
+function* partsOf(rows: readonly FoundRow[]): Generator<FoundRow[]> {
+  let part: FoundRow[] = [];
+  let bytes = 0;
+  for (const row of rows) {
+    const more = Buffer.byteLength(JSON.stringify(row));
+    if (part.length === PART_ROWS || (part.length > 0 && bytes + more > PART_BYTES)) {
+      yield part;
+      [part, bytes] = [[], 0];
+    }
+    part.push(row);
+    bytes += more;
+  }
+  if (part.length > 0) yield part;
+}
