@@ -47,6 +47,12 @@ test('only the panel may read the files, and a restart knows the lists', async (
   expect(read).toEqual([[row]]);
 });
 
+test('lists that are finished at the same time are all known', async () => {
+  const files = await openLostRowFiles({ stateDir, log });
+  await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((number) => keep(files, number)));
+  expect(numbersIn(files).toSorted()).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
+});
+
 test('the newest 20 lists stay', async () => {
   const files = await openLostRowFiles({ stateDir, log });
   for (let number = 1; number <= 22; number += 1) await keep(files, number);

@@ -66,10 +66,12 @@ export async function openLostRowFiles(parts: {
         await file.sync().finally(() => file.close());
         await writeFileAtomically(pathOf(list.id, 'json'), `${JSON.stringify(list)}\n`, 0o600);
         const all = [list, ...lists.filter(({ id }) => id !== list.id)];
+        // Another list may be finished while this call waits for the disk. It must find this one.
+        lists = all;
         const sizes = await Promise.all(all.map(({ id }) => sizeOf(pathOf(id, 'rows'))));
-        const count = howManyFit(sizes, kept, keptBytes);
-        lists = all.slice(0, count);
-        for (const { id } of all.slice(count)) await remove(id);
+        const leaving = all.slice(howManyFit(sizes, kept, keptBytes));
+        lists = lists.filter((each) => !leaving.includes(each));
+        for (const { id } of leaving) await remove(id);
       }),
     rows: (id) => readRows(pathOf(id, 'rows')),
   };
