@@ -34,7 +34,7 @@ import { readNotices } from './status-notices.ts';
 import { readParity } from './status-parity.ts';
 import { readPaths } from './status-paths.ts';
 import { readPromote } from './status-promote.ts';
-import { readReachable } from './status-reachable.ts';
+import { readReachable } from '../membership/read-reachable.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
 import { readVerdictAndAnswers } from './status-verdict.ts';
 

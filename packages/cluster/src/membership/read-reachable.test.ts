@@ -1,7 +1,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { seenByMain } from '../testing/seen-cluster.ts';
-import { readReachable } from './status-reachable.ts';
+import { readReachable } from './read-reachable.ts';
 
 test('a main without a second server says whether others can reach it; what does not answer is unknown', async () => {
   const { context } = seenByMain([]);

@@ -4,11 +4,11 @@
  */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { StatusContext } from './context.ts';
+import type { MembershipContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 
 /** Returns null unless this server is a main without a second server: only such a main has this list on its page. */
-export async function readReachable(context: StatusContext): Promise<ClusterStatus['reachable']> {
+export async function readReachable(context: MembershipContext): Promise<ClusterStatus['reachable']> {
   const { membership } = context.nodeFile.get();
   if (membership === null || configuredRole(membership) !== 'main' || otherPeers(membership).length > 0) return null;
   const [postgres, redis] = await Promise.all([
