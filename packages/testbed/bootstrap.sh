@@ -108,6 +108,8 @@ require_node() {
     v24.*)
       # Not `command -v`: npm puts node_modules/.bin into the PATH, and the link there must not point to itself.
       node=$(node --print process.execPath)
+      # pnpm may remove that link while it installs.
+      PATH="${node%/*}:$PATH"
       return 0
       ;;
   esac
