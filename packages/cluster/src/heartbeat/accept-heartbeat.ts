@@ -107,7 +107,8 @@ async function replyTo(
   return {
     term: membership.term,
     main_node_id: membership.main_node_id,
-    is_active: membership.is_active,
+    // The cluster goes on if only this server leaves it.
+    is_active: membership.is_active || membership.is_leaving === true,
     ...ownWalPosition(context),
     timeline: context.database.view().timeline,
     database_state: context.database.view().state,
