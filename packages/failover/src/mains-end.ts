@@ -145,6 +145,18 @@ export function noteAtLeast(end: MainsEnd, lsn: bigint, atMs: number): MainsEnd 
 }
 
 /**
+ * Records when main was promoted at this fork. It has written past the fork since then. A server may learn of a main long after
+ * that, for example an old main whose panel hung. Without this, its missing writes would seem to be new.
+ */
+export function noteReignBegan(end: MainsEnd, forkLsn: bigint, beganMs: number): MainsEnd {
+  const place = end.history.findIndex(({ lsn }) => lsn > forkLsn);
+  const first = end.history[place];
+  if (first === undefined || first.atMs <= beganMs) return end;
+  const begin = { lsn: forkLsn + 1n, atMs: beganMs };
+  return { ...end, history: end.history.toSpliced(place, first.lsn === begin.lsn ? 1 : 0, begin) };
+}
+
+/**
  * Records where main's WAL ends after a restart of its machine. Main has lost the WAL that it had written after `lsn`. So
  * that WAL does not count as missing here (docs/safety.md#returned-main).
  *

@@ -13,6 +13,7 @@ import {
   noteLostWal,
   notePosition,
   noteReceiverMessage,
+  noteReignBegan,
   SILENCE_MS,
   unknownEnd,
   type MainsEnd,
@@ -114,13 +115,23 @@ export function noteMainsReport(context: Known, word: MainsWord): void {
   context.memory.mainsEnd = end;
 }
 
+/** Records how long ago main was promoted. Both times in its reply are from its own wall clock. */
+export function noteAgeOfReign(context: Known, reply: PeerStatusReply, calledMs: number): void {
+  const promotion = reply.promotions.findLast(({ timeline }) => timeline === reply.timeline);
+  const end = mainsEndOf(context);
+  const { membership } = context.nodeFile.get();
+  if (promotion === undefined || end === null || membership?.main_node_id !== reply.node_id) return;
+  const ageMs = Date.parse(reply.at) - Date.parse(promotion.at);
+  context.memory.mainsEnd = noteReignBegan(end, parseLsn(promotion.fork_lsn), calledMs - ageMs);
+}
+
 /**
  * Records that main was promoted. Main has not told its position yet, but its WAL reaches at least to the start of the new
  * timeline (the fork).
  */
 export function noteMainsPromotion(context: Known, reign: Reign, atMs: number): void {
   const end = endInReign(context, reign, atMs);
-  if (end !== null) context.memory.mainsEnd = end;
+  if (end !== null) context.memory.mainsEnd = reign.forkLsn === null ? end : noteReignBegan(end, reign.forkLsn, atMs);
 }
 
 /**

@@ -39,7 +39,10 @@ export async function acceptAnnouncement(
     throw new Fault('STALE_TERM', `"${body.main.display_name}" has given term ${String(term)} up.`);
   }
   if (body.promotion_id !== null) {
-    noteMainsPromotion(context, { nodeId, timeline, forkLsn: forkOf(body) }, bootMs(context));
+    // A panel that hung reads this long after the promotion. Only the wall clocks can say how long.
+    const promotedAtMs = Date.parse(promotions.at(-1)?.at ?? '');
+    const ageMs = Number.isNaN(promotedAtMs) ? 0 : Math.max(0, context.clock.nowMs() - promotedAtMs);
+    noteMainsPromotion(context, { nodeId, timeline, forkLsn: forkOf(body) }, bootMs(context) - ageMs);
   }
   // A heartbeat may have brought the term a moment earlier and started the fence (it stops this server's writes). Wait for
   // that fence before the answer.

@@ -10,7 +10,7 @@ import { leaveIfCopied } from './end-membership.ts';
 import { otherPeers, targetOf, mainPeer, requireMembership, standbySourceOf } from '../state/membership.ts';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import { handleTerm } from './meet-term.ts';
-import { noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
+import { noteAgeOfReign, noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { bootMs, recordContact, recordNoAnswer, recordNoDatabase, contactWith } from '../state/peer-contact.ts';
 import { helpStuckFollower } from './watch-followers.ts';
@@ -78,6 +78,7 @@ export async function probePeer(
     // Do this after `handleTerm`: it may have written a new main to node.json, and the next calls read it there.
     if (body.role === 'main') {
       noteMainsReport(context, positionReportOf(body, askedMs));
+      noteAgeOfReign(context, body, askedMs);
       await saveMainsVersion(context, body.node_id, body.version);
     }
     await mergeHoldAndFailover(context, body);
