@@ -155,10 +155,11 @@ test('safety.md#arbiter-away: main is not shut either if the arbiter falls silen
 
 describe('safety.md#lease: an admin’s promotion waits, too, until no other main can write', () => {
   /** Runs the step after its time limit has passed, and returns what it did. */
-  const whatIsDone = async ({ context }: Awaited<ReturnType<typeof afterMainsDeath>>): Promise<string[]> => {
+  const whatIsDone = async ({ context, outside }: Awaited<ReturnType<typeof afterMainsDeath>>): Promise<string[]> => {
     const done: string[] = [];
     const sleep = async (ms: number, signal?: AbortSignal) => {
       done.push(signal?.aborted === true ? 'no wait' : `wait ${String(ms)} ms`);
+      outside.bootMs += ms;
     };
     Object.assign(context.clock, { sleep });
     const refused = { taken: false, sentence: 'Not now.' };

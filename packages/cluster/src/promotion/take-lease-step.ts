@@ -18,7 +18,6 @@ import type { LeaseRequest } from '../ports/arbiter-ports.ts';
 import type { LeaseContext } from '../lease/context.ts';
 import { changeMembership, withArbiterOverridden } from '../state/change-membership.ts';
 import { withNextTermClaimed } from '../state/who-may-write.ts';
-import type { Membership } from '../ports/node-file.ts';
 import { hasNewerMain } from './promote-database.ts';
 import type { PeersContext } from '../peers/context.ts';
 
@@ -42,12 +41,7 @@ export const takeLeaseStep: RunStep<PromotionContext> = async (context, operatio
   // An admin's promotion waits until the lease of a silent main has run out. An automatic failover begins only after the
   // lease has run out, so it need not wait here.
   const waits = operation.kind === 'emergency_promotion';
-  const claimed = requireMembership(context.nodeFile.get());
-  // This wait must not end at the step's time limit: LEASE_TTL_MS may be longer, and there would be two mains.
-  if (waits) await waitBeforeRetry(context, unseenLeaseMs(context));
-  const term = waits
-    ? await takeUntilFree(context, { from, claimed }, signal)
-    : await takeAsChecked(context, from, operation);
+  const term = waits ? await takeUntilFree(context, from, signal) : await takeAsChecked(context, from, operation);
   const { lease } = context.memory;
   if (lease !== null) await extendGuardDeadline(context, lease.renewedMs + lease.ttlMs - leaseMarginMs(lease.ttlMs));
   return { detail: say("The lease of term {term} is this server's.", { term }) };
@@ -79,6 +73,12 @@ function unseenLeaseMs(context: PromotionContext): number {
   return absenceWaitMs(nowMs, arbiter, { ...memory, leaseAbsentMs }, policy);
 }
 
+/** Returns for how long another main may still take writes by a lease that the arbiter has forgotten (docs/safety.md#lease). */
+export function forgottenLeaseMs(context: PromotionContext): number {
+  const { nowMs, arbiter, memory, policy } = candidateView(context, requireMembership(context.nodeFile.get()));
+  return arbiter === null ? 0 : absenceWaitMs(nowMs, arbiter, { ...memory, leaseAbsentMs: null }, policy);
+}
+
 /**
  * Takes the lease only if the arbiter still says what it had said in the step `check`. Since then, the disk may have hung for
  * seconds, and main may have acknowledged writes without this server (docs/safety.md#lease).
@@ -98,15 +98,20 @@ const AWAY_AFTER_MS = 5_000;
 /**
  * Tries again until the lease is free. If an answer was lost, this server may have the lease already, and waits for its end.
  *
- * @throws Fault BLOCKED if another server has become main since this one `claimed` its term. The admin did not ask to replace that one.
+ * @throws Fault BLOCKED if another server has become main since this one claimed its term. The admin did not ask to replace that one.
  */
 async function takeUntilFree(
   context: PromotionContext,
-  { from, claimed }: { readonly from: LeaseRequest['takeOverFrom']; readonly claimed: Membership },
+  from: LeaseRequest['takeOverFrom'],
   waitUntil: AbortSignal,
 ): Promise<number> {
+  const claimed = requireMembership(context.nodeFile.get());
   let unansweredSinceMs: number | null = null;
+  // These waits must not end at the step's time limit: LEASE_TTL_MS may be longer, and there would be two mains.
+  await waitBeforeRetry(context, unseenLeaseMs(context));
   for (;;) {
+    // The arbiter may lose its data while this server waits.
+    while (forgottenLeaseMs(context) > 0) await waitBeforeRetry(context, forgottenLeaseMs(context));
     if (hasNewerMain(requireMembership(context.nodeFile.get()), claimed)) {
       throw new Fault(
         'BLOCKED',

@@ -27,7 +27,7 @@ import { prepareForPromotion, giveUpCandidacy } from './prepare-for-promotion.ts
 import { promotionSteps } from '../promotion/promotion-steps.ts';
 import type { PlanRun, RunStep } from '../operations/run-plan.ts';
 import { cancelPromotion, enforceFence, fenceWithoutRecord } from '../peers/fence-database.ts';
-import { saveNewPromotion } from '../promotion/promote-database.ts';
+import { requireTurn, saveNewPromotion } from '../promotion/promote-database.ts';
 
 const REPLAY_POLL_MS = 10;
 const GRANT_TIMEOUT_MS = 1_500;
@@ -219,6 +219,8 @@ const promoteWithinGrant: RunStep<SwitchoverContext> = async (context, operation
   live.promotingId = operation.id;
   const claimed = requireMembership(context.nodeFile.get());
   try {
+    // The grant may last longer than the lease, for example if this operation was interrupted.
+    requireTurn(context, claimed);
     const fork = await context.replication.promote(Math.max(1, Math.floor(leftMs / 1_000)), context.ending);
     if (remainingGrantMs(context, handover) <= 0)
       throw new Fault('GRANT_REFUSED', say('pg_promote returned after the grant had run out.'));
