@@ -6,7 +6,6 @@ import type { Operation } from '@proxpanel/contracts/operations';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, bytesInWords } from '@proxpanel/failover/say';
-import { absenceWaitMs } from '@proxpanel/failover/lease';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
 import type { PromotionContext } from './context.ts';
@@ -15,10 +14,9 @@ import { giveUpWaiting, isWaitingForSilentCandidate } from '../state/handover.ts
 import { takeLease, releaseLease } from '../lease/hold-lease.ts';
 import { configuredRole, mainPeer, otherPeers, requireMembership } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { overrideArbiter } from './take-lease-step.ts';
+import { forgottenLeaseMs, overrideArbiter } from './take-lease-step.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
-import { candidateView } from '../observing/what-blocks-here.ts';
 import { waitBeforeRetry } from '../operations/run-plan.ts';
 import { probePeers } from '../peers/probe-peers.ts';
 import { resumeMain } from './resume-main.ts';
@@ -106,7 +104,7 @@ export async function claimMain(
   const isTwin = isShutTwin(membership);
   // If there are two mains of the same term, do not ask the other servers: the second main would always answer that it is
   // main itself. The admin has chosen this server.
-  const denied = isTwin ? null : (await askConfirmation(context)).denied;
+  const denied = isTwin || hasWaitingTwin(context, membership) ? null : (await askConfirmation(context)).denied;
   if (denied !== null) {
     const sentence = `${denied} Promote that server, or have this one repaired, instead.`;
     refuse([{ code: 'denied', sentence }]);
@@ -132,6 +130,15 @@ export async function claimMain(
     if (tookLease) await releaseLease(context).catch(() => undefined);
     throw error;
   }
+}
+
+/**
+ * Returns whether another server is main of the same term, and waits for the lease too. An arbiter whose older data were restored may give
+ * a term twice. Each of the two then denies that the other one is main, and only an admin can choose.
+ */
+function hasWaitingTwin({ arbiter, memory }: PromotionContext, { term }: Membership): boolean {
+  const probes = [...memory.probes.values()].filter(({ lastFailedAtMs }) => lastFailedAtMs === null);
+  return arbiter.configured && probes.some(({ reply }) => reply?.role === 'main' && reply.term === term);
 }
 
 /** A change of main asks its candidate for 4 s, and the arbiter twice for some seconds, before it ends. */
@@ -190,10 +197,8 @@ async function takeLeaseIfThere(
   }
 }
 
-/** Another main may still take writes by a lease that the arbiter has forgotten (docs/safety.md#lease). */
 function refuseBesideForgottenLease(context: PromotionContext): void {
-  const { nowMs, arbiter, memory, policy } = candidateView(context, requireMembership(context.nodeFile.get()));
-  const waitMs = arbiter === null ? 0 : absenceWaitMs(nowMs, arbiter, { ...memory, leaseAbsentMs: null }, policy);
+  const waitMs = forgottenLeaseMs(context);
   if (waitMs <= 0) return;
   const why = say('The arbiter shows no lease, but its end was not seen: another {wait_ms} is waited.', {
     wait_ms: waitMs,

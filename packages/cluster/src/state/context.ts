@@ -158,8 +158,8 @@ interface HandoverMemory {
    */
   end: { readonly operationId: string; readonly lastLsn: string; readonly isCheckpoint: boolean } | null;
   /**
-   * Main: the operation whose grant has run out while the candidate does not answer, and no arbiter gives the lease
-   * back. Only an admin can decide what to do.
+   * Main: the operation whose grant has run out, and that main cannot take back by itself. The candidate does not answer, or
+   * the arbiter does not give the lease back. Only an admin can decide what to do.
    */
   unheardId: string | null;
   /** Main: the operation in which an admin has ended this wait. */

@@ -73,8 +73,10 @@ async function settle(context: SwitchoverContext, operation: Operation, handover
   const answer = await askToDiscard(context, operation.id, handover.candidate_node_id);
   const hasArbiter = context.arbiter.configured;
   const live = context.memory.handover;
-  if (answer.kind !== 'silent') live.unheardId = null;
-  if (answer.kind === 'promoted' || answer.kind === 'unsettled') return;
+  if (answer.kind === 'promoted' || answer.kind === 'unsettled') {
+    live.unheardId = null;
+    return;
+  }
   const [discardedTerm, saidReason] = answer.kind === 'discarded' ? [answer.term, answer.reason] : [null, null];
   const reason =
     discardedTerm === null
@@ -86,7 +88,7 @@ async function settle(context: SwitchoverContext, operation: Operation, handover
   if (hasArbiter && (await regainLease(context, handover.candidate_node_id, discardedTerm))) {
     await goBack(context, operation, reason);
   }
-  if (answer.kind === 'silent') live.unheardId = operation.id;
+  live.unheardId = operation.id;
   if (discardedTerm !== null && isArbiterLost(context)) {
     // The candidate has not used the grant. So this server is a main without a lease, and may write by the others' promises.
     await ensureTermAtLeast(context, discardedTerm);
