@@ -49,6 +49,8 @@ export const lostTableSchema = z.object({
   changed: z.int().nonnegative(),
   deleted: z.int().nonnegative(),
   newest_at: timestampSchema.nullable(),
+  /** Missing: a list of an older panel. */
+  oldest_at: timestampSchema.nullable().optional(),
 });
 export type LostTable = z.infer<typeof lostTableSchema>;
 

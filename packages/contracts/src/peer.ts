@@ -142,10 +142,7 @@ export const heartbeatBodySchema = z
      * than main, and waits for a repair. Main shows this value on its page.
      */
     standing: z.enum(['following', 'fenced', 'diverged']),
-    /**
-     * Like `was_main` in the reply to a probe. A link may work in one direction only. The other main then gets this
-     * heartbeat, but no reply to its probes. An older main refuses the field, so it is sent only if it is true.
-     */
+    /** As in the reply to a probe, for a link that works in one direction only. Sent only if true: an older main refuses it. */
     was_main: z.literal(true).optional(),
     /** This server has diverged, and repairs itself now. It is sent only if it is true, as `was_main`. */
     comes_back: z.literal(true).optional(),
@@ -250,6 +247,8 @@ export const peerStatusReplySchema = z.object({
    * chosen between them yet (docs/safety.md#terms). Missing: an older panel.
    */
   was_main: z.boolean().optional(),
+  /** An admin has let this main write without the arbiter, and it has no lease yet. Missing: it is not so. */
+  writes_without_lease: z.literal(true).optional(),
   /** From a secondary: why it may not become main now, for each kind of change of main. Missing: an older panel. */
   blocks: z
     .object({

@@ -29,7 +29,7 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
     blocks: ALONE,
     why: (view) => {
       const main = mainOf(view);
-      if (view.arbiter !== null || main === undefined) return [];
+      if (main === undefined || (view.arbiter !== null && main.writesWithoutLease !== true)) return [];
       // Main may have answered after this observation began. Then main is not silent.
       const hasJustAnswered = main.heardMs !== null && main.heardMs > view.nowMs;
       return when(!main.apiSilent || hasJustAnswered, () =>
@@ -123,7 +123,8 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
   },
   {
     code: 'not_in_arbiter',
-    blocks: WITHOUT_ADMIN,
+    // The arbiter would refuse the lease. So an admin learns that before main is shut.
+    blocks: ['automatic', 'hand_over', 'emergency'],
     why: withArbiter((_view, { term, isMember }) =>
       when(term !== null && !isMember, () => say('The arbiter does not list this server as a member.')),
     ),

@@ -1,12 +1,19 @@
 import { expect, test } from 'vitest';
-import { decideComeBack, MOST_BYTES_PAST_FORK, MOST_REPAIRS, type ComeBackFacts } from './comes-back.ts';
+import {
+  decideComeBack,
+  MOST_BYTES_PAST_FORK,
+  MOST_REPAIRS,
+  MOST_ROWS,
+  MOST_SPAN_MS,
+  type ComeBackFacts,
+} from './comes-back.ts';
 
 /** Main was killed under writes, with `sync`: nobody believes that its last rows are saved. */
 const usual: ComeBackFacts = {
   ...{ setting: 'on', hasArbiter: true, hasControl: true, code: 'past_fork', bytesPastFork: 5_600 },
   ...{
     waitedForNewMain: true,
-    list: { rows: 2, isComplete: true },
+    list: { rows: 2, spanMs: 0, isComplete: true },
     failedRepairs: 0,
     mainHasLease: true,
     isBegunByAdmin: false,
@@ -14,15 +21,21 @@ const usual: ComeBackFacts = {
   },
 };
 
+const listOf = (rows: number, spanMs: number) => ({ rows, spanMs, isComplete: true });
+
 const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: string][] = [
   ['a main that was killed under writes comes back', {}, 'repairs repairs'],
   [
     'async, and no row differs: comes back',
-    { waitedForNewMain: false, list: { rows: 0, isComplete: true } },
+    { waitedForNewMain: false, list: { rows: 0, spanMs: 0, isComplete: true } },
     'repairs repairs',
   ],
   ['async, and its clients believe that rows are saved: waits', { waitedForNewMain: false }, 'waits acknowledged'],
-  ['the same with "always": comes back', { waitedForNewMain: false, setting: 'always' }, 'repairs repairs'],
+  ['as many rows for as long as allowed: comes back', { list: listOf(MOST_ROWS, MOST_SPAN_MS) }, 'repairs repairs'],
+  ['too many rows: waits', { list: listOf(MOST_ROWS + 1, 0) }, 'waits too_much'],
+  ['it wrote for too long: waits', { list: listOf(2, MOST_SPAN_MS + 1) }, 'waits too_much'],
+  ['both, with "always": comes back', { list: listOf(1e5, 1e6), setting: 'always' }, 'repairs repairs'],
+  ['acknowledged rows, with "always": comes back', { waitedForNewMain: false, setting: 'always' }, 'repairs repairs'],
   ['exactly 16 MiB: comes back', { bytesPastFork: MOST_BYTES_PAST_FORK }, 'repairs repairs'],
   ['more than 16 MiB: waits', { bytesPastFork: MOST_BYTES_PAST_FORK + 1 }, 'waits too_much'],
   ['the same with "always": comes back', { bytesPastFork: 10 ** 9, setting: 'always' }, 'repairs repairs'],
@@ -30,7 +43,7 @@ const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: s
   ['its rows are in no list yet: the list comes first', { list: null, setting: 'always' }, 'lists no_list'],
   [
     'rows are missing in the list: never touched',
-    { list: { rows: 2, isComplete: false }, setting: 'always' },
+    { list: { rows: 2, spanMs: 0, isComplete: false }, setting: 'always' },
     'waits list_incomplete',
   ],
   ['switched off', { setting: 'off' }, 'waits switched_off'],

@@ -6,6 +6,10 @@ import { say, type Sentence } from './say.ts';
 
 /** Above this size, an admin should look first: it is more than the last moments of a lost main. */
 export const MOST_BYTES_PAST_FORK = 16 * 1024 * 1024;
+/** The same for many small transactions. Each transaction in a list has at least one row. */
+export const MOST_ROWS = 10_000;
+/** A lost main writes only until its lease ends, and the longest lease has two minutes. */
+export const MOST_SPAN_MS = 180_000;
 /** After so many failed repairs, another one would probably fail too. */
 export const MOST_REPAIRS = 3;
 
@@ -26,7 +30,12 @@ export interface ComeBackFacts {
   /** Commits waited for the server that became main, until this server was no longer main. */
   readonly waitedForNewMain: boolean;
   /** The rows that only this server has, as both servers keep them. null: there is no such list yet. */
-  readonly list: { readonly rows: number; readonly isComplete: boolean } | null;
+  readonly list: {
+    readonly rows: number;
+    /** From its first commit to its last one. */
+    readonly spanMs: number;
+    readonly isComplete: boolean;
+  } | null;
   readonly failedRepairs: number;
   /** The arbiter answers, and says that the main which this server knows holds the lease. */
   readonly mainHasLease: boolean;
@@ -43,6 +52,11 @@ interface Row {
   readonly state: ComeBack['state'];
   readonly when: (facts: ComeBackFacts) => boolean;
   readonly sentence: Sentence;
+}
+
+function isMoreThanLastMoments({ bytesPastFork, list }: ComeBackFacts): boolean {
+  if ((bytesPastFork ?? 0) > MOST_BYTES_PAST_FORK) return true;
+  return list !== null && (list.rows > MOST_ROWS || list.spanMs > MOST_SPAN_MS);
 }
 
 /** The first row that is true decides. */
@@ -88,8 +102,7 @@ const ROWS: readonly Row[] = [
   {
     code: 'too_much',
     state: 'waits',
-    when: ({ setting, bytesPastFork }) =>
-      bytesPastFork === null || (setting !== 'always' && bytesPastFork > MOST_BYTES_PAST_FORK),
+    when: (facts) => facts.bytesPastFork === null || (facts.setting !== 'always' && isMoreThanLastMoments(facts)),
     sentence: say('It does not come back by itself, because it holds too many writes that main does not have.'),
   },
   {

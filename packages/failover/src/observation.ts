@@ -174,6 +174,8 @@ export interface PeerFacts {
    * being main.
    */
   readonly hasBeenMain: boolean;
+  /** An admin has let it write without a lease. So an arbiter that shows no lease says nothing about it. */
+  readonly writesWithoutLease?: boolean;
   readonly promotionIds: readonly string[];
   readonly receivedLsn: bigint | null;
   /**

@@ -33,7 +33,7 @@ const ROWS: readonly [code: FailoverBlockerCode, blocks: string, changes: Change
   ['arbiter_away', 'ahe', { arbiter: { silent: true } }],
   ['lease_held', 'a', { arbiter: { lease: { nodeId: 1, term: 5 } } }],
   ['arbiter_forgot', 'ah', { arbiter: { term: null } }],
-  ['not_in_arbiter', 'ah', { arbiter: { isMember: false } }],
+  ['not_in_arbiter', 'ahe', { arbiter: { isMember: false } }],
   ['just_started', 'ah', { self: { startedMs: NOW_MS - 1 } }],
   ['stale', 'ah', { database: { heldLsn: MAINS_END - 65_000_000n } }],
   ['freshness_unknown', 'ah', { database: { mainsEnd: null } }],

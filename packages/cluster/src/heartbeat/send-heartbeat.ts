@@ -14,7 +14,7 @@ import type { PeerTarget } from '../ports/peer-ports.ts';
 import { noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
 import { ownLag, receiverStreams } from '../observing/observe-replication.ts';
 import { isComingBack } from '../replication/come-back.ts';
-import { isScriptUnderway } from '../scripts/join-script.ts';
+import { isScriptUnderway } from '../state/script-progress.ts';
 import { removeTakenEvents, journalToSend, tagOfUnchangedPeers, noteBeat } from './heartbeat-parts.ts';
 import { takeRotationOfReply } from '../membership/rotation/take-rotation.ts';
 import { bootMs, recordContact } from '../state/peer-contact.ts';

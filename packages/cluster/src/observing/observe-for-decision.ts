@@ -25,6 +25,7 @@ import { arbitersEndOf, mainsEndOf } from './note-mains-end.ts';
 import { receiverStreams } from './observe-replication.ts';
 import { replayFacts } from './replay-cure.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
+import { leavesDataIncomplete } from '../state/script-progress.ts';
 import { hasBeenMain, isArbiterOverridden } from '../state/change-membership.ts';
 
 /**
@@ -73,7 +74,7 @@ export function policyOf(context: ObservingContext, membership: Membership): Pol
 }
 
 function selfFacts(context: ObservingContext, membership: Membership): SelfFacts {
-  const file = context.nodeFile.get();
+  const { join_script: script } = context.nodeFile.get();
   const { hold, last_failover: last, handover, own_end: ownEnd } = membership;
   const lease = context.memory.lease;
   return {
@@ -85,7 +86,7 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     startedMs: context.own.startedMs,
     fenced: membership.fence !== null,
     standing: standingForDecision(context, membership),
-    cloning: file.join_script !== null && !file.join_script.finished,
+    cloning: script !== null && (leavesDataIncomplete(script) || (context.memory.isScriptRunning && !script.finished)),
     operation: context.lock.running(),
     gateOpen: context.roles.view().gateShutBy === null,
     promisedUntilMs: promisedUntilMs(context, membership),
@@ -176,6 +177,7 @@ function peerFacts(context: ObservingContext, membership: Membership, peer: Peer
     mainNodeId: reply?.main_node_id ?? null,
     databaseIsDown: reply?.database_state === 'down',
     hasBeenMain: reply !== null && hasBeenMain(reply),
+    writesWithoutLease: reply?.writes_without_lease === true,
     promotionIds: reply?.promotions.map((promotion) => promotion.promotion_id) ?? [],
     receivedLsn: reply?.receive_lsn == null ? null : parseLsn(reply.receive_lsn),
     receivedAskedMs: contact.receivedAskedMs,

@@ -10,7 +10,7 @@ import { configuredRole, standingOf, otherPeers } from '../state/membership.ts';
 import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
 import { ownWalPosition } from '../observing/own-end.ts';
 import { ownReplication } from '../observing/own-replication.ts';
-import { tellsThatItWasMain } from '../state/change-membership.ts';
+import { isArbiterOverridden, tellsThatItWasMain } from '../state/change-membership.ts';
 import { isPromotionListComplete, ownForks, ownPromotions } from '../observing/promotions.ts';
 import { blocksForOthers } from '../observing/what-blocks-here.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -51,6 +51,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     standing: standingOf(membership),
     fork_lsn: membership.divergence?.fork_lsn ?? undefined,
     was_main: tellsThatItWasMain(membership),
+    ...(isArbiterOverridden(membership) && roles.writesAllowed ? { writes_without_lease: true } : {}),
     blocks: blocksForOthers(context),
     sees: whatIsSeen(context, membership),
     installation: context.own.installation,

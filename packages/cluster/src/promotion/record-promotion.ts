@@ -15,6 +15,7 @@ import { withSettings } from '../state/member-list.ts';
 import { configuredRole, otherPeers, requireMembership, slotNameOf } from '../state/membership.ts';
 import { flushJournal } from '../state/record-event.ts';
 import { withPromotions } from '../state/saved-facts.ts';
+import { withoutUnfinishedScript } from '../state/script-progress.ts';
 import { withFailover } from '../state/who-may-write.ts';
 import type { PromotionContext } from './context.ts';
 import { promoteAndSave, requireTurn } from './promote-database.ts';
@@ -69,6 +70,7 @@ export async function completePromotion(
   }
   context.roles.openGate('promotion');
   await saveWholeList(context);
+  await context.nodeFile.update(withoutUnfinishedScript);
 }
 
 /**

@@ -5,15 +5,18 @@
 import type { LostRowList } from '@proxpanel/contracts/lost-rows';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { decideComeBack, type ComeBackFacts } from '@proxpanel/failover/comes-back';
-import { say } from '@proxpanel/failover/say';
+import { parseLsn } from '@proxpanel/failover/lsn';
+import { inFields, say } from '@proxpanel/failover/say';
+import { observeReplication } from '../observing/observe-replication.ts';
 import { divergingPromotion, mainsPromotionsOf, ownPromotions } from '../observing/promotions.ts';
 import type { JoinScript, Membership } from '../ports/node-file.ts';
 import { mayRunRepair } from '../ports/own-server.ts';
-import { isScriptUnderway, startScript } from '../scripts/join-script.ts';
-import { isRejoinScript } from '../state/script-progress.ts';
+import { startScript } from '../scripts/join-script.ts';
+import { changeMembership, withDivergenceOutdated } from '../state/change-membership.ts';
+import { isRejoinScript, isScriptUnderway } from '../state/script-progress.ts';
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
-import { countOf } from './lost-rows/lost-row.ts';
+import { countOf, spanMsOf } from './lost-rows/lost-row.ts';
 import { beginRejoin } from './rejoin-node.ts';
 
 /** After a failed repair. Main may have restarted, or a disk may have been full. */
@@ -38,6 +41,8 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   const repair = script !== null && isRejoinScript(script) ? script : null;
   const rejoin = repair?.finished === false ? repair : null;
   if (database.view().state !== 'recovery') return goOnAfterInterruption(context, rejoin);
+  const isUntouched = !isRepaired(context, membership, repair) && (rejoin === null || !isScriptUnderway(rejoin));
+  if (isUntouched && hasWrittenMore(context)) return compareAgain(context);
   memory.comesBack = decideComeBack(factsOf(context, membership, rejoin, null));
   const list = await keepRows(context, signal);
   const decision = decideComeBack(factsOf(context, membership, rejoin, list));
@@ -45,8 +50,25 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   memory.comesBackLogged = decision.code;
   memory.comesBack = decision;
   if (decision.state !== 'repairs' || isTooSoon(context, rejoin) || isRepaired(context, membership, repair)) return;
+  await observeReplication(context);
+  if (hasWrittenMore(context)) return compareAgain(context);
   context.log.info({ list_id: list?.id, bytes: membership.divergence.bytes_past_fork }, 'this old main comes back');
   await beginRejoin(context, (rejoin?.attempt ?? 0) + 1);
+}
+
+/** Somebody may have promoted this server by hand after it had diverged. Its newer rows are in no list then. */
+function hasWrittenMore({ nodeFile, memory: { positions } }: ReplicationContext): boolean {
+  const divergence = nodeFile.get().membership?.divergence ?? null;
+  // The data of a server that receives WAL are main's: its repair has ended.
+  if (divergence === null || positions?.receiver !== null) return false;
+  return (positions.currentLsn ?? positions.replayLsn ?? 0n) > parseLsn(divergence.own_last_lsn);
+}
+
+/** After the new comparison with main, this server gets a new list. */
+async function compareAgain(context: ReplicationContext): Promise<void> {
+  const reason = inFields('reason', say('PostgreSQL took writes here while another server was main.'));
+  const doubt = { since: new Date(context.clock.nowMs()).toISOString(), ...reason, took_writes: true };
+  await changeMembership(context, (now) => withDivergenceOutdated(now, doubt));
 }
 
 /** Returns whether this server has diverged, and repairs itself now. */
@@ -87,7 +109,7 @@ function factsOf(
     code: divergence.code,
     bytesPastFork: divergence.bytes_past_fork,
     waitedForNewMain: waitedForNewMain(context, membership),
-    list: list === null ? null : { rows: countOf(list), isComplete: list.gaps.length === 0 },
+    list: list === null ? null : { rows: countOf(list), spanMs: spanMsOf(list), isComplete: list.gaps.length === 0 },
     failedRepairs: rejoin?.attempt ?? 0,
     mainHasLease: holder?.nodeId === membership.main_node_id && holder.term === membership.term,
   };

@@ -4,7 +4,6 @@
  */
 import { basename } from 'node:path';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import type { JoinScript } from '../ports/node-file.ts';
 import type { OwnServer } from '../ports/own-server.ts';
 import type { ScriptsContext } from './context.ts';
 
@@ -18,12 +17,6 @@ export function scriptCommand({ scriptRunner = 'bash', commands }: ScriptServer,
 }
 
 type ScriptServer = Pick<OwnServer, 'scriptRunner' | 'commands'>;
-
-/** Returns whether the script runs now, according to its own reports. */
-export function isScriptUnderway({ finished, phases }: JoinScript): boolean {
-  const last = phases.at(-1)?.phase;
-  return !finished && last !== undefined && last !== 'rolled_back' && last !== 'failed';
-}
 
 /** A clone of a large database over a slow connection takes hours. If it takes more than a day, something is wrong. */
 const SCRIPT_LIMIT_MS = 24 * 3_600_000;

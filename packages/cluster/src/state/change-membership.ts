@@ -72,6 +72,11 @@ export function withDivergence(membership: Membership, compared: Membership, div
   return { ...membership, divergence, unproved: null };
 }
 
+/** Records that this server has written more since it diverged. So it must be compared with main again. */
+export function withDivergenceOutdated(membership: Membership, doubt: Unproved): Membership {
+  return membership.divergence === null ? membership : { ...membership, divergence: null, unproved: doubt };
+}
+
 /**
  * Records that this server was compared with main, and follows it. Changes nothing if main has changed, or if this server
  * took writes, since the comparison began.

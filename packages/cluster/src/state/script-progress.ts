@@ -17,6 +17,25 @@ export function isRejoinScript(script: JoinScript): boolean {
   return basename(script.script_path) === REJOIN_SCRIPT_NAME;
 }
 
+/** Returns whether the script runs now, according to its own reports. */
+export function isScriptUnderway({ finished, phases }: JoinScript): boolean {
+  const last = phases.at(-1)?.phase;
+  return !finished && last !== undefined && last !== 'rolled_back' && last !== 'failed';
+}
+
+/**
+ * Returns whether this server's data may be incomplete because of this script. A repair that has not begun, or that has put the old
+ * data back, leaves them whole. An admin may need them if main is lost.
+ */
+export function leavesDataIncomplete(script: JoinScript): boolean {
+  return isRejoinScript(script) ? isScriptUnderway(script) : !script.finished;
+}
+
+/** A server that has become main needs no repair any more. Without its tokens, the script cannot run. */
+export function withoutUnfinishedScript(file: NodeFile): NodeFile {
+  return file.join_script?.finished === false ? { ...file, join_script: null } : file;
+}
+
 /** Records a new script. Only this script's tokens are valid from now on. */
 export function withNewScript(file: NodeFile, script: JoinScript): NodeFile {
   return { ...file, join_script: script };

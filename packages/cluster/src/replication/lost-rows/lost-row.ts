@@ -20,7 +20,7 @@ export interface RowCounter {
 }
 
 export function createRowCounter(): RowCounter {
-  const counts = new Map<string, Pick<LostTable, LostRow['act'] | 'newest_at'>>();
+  const counts = new Map<string, Pick<LostTable, LostRow['act'] | 'newest_at' | 'oldest_at'>>();
   let unknown = 0;
   return {
     add(found, row) {
@@ -28,8 +28,18 @@ export function createRowCounter(): RowCounter {
         if (found.old === null && !found.may_be_new) unknown += 1;
         return;
       }
-      const before = counts.get(row.table) ?? { created: 0, changed: 0, deleted: 0, newest_at: row.at };
-      counts.set(row.table, { ...before, [row.act]: before[row.act] + 1 });
+      const before = counts.get(row.table) ?? {
+        created: 0,
+        changed: 0,
+        deleted: 0,
+        newest_at: row.at,
+        oldest_at: null,
+      };
+      counts.set(row.table, {
+        ...before,
+        [row.act]: before[row.act] + 1,
+        oldest_at: row.at ?? before.oldest_at ?? null,
+      });
     },
     unknownRows: () => unknown,
     tables: (tables) =>
@@ -106,4 +116,11 @@ export function gapsOf(missing: MissingRows, unknownRows: number): Reason[] {
       ? { code: 'long_values', ...say('{count} values were too long for this list.', { count: shortened }) }
       : null,
   ].filter((gap) => gap !== null);
+}
+
+/** Returns the time from the first to the last commit in this list, ms. 0: the list has no times. */
+export function spanMsOf({ tables }: Pick<LostRowList, 'tables'>): number {
+  const times = tables.flatMap(({ oldest_at: oldest, newest_at: newest }) => [oldest, newest]);
+  const known = times.flatMap((at) => (at == null ? [] : [Date.parse(at)]));
+  return known.length === 0 ? 0 : Math.max(...known) - Math.min(...known);
 }
