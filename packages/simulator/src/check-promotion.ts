@@ -32,6 +32,8 @@ export function checkPromotion(world: World, server: Server, last: WalRecord): v
   if (world.arbiter === null) excuseUnheard(world, server);
   const operation = server.panel?.context.memory.operation;
   if (operation?.actor === ADMIN && operation.kind !== 'switchover') endChoice(world);
+  // The admin may have begun to promote two servers. Each of these promotions may lose rows.
+  if (operation?.kind === 'emergency_promotion' && operation.state === 'running') world.protectedRecord = null;
   if (violation !== null || world.choices > 0 || isExcused(world, server)) return;
   const { protectedRecord } = world;
   if (protectedRecord !== null && !hasRecord(last, protectedRecord)) {

@@ -3,10 +3,13 @@
  * nobody hears is off, and the admin may be wrong. A server that could have been asked has no excuse.
  */
 import { GRANT_VALID_MS } from '@proxpanel/failover/plans';
+import { membershipOf } from './world/read-membership.ts';
 import { undisturbedSinceMs, type Server, type World } from './world/world.ts';
 
 /** So long a panel may need to shut its PostgreSQL while it waits for a disk that hangs. */
 const SHUT_WITHOUT_DISK_MS = 2_500;
+/** Before an admin's promotion begins, the panel asks all servers. For a silent one, it waits so long. */
+const LOOKS_BEFORE_MS = 7_000;
 /** Within this time, the other panels hear of a promotion. */
 const PROMOTION_IS_HEARD_MS = 1_500;
 
@@ -17,15 +20,17 @@ export function excuseUnheard(world: World, server: Server): void {
   const beganMs = world.time.nowMs - (server.machine.wallMs() - Date.parse(operation.started_at));
   // Main's permission has run out. This server knows that, and shuts its PostgreSQL again, unless its panel hangs.
   if (
+    membershipOf(server)?.handover?.side === 'candidate' &&
     server.panel?.process.state === 'running' &&
     world.time.nowMs - server.postgres.promotionBeganMs > GRANT_VALID_MS
   ) {
     server.saidToBeOff = null;
     server.excusedUntilMs = world.time.nowMs + SHUT_WITHOUT_DISK_MS;
   }
+  const askedMs = operation.kind === 'emergency_promotion' ? beganMs - LOOKS_BEFORE_MS : beganMs;
   const others = world.servers.filter((other) => other !== server);
   for (const other of others) {
-    const isDisturbed = world.network.lossRate > 0 || undisturbedSinceMs(world, server, other) >= beganMs;
+    const isDisturbed = world.network.lossRate > 0 || undisturbedSinceMs(world, server, other) >= askedMs;
     const couldTell = others.filter((third) => hears(world, server, third));
     const isKnown = couldTell.some((third) => third === other || hears(world, third, other));
     // It is shut before this server is promoted.

@@ -1,5 +1,4 @@
 /** What must always be true, whatever happens (docs/safety.md). */
-import { isArbiterOverridden } from '@proxpanel/cluster/state/change-membership';
 import { configuredRole, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import type { Operation } from '@proxpanel/contracts/operations';
@@ -45,8 +44,7 @@ export function checkWriters(world: World): void {
 }
 
 function writesWithoutLease({ arbiter }: World, server: Server): boolean {
-  const membership = membershipOf(server);
-  return arbiter?.isUp === true && membership !== null && isArbiterOverridden(membership);
+  return arbiter?.isUp === true && membershipOf(server)?.arbiter_override != null;
 }
 
 /**
@@ -66,7 +64,8 @@ function haveHeard(world: World, one: Server, other: Server): boolean {
 function wellSinceMs(world: World, server: Server): number {
   const { panel, postgres } = server;
   const answers = postgres.state === 'writable' || postgres.state === 'recovery';
-  if (panel?.process.state !== 'running' || !answers || postgres.isPromoting) return Infinity;
+  if (server.machine.state !== 'running' || panel?.process.state !== 'running' || !answers || postgres.isPromoting)
+    return Infinity;
   const panelMs = panel.startedMs + world.config.leaseTtlMs;
   return Math.max(undisturbedSinceMs(world, server), panelMs, postgres.promotedMs, postgres.upSinceMs);
 }
@@ -85,6 +84,7 @@ function membersThatWrite({ servers, arbiter }: World): readonly Server[] {
 /** A removed server may not have heard of that yet, and main counts it no more. */
 function hasRemoved(main: Server, server: Server): boolean {
   const membership = membershipOf(main);
+  if (membership?.removed_nodes.some(({ node_id: id }) => id === server.id) === true) return true;
   return membership !== null && isMain(main) && !otherPeers(membership).some(({ node_id: id }) => id === server.id);
 }
 

@@ -3,7 +3,7 @@ import { otherPeers } from '@proxpanel/cluster/state/membership';
 import { checkWriters, describeWorld, isSettled } from './invariants.ts';
 import { membershipOf } from './world/read-membership.ts';
 import { startPanel } from './panel/start-panel.ts';
-import { choose, disbandIfUnknown, isMain, mainOf, remove, repair, settleAll } from './world/admin.ts';
+import { choose, disbandIfUnknown, isMain, leave, mainOf, remove, repair, settleAll } from './world/admin.ts';
 import { createWorld } from './world/create-world.ts';
 import { place } from './schedule/fault.ts';
 import { ARBITER } from './world/network.ts';
@@ -80,7 +80,7 @@ async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: n
     await runUntil(world, time.nowMs + LOOK_MS);
     const sinceMs = time.nowMs - beganMs;
     if (isWell(sinceMs)) return;
-    if (sinceMs <= SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.forgottenTtlMs ?? 0)) continue;
+    if (sinceMs <= SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.longestTtlMs ?? 0)) continue;
     world.violation ??= `${String(sinceMs / 1_000)} s after the last fault ${otherwise}: ${describeWorld(world).join(' ')}`;
   }
 }
@@ -178,6 +178,10 @@ function intervene(world: World, sinceMs: number, waitsMs: number): void {
       right.postgres.end.lsn - left.postgres.end.lsn ||
       Number(isMain(right)) - Number(isMain(left)),
   );
-  const [best] = candidates;
-  if (best !== undefined) choose(world, best);
+  // If a page refuses, the admin tries the next server.
+  const best = candidates[Math.floor((sinceMs - waitsMs) / (2 * ADMIN_REPEATS_MS)) % candidates.length];
+  if (best === undefined) return;
+  const listed = world.arbiter?.view.memberNodeIds ?? [];
+  if (listed.length === 0 || listed.includes(best.id)) choose(world, best);
+  else leave(world, best);
 }

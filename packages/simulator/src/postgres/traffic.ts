@@ -90,7 +90,13 @@ function acknowledge(world: World, server: Server): void {
   const flushed = syncNodeIds.map((nodeId) => standbys.get(nodeId)?.flushLsn ?? 0);
   const lsn = syncNodeIds.length === 0 ? end.lsn : Math.max(...flushed);
   // The cluster need not keep the writes of a server that has left it.
-  if (world.isLossAllowed || membershipOf(server) === null) return;
+  const membership = membershipOf(server);
+  if (world.isLossAllowed || membership === null) return;
+  // An admin has let this main write without the arbiter. So either main may lose its writes (docs/safety.md#arbiter-away).
+  if (membership.arbiter_override !== null) {
+    world.protectedRecord = null;
+    return;
+  }
   if (isExcused(world, server) || lsn <= end.timeline.forkLsn) return;
   const record = recordAt(end, lsn);
   if (world.forgivenRecord !== null && hasRecord(world.forgivenRecord, record)) return;

@@ -25,7 +25,10 @@ export function makeSchedule(seed: number, plot: PlotName | null): Schedule {
   const names = Object.keys(PLOTS) as PlotName[];
   const name = plot ?? (random.chance(PLOT_RATE) ? random.pick(names) : null);
   const schedule = name === null ? makeRandom(random) : makePlotted(random, name);
-  const faults = [...schedule.faults, ...makeMore(random, schedule)];
+  const faults = [...schedule.faults, ...makeMore(random, schedule)].map(({ atMs, fault }) => ({
+    atMs: Math.min(atMs, schedule.peaceMs - 1),
+    fault,
+  }));
   return { ...schedule, faults, brokenPlaces: random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [] };
 }
 

@@ -28,8 +28,8 @@ export class Arbiter {
   isUp = true;
   /** It does not start until somebody has repaired it. */
   isBroken = false;
-  /** The length of the longest lease that it has forgotten. The servers wait for its end all the same. */
-  forgottenTtlMs = 0;
+  /** The length of the longest lease that it has given. The servers may have to wait for its end. */
+  longestTtlMs = 0;
   view = EMPTY;
   /** Called when the key `main` has changed, and when the arbiter is there again. */
   readonly watchers = new Set<() => void>();
@@ -109,7 +109,6 @@ export class Arbiter {
   /** Puts another arbiter in its place: an empty one, or one with older data. The lease of the older data has ended. */
   replaceBy(older: ArbiterView = EMPTY): void {
     this.#count += 1;
-    this.forgottenTtlMs = Math.max(this.forgottenTtlMs, this.view.main?.grantedTtlMs ?? 0);
     this.#cancelEnd();
     this.view = { ...older, main: null, end: null, arbiterId: `arbiter ${String(this.#count)}` };
     this.#tell();
@@ -128,6 +127,7 @@ export class Arbiter {
     this.#cancelEnd();
     const { main } = this.view;
     if (main === null) return;
+    this.longestTtlMs = Math.max(this.longestTtlMs, main.grantedTtlMs);
     this.#cancelEnd = this.#time.after(main.grantedTtlMs, () => {
       // No lease ends while the arbiter is down.
       if (this.isUp) this.#change({ main: null });
