@@ -75,7 +75,7 @@ function membersThatWrite({ servers, arbiter }: World): readonly Server[] {
   const writers = servers.filter((server) => takesWrites(server) && membershipOf(server)?.is_active === true);
   // The arbiter forgets a server before main removes it, so this server has no lease any more (docs/safety.md#leavers).
   // But after the last removal, the arbiter forgets the whole cluster. An admin can then make the removed server main there.
-  const counts = (server: Server): boolean => arbiter !== null && !server.isChosen;
+  const counts = (server: Server): boolean => arbiter !== null && !server.isChosenUnchecked;
   return writers.filter(
     (server) => counts(server) || !writers.some((other) => other !== server && hasRemoved(other, server)),
   );

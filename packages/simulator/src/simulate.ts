@@ -181,7 +181,7 @@ function intervene(world: World, sinceMs: number, waitsMs: number): void {
   // If a page refuses, the admin tries the next server.
   const best = candidates[Math.floor((sinceMs - waitsMs) / (2 * ADMIN_REPEATS_MS)) % candidates.length];
   if (best === undefined) return;
-  const listed = world.arbiter?.view.memberNodeIds ?? [];
+  const listed = world.arbiter?.isUp === true ? world.arbiter.view.memberNodeIds : [];
   if (listed.length === 0 || listed.includes(best.id)) choose(world, best);
   else leave(world, best);
 }

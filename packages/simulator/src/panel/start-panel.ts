@@ -21,6 +21,7 @@ import { createRoleState } from '@proxpanel/cluster/state/role-state';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { usualCommands } from '@proxpanel/contracts/host-commands';
 import type { Operation } from '@proxpanel/contracts/operations';
+import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
 import { localCallMs, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
@@ -160,6 +161,9 @@ function createOperationFiles(world: World, server: Server, process: PanelProces
   let asked = 0;
   return {
     save(operation) {
+      const isNew = !operations.has(operation.id) && !written.has(operation.id);
+      if (isNew) written.set(operation.id, 0);
+      if (isNew && operation.kind === 'automatic_failover') checkCandidate(world, server);
       springAtStep(world, server, operation);
       const text = JSON.stringify(operation);
       const number = (asked += 1);

@@ -91,7 +91,7 @@ function acknowledge(world: World, server: Server): void {
   const lsn = syncNodeIds.length === 0 ? end.lsn : Math.max(...flushed);
   // The cluster need not keep the writes of a server that has left it.
   const membership = membershipOf(server);
-  if (world.isLossAllowed || membership === null) return;
+  if (world.isLossAllowed || membership?.is_active !== true) return;
   // An admin has let this main write without the arbiter. So either main may lose its writes (docs/safety.md#arbiter-away).
   if (membership.arbiter_override !== null) {
     world.protectedRecord = null;

@@ -3,15 +3,13 @@
  * Random faults create it too rarely.
  */
 import { at, cut, LONG_MS, type Plot } from './plot.ts';
+import { PLOTS_OF_CANDIDATES } from './plots-of-candidates.ts';
 import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
 import type { Random } from './random.ts';
 
 const LIMITLESS = { max_failover_lag_bytes: 'no_limit' } as const;
 
-/**
- * Main's panel hangs, so only the guard can stop main's writes. The guard stops them as late as it may, and the other server
- * takes over as early as it can.
- */
+/** Main's panel hangs. The guard stops the writes as late as it may, and the other server takes over as early as it can. */
 function panelHangs(random: Random): Plot {
   const startMs = random.between(2_000, 6_000);
   return {
@@ -280,6 +278,7 @@ function diskHadLied(random: Random): Plot {
 
 export const PLOTS = {
   ...PLOTS_OF_PROMOTIONS,
+  ...PLOTS_OF_CANDIDATES,
   panelHangs,
   arbiterAwayForMain,
   promiserRestarts,

@@ -82,6 +82,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
         saidToBeOff: null,
         promotedInTerm: null,
         isChosen: false,
+        isChosenUnchecked: false,
       },
     };
   }

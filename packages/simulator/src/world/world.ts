@@ -107,6 +107,8 @@ export interface Server {
   promotedInTerm: number | null;
   /** An admin has said that this server is main. */
   isChosen: boolean;
+  /** The arbiter could not know better then: it had no data, or did not answer. */
+  isChosenUnchecked: boolean;
 }
 
 /** Returns whether nobody could have kept this server from taking writes now. */
