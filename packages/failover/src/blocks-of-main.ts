@@ -125,8 +125,8 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
     code: 'not_in_arbiter',
     // The arbiter would refuse the lease. So an admin learns that before main is shut.
     blocks: ['automatic', 'hand_over', 'emergency'],
-    why: withArbiter((_view, { term, isMember }) =>
-      when(term !== null && !isMember, () => say('The arbiter does not list this server as a member.')),
+    why: withArbiter((_view, { term, isMember, silent }) =>
+      when(term !== null && !isMember && !silent, () => say('The arbiter does not list this server as a member.')),
     ),
   },
   {

@@ -238,7 +238,7 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: () => true,
     actions: nothing,
     sentence: ({ arbiter, deadlineMs, nowMs }) =>
-      arbiter === null || deadlineMs === null
+      arbiter === null || deadlineMs === null || deadlineMs <= nowMs
         ? say('Main takes writes.')
         : say('Main takes writes, for another {left_ms} even if nothing more is heard.', {
             left_ms: deadlineMs - nowMs,

@@ -45,7 +45,7 @@ export const UPKEEP_TRANSITIONS: readonly Transition[] = [
   {
     rule: 41,
     when: (view) =>
-      view.arbiter !== null && serves(view) && view.database.guardAlive !== true && view.deadlineMs !== null,
+      view.arbiter !== null && serves(view) && view.database.guardAlive !== true && (view.deadlineMs ?? 0) > view.nowMs,
     actions: () => [{ kind: 'keep_guard' }],
     sentence: () => say('The guard beside PostgreSQL is started.'),
   },
@@ -141,6 +141,9 @@ function wantsOtherDurability(view: View): boolean {
     const recorded = arbiterHears(view) && arbiter?.durability?.state === 'sync';
     return names.length > 0 || recorded;
   }
+  // An admin has let main write alone while the arbiter was away. Its record still names standbys.
+  const isRecordWrong = database.synchronous?.nodeIds.length === 0 && arbiter?.durability?.state === 'sync';
+  if (isRecordWrong && arbiterHears(view) && view.self.lease?.lost === false) return true;
   const following = peers.filter(({ following, walFlows }) => following && walFlows).map(({ nodeId }) => nodeId);
   if (following.length === 0 || database.synchronous === null) return false;
   if (arbiter !== null && (!arbiterHears(view) || view.self.lease?.lost !== false)) return false;

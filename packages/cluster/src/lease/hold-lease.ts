@@ -17,7 +17,13 @@ import type { Membership } from '../ports/node-file.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { isMachineRestarted, writePositionToArbiter } from '../observing/own-end.ts';
 import { bootMs } from '../state/peer-contact.ts';
-import { changeMembership, withLeaseRecovered, withLeaseTaken, withoutLease } from '../state/change-membership.ts';
+import {
+  changeMembership,
+  withLeaseRecovered,
+  withLeaseTaken,
+  withoutArbiterOverride,
+  withoutLease,
+} from '../state/change-membership.ts';
 import { withLeaseReplaced } from '../state/who-may-write.ts';
 
 type Lease = NonNullable<LeaseContext['memory']['lease']>;
@@ -150,6 +156,8 @@ export async function renewLease(context: LeaseContext): Promise<void> {
   if (result.renewed) {
     context.memory.lease = { ...lease, ttlMs: result.ttlMs, renewedMs: result.startedMs, lost: false };
     if (!context.memory.arbiter.isRecordOld) writePositionToArbiter(context, lease.leaseId, result.startedMs);
+    // An arbiter that is back still has the lease from before the admin's decision.
+    if (membership.arbiter_override !== null) await changeMembership(context, withoutArbiterOverride);
     return;
   }
   context.log.warn({ lease_id: lease.leaseId, reason: result.sentence }, 'the lease is lost');

@@ -67,8 +67,13 @@ export async function restoreDurability(context: ReplicationContext, rule: numbe
     return;
   }
   const nodeIds = followers(context, membership);
-  if (nodeIds.length === 0) return;
+  const isRecordedSync = context.memory.arbiter.view?.durability.record?.state === 'sync';
+  if (nodeIds.length === 0 && !isRecordedSync) return;
   const current = await context.replication.synchronousState();
+  // Commits wait for nobody, so no candidate may trust the record.
+  if (isRecordedSync && current.nodeIds.length === 0)
+    await record(context, membership, { state: 'async', nodeIds: [], since });
+  if (nodeIds.length === 0) return;
   const added = nodeIds.filter((nodeId) => !current.nodeIds.includes(nodeId));
   const removed = current.nodeIds.filter((nodeId) => !nodeIds.includes(nodeId));
   // An added standby may later be the only standby that holds the last acknowledged write. Every candidate has to know this

@@ -150,6 +150,11 @@ export function withArbiterOverridden(membership: Membership): Membership {
   return { ...membership, arbiter_override: { term: membership.term } };
 }
 
+/** Records that this main has renewed a lease, so that it needs the admin's permission no more. */
+export function withoutArbiterOverride(membership: Membership): Membership {
+  return membership.arbiter_override === null ? membership : { ...membership, arbiter_override: null };
+}
+
 /** Returns whether an admin lets this main write without a lease, in its present term. */
 export function isArbiterOverridden({ arbiter_override: override, term }: Membership): boolean {
   return override?.term === term;
