@@ -12,8 +12,14 @@ import { divergingPromotion, mainsPromotionsOf, ownPromotions } from '../observi
 import type { JoinScript, Membership } from '../ports/node-file.ts';
 import { mayRunRepair } from '../ports/own-server.ts';
 import { startScript } from '../scripts/join-script.ts';
-import { changeMembership, withDivergenceOutdated } from '../state/change-membership.ts';
-import { isRejoinScript, isScriptUnderway } from '../state/script-progress.ts';
+import { withDivergenceOutdated } from '../state/change-membership.ts';
+import { withMembership } from '../state/membership.ts';
+import {
+  isRejoinScript,
+  isScriptUnderway,
+  leavesDataIncomplete,
+  withoutUnfinishedScript,
+} from '../state/script-progress.ts';
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
 import { countOf, spanMsOf } from './lost-rows/lost-row.ts';
@@ -41,7 +47,7 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   const repair = script !== null && isRejoinScript(script) ? script : null;
   const rejoin = repair?.finished === false ? repair : null;
   if (database.view().state !== 'recovery') return goOnAfterInterruption(context, rejoin);
-  const isUntouched = !isRepaired(context, membership, repair) && (rejoin === null || !isScriptUnderway(rejoin));
+  const isUntouched = !isRepaired(context, membership, repair) && (rejoin === null || !leavesDataIncomplete(rejoin));
   if (isUntouched && hasWrittenMore(context)) return compareAgain(context);
   memory.comesBack = decideComeBack(factsOf(context, membership, rejoin, null));
   const list = await keepRows(context, signal);
@@ -66,9 +72,16 @@ function hasWrittenMore({ nodeFile, memory: { positions } }: ReplicationContext)
 
 /** After the new comparison with main, this server gets a new list. */
 async function compareAgain(context: ReplicationContext): Promise<void> {
-  const reason = inFields('reason', say('PostgreSQL took writes here while another server was main.'));
-  const doubt = { since: new Date(context.clock.nowMs()).toISOString(), ...reason, took_writes: true };
-  await changeMembership(context, (now) => withDivergenceOutdated(now, doubt));
+  const reason = inFields(
+    'reason',
+    say("This server's data were not compared with main's since it took writes or left main's history."),
+  );
+  // Only the comparison can say that for certain: somebody may have repaired this server while its panel did not run.
+  const doubt = { since: new Date(context.clock.nowMs()).toISOString(), ...reason, took_writes: false };
+  // Nothing is compared while a script has begun and not finished.
+  await context.nodeFile.update((file) =>
+    withMembership(withoutUnfinishedScript(file), (now) => withDivergenceOutdated(now, doubt)),
+  );
 }
 
 /** Returns whether this server has diverged, and repairs itself now. */

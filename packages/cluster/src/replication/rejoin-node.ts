@@ -20,7 +20,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { recordEvent } from '../state/record-event.ts';
-import { withRepairedData } from '../state/change-membership.ts';
+import { reasonOf, withRepairedData } from '../state/change-membership.ts';
 import { refuseWhileScriptRuns, startScript } from '../scripts/join-script.ts';
 import { isRejoinScript, withScriptFinished } from '../state/script-progress.ts';
 
@@ -100,7 +100,10 @@ async function requireKeptRows(context: ReplicationContext): Promise<void> {
   const signal = AbortSignal.any([context.ending, context.clock.timeout(LIST_LIMIT_MS)]);
   try {
     // The attempt goes on if the admin does not wait any longer.
-    await untilAborted(signal, keepLostRows(context, context.ending));
+    const list = await untilAborted(signal, keepLostRows(context, context.ending));
+    const { unproved = null } = context.nodeFile.get().membership ?? {};
+    // It may have rows of its own, and was not compared with main yet.
+    if (list === null && unproved !== null) throw new Fault('NOT_AVAILABLE', reasonOf(unproved));
   } catch (error) {
     if (!(error instanceof Fault) && !signal.aborted) throw error;
     const sentence = say('The rows that only this server has could not be kept in a list: {fault}', {

@@ -207,6 +207,26 @@ test('SIGKILL in the middle of the rewind: --rollback brings the old data back, 
   await expectRejoined(parted);
 });
 
+test('SIGKILL at the end of a repair: if somebody has promoted the new copy, --rollback does not delete it', async ({
+  parted,
+}) => {
+  const { fixture, own } = parted;
+  const started = `"$real" "$@" || exit\n[[ $1 == start ]] || exit 0\nwhile grep -qs . "/proc/$PPID/cmdline"; do sleep 0.05; done\n`;
+  const script = await parted.write();
+  const environment = { PROXPANEL_PG_BINDIR: await programsWith(fixture, 'pg_ctl', started) };
+  const running = fixture.start(script, { environment });
+  await waitFor(() => fixture.panel.said.includes('start:running'), { describe: 'the start of the new copy' });
+  await waitFor(() => own.isInRecovery().catch(() => false), { describe: 'the new copy to answer' });
+  running.process.kill('SIGKILL');
+  await running.ended;
+  await own.query('SELECT pg_promote()');
+  await own.query(`INSERT INTO subscribers VALUES ('on the promoted copy')`);
+  const rollback = await fixture.run(script, { args: ['--rollback'] });
+  expect(rollback.output).toContain('accepts writes, and may hold data of its own');
+  expect(rollback.exitCode).toBe(4);
+  expect(await subscribersOf(own)).toContain('on the promoted copy');
+});
+
 test('SIGKILL before the rewind could ask the kernel to end with the script: it never begins', async ({ parted }) => {
   const { fixture } = parted;
   const programs = await programsWith(fixture, 'pg_rewind', `: >"$(dirname "$0")/begun"\n${ENDLESS}`);

@@ -28,10 +28,14 @@ export function isScriptUnderway({ finished, phases }: JoinScript): boolean {
  * data back, leaves them whole. An admin may need them if main is lost.
  */
 export function leavesDataIncomplete(script: JoinScript): boolean {
-  return isRejoinScript(script) ? isScriptUnderway(script) : !script.finished;
+  if (script.finished) return false;
+  const reported = script.phases.map(({ phase }) => phase);
+  // The script also reports `failed` if it could not put the old data back.
+  const isHalfDone = reported.at(-1) === 'failed' && reported.includes('move_aside');
+  return !isRejoinScript(script) || isScriptUnderway(script) || isHalfDone;
 }
 
-/** A server that has become main needs no repair any more. Without its tokens, the script cannot run. */
+/** Forgets a repair that did not succeed, and that is not wanted in this form any more. */
 export function withoutUnfinishedScript(file: NodeFile): NodeFile {
   return file.join_script?.finished === false ? { ...file, join_script: null } : file;
 }

@@ -1,9 +1,20 @@
 # How this script runs and ends. After a failure or a signal, it puts the old data back. After a run that was
 # killed, the next run does this.
 
+# Main may be lost in the middle of a repair, and somebody may then promote the new copy.
+is_promoted_repair() {
+  [[ $ASIDE == *.before-rejoin-* ]] || return 1
+  SQL_PORT=''
+  local_sql 'SELECT pg_is_in_recovery()' && [[ $ANSWER == f ]]
+}
+
 # Puts the old data back, and starts PostgreSQL if it ran before. Also does this for an earlier run that was
 # killed.
 put_back() {
+  if is_promoted_repair; then
+    warn "The repaired database in $DATA_DIR accepts writes, and may hold data of its own. So it is not replaced."
+    return 1
+  fi
   warn 'Putting the old database back...'
   control_kill_clone || return 1
   if control_is_running; then control_stop || return 1; fi
