@@ -250,3 +250,16 @@ test('a silent arbiter keeps its last answer, and is told once it has been silen
   expect(memory.silent).toBe(false);
   expect(events()).toEqual(['arbiter_lost', 'arbiter_back']);
 });
+
+test.each([
+  ['says that it was removed', () => [{ id: 3, removed_at: '2026-01-01T00:00:00.000Z' }], [[1, 2]]],
+  ['knows it as a member', () => [{ id: 3, removed_at: null }], [[1, 2, 3]]],
+  ['does not answer', () => Promise.reject(new Fault('DATABASE_DOWN', 'No answer.')), []],
+])('safety.md#leavers: whether the arbiter lists a server again if the database %s', async (_, listNodes, written) => {
+  const lists: unknown[] = [];
+  const writeMembers = (_cluster: never, _lease: never, nodeIds: number[]) => lists.push(nodeIds) > 0;
+  await using main = await aServerInMemory({}, { arbiter: { writeMembers }, rows: { listNodes } });
+  main.outside.arbiter = arbiterWith({}, { memberNodeIds: [1] });
+  await readArbiter(main.context, main.context.ending);
+  expect(lists).toEqual(written);
+});

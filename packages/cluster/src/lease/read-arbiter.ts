@@ -107,7 +107,25 @@ async function ensureMembersListed(context: LeaseContext, membership: Membership
   const wanted = memberIds(membership, leavingNodeId);
   const listed = [...view.memberNodeIds].sort((a, b) => a - b);
   if (wanted.join() === listed.join()) return;
-  await writeMembers(context, membership, lease.leaseId, wanted);
+  const isNew = wanted.some((nodeId) => !listed.includes(nodeId));
+  const removed = isNew ? await removedByRows(context) : [];
+  // A removal may have begun while the database was asked.
+  if (removed === null || context.memory.leavingNodeId !== leavingNodeId) return;
+  const members = wanted.filter((nodeId) => !removed.includes(nodeId));
+  if (members.join() !== listed.join()) await writeMembers(context, membership, lease.leaseId, members);
+}
+
+/**
+ * Returns the servers that the database knows as removed. null: it does not answer. After a removal on a full disk, node.json still lists
+ * the server. Main forgets it later, and may then write without a lease. So the arbiter must not list it again (docs/safety.md#leavers).
+ */
+async function removedByRows({ rows }: LeaseContext): Promise<number[] | null> {
+  try {
+    return (await rows.listNodes()).filter((row) => row.removed_at !== null).map(({ id }) => id);
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    return null;
+  }
 }
 
 /**

@@ -140,7 +140,7 @@ function portsOf({ outside, operations, other }: World, ask: Ask) {
   });
   return {
     arbiter: Object.defineProperty(arbiter, 'configured', { get: () => outside.arbiter !== null }),
-    rows: port('rows', { listPromotions: () => [], ...other.rows }),
+    rows: port('rows', { listPromotions: () => [], listNodes: () => [], ...other.rows }),
     operationFiles: port('operationFiles', {
       save: (operation: Operation) => void operations.set(operation.id, operation),
       read: (id: string) => operations.get(id) ?? null,
