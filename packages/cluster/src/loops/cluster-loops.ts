@@ -15,7 +15,7 @@ import { lookAtRedis } from '../peers/follow-main-redis.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { ensureWalTimeouts } from '../membership/ensure-wal-timeouts.ts';
 import { readPromotionRows } from '../observing/promotions.ts';
-import { probePeers } from '../peers/probe-peers.ts';
+import { probeRegularly } from '../peers/probe-peers.ts';
 import { attachToMain } from '../replication/attach-to-main.ts';
 import { isComingBack } from '../replication/come-back.ts';
 import { recordFigures } from '../status/figures.ts';
@@ -87,7 +87,7 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       intervalMs: () => settings().probe_interval_ms,
       tick: async (signal) => {
         await memberListIsCurrent(context, signal);
-        await probePeers(context, signal);
+        await probeRegularly(context, signal);
       },
     }),
     createTicker(context, {

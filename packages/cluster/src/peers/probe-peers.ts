@@ -33,6 +33,23 @@ export async function probePeers(context: PeersContext, signal: AbortSignal): Pr
   return answered.includes(true);
 }
 
+/** The probes of a round have had their time by then. What is left waits for the disk. */
+const ROUND_LIMIT_MS = PROBE_TIMEOUT_MS + 100;
+
+/**
+ * One round of the regular probes. It does not wait long for node.json: if that disk hangs, the next round must still hear of another
+ * main (docs/safety.md#terms).
+ */
+export async function probeRegularly(context: PeersContext, signal: AbortSignal): Promise<void> {
+  const { promise: isLate, resolve } = Promise.withResolvers<void>();
+  const stopTimer = context.clock.startTimer(ROUND_LIMIT_MS, resolve);
+  try {
+    await Promise.race([probePeers(context, signal), isLate]);
+  } finally {
+    stopTimer();
+  }
+}
+
 /** Asks one member for its status, and keeps the reply in memory.probes. Returns whether the member answered. */
 export async function probePeer(
   context: PeersContext,
