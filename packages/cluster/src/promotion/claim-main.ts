@@ -184,7 +184,7 @@ async function takeLeaseIfThere(
   await readArbiter(context, context.clock.timeout(PROBE_LIMIT_MS));
   // While the arbiter is away, nobody tells this server that its lease has ended. So this lease does not count then.
   if (memory.lease?.lost === false && !memory.arbiter.silent) return false;
-  if (!memory.arbiter.silent) refuseBesideForgottenLease(context);
+  refuseBesideForgottenLease(context);
   try {
     await takeLease(context, null, { change: choose });
     return true;

@@ -24,15 +24,15 @@ export function isScriptUnderway({ finished, phases }: JoinScript): boolean {
 }
 
 /**
- * Returns whether this server's data may be incomplete because of this script. A repair that has not begun, or that has put the old
- * data back, leaves them whole. An admin may need them if main is lost.
+ * Returns whether this server's data may be incomplete because of this script. A repair that has not stopped PostgreSQL yet, or that
+ * has put the old data back, leaves them whole. An admin may need them if main is lost.
  */
 export function leavesDataIncomplete(script: JoinScript): boolean {
   if (script.finished) return false;
   const reported = script.phases.map(({ phase }) => phase);
   // The script also reports `failed` if it could not put the old data back.
   const isHalfDone = reported.at(-1) === 'failed' && reported.includes('move_aside');
-  return !isRejoinScript(script) || isScriptUnderway(script) || isHalfDone;
+  return !isRejoinScript(script) || (isScriptUnderway(script) && reported.includes('stop')) || isHalfDone;
 }
 
 /** Forgets a repair that did not succeed, and that is not wanted in this form any more. */
