@@ -5,6 +5,8 @@ import { serverOf, type Server, type World } from './world/world.ts';
 
 /** The panel sees within this time that its PostgreSQL receives a new timeline. */
 const TIMELINE_IS_SEEN_MS = 1_500;
+/** A panel that runs writes the row of its promotion within this time. */
+const ROW_IS_WRITTEN_MS = 3_000;
 
 /**
  * Returns whether the row of a promotion is missing on this server. Then it cannot know that main has its data
@@ -17,9 +19,18 @@ function isRowMissing({ postgres }: Server, main: Server, { promotions, divergen
   const first = firstOfTimeline(postgres.end);
   const isOwn = first.writtenMs === postgres.promotedMs;
   const isShort = postgres.end.writtenMs - first.writtenMs < TIMELINE_IS_SEEN_MS;
-  const isUnexplained = isOwn || isShort || hasNoRow(main.postgres.end, postgres.end.timeline);
+  const isUnexplained =
+    isOwn || isShort || hasNoRow(main.postgres.end, postgres.end.timeline) || isRowLate(postgres.end);
   if (divergence?.code === 'own_promotion_unrecorded' && isUnexplained) return true;
   return promotions.some(({ promotion_id: id }) => !rows.includes(id));
+}
+
+/** Returns whether this timeline had no row for seconds: somebody had promoted main by hand while its panel did not run. */
+function isRowLate(end: WalRecord): boolean {
+  const lateMs = firstOfTimeline(end).writtenMs + ROW_IS_WRITTEN_MS;
+  let at = end;
+  while (at.writtenMs > lateMs && at.before !== null) at = at.before;
+  return at !== end && at.tables.promotions.every((row) => row.timeline !== end.timeline.number);
 }
 
 /** Returns whether main has left this timeline before the row of its promotion was written. */

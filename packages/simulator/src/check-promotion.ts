@@ -105,6 +105,8 @@ function checkOthersHoldLess(world: World, server: Server, last: WalRecord): voi
     return (
       isCopy &&
       other.postgres.state === 'recovery' &&
+      // Only replayed records count, and main waits 10 s for a replay.
+      other.postgres.pausedAt === null &&
       other.postgres.end !== last &&
       hasRecord(other.postgres.end, last)
     );

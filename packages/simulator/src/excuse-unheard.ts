@@ -36,7 +36,8 @@ export function excuseUnheard(world: World, server: Server): void {
     // It is shut before this server is promoted.
     if (!isDisturbed && hears(world, server, other)) other.saidToBeOff = null;
     // An admin chose this server and said that the other one is off. That one may have taken a change back since then.
-    const isSaidToBeOff = operation.kind === 'emergency_promotion' && server.isChosen && !hears(world, server, other);
+    const isSaidToBeOff =
+      operation.kind === 'emergency_promotion' && server.isChosen && (isDisturbed || !hears(world, server, other));
     if (isSaidToBeOff) other.saidToBeOff = other.postgres.incarnation;
     // This main has returned, and nobody who answers it can know that an admin has chosen another one.
     const isUnheard = operation.kind === 'resume_main' && other.isChosen && (isDisturbed || !isKnown);

@@ -1,4 +1,5 @@
 /** What clients write, what WAL flows between the servers, and which writes are acknowledged. */
+import { configuredRole } from '@proxpanel/cluster/state/membership';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { membershipOf } from '../world/read-membership.ts';
@@ -92,8 +93,7 @@ function acknowledge(world: World, server: Server): void {
   // The cluster need not keep the writes of a server that has left it.
   const membership = membershipOf(server);
   if (world.isLossAllowed || membership?.is_active !== true) return;
-  // An admin has let this main write without the arbiter. So either main may lose its writes (docs/safety.md#arbiter-away).
-  if (membership.arbiter_override !== null) {
+  if (membership.arbiter_override !== null || hasUncheckedRival(world)) {
     world.protectedRecord = null;
     return;
   }
@@ -105,6 +105,15 @@ function acknowledge(world: World, server: Server): void {
     world.violation ??= `Server ${String(server.id)} acknowledges writes without the acknowledged write at ${String(before.lsn)}.`;
   }
   if (before === null || !hasRecord(before, record)) world.protectedRecord = record;
+}
+
+/**
+ * Returns whether there are two mains, and an admin has chosen one of them while the arbiter could not check that. Then either of them
+ * may lose its writes (docs/safety.md#arbiter-away).
+ */
+function hasUncheckedRival({ servers }: World): boolean {
+  if (!servers.some(({ isChosenUnchecked }) => isChosenUnchecked)) return false;
+  return servers.filter((server) => configuredRole(membershipOf(server)) === 'main' || takesWrites(server)).length > 1;
 }
 
 /** Returns the server to which this address belongs, if its PostgreSQL can be reached from `from`. */

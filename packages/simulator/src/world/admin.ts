@@ -141,7 +141,7 @@ async function countChoice(world: World, choice: Promise<unknown>): Promise<void
 function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void {
   // An arbiter without data is no help either: main of a new cluster has no lease and no guard yet.
   const isEmpty = arbiter?.view.term === null;
-  chosen.isChosenUnchecked = arbiter?.isUp === false || isEmpty;
+  chosen.isChosenUnchecked ||= arbiter?.isUp === false || isEmpty;
   if (arbiter?.isUp === true && !isEmpty) return;
   for (const other of servers) {
     if (arbiter?.isUp === true && other.guard.isAlive()) continue;
