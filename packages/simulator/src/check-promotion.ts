@@ -73,7 +73,9 @@ function checkFreshness(world: World, server: Server, last: WalRecord): void {
   const { max_failover_lag_seconds: limit, probe_interval_ms: probeMs } = config.settings;
   // Without an arbiter, a cut link looks like a dead main (docs/safety.md#two-servers-alone).
   if (limit === 'no_limit' || arbiter === null) return;
-  const missedMs = Math.max(...servers.map(({ postgres }) => missingMs(postgres.end, last)));
+  // What a secondary wrote after somebody had promoted it by hand is no write of main.
+  const lawful = servers.filter((each) => !each.isPromotedByHand && membershipOf(each)?.unproved?.took_writes !== true);
+  const missedMs = Math.max(0, ...lawful.map(({ postgres }) => missingMs(postgres.end, last)));
   const allowedMs = limit * 1_000 + walTimeoutMs(config) + probeMs + config.leaseTtlMs + SLACK_MS;
   if (missedMs <= allowedMs) return;
   world.violation ??= `${server.name} makes itself main, and had missed main's writes for ${String(missedMs)} ms.`;

@@ -9,10 +9,10 @@ import { hasRecord } from './postgres/wal.ts';
 import { isExcused, serverOf, undisturbedSinceMs, type Server, type World } from './world/world.ts';
 
 /**
- * A probe that was lost before the link worked again (3 s), the pause until the next one, its answer, which may be late (3 s), and the
- * time until the writes are shut if the disk hangs.
+ * A probe that was lost before the link worked again (3 s), one whose answer is late (3 s), the pauses after them, and the time
+ * until the writes are shut if the disk hangs.
  */
-const SPLIT_IS_SEEN_MS = 8_500;
+const SPLIT_IS_SEEN_MS = 10_000;
 /** The panel shuts a PostgreSQL that somebody has promoted by hand. */
 const SHUT_BY_PANEL_MS = 3_000;
 
