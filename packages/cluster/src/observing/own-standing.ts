@@ -105,7 +105,8 @@ function currentTimelines(context: ObservingContext, received: TimelineHistory):
   const { membership } = context.nodeFile.get();
   const tookWrites = membership?.unproved?.took_writes === true || wasPromotedHere(context, received);
   // While main stays the same server, a timeline without a record came from it.
-  const isOtherMain = membership?.attached != null && membership.attached.main_node_id !== membership.main_node_id;
+  // The first main of a cluster was never attached.
+  const isOtherMain = membership !== null && membership.attached?.main_node_id !== membership.main_node_id;
   const proved = isOtherMain ? membership.proved_line?.timeline : undefined;
   return { own, mains, mainsForks: asForks(forks), ownHistory, tookWrites, proved };
 }

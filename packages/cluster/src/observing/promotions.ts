@@ -53,12 +53,12 @@ export function isPromotionListComplete(context: ObservingContext): boolean {
 
 /**
  * Returns whether PostgreSQL is on a timeline whose promotion is not recorded. This happens, for example, if the panel
- * stopped after the promotion and before it wrote the promotion to node.json. If no promotion is known, returns false: a
- * cluster's first promotion cannot be found in this way.
+ * stopped after the promotion and before it wrote the promotion to node.json. Before the cluster's first promotion, the timeline
+ * counts on which main was first seen.
  */
 export function hasUnrecordedPromotion(context: ObservingContext): boolean {
   const { state, timeline } = context.database.view();
-  const known = ownPromotions(context).at(-1)?.timeline;
+  const known = ownPromotions(context).at(-1)?.timeline ?? context.nodeFile.get().membership?.proved_line?.timeline;
   return state === 'writable' && timeline !== null && known !== undefined && timeline > known;
 }
 

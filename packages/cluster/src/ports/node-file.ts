@@ -152,7 +152,10 @@ const membershipFieldsSchema = z.object({
    * promoted.
    */
   unproved: unprovedSchema.nullable().default(null),
-  /** The timeline on which this server was last proved to be main's copy, and the fork where that timeline began. */
+  /**
+   * The timeline on which this server was last proved to be main's copy, and the fork where that timeline began. On the first main of a
+   * cluster: its first timeline.
+   */
   proved_line: z.object({ timeline: z.int(), fork: timelineForkSchema.nullable() }).nullable().default(null),
   /**
    * The main and term that this server may follow. The panel checks this once for each main and term

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import type { DatabaseView } from '../ports/ports.ts';
-import { checkStillMainsCopy } from '../observing/own-standing.ts';
+import { checkStillMainsCopy, compareWithMain } from '../observing/own-standing.ts';
 import { recordingLog } from '../testing/node-file.ts';
 import { seenByMain } from '../testing/seen-cluster.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
@@ -58,4 +58,24 @@ test('safety.md#histories: a standby whose PostgreSQL has just started gets a so
   if (membership !== null) await checkStillMainsCopy(context, membership, clock.timeout(5_000));
   await assertCluster(context);
   expect(calls).toContain('replication.setStandbySource');
+});
+
+test('safety.md#promotions: the first main of a cluster notices that somebody has promoted it by hand', async () => {
+  let history = { timeline: 1, forks: [] as { timeline: number; left_at_lsn: string }[] };
+  const replication = { timelineHistory: () => history, receivedHistory: () => history };
+  await using main = await aServerInMemory({}, { replication });
+  const { context, outside } = main;
+  const promoted = () => context.nodeFile.get().membership?.promotions.map(({ timeline }) => timeline);
+  outside.database = { ...outside.database, timeline: 1 };
+  outside.seeDatabase('writable');
+  await assertCluster(context);
+  expect(promoted()).toEqual([]);
+  history = { timeline: 2, forks: [{ timeline: 1, left_at_lsn: '0/3000000' }] };
+  outside.database = { ...outside.database, timeline: 2 };
+  // It may be replaced before its next tick. The new main has left timeline 1 at the same place, also without a record.
+  const forks = [...history.forks, { timeline: 2, left_at_lsn: '0/5000000' }];
+  context.memory.mainsPromotions = { nodeId: 2, term: 2, promotions: [], timeline: 3, forks, askedMs: null };
+  expect(compareWithMain(context, [], 0x4000000n, history)).toMatchObject({ code: 'own_promotion_unrecorded' });
+  await assertCluster(context);
+  expect(promoted()).toEqual([2]);
 });

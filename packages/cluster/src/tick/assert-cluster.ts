@@ -25,7 +25,10 @@ import { copyMemberRows, withMainsAccounts } from '../state/member-keys.ts';
 import { configuredRole, hbaLinesFor, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
-import { hasUnrecordedPromotion } from '../observing/promotions.ts';
+import { newestTimelineOf } from '../observing/own-standing.ts';
+import { changeMembership } from '../state/change-membership.ts';
+import { withProvedLine } from '../state/saved-facts.ts';
+import { ownPromotions, hasUnrecordedPromotion } from '../observing/promotions.ts';
 import { saveMissingPromotion } from '../promotion/promote-database.ts';
 import { completePromotion } from '../promotion/record-promotion.ts';
 import { ensureOwnLogins } from '../membership/renew-logins.ts';
@@ -94,6 +97,8 @@ function factsOf({ database }: TickContext, membership: Membership): ServerFacts
  * promotion (docs/safety.md#promotions).
  */
 async function recordLastPromotion(context: TickContext, membership: Membership): Promise<void> {
+  if (membership.proved_line === null && ownPromotions(context).length === 0)
+    await saveFirstTimeline(context, membership);
   const isUnseen = hasUnrecordedPromotion(context);
   const last = isUnseen ? await saveMissingPromotion(context) : membership.promotions.at(-1);
   if (last?.node_id !== membership.node_id) return;
@@ -109,6 +114,12 @@ async function recordLastPromotion(context: TickContext, membership: Membership)
     started_at: last.at,
   } as const;
   await completePromotion(context, last, cause);
+}
+
+/** The first main of a cluster has no promotion. With its first timeline, it notices later that somebody has promoted it by hand. */
+async function saveFirstTimeline(context: TickContext, membership: Membership): Promise<void> {
+  const line = newestTimelineOf(await context.replication.timelineHistory());
+  await changeMembership(context, (now) => withProvedLine(now, membership, line));
 }
 
 /**
