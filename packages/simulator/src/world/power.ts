@@ -2,6 +2,7 @@
 import { excuseWithoutPanel } from '../excuse-unheard.ts';
 import { startPanel } from '../panel/start-panel.ts';
 import { WRITE_BYTES } from '../postgres/traffic.ts';
+import { isMain } from './admin.ts';
 import { FENCE_LIMIT_MS, GUARD_PERIOD_MS } from './guard.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
@@ -19,6 +20,9 @@ export function hangPanel(world: World, server: Server, forMs: number): void {
 }
 
 export function cutPower(world: World, server: Server, lostWrites: number): void {
+  // Its panel has hung since the promotion, and without an arbiter no guard writes standby.signal. So it comes up writable.
+  const isUnattended = world.arbiter === null && server.panel?.process.state !== 'running' && !isMain(server);
+  if (isUnattended && !server.postgres.standbySignal) server.isPromotedByHand = true;
   server.machine.cutPower();
   endPanel(world, server);
   server.postgres.kill();

@@ -4,6 +4,9 @@ import { boot, cutPower } from './power.ts';
 import { membershipOf } from './read-membership.ts';
 import type { Server, World } from './world.ts';
 
+/** So much may be missing because a record never got its end (docs/safety.md#fresh). */
+const HALF_RECORD_BYTES = 32 * 1024;
+
 /** Takes a snapshot of this server now, and sets it back to it after this time. */
 export function setBack(world: World, server: Server, afterMs: number): void {
   const putBack = takeSnapshot(world, server);
@@ -51,5 +54,7 @@ function isLossUnknown({ protectedRecord: kept, servers, arbiter }: World, { id,
   if (kept === null || hasRecord(postgres.end, kept)) return false;
   if (!servers.some((each) => hasRecord(each.postgres.end, kept))) return true;
   const acknowledged = arbiter?.view.end?.acknowledged.find(({ nodeId }) => nodeId === id);
-  return arbiter !== null && (acknowledged === undefined || acknowledged.lsn <= BigInt(postgres.end.lsn));
+  return (
+    arbiter !== null && (acknowledged === undefined || acknowledged.lsn <= BigInt(postgres.end.lsn + HALF_RECORD_BYTES))
+  );
 }
