@@ -3,6 +3,7 @@ import type { HeartbeatBody } from '@proxpanel/contracts/peer';
 import { expect, test } from 'vitest';
 import type { VerifiedPeer } from '../ports/peer-ports.ts';
 import { makeServerKeys } from '../ports/server-keys.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { acceptHeartbeat } from './accept-heartbeat.ts';
@@ -144,4 +145,15 @@ test('a member to whom no secret can be sealed is told to join again, and a serv
   await expect(hear({}, { usedPreviousSecret: true })).rejects.toMatchObject({ code: 'SECRET_MISMATCH' });
   await nodeFile.update((file) => ({ ...file, membership: null }));
   await expect(hear({})).rejects.toMatchObject({ code: 'NOT_CONFIGURED' });
+});
+
+test.each([
+  ['that only leaves does not say', { is_leaving: true }, true],
+  ['whose cluster was disbanded says', {}, false],
+] as const)('safety.md#leavers: a server %s that the cluster has ended', async (_, changes, isActive) => {
+  const { main, hear } = await aMain();
+  await using _main = main;
+  // The sender still takes this server for main, and would end its own membership.
+  await changeMembership(main.context, (now) => ({ ...now, main_node_id: 3, is_active: false, ...changes }));
+  expect((await hear(well)).is_active).toBe(isActive);
 });
