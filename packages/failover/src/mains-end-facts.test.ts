@@ -9,6 +9,7 @@ import {
   noteLostWal,
   notePosition,
   noteReceiverMessage,
+  noteReignBegan,
   SILENCE_MS,
   unheardMs,
   unknownEnd,
@@ -187,4 +188,26 @@ test('while nothing is known of main, nothing is kept, and main did not live on 
   expect(unheardMs(noteReceiverMessage(noteCouldWrite(unknownEnd('main'), 5_000), 1_000))).toBe(4_000);
   expect(endToSave(noteAbsence(known, { forMs: 1_000, wasOrderly: true, endedMs: 5_000 }), 300n)).toBeNull();
   expect(endToSave(known, 100n)).toEqual({ reign: 'main', lsn: 300n, behindMs: 1_000, unheardMs: 0 });
+});
+
+describe('safety.md#fresh: the time of main’s promotion', () => {
+  test('is the time of its first write past the fork, and later writes keep their times', () => {
+    expect(samplesOf(noteReignBegan(known, 200n, 2_500)).slice(1)).toEqual([
+      [200, 2_000],
+      [201, 2_500],
+      [300, 3_000],
+    ]);
+  });
+
+  test('takes no more room if each probe tells it again, a little earlier', () => {
+    expect(noteReignBegan(noteReignBegan(known, 200n, 2_500), 200n, 2_499)).toEqual(noteReignBegan(known, 200n, 2_499));
+  });
+
+  test.each([
+    ['main has written nothing since', 300n, 500],
+    ['the first write is known from that time', 200n, 3_000],
+    ['the first write is known from an earlier time', 200n, 3_001],
+  ])('changes nothing if %s', (_, forkLsn, beganMs) => {
+    expect(noteReignBegan(known, forkLsn, beganMs)).toEqual(known);
+  });
 });
