@@ -156,3 +156,16 @@ test('safety.md#terms: an admin’s promotion does not wait for the lease of a s
   expect(await end).toMatchObject({ code: 'BLOCKED' });
   expect(context.memory.lease).toBeNull();
 });
+
+test('safety.md#lease: an admin’s promotion waits for a whole lease if the arbiter loses its data meanwhile', async () => {
+  await using server = await aCandidate();
+  const { context, clock, outside } = server;
+  const taken = takeLeaseStep(context, byAdmin, clock.timeout(60_000));
+  await clock.runFor(5_100);
+  // Main has just renewed its lease, and writes until its end.
+  outside.arbiter = arbiterWith({}, { arbiterId: 'another', main: null });
+  const forgotMs = outside.bootMs;
+  await readArbiter(context, noLimit);
+  await taken;
+  expect(((context.memory.lease?.renewedMs ?? 0) - forgotMs) / 1_000).toBeCloseTo(10, 0);
+});

@@ -2,6 +2,7 @@
 import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
 import { candidateRun } from './switchover-candidate.ts';
 
@@ -124,4 +125,17 @@ test('safety.md#grant: a late promotion is shut also while the disk with node.js
   expect(server.calls).toContain('replication.fence');
   resolve();
   expect(await end).toMatchObject({ code: 'GRANT_REFUSED' });
+});
+
+test.each([
+  ['is promoted while its lease lasts', 1_000, 'writable'],
+  ['is not promoted after its lease has ended, although the grant lasts', 60_000, 'recovery'],
+])('safety.md#lease: a candidate that goes on with an interrupted change %s', async (_, leaseAgeMs, state) => {
+  const { server, promote } = await aCandidate(10);
+  await using _server = server;
+  const { context, outside, calls } = server;
+  outside.arbiter = arbiterWith({}, { main: null });
+  context.memory.lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs - leaseAgeMs, lost: false };
+  await (state === 'writable' ? promote() : expect(promote()).rejects.toThrow('The lease does not last'));
+  expect([outside.database.state, calls.includes('replication.promote')]).toEqual([state, state === 'writable']);
 });
