@@ -3,6 +3,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
 import { expect, test } from 'vitest';
 import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/change-of-main';
+import { probePeers } from '../peers/probe-peers.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -174,4 +175,42 @@ test('safety.md#grant: with an arbiter, an admin’s word ends the wait for a ca
   expect(await claim()).toMatchObject({ kind: 'resume_main' });
   expect(outside.arbiter.main).toMatchObject({ nodeId: 1 });
   await change;
+});
+
+/** Creates a main that waits. Node 2 denies that it is main. Node 2 takes no writes, and says `said` of itself. */
+async function aDeniedMain(said: object, hasArbiter = true) {
+  const main = await aWaitingMain({ confirmMain: () => ({ still_main: false, reason: 'It is not main.' }) });
+  const { outside, members } = main;
+  if (hasArbiter) outside.arbiter = arbiterWith({}, { main: null });
+  const waits = { effective_role: 'secondary', database_state: 'recovery' };
+  const peerStatus = () => ({ ...outside.status, ...waits, node_id: 2, ...said });
+  Object.assign(members.get(2)?.answers ?? {}, { peerStatus });
+  Object.assign(members.get(3)?.answers ?? {}, {
+    peerStatus: () => ({ ...outside.status, ...waits, node_id: 3, role: 'secondary' }),
+  });
+  return main;
+}
+
+const isDenied = { details: { reasons: [{ code: 'denied' }] } };
+
+test('safety.md#only-main: an admin chooses between two mains of one term that both wait for the lease', async () => {
+  await using main = await aDeniedMain({ role: 'main', main_node_id: 2 });
+  await expect(main.claim()).resolves.toMatchObject({ kind: 'resume_main' });
+  expect(main.outside.arbiter?.main).toMatchObject({ nodeId: 1, term: 2 });
+});
+
+test.each([
+  ['a secondary', { role: 'secondary' }, true],
+  ['a main of an earlier term', { role: 'main', term: 0 }, true],
+  ['a main of this term, if no arbiter stands between the two', { role: 'main' }, false],
+])('safety.md#only-main: an admin cannot overrule the "no" of %s', async (_, said, hasArbiter) => {
+  await using main = await aDeniedMain(said, hasArbiter);
+  await expect(main.claim()).rejects.toMatchObject(isDenied);
+});
+
+test('safety.md#only-main: what a server said before it fell silent does not make it a second main', async () => {
+  await using main = await aDeniedMain({ role: 'main', main_node_id: 2 });
+  await probePeers(main.context, main.context.ending);
+  delete main.members.get(2)?.answers['peerStatus'];
+  await expect(main.claim()).rejects.toMatchObject(isDenied);
 });

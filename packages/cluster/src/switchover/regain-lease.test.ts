@@ -213,3 +213,24 @@ test('a fault of the program while main takes the lease ends the step', async ()
   Object.assign(main.context.arbiter, { takeLease: () => Promise.reject(new TypeError('It is undefined.')) });
   await expect(wait()).rejects.toBeInstanceOf(TypeError);
 });
+
+test('safety.md#grant: an admin may end the wait if the candidate gave up, but a server that has left cannot vouch for main', async () => {
+  const { main, wait } = await aMainThatWaits(noLease(6), discarded(5));
+  await using _ = main;
+  delete main.members.get(3)?.answers['confirmMain'];
+  expect(await wait()).toMatchObject(waits);
+  expect(giveUpWaiting(main.context, 'An admin says so.')).toBe(true);
+  expect(await wait()).toMatchObject({ does: 'takes its role back', reason: 'An admin says so.' });
+});
+
+test.each([
+  ['is promoted', promoted],
+  ['does not know yet', unsettled],
+])('safety.md#grant: no admin ends the wait any more when a silent candidate answers that it %s', async (_, answer) => {
+  const { main, wait } = await aMainThatWaits(null, silent);
+  await using _main = main;
+  await wait();
+  Object.assign(main.members.get(2)?.answers ?? {}, { discard: () => answer });
+  await wait();
+  expect(giveUpWaiting(main.context, 'An admin says so.')).toBe(false);
+});
