@@ -1,6 +1,7 @@
 /** An admin repairs an old main, whose outside world is in memory (docs/failover.md#the-old-main-returns). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { expect, test } from 'vitest';
+import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { expect, test, vi } from 'vitest';
 import { peerOf, rejoinScriptOf } from '../testing/node-file.ts';
 import { anOldMain, AT, divergence, foundRow, promotion, supersededFence } from '../testing/old-main-in-memory.ts';
 import { withMembership } from '../state/membership.ts';
@@ -241,4 +242,14 @@ test('an old main that came back without a list names none', async () => {
   await endRepair(old, 1);
   await completeRejoin(old.context);
   expect(old.context.nodeFile.get().journal).toMatchObject([{ details: { list_id: null } }]);
+});
+
+test.each([
+  [true, 'yes'],
+  [false, 'no'],
+])('safety.md#rejoin: the repair keeps all old data only if the setting says so: %s', async (isOn, keeps) => {
+  await using old = await anOldMain({ settings: { ...defaultClusterSettings, keep_old_data: isOn } });
+  const writeScript = vi.spyOn(old.context.host, 'writeScript');
+  await beginRejoin(old.context, 1);
+  expect(writeScript.mock.lastCall?.[1]).toMatch(new RegExp(`^KEEP_OLD_DATA='?${keeps}'?$`, 'm'));
 });
