@@ -1,5 +1,6 @@
 /** Tests what a server tells the other members of itself, and of how it sees them. */
 import { expect, test } from 'vitest';
+import { changeMembership, withArbiterOverridden } from '../state/change-membership.ts';
 import { contactWith } from '../state/peer-contact.ts';
 import { anOldMain } from '../testing/old-main-in-memory.ts';
 import { seenByMain, senderOfNode, mainsPositions } from '../testing/seen-cluster.ts';
@@ -84,3 +85,18 @@ test('a secondary knows only of its own WAL, which comes from main', async () =>
     [3, null],
   ]);
 });
+
+test.each([
+  ['an admin lets it write without a lease', 2, 'writable', true],
+  ['that was in an earlier term', 1, 'writable', undefined],
+  ['its database is read-only again', 2, 'recovery', undefined],
+] as const)(
+  'safety.md#arbiter-away: main tells whether it writes without a lease: %s',
+  async (_, term, state, told) => {
+    await using main = await aServerInMemory({ term });
+    await changeMembership(main.context, (now) => ({ ...withArbiterOverridden(now), term: 2 }));
+    Object.assign(main.context, { redis });
+    main.outside.seeDatabase(state);
+    expect(answerPeerStatus(main.context).writes_without_lease).toBe(told);
+  },
+);

@@ -2,6 +2,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
 import { expect, test } from 'vitest';
+import { whatBlocksHere } from '../observing/what-blocks-here.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import { failOver, promoteSecondary } from './fail-over.ts';
 
@@ -155,4 +156,16 @@ test('a Redis that does not answer does not keep the database from writing, and 
     sentence: 'Redis could not be promoted: No answer.',
   });
   expect(context.roles.view().writesAllowed).toBe(true);
+});
+
+test('safety.md#arbiter-away: no secondary takes over from a main that answers, and that an admin lets write without a lease', async () => {
+  await using server = await afterLossOfMain();
+  const blockersIfMainSays = async (said: object) => {
+    Object.assign(server.members.get(1)?.answers ?? {}, { peerStatus: () => ({ ...server.outside.status, ...said }) });
+    await server.look();
+    return whatBlocksHere(server.context, 'automatic').map(({ code }) => code);
+  };
+  // The arbiter shows no lease. So any other main has stopped its writes.
+  expect(await blockersIfMainSays({})).toEqual([]);
+  expect(await blockersIfMainSays({ writes_without_lease: true })).toEqual(['main_answers']);
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { withMain, withMembership } from '../state/membership.ts';
-import { peerOf } from '../testing/node-file.ts';
+import { peerOf, rejoinScriptOf } from '../testing/node-file.ts';
 import { aServerWithRows } from '../testing/rows-in-memory.ts';
 import { promotionSteps } from './promotion-steps.ts';
 import { completePromotion, recordPromotion } from './record-promotion.ts';
@@ -111,4 +111,14 @@ test('safety.md#terms: a promotion is not waited for while PostgreSQL is down an
   await expect(main.record()).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
   await main.context.nodeFile.update((file) => withMembership(file, (now) => withMain(now, 3, 3)));
   await expect(main.record()).rejects.toBeInstanceOf(StepObsolete);
+});
+
+test('safety.md#rejoin: a repair that had not ended cannot run on a server that has become main', async () => {
+  for (const finished of [false, true]) {
+    await using main = await aNewMain();
+    const script = rejoinScriptOf({ finished });
+    await main.context.nodeFile.update((file) => ({ ...file, join_script: script }));
+    await main.record();
+    expect(main.context.nodeFile.get().join_script).toEqual(finished ? script : null);
+  }
 });
