@@ -12,6 +12,9 @@ test('a mutant that is listed as equal counts neither as killed nor as survived'
   expect(describeScore('lease', judged, 1)).toContain('50.0 %');
   const equal = { file: 'judge-mutants.test.ts', line, replacement: 'export', why: 'It is an example.' };
   expect(judgeMutants(results, [equal])).toEqual({ killed: 1, equal: 1, survivors: [] });
+  // The entry for one part of a line does not excuse another part.
+  const equalsOf = (original: string) => judgeMutants(results, [{ ...equal, original }]).equal;
+  expect([equalsOf('import'), equalsOf('expect')]).toEqual([1, 0]);
 });
 
 test('of code that no test runs, only the lines are named', () => {

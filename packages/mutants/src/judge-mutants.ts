@@ -28,8 +28,10 @@ type Result = Pick<MutantResult, 'fileName' | 'location' | 'replacement' | 'stat
 export function judgeMutants(results: readonly Result[], equals: readonly EqualMutant[] = EQUAL_MUTANTS): Judged {
   const withStatus = (...wanted: Result['status'][]) => results.filter(({ status }) => wanted.includes(status));
   const alive = withStatus('Survived', 'NoCoverage').map(survivorOf);
-  const isEqual = ({ file, line, replacement }: Survivor): boolean =>
-    equals.some((one) => file.endsWith(one.file) && one.line === line && one.replacement === replacement);
+  const isEqual = ({ file, line, original, replacement }: Survivor): boolean =>
+    equals
+      .filter((one) => file.endsWith(one.file) && one.line === line)
+      .some((one) => one.replacement === replacement && (one.original ?? original) === original);
   const survivors = alive.filter((survivor) => !isEqual(survivor));
   return { killed: withStatus('Killed', 'Timeout').length, equal: alive.length - survivors.length, survivors };
 }
