@@ -6,6 +6,7 @@ import { EQUAL_IN_PEERS } from './equal/peers.ts';
 import { EQUAL_IN_PROMOTION } from './equal/promotion.ts';
 import { EQUAL_IN_REPLICATION } from './equal/replication.ts';
 import { EQUAL_IN_SHUTTING } from './equal/shutting.ts';
+import { EQUAL_IN_SWITCHOVER } from './equal/switchover.ts';
 
 export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_ARBITER,
@@ -15,4 +16,5 @@ export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_PROMOTION,
   ...EQUAL_IN_REPLICATION,
   ...EQUAL_IN_SHUTTING,
+  ...EQUAL_IN_SWITCHOVER,
 ];

@@ -37,7 +37,7 @@ test.each([
   [
     'an earlier change is open',
     { ...change, operation_id: 'a3f0c1de-0000-4000-8000-000000000008', state: 'asked', good_until: until },
-    /not settled/,
+    /not settled on the candidate/,
   ],
 ] as const)('safety.md#grant: a late order promotes nobody if %s', async (_, handover, why) => {
   await using candidate = await aServerInMemory({ node_id: 2, handover });

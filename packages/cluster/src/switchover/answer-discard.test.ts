@@ -175,3 +175,9 @@ test('safety.md#grant: a main that was made so by another change was not promote
   await changeMembership(candidate.server.context, (now) => ({ ...now, main_node_id: 2 }));
   expect(await candidate.discard()).toMatchObject(neither);
 });
+
+test('nobody takes writes while the candidate gives the grant back, so it writes to its disk only once', async () => {
+  await using candidate = await aCandidate();
+  await candidate.discard();
+  expect(candidate.server.calls.filter((name) => name === 'node.json')).toHaveLength(1);
+});

@@ -86,3 +86,12 @@ test('safety.md#grant: a demoted main ends without a checkpoint, so its last LSN
   expect(await ask('0/2FFFFFF')).toMatchObject({ granted: false });
   expect(await ask('0/3000000')).toMatchObject({ granted: true });
 });
+
+test('safety.md#grant: main repeats no grant from the moment at which the candidate’s own time has ended', async () => {
+  // Main answers at 100 010 ms. It waits 2 s longer than the candidate may promote itself.
+  for (const untilMs of [102_010, 102_011]) {
+    const good_until = { boot_id: 'this-boot', boot_ms: untilMs };
+    await using main = await aShutMain({ ...shutting, state: 'granted', good_until });
+    expect((await answerGrant(main.context, question, 2)).granted).toBe(untilMs > 102_010);
+  }
+});

@@ -2,6 +2,8 @@
 import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { changeMembership } from '../state/change-membership.ts';
+import { peerOf } from '../testing/node-file.ts';
 import { LAST_LSN, twoServersInMemory } from '../testing/two-servers.ts';
 import { answerDiscard } from './answer-discard.ts';
 import { beginCandidacy, candidateRun, type MainsWalEnd } from './switchover-candidate.ts';
@@ -157,4 +159,27 @@ test('a candidate whose PostgreSQL starts again meanwhile goes on looking', asyn
   expect(isReached).toBe(false);
   second.outside.seeDatabase('recovery');
   await reached;
+});
+
+test('safety.md#replay: a candidate whose replay is paused does not wait for the WAL of a dead main', async () => {
+  const { two, second, run } = await aCandidate(undefined, { lastLsn: null, lastIsCheckpoint: false });
+  await using _ = two;
+  second.outside.positions = { ...second.outside.positions, replay: { state: 'paused_by_hand', lowerSettings: [] } };
+  await expect(run('reach_end')).rejects.toMatchObject({ code: 'BLOCKED' });
+});
+
+test('a candidate that has lost sight of its PostgreSQL names the position that it had reached', async () => {
+  const bodies: object[] = [];
+  const { two, second, run } = await aCandidate((body) => (bodies.push(body), { granted: true }));
+  await using _ = two;
+  second.context.memory.positions = null;
+  await run('ask_grant');
+  expect(bodies).toMatchObject([{ received_lsn: atStop.lastLsn }]);
+});
+
+test('a candidate that has no address of main says so', async () => {
+  const { two, second, run } = await aCandidate();
+  await using _ = two;
+  await changeMembership(second.context, (now) => ({ ...now, peers: [peerOf(2)] }));
+  await expect(run('ask_grant')).rejects.toMatchObject({ code: 'NOT_MAIN' });
 });

@@ -26,6 +26,7 @@ test('a candidate with another C library takes over only after the admin has rea
   expect(warningsWith('glibc 2.41')).toMatchObject([
     { code: 'text_order_differs', sentence: expect.stringContaining('with glibc 2.41.') as string },
   ]);
+  expect(warningsWith('glibc 2.41')[0]?.sentence).toContain('"DC1 Primary"');
 });
 
 /** Says how far each secondary has replayed main's WAL, which ends at `endLsn`. */
@@ -147,4 +148,12 @@ test('main believes what its candidate says of itself, but for streaming and lag
   expect(blockers).toMatchObject([{ code: 'disk_full', sentence: '"Node 2" says: Its disk is full.' }]);
   const older = seenByMain([{ blocks: undefined }]);
   expect(judgeSwitchover(older.context).blockers).toEqual([]);
+});
+
+test('the admin reads which versions do not fit, and why a candidate does not answer', () => {
+  const { context } = seenByMain([{ version: '2.0.0' }]);
+  const why = () => judgeSwitchover(context).blockers[0]?.sentence;
+  expect(why()).toBe('"Node 2" has version 2.0.0, this server 1.0.0.');
+  Object.assign(context.memory.probes.get(2) ?? {}, { lastFailure: 'Its certificate has expired.' });
+  expect(why()).toContain('Its certificate has expired.');
 });

@@ -3,6 +3,7 @@ import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
+import { peerOf, reasonsInLog } from '../testing/node-file.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { followNewMain } from './await-new-main.ts';
 import { switchOver } from './switch-over.ts';
@@ -33,10 +34,11 @@ test('a PostgreSQL that does not start is started again every 2 s, and nothing e
     starts.push(main.outside.bootMs);
     return Promise.reject(new Fault('HOST_FAULT', 'It does not start.'));
   };
-  Object.assign(main.context.postgresControl, { start });
+  const endStop = async () => void main.calls.push('endStop');
+  Object.assign(main.context.postgresControl, { start, endStop });
   await expect(follow(7_000)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
-  expect(starts).toHaveLength(4);
-  expect(starts.slice(1).every((atMs, index) => atMs - (starts[index] ?? 0) >= 2_000)).toBe(true);
+  expect(starts.map((atMs) => atMs - (starts[0] ?? 0))).toEqual([0, 2_000, 4_000, 6_000]);
+  expect(reasonsInLog(main.context)).toContain('It does not start.');
   expect(main.calls).toEqual(starts.map(() => 'endStop'));
 });
 
@@ -85,6 +87,7 @@ test('an old main asks the new one for its promotions, and tries it again after 
   expect(main.outside.positions.receiver?.status).toBe('streaming');
   const { journal } = main.context.nodeFile.get();
   expect(journal).toMatchObject([{ type: 'main_demoted', node_id: 1, actor: 'rania', details: { term: 2 } }]);
+  expect(journal[0]?.message).toBe('"Node 1" handed over to "Node 2" and follows it.');
 });
 
 test('a fault of the program ends the step', async () => {
@@ -93,4 +96,28 @@ test('a fault of the program ends the step', async () => {
   const positions = () => Promise.reject(new TypeError('It is undefined.'));
   Object.assign(main.context.replication, { positions });
   await expect(follow()).rejects.toBeInstanceOf(TypeError);
+});
+
+test('a PostgreSQL that is starting is not ended for another start', async () => {
+  const { two, main, follow } = await anOldMain();
+  await using _ = two;
+  main.outside.seeDatabase('starting');
+  await expect(follow(3_000)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
+  expect(main.calls).toEqual([]);
+});
+
+test('the source of a PostgreSQL that receives WAL is left alone', async () => {
+  const { two, main, follow } = await anOldMain();
+  await using _ = two;
+  await follow();
+  main.calls.length = 0;
+  await follow();
+  expect(main.calls).not.toContain('replication.setStandbySource');
+});
+
+test('an old main that has no address of the new one waits for it', async () => {
+  const { two, main, follow } = await anOldMain();
+  await using _ = two;
+  await changeMembership(main.context, (now) => ({ ...now, peers: [peerOf(1)] }));
+  await expect(follow(1_000)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
 });

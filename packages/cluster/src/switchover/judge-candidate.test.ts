@@ -1,8 +1,11 @@
 /** Tests what the candidate of a planned change checks and prepares before main shuts anything (docs/failover.md#switchover). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { changeMembership } from '../state/change-membership.ts';
+import { peerOf } from '../testing/node-file.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { acceptPrepare } from './accept-prepare.ts';
+import { answerDiscard } from './answer-discard.ts';
 
 const order = {
   ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1 },
@@ -143,4 +146,28 @@ test('a full disk forbids a planned change, but a server with a full disk is bet
     const { ready } = await acceptPrepare(context, { ...takeOver, kind }, 1);
     expect(ready).toBe(kind === 'automatic_failover');
   }
+});
+
+test('a candidate that is busy with another operation says so before main shuts anything', async () => {
+  await using two = await twoServersInMemory();
+  const { reasons } = await two.second.context.lock.run({ sentence: 'a repair' }, () => ask(two, 'check'));
+  expect(reasons).toEqual([expect.stringContaining('a repair')]);
+});
+
+test('a preparation that main has taken back is not undone a second time', async () => {
+  await using two = await twoServersInMemory();
+  const { context, calls, clock } = two.second;
+  await ask(two, 'check');
+  await answerDiscard(context, { operation_id: order.operation_id }, 1);
+  calls.length = 0;
+  await clock.runFor(130_000);
+  expect(undone(two)).toBe(false);
+});
+
+test('a candidate that has no address of main answers with a refusal', async () => {
+  await using two = await twoServersInMemory();
+  const { context } = two.second;
+  await changeMembership(context, (now) => ({ ...now, peers: [peerOf(2)] }));
+  expect(await ask(two, 'check')).toMatchObject({ ready: false });
+  expect(await acceptPrepare(context, { ...takeOver, kind: 'automatic_failover' }, 1)).toMatchObject({ ready: false });
 });

@@ -1,9 +1,11 @@
 /** Tests what a candidate leaves behind that gives up (docs/safety.md#grant). */
 import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
+import { discardBodySchema } from '@proxpanel/contracts/change-of-main';
 import { defaultClusterSettings } from '@proxpanel/contracts/settings';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
+import { reasonsInLog } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
@@ -78,6 +80,7 @@ test('a candidate that reaches neither main nor the arbiter gives up all the sam
   const details = { operation_id: id, step: 'reach_end' };
   const event = { type: 'switchover_failed', actor: 'admin', severity: 'warning', details };
   expect(context.nodeFile.get().journal).toMatchObject([event]);
+  expect(reasonsInLog(context)).toEqual(['It does not answer.', 'It is silent.']);
 });
 
 test('a main that refuses for another reason is told only once', async () => {
@@ -131,6 +134,7 @@ test('a preparation that cannot be undone is no fault: the next promotion ends i
   Object.assign(candidate.context.replication, { restoreDelays });
   await undoPreparation(candidate.context, id);
   expect(candidate.context.memory.handover.preparedId).toBeNull();
+  expect(reasonsInLog(candidate.context)).toEqual(['It is away.']);
 });
 
 test('safety.md#promotion: with "sync", nobody is told of a commit before the promotion is recorded', async () => {
@@ -152,4 +156,28 @@ test('safety.md#guard: a candidate has a guard before it can take the lease', as
   Object.assign(context.guard, { keep: async (deadlineMs: number) => deadlines.push(deadlineMs) });
   await prepareForPromotion(context, id);
   expect(deadlines).toEqual([outside.bootMs + 120_000]);
+});
+
+test('a reason that is too long for main is shortened, so that main still hears that its candidate gives up', async () => {
+  const heard: object[] = [];
+  const { candidate } = await aCandidate((news) => heard.push(news));
+  await using _ = candidate;
+  const reason = { sentence: 'x'.repeat(5_000) };
+  await giveUpCandidacy(candidate.context, { id, actor: 'admin' } as Operation, { ...failed, reason });
+  expect(heard.map((news) => discardBodySchema.safeParse(news).success)).toEqual([true]);
+});
+
+test.each([
+  ['has left its cluster', null],
+  ['has no address of main', { peers: [] }],
+])('a candidate that %s tells nobody, and still undoes its preparation', async (_, change) => {
+  const { candidate, restored, giveUp } = await aCandidate(() => null);
+  await using _candidate = candidate;
+  const { context } = candidate;
+  await context.nodeFile.update((file) => ({
+    ...file,
+    membership: change && file.membership && { ...file.membership, ...change },
+  }));
+  await giveUp();
+  expect([restored, reasonsInLog(context)]).toEqual([['delays'], []]);
 });

@@ -2,6 +2,7 @@
 import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { changeHandover } from '../state/handover.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
 import { candidateRun } from './switchover-candidate.ts';
@@ -91,7 +92,7 @@ test('safety.md#grant: a grant of an earlier start of this machine is worth noth
 
 test.each([
   [9_990, 9],
-  [600, 1],
+  [500, 1],
   [499, null],
 ])('safety.md#grant: PostgreSQL has no longer for its promotion than the grant: %i ms', async (leftMs, seconds) => {
   const asked: number[] = [];
@@ -123,6 +124,7 @@ test('safety.md#grant: a late promotion is shut also while the disk with node.js
   const end = promote().catch((error: unknown) => error);
   await server.clock.runFor(12_000);
   expect(server.calls).toContain('replication.fence');
+  expect(server.context.roles.view().gateShutBy).toBe('fence');
   resolve();
   expect(await end).toMatchObject({ code: 'GRANT_REFUSED' });
 });
@@ -138,4 +140,12 @@ test.each([
   context.memory.lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs - leaseAgeMs, lost: false };
   await (state === 'writable' ? promote() : expect(promote()).rejects.toThrow('The lease does not last'));
   expect([outside.database.state, calls.includes('replication.promote')]).toEqual([state, state === 'writable']);
+});
+
+test('safety.md#grant: a candidate that has only asked for the grant is not promoted', async () => {
+  const { server, promote } = await aCandidate(10);
+  await using _ = server;
+  await changeHandover(server.context, 'candidate', operation.id, (now) => ({ handover: { ...now, state: 'asked' } }));
+  await expect(promote()).rejects.toMatchObject({ code: 'GRANT_REFUSED' });
+  expect(server.calls).not.toContain('replication.promote');
 });

@@ -93,8 +93,10 @@ test.each([
   ['the lease of a third server', 'gave up an earlier term', leaseOf(3, 6), discarded(5), waits],
   ['an earlier lease of a third server', 'is silent', leaseOf(3, 4), silent, { ...waits, term: 5 }],
   ['an earlier lease of a third server', 'gave up', leaseOf(3, 4), discarded(4), { ...waits, term: 5 }],
+  ['a lease of a third server in its own term', 'is silent', leaseOf(3, 5), silent, { ...waits, term: 5 }],
   ['no lease since its own', 'is silent', noLease(5), silent, backWith(6)],
   ['no lease since its own', 'gave up', noLease(5), discarded(5), backWith(6)],
+  ['no lease since its own', 'took none', noLease(5), discarded(0), backWith(6)],
   ['no lease since its own', 'does not know yet', noLease(5), unsettled, waits],
   ['no lease since its own', 'is promoted', noLease(5), promoted, waits],
   ['that a later lease has ended', 'is silent', noLease(6), silent, follows(2)],
@@ -233,4 +235,17 @@ test.each([
   Object.assign(main.members.get(2)?.answers ?? {}, { discard: () => answer });
   await wait();
   expect(giveUpWaiting(main.context, 'An admin says so.')).toBe(false);
+});
+
+test('safety.md#lease: main does not go back without the arbiter at the last moment of its old lease', async () => {
+  const { main, wait } = await aMainThatWaits(leaseOf(1, 5), discarded(6));
+  await using _ = main;
+  const { context, outside } = main;
+  context.memory.standingFaults.set('arbiter', 'It is silent.');
+  const read = () => {
+    context.memory.arbiter.heardMs = outside.bootMs - 10_000;
+    return Promise.reject(new Fault('ARBITER_AWAY', 'It is silent.'));
+  };
+  Object.assign(context.arbiter, { read });
+  expect(await wait()).toMatchObject(waits);
 });

@@ -66,7 +66,7 @@ test.each([
 });
 
 const namesOf = ({ checks }: Awaited<ReturnType<typeof rehearseSwitchover>>) =>
-  checks.map(({ name, ok, warning }) => `${name}: ${warning ? 'warning' : ok ? 'fine' : 'refused'}`);
+  checks.map(({ name, ok, warning }) => `${name}: ${ok ? (warning ? 'warning' : 'fine') : 'refused'}`);
 
 test('a rehearsal says of each check whether it is fine, and its event how long it took', async () => {
   await using two = await twoServersInMemory();
@@ -77,6 +77,7 @@ test('a rehearsal says of each check whether it is fine, and its event how long 
   // The event itself takes 10 ms.
   const details = { ok: true, gap_ms: 130, total_ms: outside.bootMs - fromMs - 10 };
   expect(two.copied.events).toMatchObject([{ type: 'rehearsed', severity: 'info', details }]);
+  expect(two.copied.events[0]?.message).toContain('a change of main to "Node 2"');
 });
 
 test('a rehearsal tells every warning and every refusal', async () => {
@@ -120,4 +121,12 @@ test('the last rehearsal is read from the events, and an odd event is none', asy
 test('a fault of the program is not hidden by a rehearsal', async () => {
   const { context } = aMain(() => Promise.reject(new TypeError('It is undefined.')));
   await expect(rehearseSwitchover(context, 'rania')).rejects.toBeInstanceOf(TypeError);
+});
+
+test.each([
+  ['pg_ctl', 'is stopped in order'],
+  [null, 'without being stopped'],
+] as const)('a rehearsal tells the admin whether PostgreSQL would be stopped (%s)', async (control, words) => {
+  await using two = await twoServersInMemory({ control });
+  expect((await rehearseSwitchover(two.main.context, 'rania')).checks[0]?.detail).toContain(words);
 });

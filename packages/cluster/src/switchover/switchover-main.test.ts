@@ -3,8 +3,10 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { Operation } from '@proxpanel/contracts/operations';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
+import { supersededFence } from '../testing/old-main-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { LAST_LSN, twoServersInMemory } from '../testing/two-servers.ts';
+import { answerDiscard } from './answer-discard.ts';
 import { answerGrant } from './answer-grant.ts';
 import { switchoverRun } from './switchover-main.ts';
 
@@ -133,4 +135,28 @@ test('a candidate that is not ready and gives no reason is not ready, and a long
   const refused = steps.hand_over?.(context, byLongName, clock.timeout(10_000));
   await expect(refused).rejects.toMatchObject({ code: 'BLOCKED' });
   expect(actors).toEqual(['r'.repeat(100)]);
+});
+
+test('main stops its wait for the candidate at the moment when this one says that it gives up', async () => {
+  await using shut = await aShutMain();
+  const { context, clock, outside } = shut.main;
+  const fromMs = outside.bootMs;
+  const ended = expect(shut.run('await_grant')).rejects.toThrow('The candidate gave it up.');
+  await clock.runFor(100);
+  expect(await answerDiscard(context, { operation_id: id }, 2)).toMatchObject({ discarded: true, promoted: false });
+  await ended;
+  expect(outside.bootMs - fromMs).toBeLessThan(200);
+});
+
+test('safety.md#terms: a main that a third server has replaced does not say that its candidate has the grant', async () => {
+  await using shut = await aShutMain();
+  await changeMembership(shut.main.context, (now) => ({ ...now, main_node_id: 3, fence: supersededFence }));
+  await expect(shut.run('await_grant')).rejects.toMatchObject({ code: 'BLOCKED' });
+});
+
+test('main shuts nothing after a checkpoint that took so long that the candidate is no longer prepared', async () => {
+  await using two = await twoServersInMemory();
+  const { context, clock, takesMs } = two.main;
+  takesMs['replication.checkpoint'] = 121_000;
+  await expect(steps.check?.(context, operation, clock.timeout(120_000))).rejects.toThrow('time limit');
 });

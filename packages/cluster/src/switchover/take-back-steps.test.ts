@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { probePeers } from '../peers/probe-peers.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
+import { supersededFence } from '../testing/old-main-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { takeBackSteps } from './take-back-steps.ts';
@@ -28,12 +29,14 @@ async function aShutMain() {
   }
   await probePeers(context, context.ending);
   const cutOff = () => members.forEach((member) => (member.askMs = Infinity));
+  const resume = () => takeBackSteps.resume_database?.(server.context, operation, server.clock.timeout(60_000));
   const goBack = async () => {
     calls.length = 0;
-    await takeBackSteps.resume_database?.(server.context, operation, server.clock.timeout(60_000));
-    return calls.includes('replication.promote');
+    const isSkipped = (await resume())?.skipped === true;
+    expect(calls.includes('replication.promote'), 'the step says whether it has promoted').toBe(!isSkipped);
+    return !isSkipped;
   };
-  return { ...server, cutOff, goBack, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() };
+  return { ...server, cutOff, resume, goBack, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() };
 }
 
 test('safety.md#terms: a main that shut its writes a moment ago takes them again, even if nobody answers', async () => {
@@ -88,4 +91,51 @@ test('safety.md#grant: a main whose candidate has given the grant back needs no 
   clock.pass(3_600_000);
   main.cutOff();
   expect(await main.goBack()).toBe(true);
+});
+
+test.each([
+  [59_999, true],
+  [60_000, false],
+])('safety.md#terms: without any answer, main goes back only within a minute: %i ms', async (afterMs, goesBack) => {
+  await using main = await aShutMain();
+  main.cutOff();
+  // Main waits 2 s for the answers.
+  main.clock.pass((main.context.memory.handover.shut?.atBootMs ?? 0) + afterMs - 2_000 - main.outside.bootMs);
+  expect(await main.goBack()).toBe(goesBack);
+});
+
+test('safety.md#lease: a main with its lease goes back after any time, and needs no other server', async () => {
+  await using main = await aShutMain();
+  main.clock.pass(3_600_000);
+  main.cutOff();
+  main.outside.arbiter = arbiterWith({});
+  expect(await main.goBack()).toBe(true);
+});
+
+test.each([0, -5_000])('safety.md#lease: main does not go back by a lease that has %i ms left', async (leftMs) => {
+  await using main = await aShutMain();
+  const { context, outside } = main;
+  // Main reads the arbiter for 10 ms. It must stop its writes 1 s before the end of its lease.
+  const renewedMs = outside.bootMs + 10 + leftMs - 9_000;
+  context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs, lost: false };
+  outside.arbiter = arbiterWith({}, { memberNodeIds: [1, 2, 3] });
+  expect(await main.goBack()).toBe(false);
+});
+
+test('safety.md#terms: a main that is replaced while it reads the arbiter does not go back', async () => {
+  await using main = await aShutMain();
+  main.outside.arbiter = arbiterWith({});
+  main.takesMs['arbiter.read'] = 100;
+  const goesBack = main.goBack();
+  await changeMembership(main.context, (now) => ({ ...now, fence: supersededFence }));
+  expect(await goesBack).toBe(false);
+});
+
+test('a replaced main whose fence has not ended yet is not called a main that was never shut', async () => {
+  await using main = await aShutMain();
+  await changeMembership(main.context, (now) => ({ ...now, fence: supersededFence }));
+  main.outside.seeDatabase('writable');
+  expect(await main.resume()).toMatchObject({
+    detail: { sentence: expect.stringContaining('Another server') as string },
+  });
 });

@@ -65,7 +65,7 @@ test('the candidate tells what its half failed at, and nothing where it never be
   const membership = membershipOf({ node_id: 2, main_node_id: 1, peers: [peerOf(1), peerOf(2)] });
   await using temporary = await temporaryNodeFile(membership);
   const failed = { ...phase, name: 'reach_end', state: 'failed', detail: 'Replay is paused.' };
-  let known: object | null = { id, state: 'failed', phases: [failed] };
+  let known: object | null = { id, state: 'failed', phases: [phase, failed] };
   const context = {
     ...{ log: recordingLog(), memory: createClusterMemory(), nodeFile: temporary.file },
     clock: testClock({ bootSeconds: () => 1, bootId: () => 'boot', nowMs: () => 0 }),

@@ -96,6 +96,7 @@ test('a change that is over has nothing to take back', async () => {
   const { two, main, run } = await aStoppedMain();
   await using _ = two;
   await changeMembership(main.context, (now) => ({ ...now, handover: null }));
+  await run('withdraw');
   main.calls.length = 0;
   expect(await run('resume_database')).toMatchObject({ skipped: true });
   expect(await run('record_promotion')).toMatchObject({ skipped: true });
@@ -155,4 +156,12 @@ test('the last step of the way back opens the gate, and forgets the change', asy
   await run('open_gate');
   expect(main.context.roles.view()).toMatchObject({ gateShutBy: null, writesAllowed: true });
   expect(main.context.nodeFile.get().membership?.handover).toBeNull();
+});
+
+test('a PostgreSQL that is starting by itself is not ended for another start', async () => {
+  const { two, main, run } = await aStoppedMain();
+  await using _ = two;
+  main.outside.seeDatabase('starting');
+  await expect(run('resume_database', 1_000)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
+  expect(main.calls).toEqual(['peerStatus 2']);
 });

@@ -27,6 +27,12 @@ export function recordingLog(): LogPort & { readonly lines: RecordedLine[] } {
   return { lines, info: at('info'), warn: at('warn'), error: at('error') };
 }
 
+/** Returns the faults that the code has caught and written into this `recordingLog`. */
+export function reasonsInLog({ log }: { readonly log: LogPort }): unknown[] {
+  const { lines } = log as ReturnType<typeof recordingLog>;
+  return lines.flatMap(({ fields }) => ('reason' in fields ? [fields.reason] : []));
+}
+
 export interface TemporaryDirectory extends AsyncDisposable {
   readonly path: string;
 }
