@@ -1,6 +1,7 @@
 /** Tests the arbiter's port as a whole, over HTTP. The etcd behind it is in memory. */
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
+import { Agent } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -8,7 +9,8 @@ import { authoritiesOf, makePanelCertificate } from '@proxpanel/cluster/ports/sh
 import type { LeaseResult } from '@proxpanel/cluster/ports/arbiter-ports';
 import { recordingLog, temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
-import { expect, test } from 'vitest';
+import { messageOf } from '@proxpanel/contracts/fault';
+import { expect, test, vi } from 'vitest';
 import { createArbiter, readAuthority, sentenceOf } from './arbiter.ts';
 import { checkEndpoints } from './check-endpoints.ts';
 import { EtcdRefusal } from './etcd-client.ts';
@@ -165,4 +167,25 @@ test('with TLS, only the authority in ARBITER_CA_PATH is believed', async () => 
     expect(facts?.fault).toMatch(reason);
   }
   server.close();
+});
+
+test('the words of a proxy before the arbiter reach the admin unchanged', () => {
+  expect(sentenceOf(new EtcdRefusal('proxy: etcdserver: no room', 8))).toContain('proxy: etcdserver: no room');
+});
+
+test('an arbiter that hangs does not delay the end of the panel', async () => {
+  const asked = Promise.withResolvers<void>();
+  await using server = await serveEtcd({ post: () => new Promise(() => asked.resolve()) });
+  const arbiter = await createArbiter({ ...own, access: { ...nobody, urls: [server.url] } });
+  const read = arbiter.read(ID).catch(messageOf);
+  await asked.promise;
+  await arbiter.close();
+  expect(await read).toContain('socket hang up');
+});
+
+test('a check of the endpoints leaves no connection open', async () => {
+  await using server = await serveEtcd(etcdInMemory());
+  using destroy = vi.spyOn(Agent.prototype, 'destroy');
+  await checkEndpoints({ ...nobody, urls: [server.url] }, { steadyMs: () => 0 }, () => false);
+  expect(destroy).toHaveBeenCalled();
 });

@@ -19,11 +19,13 @@ function aClient(account: { username: string | null; password: string | null } =
   };
   const lines: string[][] = [];
   const watched: { url: string; body: object }[] = [];
+  const watchesEnd = { after: Promise.resolve() as Promise<unknown> };
   const http = {
     post: etcd.post,
     async *lines({ url, body }: { url: string; body: object }) {
       watched.push({ url: url.slice(-1), body });
       yield* lines.shift() ?? [];
+      await watchesEnd.after;
     },
   };
   const urls = ['http://a', 'http://b', 'http://c'];
@@ -39,7 +41,7 @@ function aClient(account: { username: string | null; password: string | null } =
     await work().catch(() => undefined);
     return asked.join('');
   };
-  return { etcd, client, away, lines, watched, put, askedBy };
+  return { etcd, client, away, lines, watched, watchesEnd, put, askedBy };
 }
 
 test('the endpoint that answered last is asked first, and one that is away costs only its refusal', async () => {
@@ -177,4 +179,28 @@ test.each([
   lines.push([JSON.stringify({ error: { message: 'It is refused.', ...codes } })]);
   const watch = client.watch('key', 1_000, () => undefined, new AbortController().signal);
   await expect(watch).rejects.toMatchObject({ message: 'It is refused.', grpcCode });
+});
+
+test('a watch that fails does not leave the endpoint that a call has just found', async () => {
+  const { client, away, put, askedBy, watchesEnd } = aClient();
+  away.set('a', new Error('It is away.'));
+  watchesEnd.after = put();
+  await expect(client.watch('key', 1_000, () => undefined, new AbortController().signal)).rejects.toThrow('closed');
+  expect(await askedBy(put)).toBe('b');
+});
+
+test('a late refusal of the old login does not throw the new one away', async () => {
+  const { etcd, put } = aClient(account);
+  etcd.token = 'first';
+  await put();
+  etcd.token = 'second';
+  const [slow, held] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  etcd.before = () => (held.resolve(), slow.promise);
+  const late = put();
+  await held.promise;
+  etcd.before = () => undefined;
+  await put();
+  slow.resolve();
+  await late;
+  expect(etcd.calls.filter((path) => path === '/v3/auth/authenticate')).toHaveLength(2);
 });

@@ -2,7 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { createArbiter } from './arbiter.ts';
 import { createEtcdHttp, type EtcdReply } from './etcd-http.ts';
 import { serveEtcd } from './testing/etcd-in-memory.ts';
@@ -31,7 +31,7 @@ test('the lines of a watch are whole, however the network cuts them', async () =
     setImmediate(() => reply.write(text.subarray(7), () => reply.end(':2}')));
   });
   expect([lines, fault]).toEqual([['{"a":"ä"}', '{"b":1}', '{"c":2}'], null]);
-  expect((await linesOf((reply) => reply.end('{"a":1}\n \n'))).lines).toEqual(['{"a":1}']);
+  expect((await linesOf((reply) => reply.end('{"a":1}\n \n '))).lines).toEqual(['{"a":1}']);
 });
 
 test('a watch that brings nothing ends: at first after the time-out, and later after the pause', async () => {
@@ -45,12 +45,15 @@ test('a watch that brings nothing ends: at first after the time-out, and later a
 
 test('a stranger at the address cannot fill this server’s memory', async () => {
   const long = 'x'.repeat(1_000_001);
+  expect((await linesOf((reply) => reply.end(long.slice(1)))).fault).toBeNull();
   expect((await linesOf((reply) => reply.end(long))).fault).toMatchObject({
     message: expect.stringContaining('1 MB') as string,
   });
   await using server = await serveEtcd({ post: async () => ({ status: 200, text: long }) });
   const http = createEtcdHttp(null);
-  await expect(http.post({ ...common, path: '/', url: server.url })).rejects.toThrow('larger than 1 MB');
+  await expect(http.post({ ...common, path: '/', url: server.url })).rejects.toMatchObject({
+    message: 'its reply is larger than 1 MB',
+  });
   await http.close();
 });
 
@@ -92,4 +95,24 @@ test('the arbiter’s port watches main until its caller ends', async () => {
   await arbiter.watchMain('c1', () => stop.abort(), stop.signal);
   expect(stop.signal.aborted).toBe(true);
   await arbiter.close();
+});
+
+test('a watch that has brought data outlives its first time-out, keeps a cut letter, and leaves no timer', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const text = Buffer.from('first\nä\n');
+  let sendRest = (): void => undefined;
+  await using server = await serveEtcd({ post: () => new Promise(() => undefined) }, (reply) => {
+    reply.write(text.subarray(0, 7));
+    sendRest = () => reply.end(text.subarray(7));
+  });
+  const http = createEtcdHttp(null);
+  const lines: string[] = [];
+  for await (const line of http.lines({ ...common, url: server.url, timeoutMs: 1_000 })) {
+    if (lines.push(line) > 1) continue;
+    vi.advanceTimersByTime(5_000);
+    sendRest();
+  }
+  expect([lines, vi.getTimerCount()]).toEqual([['first', 'ä'], 0]);
+  await http.close();
 });

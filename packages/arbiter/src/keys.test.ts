@@ -18,6 +18,9 @@ test('the name of such a key is never a part of a command if a shell would run i
   );
 });
 
-test.each(['members/a;reboot', 'members/$(reboot)/members/a'])('no command contains %s', (name) => {
-  expect(withKey(name)).toThrow(/no server of this cluster wrote\.$/);
-});
+test.each(['members/a;reboot', 'members/$(reboot)/members/a', 'members/$(reboot)a/members/a'])(
+  'no command contains %s',
+  (name) => {
+    expect(withKey(name)).toThrow(/no server of this cluster wrote\.$/);
+  },
+);

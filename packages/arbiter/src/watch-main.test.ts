@@ -20,7 +20,11 @@ async function watchThrough(ends: readonly { readonly stood: boolean; readonly f
     const end = ends[startsMs.length];
     startsMs.push(clock.steadyMs());
     if (end === undefined) stop.abort(new Error('It ends.'));
-    else if (end.stood) onLine();
+    else if (end.stood) {
+      // It opens, and tells of one change.
+      onLine();
+      onLine();
+    }
     throw end?.fault ?? refused;
   };
   const client = { watch } as unknown as EtcdClient;
@@ -30,7 +34,7 @@ async function watchThrough(ends: readonly { readonly stood: boolean; readonly f
 
 test('a watch that only was quiet is opened again at once, and any other after a pause', async () => {
   const ends = [silent, refused, silent].map((fault, index) => ({ stood: index < 2, fault }));
-  expect(await watchThrough(ends)).toMatchObject({ startsMs: [0, 0, 500, 1_000], changes: 2 });
+  expect(await watchThrough(ends)).toMatchObject({ startsMs: [0, 0, 500, 1_000], changes: 4 });
 });
 
 test('an arbiter that is away for a whole night is logged once, and once when it is back', async () => {
@@ -48,7 +52,7 @@ test('the history of the arbiter is compacted after enough writes, and after it 
     if (fault !== null) throw fault;
   };
   const compact = createCompaction({ call } as unknown as EtcdClient, 10);
-  for (const revision of [19, 20, 29, 30, 5, 19, 20]) await compact(revision);
+  for (const revision of [19, 20, 29, 30, 20, 5, 19, 20]) await compact(revision);
   expect(compacted).toEqual(['10', '20', '10']);
   // Another client has compacted more.
   fault = new EtcdRefusal('required revision has been compacted', 11);

@@ -40,4 +40,36 @@ export const EQUAL_IN_ARBITER: readonly EqualMutant[] = [
     replacement: 'durability.modRevision >= durabilityRevision',
     why: 'At this very revision, the transaction succeeds.',
   },
+  {
+    file: 'arbiter/src/check-endpoints.ts',
+    line: 'if (error instanceof Fault) return messageOf(error);',
+    replacement: 'true',
+    why: 'A call without a signal throws only a refusal or a fault.',
+  },
+  {
+    file: 'arbiter/src/etcd-http.ts',
+    line: 'silence.abort();',
+    replacement: ';',
+    why: 'A reader that stops early has destroyed the reply, and with it the connection.',
+  },
+  {
+    file: 'arbiter/src/take-lease.ts',
+    line: 'isAtRevision(keys.main, request.takeOverFrom === null ? 0 : seen.mainModRevision),',
+    original: 'request.takeOverFrom === null',
+    replacement: 'false',
+    why: 'Without `takeOverFrom`, a view with a main was refused before. Any other view has revision 0.',
+  },
+  {
+    file: 'arbiter/src/watch-main.ts',
+    line: 'let wasQuiet = false;',
+    replacement: 'true',
+    why: 'A watch always ends with an error, and then this value is set again.',
+  },
+  {
+    file: 'arbiter/src/write-under-lease.ts',
+    line: 'return result?.succeeded ?? false;',
+    original: 'false',
+    replacement: 'true',
+    why: 'The result is null only for a transaction that uses a lease, and this one uses none.',
+  },
 ];
