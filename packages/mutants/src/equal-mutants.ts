@@ -2,6 +2,8 @@ import type { EqualMutant } from './equal/equal-mutant.ts';
 import { EQUAL_IN_ARBITER } from './equal/arbiter.ts';
 import { EQUAL_IN_FAILOVER_REASONS } from './equal/failover-reasons.ts';
 import { EQUAL_IN_FAILOVER_RULES } from './equal/failover-rules.ts';
+import { EQUAL_IN_HEARTBEAT } from './equal/heartbeat.ts';
+import { EQUAL_IN_OPERATIONS } from './equal/operations.ts';
 import { EQUAL_IN_PEERS } from './equal/peers.ts';
 import { EQUAL_IN_PROMOTION } from './equal/promotion.ts';
 import { EQUAL_IN_REPLICATION } from './equal/replication.ts';
@@ -12,6 +14,8 @@ export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_ARBITER,
   ...EQUAL_IN_FAILOVER_REASONS,
   ...EQUAL_IN_FAILOVER_RULES,
+  ...EQUAL_IN_HEARTBEAT,
+  ...EQUAL_IN_OPERATIONS,
   ...EQUAL_IN_PEERS,
   ...EQUAL_IN_PROMOTION,
   ...EQUAL_IN_REPLICATION,

@@ -38,7 +38,7 @@ test('safety.md#signatures: who knows only an earlier secret cannot shut main, a
   await using _ = main;
   const before = main.context.nodeFile.get();
   const reply = await hear({}, { usedPreviousSecret: true, secret: 'before' });
-  expect(reply).toMatchObject({ rotation: 'sealed', peers: null, write_lsn: null });
+  expect(reply).toMatchObject({ rotation: 'sealed', is_active: true, peers: null, write_lsn: null });
   expect(sealed).toEqual([publicKey]);
   expect([main.context.nodeFile.get(), calls]).toEqual([before, []]);
   expect(main.context.memory.peerContacts.get(2)?.heardMs ?? null).toBeNull();
@@ -156,4 +156,12 @@ test.each([
   // The sender still takes this server for main, and would end its own membership.
   await changeMembership(main.context, (now) => ({ ...now, main_node_id: 3, is_active: false, ...changes }));
   expect((await hear(well)).is_active).toBe(isActive);
+});
+
+test('a server that leaves its cluster while it takes a heartbeat says that it is in none', async () => {
+  const { main, hear } = await aMain();
+  await using _ = main;
+  const { nodeFile, rows } = main.context;
+  Object.assign(rows, { patchNode: () => nodeFile.update((file) => ({ ...file, membership: null })) });
+  await expect(hear({ ...well, cloning: true })).rejects.toMatchObject({ code: 'NOT_CONFIGURED' });
 });

@@ -1,7 +1,7 @@
 /** Tests which status main gives its secondaries, and what it tells of it (docs/glossary.md#being-heard). */
 import type { ClusterEvent } from '@proxpanel/contracts/events';
 import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { recordingLog } from '../testing/node-file.ts';
@@ -93,6 +93,7 @@ test('a new main gives its secondaries time for their first heartbeat, and so do
   };
   expect(statusWith({ promotions: [promotionOf(1)] })).toBe('online');
   expect(statusWith({ promotions: [promotionOf(2)] })).toBe('offline');
+  expect(statusWith({ promotions: [{ ...promotionOf(1), at: timeOf(day) }] })).toBe('offline');
   expect(statusWith({}, BOOT_MS - 1_000)).toBe('online');
 });
 
@@ -125,6 +126,10 @@ test('main tells once that a node is offline, and again when it is back; a late 
     { type: 'node_offline', severity: 'warning', node_id: 2, rule: 7 },
     { type: 'node_online', severity: 'info', node_id: 2, rule: 10 },
   ]);
+  // Only the loss of a node is a warning in the log.
+  const { lines } = context.log as ReturnType<typeof recordingLog>;
+  const warnings = lines.filter(({ level }) => level === 'warn');
+  expect(warnings).toMatchObject([{ fields: { event: 'node_offline' } }]);
   await context.rows.patchNode(2, { status: 'unreachable' });
   await judgeNodes(context);
   expect(table.events).toHaveLength(2);
@@ -152,7 +157,8 @@ test.each([
 test('main does not judge itself, nor who has left, and shares the list of members', async () => {
   const silent = { last_heartbeat_at: null };
   const left = rowOf(3, { ...silent, removed_at: timeOf(5) });
-  const { context, table } = aMain([rowOf(1, silent), rowOf(2, { display_name: 'Renamed' }), left]);
+  const { context, table, rows } = aMain([rowOf(1, silent), rowOf(2, { display_name: 'Renamed' }), left]);
+  const transaction = vi.spyOn(rows, 'transaction');
   const names = () => context.nodeFile.get().membership?.peers.map((peer) => peer.display_name);
   // A join or a removal that runs may change the list itself.
   Object.assign(context, { lock: { running: () => ({ kind: 'join' }) } });
@@ -162,6 +168,7 @@ test('main does not judge itself, nor who has left, and shares the list of membe
   await judgeNodes(context);
   expect(names()).toEqual(['Node 1', 'Renamed']);
   expect(table.rows.map(({ status }) => status)).toEqual(['online', 'online', 'online']);
+  expect(transaction).not.toHaveBeenCalled();
 });
 
 test('main writes its own row and its figures', async () => {

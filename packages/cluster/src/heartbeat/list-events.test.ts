@@ -24,7 +24,7 @@ const eventAt = (minute: number, changes: Partial<ClusterEvent> = {}): ClusterEv
 async function serverWith(
   journal: readonly ClusterEvent[],
   stored: readonly ClusterEvent[],
-  answer: () => 'recovery' | 'down' = () => 'recovery',
+  answer: () => 'writable' | 'recovery' | 'down' = () => 'recovery',
 ) {
   const { file: nodeFile } = await temporaryNodeFile();
   await nodeFile.update((file) => ({ ...file, journal: [...journal] }));
@@ -100,4 +100,9 @@ test('a file of events contains each event once, from the first batch to the las
 test('a cursor that no server made is refused, and not taken for a database that is away', async () => {
   const context = await serverWith([], []);
   await expect(listEvents(context, { limit: 5, before: "'; DROP TABLE users" })).rejects.toThrow(Fault);
+});
+
+test('main shows the events of its database too', async () => {
+  const context = await serverWith([], [eventAt(1)], () => 'writable');
+  expect(minutesOf((await listEvents(context, { limit: 50 })).events)).toEqual(['Minute 1.']);
 });

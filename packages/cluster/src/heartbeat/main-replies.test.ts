@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { peerOf, recordingLog } from '../testing/node-file.ts';
+import { divergence } from '../testing/old-main-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { sendHeartbeat } from './send-heartbeat.ts';
 
@@ -222,4 +223,13 @@ test('only a heartbeat with newer fields is sent again without them, and only if
   refuse(new Fault('BUSY', 'Main is busy.'));
   await beat();
   expect(sent).toHaveLength(4);
+});
+
+test('an old main tells that it repairs itself, so that main’s page asks no admin for that', async () => {
+  const { server, memory, sent, beat } = await aSecondary({ divergence });
+  await using _ = server;
+  await beat();
+  memory.comesBack = { state: 'repairs', code: 'repairs', sentence: 'It comes back.' };
+  await beat();
+  expect(sent.map((body) => body.comes_back)).toEqual([undefined, true]);
 });

@@ -1,11 +1,12 @@
 /** Tests what a server does not do with the arbiter's answers, or without them (docs/safety.md#lease). */
 import { Fault } from '@proxpanel/contracts/fault';
+import type { Operation } from '@proxpanel/contracts/operations';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { readArbiter, withoutInArbiter } from './read-arbiter.ts';
+import { forgetLeaver, readArbiter, withoutInArbiter } from './read-arbiter.ts';
 
 const LEASE = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 99_000, lost: false };
 
@@ -92,4 +93,48 @@ test('an arbiter is lost after ten seconds without an answer, and the event at i
   outside.bootMs = heardMs + 42_000;
   await look();
   expect(messages().at(-1)).toBe('The arbiter answers again, after 42 s.');
+});
+
+test('safety.md#lease: main does not wait for the end of its own long lease that the arbiter has forgotten', async () => {
+  await using main = await aServer();
+  main.context.memory.arbiter.view = arbiterWith({});
+  main.outside.arbiter = arbiterWith({}, { main: null, arbiterId: 'second' });
+  await main.look();
+  expect(main.context.memory.arbiter).toMatchObject({ forgotMs: 100_000, forgottenTtlMs: 0 });
+});
+
+test.each([
+  ['is of its present term', 2, null],
+  ['may be used by an operation that runs', 1, { state: 'running' } as Operation],
+])('safety.md#lease: a secondary does not give back a lease that %s', async (_, term, operation) => {
+  await using server = await aServer({ main_node_id: 2, term: 2 });
+  server.context.memory.operation = operation;
+  server.outside.arbiter = arbiterWith({}, { main: { nodeId: 1, term, ttlMs: 1, grantedTtlMs: 1, leaseId: '7' } });
+  await server.look();
+  expect(server.calls).toEqual(['arbiter.read']);
+});
+
+test.each([
+  ['refuses the new one', () => Promise.resolve(false)],
+  ['does not answer', () => Promise.reject(new Fault('ARBITER_AWAY', 'No answer.'))],
+])('safety.md#leavers: main needs the promises of the old list if the arbiter %s', async (_, writeMembers) => {
+  await using main = await aServer();
+  const { context } = main;
+  context.memory.lease = LEASE;
+  await main.look();
+  Object.assign(context.arbiter, { writeMembers });
+  await expect(withoutInArbiter(context, 3, () => Promise.resolve())).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
+  expect(context.memory.arbiter.view?.memberNodeIds).toEqual([1, 2, 3]);
+});
+
+test('safety.md#leavers: main forgets only the server that leaves, and invents no answer of the arbiter', async () => {
+  await using main = await aServer();
+  const { context } = main;
+  context.memory.lease = LEASE;
+  await withoutInArbiter(context, 3, () => Promise.resolve());
+  forgetLeaver(context, 3);
+  expect(context.memory.arbiter.view).toBeNull();
+  await main.look();
+  forgetLeaver(context, 3);
+  expect(context.memory.arbiter.view?.memberNodeIds).toEqual([1, 2]);
 });

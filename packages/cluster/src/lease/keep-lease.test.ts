@@ -2,6 +2,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
+import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
 import { askConfirmation } from './ask-confirmation.ts';
@@ -123,4 +124,49 @@ test('safety.md#planned-restart: a server whose database is down in the middle o
   outside.seeDatabase('down');
   await extendLeaseForRestart(context);
   expect([calls, context.memory.isRestarting]).toEqual([[], false]);
+});
+
+test('safety.md#leavers: a main without other members is not taken for a removed one', async () => {
+  await using main = await aServerInMemory({ peers: [peerOf(1)] });
+  expect(await askConfirmation(main.context)).toMatchObject({ asked: 0, isRemoved: false });
+});
+
+/** Creates main with the long lease of a planned restart. The arbiter renews it as if it was asked `agoMs` before. */
+async function aMainWithLongLease(agoMs = 0) {
+  const renewLease = () => ({ renewed: true, startedMs: main.outside.bootMs - agoMs, ttlMs: 120_000 });
+  const main = await aMain({}, { renewLease, replaceLease: () => ({ taken: false, sentence: 'Not now.' }) });
+  main.context.memory.lease = { ...LEASE, ttlMs: 120_000 };
+  return main;
+}
+
+test.each([
+  ['was given away', null],
+  ['was replaced by one that is lost', { ...LEASE, leaseId: '9', ttlMs: 120_000, lost: true }],
+  ['was replaced by a short one', { ...LEASE, leaseId: '9' }],
+])('safety.md#planned-restart: a long lease that %s during its renewal is not shortened', async (_, lease) => {
+  await using main = await aMainWithLongLease();
+  const restored = restoreLeaseLength(main.context);
+  await main.clock.runFor(5);
+  main.context.memory.lease = lease;
+  await restored;
+  expect(main.calls).toEqual(['arbiter.renewLease']);
+});
+
+test.each([
+  [8_999, 10_000],
+  [9_000, 120_000],
+])(
+  'safety.md#planned-restart: a lease is shortened only if main can still write by it: %i ms old',
+  async (agoMs, ttlMs) => {
+    await using main = await aMainWithLongLease(agoMs);
+    await restoreLeaseLength(main.context);
+    expect(main.context.memory.lease?.ttlMs).toBe(ttlMs);
+  },
+);
+
+test('safety.md#planned-restart: a main whose PostgreSQL does not run shortens its lease without the guard', async () => {
+  await using main = await aMainWithLongLease();
+  main.outside.database = { ...main.outside.database, state: 'down', refused: true };
+  await restoreLeaseLength(main.context);
+  expect([main.calls.includes('guard.keep'), main.calls.includes('arbiter.replaceLease')]).toEqual([false, true]);
 });

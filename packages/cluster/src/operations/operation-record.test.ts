@@ -1,9 +1,10 @@
 /** Tests that the work of an operation begins only after the operation is on disk, so that a restart can go on with it. */
+import { setImmediate } from 'node:timers/promises';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
-import { beginOperation, startOperation } from './operation-record.ts';
+import { beginOperation, beginPhase, requireNoOperation, startOperation } from './operation-record.ts';
 
 const input = { kind: 'switchover', actor: 'admin', reason: null, phases: ['check'] } as const;
 
@@ -40,4 +41,25 @@ test('a panel that is killed while it writes an operation has not begun it', asy
   await server.restart('panel');
   await server.clock.runFor(1_000);
   expect([server.operations.size, server.calls]).toEqual([0, ['operationFiles.save']]);
+});
+
+test('other work under the lock is not called a change of main that has ended long ago', async () => {
+  await using server = await aServerInMemory();
+  const { context } = server;
+  context.memory.operation = { ...(await beginOperation(context, input)), state: 'completed' };
+  await context.lock.run(say('a join'), async () => expect(() => requireNoOperation(context)).not.toThrow());
+});
+
+test('a write that fails while a step still runs does not end the panel', async () => {
+  await using server = await aServerInMemory();
+  const { context } = server;
+  const operation = await beginOperation(context, input);
+  const onUnhandled = vi.fn<() => void>();
+  process.on('unhandledRejection', onUnhandled);
+  onTestFinished(() => void process.off('unhandledRejection', onUnhandled));
+  Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) });
+  const { written } = beginPhase(context, operation, 'check');
+  await setImmediate();
+  await expect(written).rejects.toMatchObject({ code: 'HOST_FAULT' });
+  expect(onUnhandled).not.toHaveBeenCalled();
 });

@@ -174,7 +174,23 @@ test('safety.md#grant: with an arbiter, an admin’s word ends the wait for a ca
   const change = context.lock.run(say('a switchover'), () => new Promise<void>((end) => clock.startTimer(5_000, end)));
   expect(await claim()).toMatchObject({ kind: 'resume_main' });
   expect(outside.arbiter.main).toMatchObject({ nodeId: 1 });
+  // Nobody takes writes meanwhile, so the claim waits no longer than the change runs.
+  expect(clock.steadyMs()).toBeLessThan(5_500);
   await change;
+});
+
+test('safety.md#grant: if the change of main makes this server take writes again, an admin’s word promotes nothing more', async () => {
+  const id = 'a3f0c1de-0000-4000-8000-000000000009';
+  const asked = { operation_id: id, candidate_node_id: 2, term: 1, own_timeline: 1 };
+  const handover = { ...asked, side: 'main', state: 'granted', way: 'stop', good_until: null } as const;
+  await using main = await aWaitingMain({}, { changes: { handover } });
+  const { claim, context, clock, outside } = main;
+  outside.arbiter = arbiterWith({}, { main: null });
+  context.memory.handover.unheardId = id;
+  context.memory.operation = { id } as NonNullable<typeof context.memory.operation>;
+  const goBack = () => clock.runFor(5_000).then(() => outside.seeDatabase('writable'));
+  const [, operation] = await Promise.all([context.lock.run(say('a switchover'), goBack), claim()]);
+  expect([operation.id, main.operations.size]).toEqual([id, 0]);
 });
 
 /** Creates a main that waits. Node 2 denies that it is main. Node 2 takes no writes, and says `said` of itself. */
@@ -213,4 +229,22 @@ test('safety.md#only-main: what a server said before it fell silent does not mak
   await probePeers(main.context, main.context.ending);
   delete main.members.get(2)?.answers['peerStatus'];
   await expect(main.claim()).rejects.toMatchObject(isDenied);
+});
+
+test('safety.md#arbiter-away: an admin’s word needs no wait for an arbiter that has lost its data and is away now', async () => {
+  const away = () => Promise.reject(new Fault('ARBITER_AWAY', 'No answer.'));
+  await using main = await aWaitingMain({}, { other: { arbiter: { takeLease: away, read: away } } });
+  main.outside.arbiter = arbiterWith({}, { main: null });
+  Object.assign(main.context.memory.arbiter, { view: main.outside.arbiter, forgotMs: main.outside.bootMs });
+  await expect(main.claim()).resolves.toMatchObject({ kind: 'resume_main' });
+});
+
+test('safety.md#lease: a claim that cannot begin does not wait for an arbiter that is away, to give nothing back', async () => {
+  const away = () => Promise.reject(new Fault('ARBITER_AWAY', 'No answer.'));
+  const operationFiles = { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) };
+  await using main = await aWaitingMain({}, { other: { arbiter: { takeLease: away, read: away }, operationFiles } });
+  main.outside.arbiter = arbiterWith({});
+  main.context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 0, lost: false };
+  await expect(main.claim()).rejects.toMatchObject({ code: 'HOST_FAULT' });
+  expect(main.calls).not.toContain('arbiter.releaseLease');
 });

@@ -1,10 +1,12 @@
 /** Tests a whole promotion after the loss of main: what the server does, in which order, and what it leaves (docs/failover.md). */
 import { Fault } from '@proxpanel/contracts/fault';
+import type { Operation } from '@proxpanel/contracts/operations';
 import { say } from '@proxpanel/failover/say';
 import { expect, test } from 'vitest';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import { failOver, promoteSecondary } from './fail-over.ts';
+import { promotionSteps } from './promotion-steps.ts';
 
 const PROMOTION = { term: 2, timeline: 2, fork_lsn: '0/3000000', node_id: 2 };
 
@@ -168,4 +170,13 @@ test('safety.md#arbiter-away: no secondary takes over from a main that answers, 
   // The arbiter shows no lease. So any other main has stopped its writes.
   expect(await blockersIfMainSays({})).toEqual([]);
   expect(await blockersIfMainSays({ writes_without_lease: true })).toEqual(['main_answers']);
+});
+
+test('safety.md#replay: an admin’s promotion lets a paused replay go on before it shuts main', async () => {
+  const resumeReplay = () => undefined;
+  await using server = await afterLossOfMain({ replication: { resumeReplay } });
+  const { context, outside, clock, calls } = server;
+  outside.positions = { ...outside.positions, replay: { state: 'paused_by_hand', lowerSettings: [] } };
+  await promotionSteps.check?.(context, { kind: 'emergency_promotion' } as Operation, clock.timeout(10_000));
+  expect(calls).toContain('replication.resumeReplay');
 });

@@ -73,3 +73,12 @@ test.each([
   expect(server.calls.filter((call) => call.startsWith('announce'))).toEqual([]);
   expect(server.context.nodeFile.get().membership?.term).toBe(term);
 });
+
+test('an admin waits for the last WAL of a silent main no longer than the receiver’s time-out and a second', async () => {
+  await using secondary = await aSecondary({ askMs: 0 });
+  Object.assign(secondary.takesMs, { 'replication.positions': 0, 'replication.upstreamInRecovery': 0 });
+  secondary.disk.receives();
+  await expect(fenceMain(secondary.context)).rejects.toMatchObject({ code: 'BLOCKED' });
+  // The new term is written and taken back, in 10 ms each.
+  expect(secondary.clock.steadyMs()).toBe(11_020);
+});

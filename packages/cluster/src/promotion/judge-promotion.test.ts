@@ -76,6 +76,8 @@ test('a main whose WAL arrives is not silent, although nothing else answers', as
   lost.disk.receives();
   await lost.look();
   expect(judged(lost)[1]).toBe('Tripoli');
+  // WAL arrives only through a slot.
+  expect(judgeOwnPromotion(lost.context).warnings.map(({ code }) => code)).not.toContain('slot_inactive');
   expect(describeReplacedMain(lost.context).heard_at).toBe('2026-01-01T00:05:01Z');
 });
 
@@ -127,4 +129,16 @@ test('safety.md#two-servers-alone: an arbiter without data cannot tell a dead ma
   expect(judged(lost)[0]).not.toBe('main_silent');
   arbiter.view = arbiter.view === null ? null : { ...arbiter.view, term: null };
   expect(judged(lost)).toEqual(['main_silent', MAIN]);
+});
+
+test('safety.md#two-servers-alone: a main that this panel has not asked yet does not count as one that answers', async () => {
+  await using lost = await afterLossOfMain({ hasArbiter: false });
+  await lost.restart('panel');
+  expect(judgeOwnPromotion(lost.context).warnings.map(({ code }) => code)).not.toContain('main_answers');
+});
+
+test('a former main that somebody has promoted by hand does not count as a main that takes writes', async () => {
+  await using lost = await afterLossOfMain();
+  await panel(lost, () => ({ ...lost.outside.status, role: 'secondary' }));
+  expect(judged(lost)[0]).toBe('main_answers');
 });

@@ -141,3 +141,10 @@ test('the end of the replay is read in recovery only, and an unexpected error is
   context.replication.endOfWal = () => Promise.reject(new TypeError('A slip in the code.'));
   await expect(waitForEndOfReplay(context, never)).rejects.toThrow('A slip in the code.');
 });
+
+test('a main that has not read its position yet keeps none', async () => {
+  await using main = await aMain();
+  main.outside.seeDatabase('writable');
+  await saveOwnWalPosition(main.context);
+  expect(main.kept()).toBeNull();
+});

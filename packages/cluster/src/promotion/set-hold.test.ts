@@ -1,6 +1,8 @@
 /** Tests that a hold reaches all servers, and that an admin's word about a failover is kept (docs/safety.md#becoming-main). */
 import type { Hold } from '@proxpanel/contracts/change-of-main';
 import { expect, test } from 'vitest';
+import { changeMembership } from '../state/change-membership.ts';
+import { reasonsInLog } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { acceptHold, acknowledgeFailover, endHold, setHold } from './set-hold.ts';
 
@@ -29,6 +31,7 @@ test('a hold is on this server’s disk before the others hear of it, and one th
   expect(hold).toMatchObject({ until, actor: 'rania', reason: 'New disks.' });
   expect(told).toEqual([{ hold }, hold]);
   expect(calls.filter((call) => call.startsWith('noteHold'))).toEqual(['noteHold 2', 'noteHold 3']);
+  expect(reasonsInLog(context)).toEqual(['Nothing answers to noteHold.']);
   expect(main.events()).toMatchObject([
     { type: 'hold_set', actor: 'rania', severity: 'warning', node_id: 1, details: { until, reason: 'New disks.' } },
   ]);
@@ -88,4 +91,23 @@ test('safety.md#becoming-main: an admin who has seen the last automatic failover
   expect(main.events()).toMatchObject([
     { type: 'failover_acknowledged', actor: 'rania', node_id: 1, details: { at: last.at, term: 1 } },
   ]);
+});
+
+test('a hold that ends by itself at this moment is not ended by an admin too', async () => {
+  await using main = await aMain();
+  const { until } = await setHold(main.context, { until: main.inMs(HOUR_MS), reason: 'Work.' }, 'rania');
+  main.outside.wallMs = Date.parse(until);
+  expect(await endHold(main.context, 'omar')).toMatchObject({ actor: 'rania' });
+});
+
+test('a cluster that is disbanded while the admin’s word waits for the disk keeps nothing of it', async () => {
+  const last = { at: '2025-12-31T23:50:00.000Z', term: 1, acknowledged: false };
+  await using main = await aMain({ last_failover: last });
+  const { context, inMs } = main;
+  await Promise.allSettled([
+    changeMembership(context, (now) => ({ ...now, is_active: false })),
+    setHold(context, { until: inMs(HOUR_MS), reason: 'Work.' }, 'rania'),
+    acknowledgeFailover(context, 'rania'),
+  ]);
+  expect(context.nodeFile.get().membership).toMatchObject({ hold: null, last_failover: last });
 });

@@ -179,3 +179,8 @@ test('safety.md#limits: a backup that runs, and a receiver of WAL that is far be
   const [localBackup] = judgeSender({ ...sender, address: null, state: 'backup', behindBytes: null });
   expect(localBackup?.sentence).toMatch(/^"pg_basebackup" has been taking/);
 });
+
+test('safety.md#limits: an archiver whose last failure is no newer than its last success is behind, and does not fail', () => {
+  const archiver = { waiting: 9, oldestMs: 3_600_000, lastSuccessMs: 1_000, lastFailureMs: 1_000 };
+  expect(judgeStop({ archiver, senders: [] }).refusals).toMatchObject([{ code: 'ARCHIVER_BEHIND' }]);
+});

@@ -169,3 +169,13 @@ test('safety.md#lease: an admin’s promotion waits for a whole lease if the arb
   await taken;
   expect(((context.memory.lease?.renewedMs ?? 0) - forgotMs) / 1_000).toBeCloseTo(10, 0);
 });
+
+test.each([
+  ['a fault that no wait mends', 'HOST_FAULT', 10],
+  ['a question that the arbiter has not answered for 5 s', 'ARBITER_AWAY', 5_000],
+] as const)('an admin’s promotion does not ask again after %s', async (_, code, takesMs) => {
+  await using server = await aCandidate({}, () => Promise.reject(new Fault(code, 'Not now.')));
+  server.takesMs['arbiter.takeLease'] = takesMs;
+  await expect(takeLeaseStep(server.context, byAdmin, server.clock.timeout(60_000))).rejects.toMatchObject({ code });
+  expect(server.calls.filter((name) => name === 'arbiter.takeLease')).toHaveLength(1);
+});

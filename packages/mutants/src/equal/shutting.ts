@@ -16,4 +16,10 @@ export const EQUAL_IN_SHUTTING: readonly EqualMutant[] = [
     replacement: 'false',
     why: 'JSON.parse makes null of null.',
   },
+  {
+    file: 'postgres/shutting/promotion.ts',
+    line: 'if (saved !== null) await runOnServer(session, `rm -f ${SAVED_FILE}`);',
+    replacement: 'true',
+    why: '`rm -f` does nothing if the file is not there.',
+  },
 ];

@@ -152,3 +152,13 @@ test('safety.md#demote: a demotion that was called off before it begins ends no 
   await expect(run()).rejects.toThrow('Called off.');
   expect(server.looks).toBe(0);
 });
+
+test('safety.md#demote: clients that write have their full 10 s to end', async () => {
+  const { server, clock, run } = aMain(
+    (look) => (look < 20 ? 1 : 0),
+    () => 0,
+  );
+  Object.assign(clock, { steadyMs: () => (server.looks < 5 ? 0 : 10_000) });
+  await run();
+  expect(server.steps).toContain('kill');
+});

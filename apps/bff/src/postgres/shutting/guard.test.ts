@@ -81,7 +81,8 @@ test('safety.md#guard: a guard on a machine with another clock would fence too l
   const { guard } = aServer(statOf('S', 500), { uptimeSeconds: 94 });
   await expect(guard.keep(110_000)).rejects.toMatchObject({ code: 'HOST_FAULT' });
   // A slow answer is no other clock.
-  const slow = aServer(statOf('S', 500), { uptimeSeconds: 95.1 });
+  const slow = aServer(statOf('S', 500), { uptimeSeconds: 95 });
+  Object.assign(slow.clock, { bootSeconds: () => 100 });
   expect(await slow.guard.keep(110_000)).toBe(true);
 });
 

@@ -36,11 +36,15 @@ function aPostgres(after: () => string, stop: () => void = () => undefined) {
 const fail = (error: Error) => () => {
   throw error;
 };
+/** Each run gets its own fault: Vitest changes an error with which a test has failed. */
+const failWith = (cause: Error) => () => {
+  throw isDown(cause);
+};
 
 test.each([
   ['it runs again', () => 'second'],
-  ['nothing listens any more', fail(isDown(refused))],
-  ['it is starting again', fail(isDown(starting))],
+  ['nothing listens any more', failWith(refused)],
+  ['it is starting again', failWith(starting)],
 ])('a stop ends when %s, also if the command’s own connection ended', async (_, after) => {
   const { clock, told, options, run } = aPostgres(after, fail(isDown(new Error('Connection terminated unexpectedly'))));
   await run();
