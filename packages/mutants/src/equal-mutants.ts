@@ -4,6 +4,7 @@ import { EQUAL_IN_FAILOVER_REASONS } from './equal/failover-reasons.ts';
 import { EQUAL_IN_FAILOVER_RULES } from './equal/failover-rules.ts';
 import { EQUAL_IN_HEARTBEAT } from './equal/heartbeat.ts';
 import { EQUAL_IN_OPERATIONS } from './equal/operations.ts';
+import { EQUAL_IN_PEER } from './equal/peer.ts';
 import { EQUAL_IN_PEERS } from './equal/peers.ts';
 import { EQUAL_IN_PROMOTION } from './equal/promotion.ts';
 import { EQUAL_IN_REPLICATION } from './equal/replication.ts';
@@ -16,6 +17,7 @@ export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_FAILOVER_RULES,
   ...EQUAL_IN_HEARTBEAT,
   ...EQUAL_IN_OPERATIONS,
+  ...EQUAL_IN_PEER,
   ...EQUAL_IN_PEERS,
   ...EQUAL_IN_PROMOTION,
   ...EQUAL_IN_REPLICATION,

@@ -4,6 +4,7 @@ const CLUSTER_ROOMS = ['lease', 'promotion', 'switchover', 'replication', 'peers
 export const ROOMS: ReadonlyMap<string, string> = new Map([
   ...CLUSTER_ROOMS.map((room) => [room, `packages/cluster/src/${room}/`] as const),
   ['shutting', 'apps/bff/src/postgres/shutting/'],
+  ['peer', 'apps/bff/src/peer/'],
   ['arbiter', 'packages/arbiter/src/'],
   ['failover', 'packages/failover/src/'],
 ]);

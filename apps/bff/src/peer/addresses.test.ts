@@ -1,6 +1,7 @@
+import { Socket as UdpSocket } from 'node:dgram';
 import { createServer } from 'node:http';
 import { createServer as createTcpServer, type AddressInfo, type Server } from 'node:net';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { newSecret } from '@proxpanel/cluster/testing/node-file';
 import { createClock } from '../host/clock.ts';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
@@ -13,6 +14,7 @@ import { createPeerHttp } from './peer-http.ts';
 import { createPortProbes } from './probe-ports.ts';
 import { createSeal } from './seal.ts';
 import { listen } from './testing/test-peer-server.ts';
+import { stopTimers } from './testing/test-timers.ts';
 
 test.each([
   ['main.example', ['https://main.example', 'http://main.example']],
@@ -26,6 +28,8 @@ test.each([
   ['http://main.example', ['http://main.example']],
   ['HTTPS://Main.example:8443/', ['https://main.example:8443']],
   ['http://main.example:443', ['http://main.example:443']],
+  ['a', ['https://a', 'http://a']],
+  ['a.b.example', ['https://a.b.example', 'http://a.b.example']],
 ])('%j is dialled as %j', (address, urls) => {
   expect(candidateUrls(address)).toEqual(urls);
 });
@@ -35,6 +39,8 @@ test.each([
   ['ftp://main.example', 'must begin with http://'],
   ['http://admin:secret@main.example', 'user name'],
   ['admin@main.example', 'user name'],
+  ['@main.example', 'user name'],
+  ['10.0.0.1/?next=http://main', 'leave the path away'],
   ['main.example/panel', 'leave the path away'],
   ['http://main.example/?a=1', 'leave the path away'],
   ['main.example#x', 'leave the path away'],
@@ -206,4 +212,33 @@ test('each purpose has a key of its own, and a secret of a wrong form has none',
 test('the local address towards another server is told without its answer', async () => {
   expect(await localAddressTowards('127.0.0.1', 9)).toBe('127.0.0.1');
   expect(await localAddressTowards('nowhere.invalid', 9)).toBeNull();
+});
+
+test('an address has at most 255 characters, and a refusal repeats at most 80 of them', () => {
+  expect(candidateUrls('a'.repeat(255))).toHaveLength(2);
+  expect(() => candidateUrls('a'.repeat(256))).toThrow('must be one host');
+  const wrong = '$'.padEnd(80, 'a');
+  expect(() => candidateUrls(wrong)).toThrow(`"${wrong}" is not`);
+  expect(() => candidateUrls(`${wrong}a`)).toThrow(`"${wrong}…" is not`);
+});
+
+test('a proof is the same only for the same text and secret, and a broken key is not blamed on the sender', async () => {
+  const { prove, open } = createSeal();
+  const secret = newSecret();
+  const proofs = [prove(secret, 'a'), prove(secret, 'a'), prove(secret, 'b'), prove(newSecret(), 'a')];
+  expect(new Set(proofs).size).toBe(3);
+  await expect(open('logins', makeServerKeys(), 'no key', 'text')).rejects.not.toMatchObject({ code: 'BAD_REPLY' });
+});
+
+test('the search for the local address uses IPv6 for such a host, closes its socket, and ends after 5 s', async () => {
+  using close = vi.spyOn(UdpSocket.prototype, 'close');
+  await localAddressTowards('127.0.0.1', 9);
+  expect(close).toHaveBeenCalledOnce();
+  stopTimers();
+  const asked = Promise.withResolvers<void>();
+  using connect = vi.spyOn(UdpSocket.prototype, 'connect').mockImplementation(() => asked.resolve());
+  const address = localAddressTowards('[2001:db8::1]', 9);
+  await asked.promise;
+  vi.advanceTimersByTime(5_000);
+  expect([await address, connect.mock.contexts]).toMatchObject([null, [{ type: 'udp6' }]]);
 });

@@ -1,11 +1,16 @@
 import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
-import { createServer as createPlainServer, type AddressInfo, type Server } from 'node:net';
+import { type AddressInfo, createServer as createPlainServer, type Server } from 'node:net';
 import { createServer } from 'node:tls';
-import { expect, onTestFinished, test } from 'vitest';
+import { makePanelCertificate } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
+import { newSecret } from '@proxpanel/cluster/testing/node-file';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeCertificate } from '../http/testing/certificate.ts';
 import { createOutsideView } from './look-from-outside.ts';
+import { listenInTest } from './testing/test-peer-server.ts';
+import { stopTimers, untilNoTimer } from './testing/test-timers.ts';
 
 async function listening(server: Server): Promise<number> {
   server.listen(0, '127.0.0.1');
@@ -67,4 +72,44 @@ test('where no https is answered, there is no certificate, and nobody waits for 
   expect(await outside.certificateAt('127.0.0.1', silent, null)).toBeNull();
   expect(await outside.certificateAt('127.0.0.1', other, null)).toBeNull();
   expect(await outside.certificateAt('127.0.0.1', 1, null)).toBeNull();
+});
+
+test('a name does not count as unknown while one of its two questions has no answer, for which it waits 2.5 times as long', async () => {
+  stopTimers();
+  const failure = (code: string) => Object.assign(new Error(code), { code });
+  const slow = Promise.withResolvers<never>();
+  using _four = vi.spyOn(Resolver.prototype, 'resolve4').mockRejectedValue(failure('ENODATA'));
+  using _six = vi.spyOn(Resolver.prototype, 'resolve6').mockReturnValue(slow.promise);
+  using cancel = vi.spyOn(Resolver.prototype, 'cancel');
+  const found = createOutsideView({ timeoutMs: 1_000 }).addressesOf('panel.example');
+  vi.advanceTimersByTime(2_499);
+  slow.reject(failure('ETIMEOUT'));
+  expect(await found).toEqual({ addresses: [], fault: 'DNS does not answer.' });
+  expect([cancel.mock.calls, vi.getTimerCount()]).toEqual([[], 0]);
+});
+
+const pem = await makePanelCertificate(newSecret(), 1);
+
+test('a server with several certificates is told the name, may be slow, and the look leaves nothing open', async () => {
+  stopTimers();
+  const names: string[] = [];
+  const SNICallback = (name: string, done: (error: null) => void) => {
+    names.push(name);
+    vi.advanceTimersByTime(1_999);
+    done(null);
+  };
+  const { port } = await listenInTest(createServer({ cert: pem, key: pem, SNICallback }));
+  expect(
+    await createOutsideView({ timeoutMs: 1_000 }).certificateAt('127.0.0.1', port, 'panel.example'),
+  ).not.toBeNull();
+  expect(names).toEqual(['panel.example']);
+  await untilNoTimer();
+});
+
+test('a port that refuses the connection does not end the panel', async () => {
+  const onCrash = vi.fn<() => void>();
+  process.on('uncaughtException', onCrash);
+  onTestFinished(() => void process.off('uncaughtException', onCrash));
+  expect(await createOutsideView().certificateAt('127.0.0.1', 1, null)).toBeNull();
+  expect(onCrash).not.toHaveBeenCalled();
 });

@@ -1,12 +1,14 @@
 /** For tests: a real HTTP server that checks callers with createPeerAuth and answers signed, as the http room does. */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo, Server as TcpServer, Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import type { ClockPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { VerificationFault, type PeerAuthPort, type VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
+import { onTestFinished } from 'vitest';
 import { createPeerAuth } from '../peer-auth.ts';
 
 /** Real time, shifted by the test. */
@@ -105,9 +107,27 @@ async function reply(
   response.end(tamper ? tamper(body) : body);
 }
 
-export async function listen(server: Server): Promise<string> {
+export async function listen(server: TcpServer): Promise<string> {
   const { promise, resolve } = Promise.withResolvers<void>();
   server.listen(0, '127.0.0.1', resolve);
   await promise;
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+/** Listens until the end of this test, and then ends all connections. `next` resolves with the next connection. */
+export async function listenInTest(server: TcpServer) {
+  const sockets: Socket[] = [];
+  server.on('connection', (socket) => sockets.push(socket.on('error', () => undefined)));
+  const url = await listen(server);
+  onTestFinished(() => {
+    for (const socket of sockets) socket.destroy();
+    server.close();
+  });
+  const next = async () => ((await once(server, 'connection')) as [Socket])[0];
+  return { url, port: Number(new URL(url).port), sockets, next };
+}
+
+/** Resolves when the other side has ended this connection. */
+export function untilClosed(socket: Socket): Promise<void> {
+  return new Promise((resolve) => (socket.closed ? resolve() : socket.resume().once('close', () => resolve())));
 }
