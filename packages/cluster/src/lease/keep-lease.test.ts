@@ -170,3 +170,15 @@ test('safety.md#planned-restart: a main whose PostgreSQL does not run shortens i
   await restoreLeaseLength(main.context);
   expect([main.calls.includes('guard.keep'), main.calls.includes('arbiter.replaceLease')]).toEqual([false, true]);
 });
+
+test('safety.md#arbiter-away: an admin’s word in place of the lease ends with the next renewal', async () => {
+  await using main = await aMain({ arbiter_override: { term: 1 } });
+  const { context, clock } = main;
+  context.memory.lease = { ...LEASE, leaseId: '7' };
+  await renewLease(context);
+  expect(context.nodeFile.get().membership?.arbiter_override).toBeNull();
+  // An ordinary renewal does not wait for the disk.
+  const fromMs = clock.steadyMs();
+  await renewLease(context);
+  expect(clock.steadyMs() - fromMs).toBe(10);
+});

@@ -85,3 +85,16 @@ test('a server may ask only for itself, and only a member of the same cluster', 
   await using alone = await aServerInMemory({ node_id: 2, is_active: false });
   await expect(answerConfirmation(alone.context, question, 1)).rejects.toMatchObject({ code: 'NOT_CONFIGURED' });
 });
+
+test('safety.md#copies: main does not confirm a copy of its own disk', async () => {
+  await using main = await aServerInMemory();
+  const answer = await answerConfirmation(main.context, { node_id: 1, term: 1, promotion_ids: [] }, 1);
+  expect(answer.still_main).toBe(false);
+});
+
+test('a server of a disbanded cluster confirms nobody, and keeps nothing of the question', async () => {
+  await using server = await aServerInMemory({ node_id: 2, is_active: false });
+  const answer = answerConfirmation(server.context, { node_id: 1, term: 1, promotion_ids: [] }, 1);
+  await expect(answer).rejects.toMatchObject({ code: 'NOT_CONFIGURED' });
+  expect(server.context.memory.peerContacts.size).toBe(0);
+});

@@ -1,7 +1,7 @@
 import { usualCommands } from '@proxpanel/contracts/host-commands';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
+import { membershipOf, peerOf, reasonsInLog, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { endMembership, leaveIfCopied, readEnd, stopWaitingForStandbys } from './end-membership.ts';
@@ -162,4 +162,17 @@ test('a server that leaves does so even if its PostgreSQL is down, and otherwise
   isDown = true;
   await stopWaitingForStandbys(server.context);
   expect(told).toEqual([[]]);
+});
+
+test('a server that has never left a cluster has no end to tell', async () => {
+  await using main = await aServerInMemory();
+  main.outside.seeDatabase('writable');
+  expect(readEnd(main.context)).toBeNull();
+});
+
+test('the log says why commits may still wait for a standby of the cluster that this server has left', async () => {
+  const setSynchronousNodes = () => Promise.reject(new Fault('DATABASE_DOWN', 'It is away.'));
+  await using server = await aServerInMemory({}, { replication: { setSynchronousNodes } });
+  await stopWaitingForStandbys(server.context);
+  expect(reasonsInLog(server.context)).toEqual(['It is away.']);
 });

@@ -1,6 +1,7 @@
 /** Tests how a main that was replaced ends its writes, and whom it follows then (docs/safety.md#fence, docs/safety.md#grant). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { reasonsInLog } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { cancelPromotion, enforceFence, fenceDatabase, fenceFaultOf, fenceWithoutRecord } from './fence-database.ts';
 import { handleTerm } from './meet-term.ts';
@@ -166,4 +167,14 @@ test('safety.md#fence: while the disk hangs, a promotion that somebody had begun
   expect([outside.database.state, fencesOf(calls)]).toEqual(['recovery', 1]);
   recorded.reject(new Fault('HOST_FAULT', 'The disk has failed.'));
   await Promise.all(both);
+});
+
+test('safety.md#fence: the log has the reason of each part of a fence that has failed', async () => {
+  const failing = (name: string) => [name, () => Promise.reject(new Fault('HOST_FAULT', name))] as const;
+  const parts = ['cancelPromotion', 'clearStandbySource', 'fence'];
+  await using main = await aServerInMemory({ fence }, { replication: Object.fromEntries(parts.map(failing)) });
+  await cancelPromotion(main.context);
+  main.outside.seeDatabase('writable');
+  await enforceFence(main.context);
+  expect(reasonsInLog(main.context)).toEqual(parts);
 });

@@ -20,10 +20,11 @@ async function aLateServer(aheadMs = 0) {
   const mainsTime = (agoMs: number) => new Date(outside.wallMs + aheadMs - agoMs).toISOString();
   const promotionOf = (timeline: number, fork_lsn: string, agoMs: number) => ({
     promotion_id: `a3f0c1de-0000-4000-8000-00000000000${String(timeline)}`,
-    ...{ term: timeline, timeline, fork_lsn, node_id: timeline, at: mainsTime(agoMs) },
+    ...{ term: timeline, timeline, fork_lsn, node_id: 2, at: mainsTime(agoMs) },
   });
+  const earlier = [promotionOf(0, '0/100', 900_000), promotionOf(1, '0/1000000', 800_000)];
   const last = promotionOf(2, '0/4000000', 15_000);
-  const reign = { term: 2, timeline: 2, forks: [], promotions: [promotionOf(1, '0/1000000', 900_000), last] };
+  const reign = { term: 2, timeline: 2, forks: [], promotions: [...earlier, last] };
   const announcement: AnnounceBody = { ...reign, main: peerOf(2), promotion_id: last.promotion_id };
   const status = { ...outside.status, ...reign, node_id: 2, main_node_id: 2, write_lsn: '0/5000000' };
   return Object.assign(server, {

@@ -38,7 +38,7 @@ test('safety.md#the-other-secondaries: a call without an answer does not bring b
   member(2).askMs = 10;
   answer(2, { receive_lsn: '0/2000000' });
   await probe();
-  await lost;
+  expect(await lost).toBe(false);
   // Otherwise this server would take over without what only server 2 has.
   expect(context.memory.probes.get(2)).toMatchObject({ lastFailedAtMs: null, reply: { receive_lsn: '0/2000000' } });
 });
@@ -156,7 +156,7 @@ test('safety.md#copies: a server that another member calls a copy asks at its ow
   member(3).answers['peerStatus'] = refuse;
   Object.assign(context.own, { isDatabaseHere: () => false });
   Object.assign(context, { redis: { stopFollowing: () => Promise.resolve() } });
-  await probe();
+  expect(await probe()).toBe(false);
   expect(membership()).toBeNull();
 });
 
@@ -257,4 +257,22 @@ test('safety.md#terms: only a main itself says that it is main of this term, and
   answer(2, { role: 'main', term: 2, main_node_id: 2 });
   await probe();
   expect(membership()?.main_node_id).toBe(2);
+});
+
+test('safety.md#fresh: the position of a server that says it is no main does not count, although node.json names it', async () => {
+  const { server, context, answer, probe } = await aSecondary();
+  await using _ = server;
+  answer(1, { role: 'secondary' });
+  await probe();
+  expect(context.memory.mainsEnd).toBeNull();
+});
+
+test('a server that leaves its cluster during a probe does not call main silent, and asks no port any more', async () => {
+  const { server, context, answer, probe } = await aSecondary();
+  await using _ = server;
+  answer(1);
+  const probed = probe();
+  await context.nodeFile.update((file) => ({ ...file, membership: null }));
+  expect(await probed).toBe(true);
+  await expect(probeMainPort(context)).resolves.toBeUndefined();
 });

@@ -16,13 +16,15 @@ interface Seen {
   readonly living: string | null;
   /** The last probe of main failed. */
   readonly isSilent?: boolean;
+  /** Why nobody answers. */
+  readonly fault?: Error;
 }
 
 /** Returns how node 2, a secondary, treats a signed call of node `nodeId`: "taken", or the code of the refusal. */
 async function callAs(
   nodeId: number | null,
   startId: string | null,
-  { probed, living, isSilent = probed === null }: Seen,
+  { probed, living, isSilent = probed === null, fault = new Fault('MAIN_UNREACHABLE', 'Nobody answers.') }: Seen,
   isMember = true,
 ): Promise<string> {
   const peers = [peerOf(1), peerOf(2)];
@@ -32,10 +34,7 @@ async function callAs(
   if (probed !== undefined) {
     memory.probes.set(1, { reply, lastFailedAtMs: isSilent ? 1 : null } as unknown as ProbeMemory);
   }
-  const call = () =>
-    living === null
-      ? Promise.reject(new Fault('MAIN_UNREACHABLE', 'Nobody answers.'))
-      : Promise.resolve({ body: { start_id: living } });
+  const call = () => (living === null ? Promise.reject(fault) : Promise.resolve({ body: { start_id: living } }));
   const context = { memory, log: recordingLog(), nodeFile: temporary.file, own: { startId: 'own' }, peers: { call } };
   const caller = { nodeId, startId } as VerifiedPeer;
   const door = { verify: () => Promise.resolve(caller) } as unknown as PeerAuthPort;
@@ -82,4 +81,8 @@ test('safety.md#copies: a caller who is no member, or whom nobody can name, is l
   expect(await callAs(9, 'copied', seen)).toBe('taken');
   expect(await callAs(null, 'copied', seen)).toBe('taken');
   expect(await callAs(1, 'copied', seen, false)).toBe('taken');
+});
+
+test('safety.md#copies: a fault of the program lets no copy in', async () => {
+  expect(await callAs(1, 'copy', { probed: 'true', living: null, fault: new TypeError('A slip.') })).not.toBe('taken');
 });

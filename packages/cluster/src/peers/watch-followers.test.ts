@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import { aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
-import { recordingLog } from '../testing/node-file.ts';
+import { reasonsInLog, recordingLog } from '../testing/node-file.ts';
 import { seenByMain } from '../testing/seen-cluster.ts';
 import { helpStuckFollower, startAfterCrash } from './watch-followers.ts';
 
@@ -34,6 +34,7 @@ async function aSecondaryThatIsDown(wasShutDown: () => boolean, other: object = 
 test('a PostgreSQL that crashes again and again is started three times within ten minutes', async () => {
   await using secondary = await aSecondaryThatIsDown(() => false);
   const { context, outside, starts } = secondary;
+  outside.bootMs = 86_400_000;
   for (let look = 0; look < 5; look += 1) await startAfterCrash(context);
   expect(starts()).toBe(3);
   outside.bootMs += 600_000;
@@ -124,6 +125,7 @@ test('a start that fails is tried again, and a slip of the program is not taken 
   await startAfterCrash(secondary.context);
   await startAfterCrash(secondary.context);
   expect([looks, secondary.context.memory.startsAfterCrash]).toEqual([2, [100_000, 100_000]]);
+  expect(reasonsInLog(secondary.context)).toContain('It does not start.');
   const slip = controlOf(new TypeError('A slip.'));
   await expect(startAfterCrash({ ...secondary.context, postgresControl: slip as never })).rejects.toThrow('A slip.');
 });
@@ -195,4 +197,14 @@ test('a WAL segment that cannot be ended does not stop the heartbeat of its foll
   };
   await expect(failing(new Fault('DATABASE_DOWN', 'PostgreSQL is down.'))).resolves.toBeUndefined();
   await expect(failing(new TypeError('A slip.'))).rejects.toThrow('A slip.');
+});
+
+test('safety.md#half-a-record: the 3 s begin again for a follower whose PostgreSQL was down in between', async () => {
+  let ended = 0;
+  const { hear, pass } = aMainOfSilent(() => Promise.resolve(void (ended += 1)));
+  await hear();
+  await hear({ database_state: 'down' });
+  pass(5_000);
+  await hear();
+  expect(ended).toBe(0);
 });

@@ -3,6 +3,7 @@ import type { PeerStatusReply } from '@proxpanel/contracts/peer';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
+import { reasonsInLog } from '../testing/node-file.ts';
 import { mainsPositions } from '../testing/seen-cluster.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
@@ -171,3 +172,19 @@ test('safety.md#terms: with an arbiter too, a main that was replaced takes no wr
   expect(await handleTerm(context, newerMain)).toBe(true);
   expect(membership()?.fence).toMatchObject({ kind: 'superseded', term: 2 });
 });
+
+test('safety.md#terms: the log says why main has believed a claim without a second answer', async () => {
+  const { server, context } = await aServer();
+  await using _ = server;
+  expect(await meetClaimedTerm(context, 2, { ...newerMain, speakerIsMain: false })).toBe(true);
+  expect(reasonsInLog(context)).toContain('Nothing answers to peerStatus.');
+});
+
+test.each([1, null])(
+  'a secondary writes nothing for a word of its own term that names no other main: %s',
+  async (mainNodeId) => {
+    await using server = await aServerInMemory({ node_id: 2 });
+    await handleTerm(server.context, { ...newerMain, term: 1, mainNodeId });
+    expect(server.calls).toEqual([]);
+  },
+);

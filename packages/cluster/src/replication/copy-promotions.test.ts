@@ -39,7 +39,7 @@ test('safety.md#promotions: main’s list replaces the own one once all its rows
 });
 
 test.each([
-  ['a row is still on its way', [first], {}],
+  ['a row is still on its way', [first, own], {}],
   ['it was not compared with main', [first, second], { attached: null }],
   ['its cluster was disbanded', [first, second], { is_active: false }],
 ] satisfies [string, Promotion[], Partial<Membership>][])(
@@ -77,4 +77,11 @@ test.each([
   world.meanwhile = () => nodeFile.update((file) => withMembership(file, (now) => ({ ...now, ...changes })));
   await copyMainsPromotions(server.context);
   expect(listed()).toEqual([own]);
+});
+
+test('a server that does not follow main does not ask its database for main’s rows', async () => {
+  const { server } = await aSecondary([first, second], { attached: null });
+  await using _ = server;
+  await copyMainsPromotions(server.context);
+  expect(server.calls).toEqual([]);
 });

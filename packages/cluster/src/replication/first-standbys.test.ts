@@ -1,5 +1,6 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { chooseFirstStandbys } from './first-standbys.ts';
@@ -57,4 +58,18 @@ test('another fault than an arbiter that is away ends the step, so that it is re
   const refuse = () => Promise.reject(new Fault('HOST_FAULT', 'No room.'));
   await using main = await aMainWithoutArbiter({ names: [] }, refuse);
   await expect(chooseFirstStandbys(main.context)).rejects.toThrow('No room.');
+});
+
+test('a main that has said "async" already does not write that again while nobody can write', async () => {
+  await using main = await aMainWithoutArbiter({ names: [] });
+  await chooseFirstStandbys(main.context);
+  expect(main.calls).not.toContain('node.json');
+});
+
+test('safety.md#durability: a main without other members has no lease, and waits for nobody', async () => {
+  const durability = { state: 'sync' as const, node_ids: [2], since };
+  const synchronousState = () => expect.fail('No standby can be chosen.');
+  await using main = await aServerInMemory({ peers: [peerOf(1)], durability }, { replication: { synchronousState } });
+  main.outside.arbiter = arbiterWith({});
+  expect(await chooseFirstStandbys(main.context)).toEqual([]);
 });

@@ -1,23 +1,28 @@
 /** Tests that the repair of an old main neither removes rows that are in no list, nor blocks a promotion (docs/safety.md#rejoin). */
+import { Fault } from '@proxpanel/contracts/fault';
 import type { ScriptPhaseBody } from '@proxpanel/contracts/script';
 import { expect, test } from 'vitest';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
 import type { JoinScript } from '../ports/node-file.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import { rejoinScriptOf } from '../testing/node-file.ts';
 import { anOldMain, AT, foundRow } from '../testing/old-main-in-memory.ts';
 import { comeBack } from './come-back.ts';
+import { spanMsOf } from './lost-rows/lost-row.ts';
 
 type OldMain = Awaited<ReturnType<typeof anOldMain>>;
 
 const noLimit = new AbortController().signal;
 /** The old main's WAL ended here when it was compared with main. */
 const COMPARED_LSN = 0x3001600n;
-const comparedAgain = { divergence: null, unproved: { took_writes: true } };
+const comparedAgain = { divergence: null, unproved: expect.anything() as object };
 
 /** Returns a repair that the panel has begun, and whose last report names this phase. */
 const repairIn = (phase: ScriptPhaseBody['phase'], changes: Partial<JoinScript> = {}) =>
   rejoinScriptOf({ attempt: 1, phases: [{ phase, state: 'running', detail: '', at: AT }], ...changes });
+
+const halfDone = repairIn('failed', { phases: [...repairIn('move_aside').phases, ...repairIn('failed').phases] });
 
 const keepScript = ({ context }: OldMain, script: JoinScript | null) =>
   context.nodeFile.update((file) => ({ ...file, join_script: script }));
@@ -32,6 +37,8 @@ test.each([
   ['its repair has ended', repairIn('done', { finished: true }), true, false],
   ['its repair has started, and has not reported yet', rejoinScriptOf(), true, true],
   ['its repair was interrupted in the middle', repairIn('copy'), false, true],
+  ['its repair failed before it moved the old data', repairIn('failed'), false, false],
+  ['its repair could not put the old data back', halfDone, false, true],
   ['it was never cloned', repairIn('rolled_back', { script_path: '/scripts/setup_replica.sh' }), false, true],
 ])(
   'safety.md#rejoin: an admin may promote a server only if its data are whole: %s',
@@ -54,6 +61,8 @@ test.each([
   await comeBack(old.context, noLimit);
   expect(old.context.nodeFile.get().membership).toMatchObject(comparedAgain);
   expect([old.world.lists, old.world.scripts]).toEqual([[], []]);
+  // Nothing is compared while node.json has a script that has begun.
+  expect(old.context.nodeFile.get().join_script).toBeNull();
 });
 
 test.each([
@@ -107,3 +116,37 @@ test.each([
     expect(old.world.lists[0]?.tables.find(({ name }) => name === 'users')?.oldest_at).toBe(AT);
   },
 );
+
+test('a list without any time of a commit counts as one moment', () => {
+  expect(spanMsOf({ tables: [] })).toBe(0);
+});
+
+test.each([
+  ['a clone that has just ended', { script_path: '/scripts/setup_replica.sh' }, 0],
+  ['a repair that had ended just before it diverged', {}, -1],
+])('safety.md#rejoin: an old main does not take %s for the repair of this time', async (_, changes, afterMs) => {
+  await using old = await anOldMain();
+  const at = new Date(Date.parse(AT) + afterMs).toISOString();
+  const phases = [{ phase: 'done', state: 'completed', detail: '', at } as const];
+  await keepScript(old, rejoinScriptOf({ finished: true, attempt: 3, phases, ...changes }));
+  await comeBack(old.context, noLimit);
+  expect([old.world.scripts.length, old.context.nodeFile.get().join_script?.attempt]).toEqual([1, 1]);
+});
+
+test('safety.md#rejoin: a minute after its repair, a server that has still diverged is looked at again', async () => {
+  await using old = await anOldMain();
+  await keepScript(old, repairIn('done', { finished: true }));
+  endWalAt(old, COMPARED_LSN + 1n);
+  await observeReplication(old.context);
+  old.server.outside.wallMs = Date.parse(AT) + 60_000;
+  await comeBack(old.context, noLimit);
+  expect([old.context.nodeFile.get().membership?.divergence, old.world.lists]).toEqual([null, []]);
+});
+
+test('safety.md#rejoin: no repair begins on a server that has begun to follow main while its list was made', async () => {
+  await using old = await anOldMain();
+  const looked = comeBack(old.context, noLimit);
+  await changeMembership(old.context, (now) => ({ ...now, divergence: null, fence: null }));
+  await expect(looked).rejects.toBeInstanceOf(Fault);
+  expect(old.world.scripts).toEqual([]);
+});

@@ -253,3 +253,11 @@ test.each([
   await beginRejoin(old.context, 1);
   expect(writeScript.mock.lastCall?.[1]).toMatch(new RegExp(`^KEEP_OLD_DATA='?${keeps}'?$`, 'm'));
 });
+
+test('safety.md#rejoin: a server that was not compared with main yet is repaired only if the admin gives its rows up', async () => {
+  const unproved = { since: AT, reason: 'It was not compared.', took_writes: false };
+  await using old = await anOldMain({ divergence: null, unproved });
+  await expect(rejoinNode(old.context, { without_list: false })).rejects.toMatchObject({ code: 'CONFIRMATION_NEEDED' });
+  await rejoinNode(old.context, { without_list: true });
+  expect(old.world.scripts).toHaveLength(1);
+});

@@ -248,3 +248,12 @@ test('safety.md#replay: a main that comes back, or a PostgreSQL that is down, ha
   await finishReplay(standby.context);
   expect(standby.acts()).toEqual([]);
 });
+
+test('safety.md#replay: a PostgreSQL that comes up and takes writes is not waited for', async () => {
+  await using standby = await aStandby();
+  const { context, set } = standby;
+  Object.assign(context.postgresControl, { start: async () => set('writable', false) });
+  Object.assign(context.rows, { appendEvents: async () => undefined });
+  await mendReplay(context);
+  expect(standby.isMarked()).toBe(false);
+});

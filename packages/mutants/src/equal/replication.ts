@@ -45,4 +45,11 @@ export const EQUAL_IN_REPLICATION = [
     replacement: '/(-- )?/',
     why: 'It may match nothing, so it always matches at the beginning.',
   },
+  {
+    file: 'replication/mend-replay.ts',
+    line: "if (state === 'down' && refused) return startStandby(context);",
+    original: "state === 'down'",
+    replacement: 'true',
+    why: 'Only a database that is down refuses connections.',
+  },
 ] as const;

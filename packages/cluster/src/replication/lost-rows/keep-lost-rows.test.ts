@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { MissingRows } from '../../ports/lost-row-ports.ts';
 import { peerOf } from '../../testing/node-file.ts';
 import { anOldMain, divergence, foundRow } from '../../testing/old-main-in-memory.ts';
+import { findParting } from './find-parting.ts';
 import { keepLostRows } from './keep-lost-rows.ts';
 import { countOf } from './lost-row.ts';
 
@@ -159,4 +160,18 @@ test('nobody makes a list without a divergence, without its fork, or without mai
   await expect(keepLostRows(unknown.context, noLimit)).rejects.toThrow(/not known where the data/);
   await using alone = await anOldMain({ peers: [peerOf(2)] });
   await expect(keepLostRows(alone.context, noLimit)).rejects.toThrow(/does not know yet where the new main is/);
+});
+
+test('a part may have exactly 200 000 bytes', async () => {
+  await using old = await anOldMain();
+  const half = rowWith('x'.repeat(100_000 - JSON.stringify(rowWith('')).length));
+  old.world.found = [half, half];
+  await keepLostRows(old.context, noLimit);
+  expect(old.world.sent.map(({ rows }) => rows.length)).toEqual([2, 0]);
+});
+
+test('a server that has left its cluster differs from nobody', async () => {
+  await using old = await anOldMain();
+  await old.context.nodeFile.update((file) => ({ ...file, membership: null }));
+  expect(findParting(old.context)).toBeNull();
 });
