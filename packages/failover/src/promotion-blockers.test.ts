@@ -186,3 +186,7 @@ test('safety.md#replay: an admin reads what the promotion does about a stopped r
   // Only an admin can repair this one. That blocks the promotion.
   expect(warned({ state: 'stopped', lowerSettings, cure: 'systemctl restart postgresql' })).toEqual([]);
 });
+
+test('a database that is not in recovery is a reason against the promotion, and no warning without a code', () => {
+  expect(judgePromotion({ ...mainDead, databaseState: 'down' }).warnings).toEqual(judgePromotion(mainDead).warnings);
+});

@@ -151,3 +151,13 @@ test.each([
 ])('names %j', (names, words) => {
   expect(namesInWords(names)).toBe(words);
 });
+
+test('a placeholder without a value or without its end stays as it is', () => {
+  const text = '{a} {b} {a.';
+  const made = say(text, { a: 1 } as never);
+  expect(made).toStrictEqual({ sentence: '1 {b} {a.', said: [{ text, values: { a: 1 } }] });
+});
+
+test('only the end of a name says its unit', () => {
+  expect(say('{left_ms_count}', { left_ms_count: 7 }).sentence).toBe('7');
+});

@@ -214,3 +214,8 @@ describe('a change of main', () => {
     expect(judge(facts)).toMatchObject(expected);
   });
 });
+
+test('a secondary names itself as the server that can take over from a dead database, and not another one', () => {
+  const facts = secondaryFacts({ mainsDatabase: 'down', mainTakesWrites: false, ...copies({}) });
+  expect(judge(facts)).toMatchObject({ code: 'database_down', params: { other: 'Tripoli DC2' } });
+});

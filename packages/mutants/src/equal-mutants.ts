@@ -1,6 +1,8 @@
 import type { EqualMutant } from './equal/equal-mutant.ts';
 import { EQUAL_IN_ARBITER } from './equal/arbiter.ts';
+import { EQUAL_IN_FAILOVER_NULLS } from './equal/failover-nulls.ts';
 import { EQUAL_IN_FAILOVER_REASONS } from './equal/failover-reasons.ts';
+import { EQUAL_IN_FAILOVER_ROWS } from './equal/failover-rows.ts';
 import { EQUAL_IN_FAILOVER_RULES } from './equal/failover-rules.ts';
 import { EQUAL_IN_HEARTBEAT } from './equal/heartbeat.ts';
 import { EQUAL_IN_OPERATIONS } from './equal/operations.ts';
@@ -13,7 +15,9 @@ import { EQUAL_IN_SWITCHOVER } from './equal/switchover.ts';
 
 export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_ARBITER,
+  ...EQUAL_IN_FAILOVER_NULLS,
   ...EQUAL_IN_FAILOVER_REASONS,
+  ...EQUAL_IN_FAILOVER_ROWS,
   ...EQUAL_IN_FAILOVER_RULES,
   ...EQUAL_IN_HEARTBEAT,
   ...EQUAL_IN_OPERATIONS,
