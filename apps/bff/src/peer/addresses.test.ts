@@ -76,7 +76,7 @@ test('what is found instead of a server is said in one sentence', async () => {
     response.end();
   });
   const silent = createTcpServer(() => undefined);
-  const [nginxUrl, moverUrl, silentUrl] = await Promise.all([listen(nginx), listen(mover), listen(silent as never)]);
+  const [nginxUrl, moverUrl, silentUrl] = await Promise.all([listen(nginx), listen(mover), listen(silent)]);
   await expect(findServer(http, [nginxUrl], 30_000)).rejects.toMatchObject({
     code: 'BAD_REPLY',
     message: expect.stringContaining('not as a ProxPanel server'),
@@ -138,7 +138,7 @@ test('what answers at a port is told: PostgreSQL, Redis, something else, nothing
   const servers: Server[] = [];
   const portOf = async (server: Server) => {
     servers.push(server);
-    await listen(server as never);
+    await listen(server);
     return (server.address() as AddressInfo).port;
   };
   const host = '127.0.0.1';

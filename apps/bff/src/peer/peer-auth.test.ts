@@ -10,7 +10,7 @@ import { createPeerAuth } from './peer-auth.ts';
 const [current, next, old] = [newSecret(), newSecret(), newSecret()];
 const [HEARTBEAT, JOIN] = ['/api/cluster/heartbeat', '/api/cluster/join'];
 const NOW_MS = 1_000_000;
-const serverId = randomUUID();
+const serverId = 'a3f0c1de-0000-4000-8000-000000000003';
 
 /** Creates node 1, whose other member is node 12. */
 async function aServer(changes: Partial<Membership> = {}) {

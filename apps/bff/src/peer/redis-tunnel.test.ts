@@ -69,6 +69,7 @@ test('Redis tries again each second, and the log has each reason once', async ()
   const { url } = await aMain();
   world.certificate = null;
   await untilClosed(await call(url));
+  expect(log.lines).toHaveLength(1);
   await untilClosed(await call(url));
   world.certificate = certificate;
   const redis = await call(url);

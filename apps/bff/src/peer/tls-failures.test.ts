@@ -43,7 +43,7 @@ async function aMember() {
       () => 'fails',
     );
   };
-  const change = (changes: Partial<Membership> | null) =>
+  const change = (changes: Partial<Pick<Membership, 'next_secret' | 'settings'>> | null) =>
     file.update((now) => ({ ...now, membership: changes && now.membership && { ...now.membership, ...changes } }));
   return { url, sockets, next, main, time, tls, stop, sent, ask, change };
 }

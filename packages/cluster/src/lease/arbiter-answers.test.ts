@@ -138,3 +138,32 @@ test('safety.md#leavers: main forgets only the server that leaves, and invents n
   forgetLeaver(context, 3);
   expect(context.memory.arbiter.view?.memberNodeIds).toEqual([1, 2]);
 });
+
+/** Creates main, whose arbiter lists these members. `written` has the lists that main writes there. */
+async function aMainListing(memberNodeIds: number[], listNodes: () => unknown) {
+  const written: unknown[] = [];
+  const writeMembers = (_cluster: never, _lease: never, nodeIds: number[]) => written.push(nodeIds) > 0;
+  const main = await aServerInMemory({}, { arbiter: { writeMembers }, rows: { listNodes } });
+  main.outside.arbiter = arbiterWith({}, { memberNodeIds });
+  main.context.memory.lease = LEASE;
+  return Object.assign(main, { written, look: () => readArbiter(main.context, main.context.ending) });
+}
+
+test('safety.md#leavers: a removed server leaves the arbiter’s list also while the database does not answer', async () => {
+  await using main = await aMainListing([1, 2, 3, 4], () => Promise.reject(new Fault('DATABASE_DOWN', 'No answer.')));
+  await main.look();
+  expect(main.written).toEqual([[1, 2, 3]]);
+});
+
+test('safety.md#leavers: main writes no list that is there already, and none beside a removal that has just begun', async () => {
+  await using same = await aMainListing([1, 2], () => [{ id: 3, removed_at: '2026-01-01T00:00:00.000Z' }]);
+  await using removing = await aMainListing([1, 2], () => ((removing.context.memory.leavingNodeId = 3), []));
+  await same.look();
+  await removing.look();
+  expect([same.written, removing.written]).toEqual([[], []]);
+});
+
+test('a fault of the program is not taken for a database that does not answer', async () => {
+  await using main = await aMainListing([1], () => Promise.reject(new TypeError('A slip.')));
+  await expect(main.look()).rejects.toBeInstanceOf(TypeError);
+});

@@ -231,12 +231,12 @@ test('safety.md#only-main: what a server said before it fell silent does not mak
   await expect(main.claim()).rejects.toMatchObject(isDenied);
 });
 
-test('safety.md#arbiter-away: an admin’s word needs no wait for an arbiter that has lost its data and is away now', async () => {
+test('safety.md#lease: an admin has to wait for the end of a forgotten lease also while the arbiter is away', async () => {
   const away = () => Promise.reject(new Fault('ARBITER_AWAY', 'No answer.'));
   await using main = await aWaitingMain({}, { other: { arbiter: { takeLease: away, read: away } } });
   main.outside.arbiter = arbiterWith({}, { main: null });
   Object.assign(main.context.memory.arbiter, { view: main.outside.arbiter, forgotMs: main.outside.bootMs });
-  await expect(main.claim()).resolves.toMatchObject({ kind: 'resume_main' });
+  await expect(main.claim()).rejects.toMatchObject({ details: { reasons: [{ code: 'arbiter_forgot' }] } });
 });
 
 test('safety.md#lease: a claim that cannot begin does not wait for an arbiter that is away, to give nothing back', async () => {

@@ -134,11 +134,12 @@ test('safety.md#two-servers-alone: an arbiter without data cannot tell a dead ma
 test('safety.md#two-servers-alone: a main that this panel has not asked yet does not count as one that answers', async () => {
   await using lost = await afterLossOfMain({ hasArbiter: false });
   await lost.restart('panel');
-  expect(judgeOwnPromotion(lost.context).warnings.map(({ code }) => code)).not.toContain('main_answers');
+  expect(judged(lost)[1]).toBe(MAIN);
 });
 
 test('a former main that somebody has promoted by hand does not count as a main that takes writes', async () => {
-  await using lost = await afterLossOfMain();
+  const unproved = { since: '2026-01-01T00:00:00.000Z', reason: 'It took writes.', took_writes: true };
+  await using lost = await afterLossOfMain({ changes: { unproved } });
   await panel(lost, () => ({ ...lost.outside.status, role: 'secondary' }));
-  expect(judged(lost)[0]).toBe('main_answers');
+  expect(judgeOwnPromotion(lost.context).blockers).toEqual([]);
 });

@@ -22,7 +22,9 @@ const comparedAgain = { divergence: null, unproved: expect.anything() as object 
 const repairIn = (phase: ScriptPhaseBody['phase'], changes: Partial<JoinScript> = {}) =>
   rejoinScriptOf({ attempt: 1, phases: [{ phase, state: 'running', detail: '', at: AT }], ...changes });
 
-const halfDone = repairIn('failed', { phases: [...repairIn('move_aside').phases, ...repairIn('failed').phases] });
+/** Returns a repair that has stopped PostgreSQL, and has reported these phases after that. */
+const repairAfterStop = (...phases: ScriptPhaseBody['phase'][]) =>
+  repairIn('stop', { phases: (['stop', ...phases] as const).flatMap((phase) => repairIn(phase).phases) });
 
 const keepScript = ({ context }: OldMain, script: JoinScript | null) =>
   context.nodeFile.update((file) => ({ ...file, join_script: script }));
@@ -33,12 +35,13 @@ function endWalAt({ server: { outside } }: OldMain, replayLsn: bigint): void {
 
 test.each([
   ['nobody has started its repair', rejoinScriptOf(), false, false],
-  ['its repair has put the old data back', repairIn('rolled_back'), false, false],
+  ['its repair has put the old data back', repairAfterStop('move_aside', 'rolled_back'), false, false],
   ['its repair has ended', repairIn('done', { finished: true }), true, false],
   ['its repair has started, and has not reported yet', rejoinScriptOf(), true, true],
-  ['its repair was interrupted in the middle', repairIn('copy'), false, true],
+  ['its repair was interrupted before it stopped PostgreSQL', repairIn('source'), false, false],
+  ['its repair was interrupted in the middle', repairAfterStop('copy'), false, true],
   ['its repair failed before it moved the old data', repairIn('failed'), false, false],
-  ['its repair could not put the old data back', halfDone, false, true],
+  ['its repair could not put the old data back', repairAfterStop('move_aside', 'failed'), false, true],
   ['it was never cloned', repairIn('rolled_back', { script_path: '/scripts/setup_replica.sh' }), false, true],
 ])(
   'safety.md#rejoin: an admin may promote a server only if its data are whole: %s',
@@ -79,7 +82,7 @@ test.each([
 });
 
 test.each([
-  ['its repair still runs', repairIn('copy'), false],
+  ['its repair still runs', repairAfterStop('copy'), false],
   ['its repair has just ended', repairIn('done', { finished: true }), false],
   ['it receives WAL from main', repairIn('rolled_back'), true],
 ])('safety.md#rejoin: main’s WAL does not count as its own writes while %s', async (_, script, receives) => {

@@ -2,7 +2,8 @@
 import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
-import { changeHandover } from '../state/handover.ts';
+import type { Handover } from '../ports/handover-schema.ts';
+import { beginHandover, requireHandover } from '../state/handover.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
 import { candidateRun } from './switchover-candidate.ts';
@@ -145,7 +146,8 @@ test.each([
 test('safety.md#grant: a candidate that has only asked for the grant is not promoted', async () => {
   const { server, promote } = await aCandidate(10);
   await using _ = server;
-  await changeHandover(server.context, 'candidate', operation.id, (now) => ({ handover: { ...now, state: 'asked' } }));
+  const asked = { ...requireHandover(server.context, 'candidate', operation.id), state: 'asked' } as Handover;
+  await beginHandover(server.context, asked);
   await expect(promote()).rejects.toMatchObject({ code: 'GRANT_REFUSED' });
   expect(server.calls).not.toContain('replication.promote');
 });

@@ -66,7 +66,7 @@ test.each([
 });
 
 const namesOf = ({ checks }: Awaited<ReturnType<typeof rehearseSwitchover>>) =>
-  checks.map(({ name, ok, warning }) => `${name}: ${ok ? (warning ? 'warning' : 'fine') : 'refused'}`);
+  checks.map(({ name, ok, warning }) => `${name}: ${ok ? 'fine' : 'refused'}${warning ? ', with a warning' : ''}`);
 
 test('a rehearsal says of each check whether it is fine, and its event how long it took', async () => {
   await using two = await twoServersInMemory();
@@ -90,8 +90,8 @@ test('a rehearsal tells every warning and every refusal', async () => {
   Object.assign(main.members.get(2)?.answers ?? {}, { prepare });
   const reply = await rehearseSwitchover(main.context, 'rania');
   expect(reply.ok).toBe(false);
-  const refused = ['settings: refused', 'settings: warning', 'candidate: refused', 'candidate: refused'];
-  expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'lag: warning', ...refused]);
+  const refused = ['settings: refused', 'settings: fine, with a warning', 'candidate: refused', 'candidate: refused'];
+  expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'lag: fine, with a warning', ...refused]);
   expect(two.copied.events).toMatchObject([{ severity: 'warning', details: { ok: false, gap_ms: 130 } }]);
 });
 

@@ -1,5 +1,5 @@
 /** Tests main's half of a planned change: after a grant nothing is taken back, and before it everything is (docs/safety.md#grant). */
-import { Fault } from '@proxpanel/contracts/fault';
+import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { Operation } from '@proxpanel/contracts/operations';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
@@ -141,10 +141,10 @@ test('main stops its wait for the candidate at the moment when this one says tha
   await using shut = await aShutMain();
   const { context, clock, outside } = shut.main;
   const fromMs = outside.bootMs;
-  const ended = expect(shut.run('await_grant')).rejects.toThrow('The candidate gave it up.');
+  const ended = shut.run('await_grant')?.catch(messageOf);
   await clock.runFor(100);
   expect(await answerDiscard(context, { operation_id: id }, 2)).toMatchObject({ discarded: true, promoted: false });
-  await ended;
+  expect(await ended).toBe('The candidate gave it up.');
   expect(outside.bootMs - fromMs).toBeLessThan(200);
 });
 

@@ -179,6 +179,7 @@ export const EQUAL_IN_FAILOVER_ROWS: readonly EqualMutant[] = [
   },
   {
     file: 'failover/src/say.ts',
+    // eslint-disable-next-line no-template-curly-in-string -- This is a line of the program.
     line: 'if (seconds < 10) return `${String(Math.floor(seconds * 10) / 10)} s`;',
     replacement: 'seconds <= 10',
     why: 'Both forms write exactly 10 s in the same way.',

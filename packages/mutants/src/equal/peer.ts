@@ -189,4 +189,30 @@ export const EQUAL_IN_PEER: readonly EqualMutant[] = [
     replacement: ';',
     why: 'Port 0 comes last, and returns or throws. The line is there for the compiler.',
   },
+  {
+    file: 'peer/look-from-outside.ts',
+    line: 'const socket = connect({ host, port, rejectUnauthorized: false, ...(name === null ? {} : { servername: name }) });',
+    original: 'name === null',
+    replacement: 'false',
+    why: 'For Node.js, a name that is null is the same as none.',
+  },
+  {
+    file: 'peer/redis-tunnel.ts',
+    line: 'note();',
+    replacement: ';',
+    why: 'While a connection is open, Redis is not silent, and its end notes the time again.',
+  },
+  {
+    file: 'peer/redis-tunnel.ts',
+    line: "redis.on('error', () => redis.destroy());",
+    replacement: '() => undefined',
+    why: 'Node.js destroys a socket itself before it reports an error. The listener only has to be there.',
+  },
+  {
+    file: 'peer/slow-down.ts',
+    line: "return address.kind() === 'ipv4' ? address.toString() : address.toByteArray().slice(0, 8).join('.');",
+    original: "address.kind() === 'ipv4'",
+    replacement: 'false',
+    why: 'An IPv4 address has four bytes, which are written in the same way.',
+  },
 ];

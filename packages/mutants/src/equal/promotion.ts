@@ -24,6 +24,7 @@ export const EQUAL_IN_PROMOTION: readonly EqualMutant[] = [
   },
   {
     file: 'promotion/claim-main.ts',
+    // eslint-disable-next-line no-template-curly-in-string -- This is a line of the program.
     line: 'if (operation !== null && giveUpWaiting(context, `${actor} says that this is the only main.`)) {',
     original: 'operation !== null',
     replacement: 'true',

@@ -18,6 +18,7 @@ export const EQUAL_IN_SHUTTING: readonly EqualMutant[] = [
   },
   {
     file: 'postgres/shutting/promotion.ts',
+    // eslint-disable-next-line no-template-curly-in-string -- This is a line of the program.
     line: 'if (saved !== null) await runOnServer(session, `rm -f ${SAVED_FILE}`);',
     replacement: 'true',
     why: '`rm -f` does nothing if the file is not there.',

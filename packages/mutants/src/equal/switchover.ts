@@ -126,4 +126,17 @@ export const EQUAL_IN_SWITCHOVER: readonly EqualMutant[] = [
     replacement: 'false',
     why: 'In a comparison null counts as 0, and the boot clock is above 0.',
   },
+  {
+    file: 'switchover/await-new-main.ts',
+    line: 'if (discardedTerm === null && view.term > membership.term) {',
+    original: 'view.term > membership.term',
+    replacement: 'true',
+    why: 'On main, `handleTerm` does nothing with a term that is not higher.',
+  },
+  {
+    file: 'switchover/await-new-main.ts',
+    line: 'if (discardedTerm === null && view.term > membership.term) {',
+    replacement: 'view.term >= membership.term',
+    why: 'On main, `handleTerm` does nothing with a term that is not higher.',
+  },
 ];
