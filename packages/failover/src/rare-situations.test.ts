@@ -94,3 +94,7 @@ test.each<[string, Changes, boolean]>([
   const decision = asMain({ ...sync, peer: { walFlows: false }, arbiter: recorded, ...changes });
   expect(kinds(decision).includes('restore_durability')).toBe(corrects);
 });
+
+test('safety.md#durability: main corrects the standbys of its PostgreSQL, although the record names the right one', () => {
+  expect(kinds(asMain({ ...sync, arbiter: recorded, database: waitsFor(3) }))).toContain('restore_durability');
+});

@@ -5,6 +5,7 @@ import { EQUAL_IN_FAILOVER_REASONS } from './equal/failover-reasons.ts';
 import { EQUAL_IN_FAILOVER_ROWS } from './equal/failover-rows.ts';
 import { EQUAL_IN_FAILOVER_RULES } from './equal/failover-rules.ts';
 import { EQUAL_IN_HEARTBEAT } from './equal/heartbeat.ts';
+import { EQUAL_IN_LEASE } from './equal/lease.ts';
 import { EQUAL_IN_OPERATIONS } from './equal/operations.ts';
 import { EQUAL_IN_PEER } from './equal/peer.ts';
 import { EQUAL_IN_PEERS } from './equal/peers.ts';
@@ -20,6 +21,7 @@ export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_FAILOVER_ROWS,
   ...EQUAL_IN_FAILOVER_RULES,
   ...EQUAL_IN_HEARTBEAT,
+  ...EQUAL_IN_LEASE,
   ...EQUAL_IN_OPERATIONS,
   ...EQUAL_IN_PEER,
   ...EQUAL_IN_PEERS,

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { probeRegularly } from './probe-peers.ts';
 
@@ -15,4 +15,12 @@ test('safety.md#terms: a round of probes ends although an answer waits for a dis
   const beganMs = outside.bootMs;
   await probeRegularly(context, context.ending);
   expect([writes, outside.bootMs - beganMs]).toEqual([1, 3_100]);
+});
+
+test('a round of probes that ends in time leaves no timer, which would delay the end of the panel', async () => {
+  await using main = await aServerInMemory({ is_active: false });
+  const stopTimer = vi.fn<() => void>();
+  Object.assign(main.clock, { startTimer: () => stopTimer });
+  await probeRegularly(main.context, main.context.ending);
+  expect(stopTimer).toHaveBeenCalledOnce();
 });

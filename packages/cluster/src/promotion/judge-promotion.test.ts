@@ -143,3 +143,18 @@ test('a former main that somebody has promoted by hand does not count as a main 
   await panel(lost, () => ({ ...lost.outside.status, role: 'secondary' }));
   expect(judgeOwnPromotion(lost.context).blockers).toEqual([]);
 });
+
+test('the forecast counts what only another secondary has received, although main never told of it', async () => {
+  await using lost = await afterLossOfMain();
+  const reply = lost.context.memory.probes.get(3)?.reply;
+  Object.assign(lost.members.get(3)?.answers ?? {}, { peerStatus: () => ({ ...reply, receive_lsn: '0/3000100' }) });
+  await lost.look();
+  expect(judgeOwnPromotion(lost.context).forecast).toMatchObject({ lossBytes: 0x100 });
+});
+
+test('the answer of a PostgreSQL that only reads does not say until when main took writes', async () => {
+  await using lost = await afterLossOfMain({ hasArbiter: false });
+  await port(lost, answers);
+  lost.context.memory.upstreamInRecovery = true;
+  expect(describeReplacedMain(lost.context).heard_at).toBe('2026-01-01T00:00:00Z');
+});

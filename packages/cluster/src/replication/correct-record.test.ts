@@ -24,3 +24,9 @@ test.each([
   await restoreDurability(context, 46);
   expect(written).toEqual(states);
 });
+
+test('without a standby and without such a record, main asks nobody', async () => {
+  await using main = await aServerInMemory({ settings: { ...defaultClusterSettings, durability: 'sync' } });
+  await restoreDurability(main.context, 46);
+  expect(main.calls).toEqual([]);
+});

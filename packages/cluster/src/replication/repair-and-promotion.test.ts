@@ -16,7 +16,8 @@ type OldMain = Awaited<ReturnType<typeof anOldMain>>;
 const noLimit = new AbortController().signal;
 /** The old main's WAL ended here when it was compared with main. */
 const COMPARED_LSN = 0x3001600n;
-const comparedAgain = { divergence: null, unproved: expect.anything() as object };
+/** Only the comparison can say whether it took writes. */
+const comparedAgain = { divergence: null, unproved: { took_writes: false } };
 
 /** Returns a repair that the panel has begun, and whose last report names this phase. */
 const repairIn = (phase: ScriptPhaseBody['phase'], changes: Partial<JoinScript> = {}) =>

@@ -261,3 +261,12 @@ test('safety.md#rejoin: a server that was not compared with main yet is repaired
   await rejoinNode(old.context, { without_list: true });
   expect(old.world.scripts).toHaveLength(1);
 });
+
+test.each([
+  ['has nothing of its own', { divergence: null }],
+  ['has its list, and a doubt too', { unproved: { since: AT, reason: 'It was not compared.', took_writes: false } }],
+])('safety.md#rejoin: an admin need not give up any rows of a server that %s', async (_, changes) => {
+  await using old = await anOldMain(changes);
+  await rejoinNode(old.context, { without_list: false });
+  expect(old.world.scripts).toHaveLength(1);
+});

@@ -52,4 +52,18 @@ export const EQUAL_IN_REPLICATION = [
     replacement: 'true',
     why: 'Only a database that is down refuses connections.',
   },
+  {
+    file: 'replication/lost-rows/find-parting.ts',
+    line: 'if (membership === null || fork === null) return null;',
+    original: 'membership === null',
+    replacement: 'false',
+    why: 'Without a membership, there is no fork either.',
+  },
+  {
+    file: 'replication/lost-rows/add-lost-row.ts',
+    line: "if (row.old !== null && row.act === 'created') return create(work, row.old, withNewKey);",
+    original: 'row.old !== null',
+    replacement: 'true',
+    why: 'A row that was created always has its values. The condition is there for the compiler.',
+  },
 ] as const;

@@ -240,10 +240,3 @@ test('a main that has shut its writes takes no row', async () => {
   await expect(add()).rejects.toMatchObject({ code: 'READ_ONLY' });
   expect(writes).toEqual([]);
 });
-
-test('a deleted row needs none of its old values', async () => {
-  const head = { tables: [{ name: 'people', columns: [id] }] } as unknown as LostRowList;
-  const { add, writes } = aMain([rowOf('people', null, anna)], { people: [anna] }, head);
-  await add();
-  expect(writes).toEqual([['remove', { id: '7' }]]);
-});

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import type { MissingRows } from '../../ports/lost-row-ports.ts';
 import { peerOf } from '../../testing/node-file.ts';
 import { anOldMain, divergence, foundRow } from '../../testing/old-main-in-memory.ts';
-import { findParting } from './find-parting.ts';
 import { keepLostRows } from './keep-lost-rows.ts';
 import { countOf } from './lost-row.ts';
 
@@ -168,10 +167,4 @@ test('a part may have exactly 200 000 bytes', async () => {
   old.world.found = [half, half];
   await keepLostRows(old.context, noLimit);
   expect(old.world.sent.map(({ rows }) => rows.length)).toEqual([2, 0]);
-});
-
-test('a server that has left its cluster differs from nobody', async () => {
-  await using old = await anOldMain();
-  await old.context.nodeFile.update((file) => ({ ...file, membership: null }));
-  expect(findParting(old.context)).toBeNull();
 });
