@@ -243,3 +243,7 @@ test('safety.md#lease: without a lease and without all promises main has no time
   expect(deadline({ peer: promised })).toBe(NOW_MS + 8_500);
   expect(deadline({ arbiter: null, peer: promised })).toBeNull();
 });
+
+test('a lease that ended before the last secondary left does not shut the only server', () => {
+  expect(kinds(asMain({ peers: [], self: { lease: leaseOf(20_000, true) } }))).toEqual(['drop_standby_signal']);
+});

@@ -130,7 +130,8 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
   },
   {
     rule: 22,
-    when: (view) => view.arbiter !== null && view.self.lease?.lost === true && takesWrites(view) && !mayWrite(view),
+    // A main without other members needs no lease. It may still remember one that ended before the last member left.
+    when: (view) => view.self.lease?.lost === true && takesWrites(view) && hasOthers(view) && !mayWrite(view),
     actions: () => [{ kind: 'fence', cause: 'lease', why: leaseLost }],
     sentence: () => leaseLost,
   },

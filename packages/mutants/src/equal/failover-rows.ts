@@ -66,13 +66,6 @@ export const EQUAL_IN_FAILOVER_ROWS: readonly EqualMutant[] = [
   },
   {
     file: 'failover/src/main-transitions.ts',
-    line: 'when: (view) => view.arbiter !== null && view.self.lease?.lost === true && takesWrites(view) && !mayWrite(view),',
-    original: 'view.arbiter !== null',
-    replacement: 'true',
-    why: 'Without an arbiter `mayWrite` is true, so this row is false anyway.',
-  },
-  {
-    file: 'failover/src/main-transitions.ts',
     line: "self.handover?.side === 'main' && self.handover.state === 'granted' && database.state !== 'writable';",
     original: "database.state !== 'writable'",
     replacement: 'true',
