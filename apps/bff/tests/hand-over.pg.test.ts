@@ -7,10 +7,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/judge';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { findPostmaster } from '@proxpanel/testbed/postmaster';
+import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli, paste } from './support/command-line.ts';
 import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf } from './support/promotions.ts';
+import { runScript } from './support/scripts.ts';
 import { makePair, panelOf, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
@@ -20,6 +22,26 @@ beforeAll(async () => {
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
+
+/** A PostgreSQL that is killed under writes may have WAL that it has not sent yet. Without an arbiter, an admin repairs it. */
+async function repairIfDiverged(oldMain: TestServer, newMain: TestServer): Promise<void> {
+  const panel = panelOf(pair, oldMain);
+  const { divergence } = await waitFor(
+    async () => ({
+      divergence: (await readStatus(panel)).divergence,
+      senders: await newMain.postgres.query("SELECT 1 FROM pg_stat_replication WHERE state = 'streaming'"),
+    }),
+    {
+      describe: 'the old main to stream, or to say that it has diverged',
+      deadlineMs: 60_000,
+      until: (now) => now.divergence !== null || now.senders.length > 0,
+    },
+  );
+  if (divergence === null) return;
+  const script = await panel.expectOk(panel.post<{ script_path: string }>('/api/cluster/rejoin', {}));
+  const end = await runScript(oldMain, script.script_path);
+  expect(end.exitCode, end.output).toBe(0);
+}
 
 test('a slow restart by the command of the page leaves main main, and gives it no variable of root', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
@@ -87,6 +109,7 @@ test('safety.md#database-down: main writes the grant and hands over, and comes b
   expect(await eventTypesOf(before.secondary)).toContain('failover_completed');
   await before.main.postgres.start();
   expect(await before.main.postgres.isInRecovery()).toBe(true);
+  await repairIfDiverged(before.main, before.secondary);
 });
 
 test('while the failover blocks the next one, `status` does not end with 0, and the doctor warns', async () => {
