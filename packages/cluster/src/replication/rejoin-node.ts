@@ -100,10 +100,10 @@ async function requireKeptRows(context: ReplicationContext): Promise<void> {
   const signal = AbortSignal.any([context.ending, context.clock.timeout(LIST_LIMIT_MS)]);
   try {
     // The attempt goes on if the admin does not wait any longer.
-    const list = await untilAborted(signal, keepLostRows(context, context.ending));
+    await untilAborted(signal, keepLostRows(context, context.ending));
     const { unproved = null } = context.nodeFile.get().membership ?? {};
-    // It may have rows of its own, and was not compared with main yet.
-    if (list === null && unproved !== null) throw new Fault('NOT_AVAILABLE', reasonOf(unproved));
+    // It may have rows of its own, and was not compared with main yet. A list from before this doubt may lack them.
+    if (unproved !== null) throw new Fault('NOT_AVAILABLE', reasonOf(unproved));
   } catch (error) {
     if (!(error instanceof Fault) && !signal.aborted) throw error;
     const sentence = say('The rows that only this server has could not be kept in a list: {fault}', {

@@ -5,6 +5,8 @@ import { expect, test, vi } from 'vitest';
 import { peerOf, rejoinScriptOf } from '../testing/node-file.ts';
 import { anOldMain, AT, divergence, foundRow, promotion, supersededFence } from '../testing/old-main-in-memory.ts';
 import { withMembership } from '../state/membership.ts';
+import { changeMembership } from '../state/change-membership.ts';
+import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
 import { beginRejoin, completeRejoin, completeRejoinWhenStreaming, judgeRejoin, rejoinNode } from './rejoin-node.ts';
 
 type OldMain = Awaited<ReturnType<typeof anOldMain>>;
@@ -262,11 +264,18 @@ test('safety.md#rejoin: a server that was not compared with main yet is repaired
   expect(old.world.scripts).toHaveLength(1);
 });
 
-test.each([
-  ['has nothing of its own', { divergence: null }],
-  ['has its list, and a doubt too', { unproved: { since: AT, reason: 'It was not compared.', took_writes: false } }],
-])('safety.md#rejoin: an admin need not give up any rows of a server that %s', async (_, changes) => {
-  await using old = await anOldMain(changes);
+test('safety.md#rejoin: a list does not count if the server has written more while it was made', async () => {
+  await using old = await anOldMain();
+  const { context } = old;
+  const list = await keepLostRows(context, context.ending);
+  const unproved = { since: AT, reason: 'It has written more.', took_writes: false };
+  await changeMembership(context, (now) => ({ ...now, divergence: null, unproved }));
+  context.memory.keepingRows = Promise.resolve(list);
+  await expect(rejoinNode(context, { without_list: false })).rejects.toMatchObject({ code: 'CONFIRMATION_NEEDED' });
+});
+
+test('safety.md#rejoin: an admin need not give up any rows of a server that has nothing of its own', async () => {
+  await using old = await anOldMain({ divergence: null });
   await rejoinNode(old.context, { without_list: false });
   expect(old.world.scripts).toHaveLength(1);
 });
