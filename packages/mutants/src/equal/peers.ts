@@ -25,6 +25,13 @@ export const EQUAL_IN_PEERS: readonly EqualMutant[] = [
   },
   {
     file: 'peers/end-membership.ts',
+    line: "if (ended === null || database.view().state !== 'writable') return ended;",
+    original: 'ended === null',
+    replacement: 'false',
+    why: 'Null is read as an empty sentence. It has no command, so the next check returns it too.',
+  },
+  {
+    file: 'peers/end-membership.ts',
     line: 'if (membership === null || self === null) return false;',
     original: 'membership === null',
     replacement: 'false',
