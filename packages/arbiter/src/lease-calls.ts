@@ -98,6 +98,13 @@ export const isAtRevision = (key: string, modRevision: number) => ({
   result: 'EQUAL',
   mod_revision: String(modRevision),
 });
+/** Part of a transaction: true if nobody has written the key after this revision of etcd. */
+export const isUnchangedSince = (key: string, revision: number) => ({
+  key,
+  target: 'MOD',
+  result: 'LESS',
+  mod_revision: String(revision + 1),
+});
 export const hasValue = (key: string, value: string) => ({ key, target: 'VALUE', result: 'EQUAL', value });
 export const exists = (key: string) => ({ key, target: 'VERSION', result: 'GREATER', version: '0' });
 /** Part of a transaction: true if the key belongs to this lease. A key that does not exist belongs to no lease. */

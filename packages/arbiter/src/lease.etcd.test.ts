@@ -6,6 +6,7 @@ import type { Arbiter } from './arbiter.ts';
 import { createCompaction } from './compact-history.ts';
 import { decidedOn, takeLeaseFromView } from './take-lease.ts';
 import { readCluster } from './lease-calls.ts';
+import { writeEnd, writeMembers } from './write-under-lease.ts';
 import {
   arbiterOn,
   CLUSTER_ID,
@@ -64,6 +65,25 @@ test('a lease that is renewed stays, one that is not ends, and then another serv
   await waitFor(() => arbiter.read(CLUSTER_ID), { describe: 'the expiry', until: ({ main }) => main === null });
   expect(await arbiter.renewLease(CLUSTER_ID, first.leaseId)).toMatchObject({ renewed: false });
   expect(await take(arbiter, 2)).toMatchObject({ term: first.term + 1 });
+});
+
+test('safety.md#position: a position or a list of members that arrives late does not replace a newer one', async () => {
+  const { leaseId } = await take(arbiter, 1);
+  const end: EndRecord = {
+    ...{ nodeId: 1, timeline: 3, lsn: 1n, lsnAgeMs: 0, databaseState: 'writable', renewal: 7, acknowledged: [] },
+  };
+  const overtakenBy = (newer: () => Promise<boolean>): typeof tools => {
+    const call: typeof tools.client.call = async (path, ...rest) => {
+      if (path === '/v3/kv/txn') await newer();
+      return tools.client.call(path, ...rest);
+    };
+    return { ...tools, client: { ...tools.client, call } };
+  };
+  const newerEnd = () => arbiter.writeEnd(CLUSTER_ID, leaseId, { ...end, renewal: 8 });
+  await writeEnd(overtakenBy(newerEnd), CLUSTER_ID, leaseId, end);
+  const newerList = () => arbiter.writeMembers(CLUSTER_ID, leaseId, [1, 2]);
+  await writeMembers(overtakenBy(newerList), CLUSTER_ID, leaseId, [1, 2, 3]);
+  expect(await arbiter.read(CLUSTER_ID)).toMatchObject({ end: { renewal: 8 }, memberNodeIds: [1, 2] });
 });
 
 test('safety.md#position: what main wrote of its WAL outlives its lease, and goes with the cluster', async () => {

@@ -57,3 +57,39 @@ test('a position that cannot be read does not stop the lease', async () => {
   expect(await read()).toMatchObject({ end: null, main: { nodeId: 1 } });
   expect(keysOf(ID).end).toBe(Buffer.from(`/proxpanel/${ID}/lsn`).toString('base64'));
 });
+
+/** Creates an arbiter in which `overtake` runs before the next transaction arrives. */
+async function aSlowArbiter(overtake: (arbiter: ReturnType<typeof anArbiter>, leaseId: string) => Promise<unknown>) {
+  const arbiter = anArbiter();
+  const { leaseId } = await arbiter.take(1);
+  const { etcd } = arbiter;
+  const { before } = etcd;
+  etcd.before = async (path) => {
+    if (path !== '/v3/kv/txn') return;
+    etcd.before = before;
+    await overtake(arbiter, leaseId);
+  };
+  return { ...arbiter, leaseId };
+}
+
+test('safety.md#position: a position that arrives late does not replace a newer one', async () => {
+  const { tools, leaseId, read } = await aSlowArbiter((it, id) => writeEnd(it.tools, ID, id, { ...end, renewal: 8 }));
+  expect(await writeEnd(tools, ID, leaseId, end)).toBeNull();
+  expect((await read()).end?.renewal).toBe(8);
+  await writeEnd(tools, ID, leaseId, { ...end, renewal: 9 });
+  expect((await read()).end?.renewal).toBe(9);
+});
+
+test('safety.md#leavers: a list of members that arrives late does not list a removed server again', async () => {
+  const { tools, leaseId, read } = await aSlowArbiter((it, id) => writeMembers(it.tools, ID, id, [1, 2]));
+  expect(await writeMembers(tools, ID, leaseId, [1, 2, 3])).toBe(false);
+  expect((await read()).memberNodeIds).toEqual([1, 2]);
+});
+
+test('a list of members whose answer was lost counts as written, but only for the holder of the lease', async () => {
+  const { take, tools, loseAnswer } = anArbiter();
+  const { leaseId } = await take(1);
+  loseAnswer('/v3/kv/txn');
+  expect(await writeMembers(tools, ID, leaseId, [10, 3, 1])).toBe(true);
+  expect(await writeMembers(tools, ID, 'of another', [10, 3, 1])).toBe(false);
+});

@@ -1,11 +1,19 @@
 /**
  * Operations that only the holder of the lease may do. Each write is a transaction. It succeeds only if this server still
- * has the lease.
+ * has the lease. A request may still reach etcd after its time limit, so no write replaces a newer one (docs/safety.md#position).
  */
 import type { DurabilityRecord, EndRecord, LeaseResult, RenewResult } from '@proxpanel/cluster/ports/arbiter-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { encodeDurability, encodeEnd, encodeMain, keysOf } from './keys.ts';
-import { isAtRevision, isUnderLease, renewEtcdLease, readCluster, put, transact } from './lease-calls.ts';
+import {
+  isAtRevision,
+  isUnchangedSince,
+  isUnderLease,
+  renewEtcdLease,
+  readCluster,
+  put,
+  transact,
+} from './lease-calls.ts';
 import { putMainUnderNewLease, type LeaseTools } from './take-lease.ts';
 
 const LOST_SENTENCE = 'The arbiter no longer has this server as the holder of the lease.';
@@ -51,7 +59,7 @@ export async function replaceLease(
   return result;
 }
 
-/** Writes the list of members. Returns false if this server no longer has the lease. */
+/** Writes the list of members. Returns false if this server no longer has the lease, or if another list was written meanwhile. */
 export async function writeMembers(
   tools: LeaseTools,
   clusterId: string,
@@ -59,18 +67,26 @@ export async function writeMembers(
   nodeIds: readonly number[],
 ): Promise<boolean> {
   const keys = keysOf(clusterId);
-  const { memberNodeIds } = await readCluster(tools.client, clusterId);
+  const { memberNodeIds, revision } = await readCluster(tools.client, clusterId);
   // One transaction may not delete and write the same key. So delete only the keys that are not written again.
   const gone = memberNodeIds.filter((nodeId) => !nodeIds.includes(nodeId));
+  const wanted = [...new Set(nodeIds)].sort((left, right) => left - right);
   const result = await transact(tools.client, {
     clusterId,
-    compare: [isUnderLease(keys.main, leaseId)],
+    // A deleted key has no revision. But main is in each list, so each newer list has written main's key.
+    compare: [
+      isUnderLease(keys.main, leaseId),
+      ...wanted.map((nodeId) => isUnchangedSince(keys.member(nodeId), revision)),
+    ],
     success: [
       ...gone.map((nodeId) => ({ request_delete_range: { key: keys.member(nodeId) } })),
-      ...[...new Set(nodeIds)].map((nodeId) => put(keys.member(nodeId), '')),
+      ...wanted.map((nodeId) => put(keys.member(nodeId), '')),
     ],
   });
-  return result?.succeeded ?? false;
+  const seen = result?.seen ?? null;
+  if (seen === null) return result !== null;
+  // An earlier attempt of this call may have written the list although its reply was lost.
+  return seen.main?.leaseId === leaseId && seen.memberNodeIds.join() === wanted.join();
 }
 
 /**
@@ -100,7 +116,8 @@ export async function writeDurability(
 }
 
 /**
- * Writes how far main has written its WAL. Returns the revision of this write. null: this server no longer has the lease.
+ * Writes how far main has written its WAL. Returns the revision of this write. null: this server no longer has the lease,
+ * or another position was written meanwhile.
  */
 export async function writeEnd(
   tools: LeaseTools,
@@ -109,9 +126,10 @@ export async function writeEnd(
   record: EndRecord,
 ): Promise<number | null> {
   const keys = keysOf(clusterId);
+  const { revision } = await readCluster(tools.client, clusterId);
   const result = await transact(tools.client, {
     clusterId,
-    compare: [isUnderLease(keys.main, leaseId)],
+    compare: [isUnderLease(keys.main, leaseId), isUnchangedSince(keys.end, revision)],
     // Write this key without a lease. Other servers need it after main's lease has ended.
     success: [put(keys.end, encodeEnd(record))],
   });

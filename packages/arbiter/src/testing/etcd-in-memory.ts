@@ -26,6 +26,7 @@ interface Put {
 
 interface Compare extends Range {
   readonly target: 'MOD' | 'VALUE' | 'VERSION' | 'LEASE';
+  readonly result: 'EQUAL' | 'LESS' | 'GREATER';
   readonly mod_revision?: string;
   readonly value?: string;
   readonly lease?: string;
@@ -83,6 +84,7 @@ function keysInMemory(state: { readonly revision: number }) {
   };
   const isTrue = ({ key, target, ...wanted }: Compare): boolean => {
     const kept = keys.get(textOf(key));
+    if (wanted.result === 'LESS') return (kept?.revision ?? 0) < Number(wanted.mod_revision);
     if (target === 'MOD') return String(kept?.revision ?? 0) === wanted.mod_revision;
     if (target === 'VERSION') return kept !== undefined;
     return target === 'LEASE' ? kept?.lease === wanted.lease : kept?.value === wanted.value;

@@ -146,7 +146,8 @@ export interface ArbiterPort {
   /** Ends the lease; the arbiter then deletes the key `main`. May be repeated. */
   releaseLease(leaseId: string): Promise<void>;
   /**
-   * Writes the list of members. The transaction checks that this server still holds the lease. Returns false if it does not.
+   * Writes the list of members. The transaction checks that this server still holds the lease. Returns false if it does not,
+   * or if another list was written during this call.
    */
   writeMembers(clusterId: string, leaseId: string, nodeIds: readonly number[]): Promise<boolean>;
   /**
@@ -161,7 +162,7 @@ export interface ArbiterPort {
   ): Promise<number | null>;
   /**
    * Writes how far main has written its WAL. Only the holder of the lease can do this. False: this server is no longer the
-   * holder.
+   * holder, or another position was written during this call.
    */
   writeEnd(clusterId: string, leaseId: string, record: EndRecord): Promise<boolean>;
   /**

@@ -67,8 +67,8 @@ export const EQUAL_IN_ARBITER: readonly EqualMutant[] = [
   },
   {
     file: 'arbiter/src/write-under-lease.ts',
-    line: 'return result?.succeeded ?? false;',
-    original: 'false',
+    line: 'if (seen === null) return result !== null;',
+    original: 'result !== null',
     replacement: 'true',
     why: 'The result is null only for a transaction that uses a lease, and this one uses none.',
   },

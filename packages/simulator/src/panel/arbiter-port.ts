@@ -1,5 +1,5 @@
 /** How a panel asks the simulated arbiter, over the network. */
-import type { ArbiterPort, LeaseResult, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';
+import type { ArbiterPort, ArbiterView, LeaseResult, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Arbiter } from '../world/arbiter.ts';
 import { ARBITER } from '../world/network.ts';
@@ -39,6 +39,10 @@ export function createArbiterPort(world: World, { id, machine }: Server, process
     if (typeof lease === 'string') return { taken: false, sentence: lease };
     return { taken: true, leaseId, term: lease.term, startedMs, ttlMs: lease.grantedTtlMs };
   };
+  const write = <Key extends 'memberNodeIds' | 'end'>(leaseId: string, key: Key, value: ArbiterView[Key]) => {
+    const sentAt = arbiter?.view.revision ?? 0;
+    return ask((it) => it.writeUnderLease(leaseId, key, value, sentAt));
+  };
   return {
     configured: arbiter !== null,
     read: () => ask(({ view }) => view),
@@ -52,8 +56,8 @@ export function createArbiterPort(world: World, { id, machine }: Server, process
     replaceLease: (_clusterId, leaseId, ttlMs) =>
       takeUnder((it, nextId) => it.replaceLease(leaseId, ttlMs, nextId) ?? 'The lease has ended.'),
     releaseLease: (leaseId) => ask((it) => it.releaseLease(leaseId)),
-    writeMembers: (_clusterId, leaseId, memberNodeIds) => ask((it) => it.writeUnderLease(leaseId, { memberNodeIds })),
-    writeEnd: (_clusterId, leaseId, end) => ask((it) => it.writeUnderLease(leaseId, { end })),
+    writeMembers: (_clusterId, leaseId, memberNodeIds) => write(leaseId, 'memberNodeIds', memberNodeIds),
+    writeEnd: (_clusterId, leaseId, end) => write(leaseId, 'end', end),
     writeDurability: (_clusterId, leaseId, record, revision) =>
       ask((it) => it.writeDurability(leaseId, record, revision)),
     async forgetCluster(_clusterId, leaseId) {

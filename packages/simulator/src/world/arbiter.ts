@@ -2,13 +2,7 @@
  * A model of etcd with the keys of one cluster (docs/safety.md#lease). Each method is one transaction. `packages/arbiter` has the
  * real transactions.
  */
-import type {
-  ArbiterView,
-  DurabilityRecord,
-  EndRecord,
-  LeaseRequest,
-  LeaseView,
-} from '@proxpanel/cluster/ports/arbiter-ports';
+import type { ArbiterView, DurabilityRecord, LeaseRequest, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';
 import type { WorldTime } from './world-time.ts';
 
 const EMPTY: ArbiterView = {
@@ -31,6 +25,8 @@ export class Arbiter {
   /** The length of the longest lease that it has given. The servers may have to wait for its end. */
   longestTtlMs = 0;
   view = EMPTY;
+  /** The revisions at which these keys were last written. */
+  #writtenAt = { memberNodeIds: 0, end: 0 };
   /** Called when the key `main` has changed, and when the arbiter is there again. */
   readonly watchers = new Set<() => void>();
   readonly #time: WorldTime;
@@ -78,9 +74,16 @@ export class Arbiter {
   }
 
   /** Writes keys that only the holder of the lease may write. Returns false if somebody else holds it. */
-  writeUnderLease(leaseId: string, keys: { readonly memberNodeIds?: readonly number[]; end?: EndRecord }): boolean {
-    if (this.view.main?.leaseId !== leaseId) return false;
-    this.#change(keys);
+  /** @param sentAt the arbiter's revision when the request was sent. A late request does not replace a newer value. */
+  writeUnderLease<Key extends 'memberNodeIds' | 'end'>(
+    leaseId: string,
+    key: Key,
+    value: ArbiterView[Key],
+    sentAt: number,
+  ): boolean {
+    if (this.view.main?.leaseId !== leaseId || this.#writtenAt[key] > sentAt) return false;
+    this.#change({ [key]: value });
+    this.#writtenAt[key] = this.view.revision;
     return true;
   }
 
@@ -109,6 +112,7 @@ export class Arbiter {
   /** Puts another arbiter in its place: an empty one, or one with older data. The lease of the older data has ended. */
   replaceBy(older: ArbiterView = EMPTY): void {
     this.#count += 1;
+    this.#writtenAt = { memberNodeIds: 0, end: 0 };
     this.#cancelEnd();
     this.view = { ...older, main: null, end: null, arbiterId: `arbiter ${String(this.#count)}` };
     this.#tell();
