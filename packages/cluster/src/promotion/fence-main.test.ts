@@ -82,3 +82,18 @@ test('an admin waits for the last WAL of a silent main no longer than the receiv
   // The new term is written and taken back, in 10 ms each.
   expect(secondary.clock.steadyMs()).toBe(11_020);
 });
+
+test.each([
+  ['main is silent, and the sender is read-only', null, true, '10.0.0.3', true],
+  ['main is silent, and the sender takes writes', null, false, '10.0.0.3', false],
+  ['main and the sender are silent', null, null, '10.0.0.3', false],
+  ['main takes writes, and the sender is read-only', false, true, '10.0.0.3', false],
+  ['main is silent, and PostgreSQL does not name the sender', null, true, null, false],
+])('WAL comes from the main before the present one: %s', async (_, ofMain, ofSender, senderHost, goesOn) => {
+  const upstreamInRecovery = ({ port }: { port: number }) => (port === 5433 ? ofSender : ofMain);
+  await using secondary = await aServerInMemory({ node_id: 2 }, { replication: { upstreamInRecovery } });
+  secondary.disk.receives({ senderHost, senderPort: 5433 });
+  const fenced = fenceMain(secondary.context);
+  if (goesOn) await expect(fenced).resolves.toMatchObject({ skipped: true });
+  else await expect(fenced).rejects.toMatchObject({ code: 'BLOCKED' });
+});

@@ -89,14 +89,22 @@ function silenceOf(main: Peer, error: unknown): string {
  */
 async function mayStillWrite(context: PromotionContext, before: Membership, askedMs: SteadyMs): Promise<boolean> {
   const deadlineMs = askedMs + context.own.walTimeoutMs + WAL_MARGIN_MS;
-  const source = standbySourceOf(before);
   while (receiverStreams(await observeReplication(context))) {
-    if (context.clock.steadyMs() >= deadlineMs) {
-      // A read-only PostgreSQL sends WAL too. For example, an old main that has left the cluster. Ask only now: a main that was
-      // restarted a moment ago is read-only too, and may just be promoted again.
-      return source === null || (await context.replication.upstreamInRecovery(source)) !== true;
-    }
+    // Ask only now: a main that was restarted a moment ago is read-only too, and may just be promoted again.
+    if (context.clock.steadyMs() >= deadlineMs) return !(await isSenderReadOnly(context, before));
     await waitBeforeRetry(context, WAL_POLL_MS);
   }
   return false;
+}
+
+/** A read-only PostgreSQL sends WAL too. For example, an old main that has left the cluster. */
+async function isSenderReadOnly({ memory, replication }: PromotionContext, before: Membership): Promise<boolean> {
+  const main = standbySourceOf(before);
+  if (main === null) return false;
+  const answer = await replication.upstreamInRecovery(main);
+  if (answer !== null) return answer;
+  // Main may have died before this server followed it. Then the WAL still comes from the main before it.
+  const { senderHost: host = null, senderPort: port = null } = memory.positions?.receiver ?? {};
+  if (host === null || port === null) return false;
+  return (await replication.upstreamInRecovery({ ...main, host, port })) === true;
 }

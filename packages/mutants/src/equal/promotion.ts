@@ -38,8 +38,7 @@ export const EQUAL_IN_PROMOTION: readonly EqualMutant[] = [
   },
   {
     file: 'promotion/fence-main.ts',
-    line: 'return source === null || (await context.replication.upstreamInRecovery(source)) !== true;',
-    original: 'source === null',
+    line: 'if (main === null) return false;',
     replacement: 'false',
     why: 'Only a server that knows another main comes here, and it has a source.',
   },
