@@ -76,7 +76,9 @@ function checkFreshness(world: World, server: Server, last: WalRecord): void {
   // What a secondary wrote after somebody had promoted it by hand is no write of main.
   const lawful = servers.filter((each) => !each.isPromotedByHand && membershipOf(each)?.unproved?.took_writes !== true);
   const missedMs = Math.max(0, ...lawful.map(({ postgres }) => missingMs(postgres.end, last)));
-  const allowedMs = limit * 1_000 + walTimeoutMs(config) + probeMs + config.leaseTtlMs + SLACK_MS;
+  // During a planned restart of its panel, main tells nobody its position. A server that was away cannot learn of these writes.
+  const untoldMs = Math.max(config.leaseTtlMs, server.disturbedMs > last.writtenMs ? arbiter.longestTtlMs : 0);
+  const allowedMs = limit * 1_000 + walTimeoutMs(config) + probeMs + untoldMs + SLACK_MS;
   if (missedMs <= allowedMs) return;
   world.violation ??= `${server.name} makes itself main, and had missed main's writes for ${String(missedMs)} ms.`;
 }
