@@ -212,6 +212,8 @@ const everywhere = [
         '\\.d\\.ts$',
         '\\.config\\.(js|ts)$',
         '^packages/config/',
+        // Vitest loads this file by its name.
+        '^packages/mutants/src/forget-coverage\\.ts$',
         `${BFF}(main|cli/)`,
         '^apps/[^/]+/[^/]+\\.(js|ts)$',
       ],

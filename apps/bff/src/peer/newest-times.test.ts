@@ -69,10 +69,12 @@ test('callers that were silent for more than an hour leave node.json', async () 
 
 test('a write that is still to come does not keep the panel from ending', async () => {
   const { times, record } = await someTimes();
-  const setTimer = vi.spyOn(globalThis, 'setTimeout');
+  // No spy here: after this file Vitest restores each spy again, and the next file would get the stopped timer.
+  const setTimer = vi.fn<typeof setTimeout>(setTimeout);
+  vi.stubGlobal('setTimeout', setTimer);
   await record(NOW);
   const timer = setTimer.mock.results[0]?.value as NodeJS.Timeout;
-  setTimer.mockRestore();
+  vi.unstubAllGlobals();
   expect(timer.hasRef()).toBe(false);
   await times.close();
   expect(vi.getTimerCount()).toBe(0);

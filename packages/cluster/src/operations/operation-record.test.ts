@@ -1,5 +1,4 @@
 /** Tests that the work of an operation begins only after the operation is on disk, so that a restart can go on with it. */
-import { setImmediate } from 'node:timers/promises';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -59,7 +58,8 @@ test('a write that fails while a step still runs does not end the panel', async 
   onTestFinished(() => void process.off('unhandledRejection', onUnhandled));
   Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) });
   const { written } = beginPhase(context, operation, 'check');
-  await setImmediate();
+  // Node reports a rejection without a handler before its next turn.
+  await new Promise((resolve) => setImmediate(resolve));
   await expect(written).rejects.toMatchObject({ code: 'HOST_FAULT' });
   expect(onUnhandled).not.toHaveBeenCalled();
 });
