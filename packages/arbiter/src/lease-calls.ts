@@ -98,7 +98,7 @@ export const isAtRevision = (key: string, modRevision: number) => ({
   result: 'EQUAL',
   mod_revision: String(modRevision),
 });
-/** Part of a transaction: true if nobody has written the key after this revision of etcd. */
+/** Part of a transaction: true if the key was last written at this revision of etcd, or before it. */
 export const isUnchangedSince = (key: string, revision: number) => ({
   key,
   target: 'MOD',

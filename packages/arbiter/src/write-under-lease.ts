@@ -1,6 +1,7 @@
 /**
  * Operations that only the holder of the lease may do. Each write is a transaction. It succeeds only if this server still
- * has the lease. A request may still reach etcd after its time limit, so no write replaces a newer one (docs/safety.md#position).
+ * has the lease. A request may reach etcd after its time limit. So a transaction also checks that it replaces no newer
+ * value (docs/safety.md#position).
  */
 import type { DurabilityRecord, EndRecord, LeaseResult, RenewResult } from '@proxpanel/cluster/ports/arbiter-ports';
 import { Fault } from '@proxpanel/contracts/fault';

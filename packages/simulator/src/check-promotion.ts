@@ -76,7 +76,7 @@ function checkFreshness(world: World, server: Server, last: WalRecord): void {
   // What a secondary wrote after somebody had promoted it by hand is no write of main.
   const lawful = servers.filter((each) => !each.isPromotedByHand && membershipOf(each)?.unproved?.took_writes !== true);
   const missedMs = Math.max(0, ...lawful.map(({ postgres }) => missingMs(postgres.end, last)));
-  // During a planned restart of its panel, main tells nobody its position. A server that was away cannot learn of these writes.
+  // Main reports no position while its panel is restarted. So a server that was away does not know of these writes.
   const untoldMs = Math.max(config.leaseTtlMs, server.disturbedMs > last.writtenMs ? arbiter.longestTtlMs : 0);
   const allowedMs = limit * 1_000 + walTimeoutMs(config) + probeMs + untoldMs + SLACK_MS;
   if (missedMs <= allowedMs) return;

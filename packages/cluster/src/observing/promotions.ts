@@ -53,8 +53,8 @@ export function isPromotionListComplete(context: ObservingContext): boolean {
 
 /**
  * Returns whether PostgreSQL is on a timeline whose promotion is not recorded. This happens, for example, if the panel
- * stopped after the promotion and before it wrote the promotion to node.json. Before the cluster's first promotion, the timeline
- * counts on which main was first seen.
+ * stopped after the promotion and before it wrote the promotion to node.json. If the cluster has had no promotion yet, this
+ * function compares with main's first timeline.
  */
 export function hasUnrecordedPromotion(context: ObservingContext): boolean {
   const { state, timeline } = context.database.view();

@@ -16,7 +16,7 @@ interface Seen {
   readonly living: string | null;
   /** The last probe of main failed. */
   readonly isSilent?: boolean;
-  /** Why nobody answers. */
+  /** The error with which the call fails. */
   readonly fault?: Error;
 }
 

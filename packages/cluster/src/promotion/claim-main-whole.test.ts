@@ -174,7 +174,7 @@ test('safety.md#grant: with an arbiter, an admin’s word ends the wait for a ca
   const change = context.lock.run(say('a switchover'), () => new Promise<void>((end) => clock.startTimer(5_000, end)));
   expect(await claim()).toMatchObject({ kind: 'resume_main' });
   expect(outside.arbiter.main).toMatchObject({ nodeId: 1 });
-  // Nobody takes writes meanwhile, so the claim waits no longer than the change runs.
+  // No server takes writes during this wait. So the claim must go on as soon as the change has ended.
   expect(clock.steadyMs()).toBeLessThan(5_500);
   await change;
 });
