@@ -10,6 +10,7 @@ import { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import {
+  BACKENDS,
   checkedPaths,
   logLength,
   startChecks,
@@ -20,8 +21,6 @@ import {
 } from './support/balancers.ts';
 import { subscribersOf } from './support/panel-status.ts';
 import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
-
-const backends = ['main', 'bare', 'master', 'leader', 'read-write'];
 
 let pair: Pair;
 let haproxy: Balancer;
@@ -46,7 +45,7 @@ afterAll(async () => {
  * the log.
  */
 async function expectTakenIn(server: TestServer, from: number): Promise<void> {
-  const wanted = backends.map((backend) => `${backend}/${server.name}`).toSorted();
+  const wanted = BACKENDS.map((backend) => `${backend}/${server.name}`).toSorted();
   const seen = await waitFor(() => takenIn(haproxy, from), {
     describe: `HAProxy to take ${server.name} in`,
     deadlineMs: 60_000,

@@ -20,6 +20,9 @@ const page = new URL('../../../../docs/load-balancers.md', import.meta.url);
 const balancerPlace = '192.0.2.10:80';
 const serverPlaces = ['192.0.2.1:80', '192.0.2.2:80'];
 
+/** HAProxy's backends in `startHaproxy`. */
+export const BACKENDS = ['main', 'bare', 'master', 'leader', 'read-write'];
+
 /** An example of the page as it stands there. */
 export function exampleOf(kind: 'haproxy' | 'nginx' | 'keepalived'): string {
   const block = new RegExp(`\`\`\`${kind}\n([^]*?)\`\`\``).exec(readFileSync(page, 'utf8'))?.[1];
@@ -84,10 +87,10 @@ async function startBalancer(
 
 /**
  * Starts HAProxy with the page's settings, and with four more backends. Three of these ask for the paths that other systems
- * use; `bare` asks in HAProxy's default way.
+ * use; `bare` asks in HAProxy's default way. Returns when HAProxy has found out which server is main.
  */
-export function startHaproxy(testbed: Testbed, servers: readonly TestServer[]): Promise<Balancer> {
-  return startBalancer(testbed, 'haproxy', async (directory, port) => {
+export async function startHaproxy(testbed: Testbed, servers: readonly TestServer[]): Promise<Balancer> {
+  const haproxy = await startBalancer(testbed, 'haproxy', async (directory, port) => {
     const settings = settingsFor('haproxy', servers, port);
     const main = settings.slice(settings.search(/^backend main$/m));
     const others = { bare: '', master: ' GET /Master/', leader: ' HEAD /leader', 'read-write': ' OPTIONS /read_write' };
@@ -97,6 +100,16 @@ export function startHaproxy(testbed: Testbed, servers: readonly TestServer[]): 
     const path = join(directory, 'haproxy.cfg');
     await writeFile(path, [settings, ...more].join('\n'));
     return ['haproxy', '-db', '-f', path];
+  });
+  for (const backend of BACKENDS) await untilSecondaryIsOut(haproxy.logPath, backend);
+  return haproxy;
+}
+
+/** After its start, HAProxy uses every server until the first check. Then it breaks the connections to the secondary. */
+export async function untilSecondaryIsOut(logPath: string, backend: string): Promise<void> {
+  await waitFor(() => readFile(logPath, 'utf8'), {
+    describe: `HAProxy to take the secondary out of ${backend}`,
+    until: (log) => new RegExp(`Server ${backend}/\\w+ is DOWN, reason: Layer7 wrong status`).test(log),
   });
 }
 

@@ -8,6 +8,7 @@ import { reservePort } from '@proxpanel/testbed/free-port';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { untilSecondaryIsOut } from './balancers.ts';
 
 const page = new URL('../../../../docs/load-balancers.md', import.meta.url);
 
@@ -60,6 +61,7 @@ export async function startPgbouncer(
   );
   await writeFile(pathOf('userlist.txt'), `"${user}" "${password}"\n`);
   await one.startProgram(['haproxy', '-db', '-f', pathOf('haproxy.cfg')], pathOf('haproxy.log'));
+  await untilSecondaryIsOut(pathOf('haproxy.log'), 'postgresql');
   const asUser = process.getuid?.() === 0 ? ['-u', 'postgres'] : [];
   await one.startProgram(['pgbouncer', ...asUser, pathOf('pgbouncer.ini')], pathOf('pgbouncer.log'));
   return port;
