@@ -100,8 +100,8 @@ test('safety.md#restores: a restored server is in no cluster, and main goes on',
   expect((await cli(main, 'backup', backup)).exitCode).toBe(0);
   expect((await cli(main, 'backup', backup)).stderr).toContain('exist');
   const third = await testbed.addServer('third');
-  const before = readNodeFile(third);
   await third.bff.stop();
+  const before = readNodeFile(third);
   const refused = await cli(third, 'restore', backup);
   expect([refused.exitCode, refused.stderr]).toEqual([1, expect.stringContaining('its cluster lives')]);
   expect(readNodeFile(third)).toEqual(before);
