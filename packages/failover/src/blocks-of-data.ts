@@ -54,7 +54,7 @@ export const ROWS_OF_DATA: readonly BlockRow[] = [
     // A changed setting takes effect only after some time. So also check the arbiter's record: it names the servers that
     // main's commits wait for.
     why: (view) =>
-      when(view.policy.durability === 'sync' && view.arbiter !== null && !isSynchronous(view), () =>
+      when(isSyncPromised(view) && !isSynchronous(view), () =>
         say('Main went on without its synchronous standby: what it acknowledged since then may be missing here.'),
       ),
   },
@@ -68,6 +68,11 @@ export function whyMainMayHaveMore(view: CandidateView): Sentence | null {
   const fresh = freshnessOf(view);
   if (fresh?.state !== 'unknown') return null;
   return fresh.cause === 'went_on_unheard' || fresh.cause === 'own_absence' ? fresh.why : null;
+}
+
+/** After a change to `sync`, the arbiter's record may say so before this server has the new setting. */
+function isSyncPromised({ policy, arbiter }: CandidateView): boolean {
+  return arbiter !== null && (policy.durability === 'sync' || arbiter.durability?.state === 'sync');
 }
 
 function isSynchronous({ arbiter, self }: CandidateView): boolean {

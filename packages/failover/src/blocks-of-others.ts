@@ -127,11 +127,11 @@ function notHeard(other: string): Sentence {
 
 /**
  * Returns the nodes in the arbiter's durability record. For each write, main waited for at least one of them before it
- * acknowledged the write. So each of them may have acknowledged writes that are missing here. Empty if the setting
- * `durability` is not `sync`.
+ * acknowledged the write. So each of them may have acknowledged writes that are missing here. The record counts
+ * whatever the setting `durability` says here: this server may not have heard of its change yet.
  */
-function namedNodeIds({ policy, arbiter }: CandidateView): readonly number[] {
-  return policy.durability === 'sync' ? (arbiter?.durability?.nodeIds ?? []) : [];
+function namedNodeIds({ arbiter }: CandidateView): readonly number[] {
+  return arbiter?.durability?.nodeIds ?? [];
 }
 
 /**

@@ -141,6 +141,14 @@ describe('safety.md#durability: with sync, we were in the synchronous set', () =
     expect(codes(asSecondary({ ...sync([2]), arbiter: { durability: degraded } }))).toEqual(['not_synchronous']);
   });
 
+  test('the record counts also on a server that has not heard of the setting yet', () => {
+    const policy = { durability: 'async' } as const;
+    expect(codes(asSecondary(sync([2], { policy })))).toEqual([]);
+    expect(codes(asSecondary(sync([3], { policy })))).toContain('not_synchronous');
+    expect(codes(asSecondary(sync([2, 3], { policy })))).toEqual(['other_not_heard']);
+    expect(codes(asSecondary({ policy, arbiter: { durability: { state: 'async', nodeIds: [] } } }))).toEqual([]);
+  });
+
   test('With N names a promotion needs the received LSN of all N', () => {
     expect(codes(asSecondary(sync([2, 3])))).toEqual(['other_not_heard']);
     const heard = { receivedLsn: MAINS_END - 1_000n, receivedAskedMs: NOW_MS - 500 };

@@ -118,8 +118,10 @@ describe('with sync, a server that main has waited for', () => {
     expect(reasons('hand_over', { ...named(3, 4), ...changes })).toEqual(expected);
   });
 
-  test('an old record of the arbiter names nobody after the cluster has left sync', () => {
-    expect(reasons('automatic', { ...named(3, 4), policy: { durability: 'async' } })).toEqual([]);
+  test('the arbiter’s record counts until main has changed it, whatever the setting says here', () => {
+    expect(reasons('automatic', { ...named(3, 4), policy: { durability: 'async' } })).toEqual([
+      expect.stringContaining('other_not_heard: node 4'),
+    ]);
   });
 });
 

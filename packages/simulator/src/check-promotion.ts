@@ -75,21 +75,21 @@ function checkFreshness(world: World, server: Server, last: WalRecord): void {
   if (limit === 'no_limit' || arbiter === null) return;
   // What a secondary wrote after somebody had promoted it by hand is no write of main.
   const lawful = servers.filter((each) => !each.isPromotedByHand && membershipOf(each)?.unproved?.took_writes !== true);
-  const missedMs = Math.max(0, ...lawful.map(({ postgres }) => missingMs(postgres.end, last)));
   // Main reports no position while its panel is restarted. So a server that was away does not know of these writes.
-  const untoldMs = Math.max(config.leaseTtlMs, server.disturbedMs > last.writtenMs ? arbiter.longestTtlMs : 0);
-  const allowedMs = limit * 1_000 + walTimeoutMs(config) + probeMs + untoldMs + SLACK_MS;
+  const untold = server.disturbedMs > last.writtenMs ? world.restartWrites : new Set<WalRecord>();
+  const missedMs = Math.max(0, ...lawful.map(({ postgres }) => missingMs(postgres.end, last, untold)));
+  const allowedMs = limit * 1_000 + walTimeoutMs(config) + probeMs + config.leaseTtlMs + SLACK_MS;
   if (missedMs <= allowedMs) return;
   world.violation ??= `${server.name} makes itself main, and had missed main's writes for ${String(missedMs)} ms.`;
 }
 
-/** Returns for how long a main wrote what is missing after `last`. */
-function missingMs(end: WalRecord, last: WalRecord): number {
+/** Returns for how long a main wrote what is missing after `last`, without the records of `untold`. */
+function missingMs(end: WalRecord, last: WalRecord, untold: ReadonlySet<WalRecord>): number {
   if (end === last || !hasRecord(end, last)) return 0;
   let totalMs = 0;
   for (let at = end; at.before !== null && at.before !== last; at = at.before) {
     // Clients write ten times a second. So in a longer pause, main took no writes.
-    totalMs += Math.min(at.writtenMs - at.before.writtenMs, PAUSE_MS);
+    if (!untold.has(at)) totalMs += Math.min(at.writtenMs - at.before.writtenMs, PAUSE_MS);
   }
   return totalMs;
 }

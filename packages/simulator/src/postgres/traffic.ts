@@ -1,5 +1,6 @@
 /** What clients write, what WAL flows between the servers, and which writes are acknowledged. */
-import { configuredRole } from '@proxpanel/cluster/state/membership';
+import type { Membership } from '@proxpanel/cluster/ports/node-file';
+import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { membershipOf } from '../world/read-membership.ts';
@@ -19,12 +20,19 @@ export function startTraffic(world: World): void {
     for (const server of world.servers) {
       if (!takesWrites(server)) continue;
       if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, WRITE_BYTES);
+      if (isInPlannedRestart(world, server)) world.restartWrites.add(server.postgres.end);
       acknowledge(world, server);
     }
     world.time.after(ROUND_MS, next);
     world.time.wakeNobody();
   };
   next();
+}
+
+/** Returns whether this server has the long lease of a planned restart. It reports no position until its next panel runs. */
+function isInPlannedRestart({ arbiter }: World, { id }: Server): boolean {
+  const lease = arbiter?.view.main;
+  return lease?.nodeId === id && lease.grantedTtlMs > lease.ttlMs;
 }
 
 /** Returns whether a client could write here. A machine that is suspended or off answers nobody. */
@@ -97,7 +105,7 @@ function acknowledge(world: World, server: Server): void {
     world.protectedRecord = null;
     return;
   }
-  if (isExcused(world, server) || lsn <= end.timeline.forkLsn) return;
+  if (isExcused(world, server) || lsn <= end.timeline.forkLsn || isSyncOnItsWay(world, membership)) return;
   const record = recordAt(end, lsn);
   if (world.forgivenRecord !== null && hasRecord(world.forgivenRecord, record)) return;
   const before = world.protectedRecord;
@@ -105,6 +113,17 @@ function acknowledge(world: World, server: Server): void {
     world.violation ??= `Server ${String(server.id)} acknowledges writes without the acknowledged write at ${String(before.lsn)}.`;
   }
   if (before === null || !hasRecord(before, record)) world.protectedRecord = record;
+}
+
+/**
+ * Returns whether an admin has just set `sync`, and another member cannot know that yet: neither its settings nor the arbiter's
+ * record say so. The page does not say "sync" in this time (docs/safety.md#durability).
+ */
+function isSyncOnItsWay(world: World, membership: Membership): boolean {
+  if (world.arbiter?.view.durability.record?.state === 'sync') return false;
+  return otherPeers(membership).some(
+    ({ node_id: id }) => membershipOf(serverOf(world, id))?.settings.durability === 'async',
+  );
 }
 
 /**

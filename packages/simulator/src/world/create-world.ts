@@ -46,6 +46,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
       strike: () => undefined,
       disturbedMs: 0,
       protectedRecord: null,
+      restartWrites: new Set(),
       forgivenRecord: null,
       choices: 0,
       violation: null,

@@ -141,6 +141,8 @@ export interface World {
   protectedRecord: WalRecord | null;
   /** A snapshot has taken acknowledged writes up to this one away, and no panel can know it. */
   forgivenRecord: WalRecord | null;
+  /** What main wrote during a planned restart of its panel. */
+  readonly restartWrites: Set<WalRecord>;
   /** The settings allow that acknowledged writes are lost. */
   isLossAllowed: boolean;
   /** How many choices of a main an admin has begun. Until the chosen one takes writes, the admin decides which writes are kept. */
