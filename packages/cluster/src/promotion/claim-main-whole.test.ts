@@ -4,25 +4,9 @@ import { say } from '@proxpanel/failover/say';
 import { expect, test } from 'vitest';
 import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/change-of-main';
 import { probePeers } from '../peers/probe-peers.ts';
-import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
-import { aServerInMemory, type Member, type OtherAnswers } from '../testing/server-in-memory.ts';
-import { claimMain } from './claim-main.ts';
-
-const NAME = 'DC1 Primary';
-
-/** Creates main, node 1, after a restart of its machine: it is read-only. Node 3 is away, and node 2 has these answers. */
-async function aWaitingMain(
-  answers: Member['answers'] = {},
-  { changes = {}, other = {} }: { changes?: Partial<Membership>; other?: OtherAnswers } = {},
-) {
-  const main = await aServerInMemory(changes, other);
-  await main.restart('machine');
-  Object.assign(main.members.get(2)?.answers ?? {}, answers);
-  const claim = (reason?: string, confirm = NAME) => claimMain(main.context, { confirm, reason }, 'rania');
-  return { ...main, context: main.context, claim, [Symbol.asyncDispose]: () => main[Symbol.asyncDispose]() };
-}
+import { aWaitingMain } from '../testing/waiting-main.ts';
 
 test('safety.md#only-main: a main that nobody else can confirm is promoted at the word of an admin', async () => {
   await using main = await aWaitingMain();

@@ -4,7 +4,7 @@
  */
 import type { Operation } from '@proxpanel/contracts/operations';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, bytesInWords } from '@proxpanel/failover/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
@@ -126,6 +126,15 @@ export async function claimMain(
     const reason = `${body.reason ?? 'I am the only main'}${whatIsGivenUp(context)}`;
     return await resumeMain(context, { actor, reason, claimed: true });
   } catch (error) {
+    // The decision loop has seen the lease, and was faster.
+    const running = context.memory.operation;
+    if (
+      error instanceof Fault &&
+      error.code === 'BUSY' &&
+      running?.kind === 'resume_main' &&
+      running.state === 'running'
+    )
+      return running;
     // The operation did not begin, so this server must not keep the lease.
     if (tookLease) await releaseLease(context).catch(() => undefined);
     throw error;
@@ -172,28 +181,65 @@ function refuse(reasons: Reason[]): void {
  * @param choose the admin's choice of this server. It is written together with the lease: if the panel died between the two,
  * the term would be higher than that of the fence, and "I am the only main" would be refused on both servers.
  * @returns whether this call took the lease.
- * @throws Fault LEASE_HELD if another server has the lease.
+ * @throws Fault LEASE_HELD if another server has the lease; ARBITER_AWAY if the arbiter loses one answer after the other.
  */
 async function takeLeaseIfThere(
   context: PromotionContext,
   membership: Membership,
   choose: (now: Membership) => Membership,
 ): Promise<boolean> {
-  const { arbiter, memory } = context;
+  const { arbiter } = context;
   if (!arbiter.configured) return false;
   await readArbiter(context, context.clock.timeout(PROBE_LIMIT_MS));
-  // While the arbiter is away, nobody tells this server that its lease has ended. So this lease does not count then.
-  if (memory.lease?.lost === false && !memory.arbiter.silent) return false;
-  refuseBesideForgottenLease(context);
+  if (hasLease(context)) return false;
+  const { leaseTtlMs } = policyOf(context, membership);
+  for (let triesLeft = LEASE_TRIES; triesLeft > 0; triesLeft -= 1) {
+    refuseBesideForgottenLease(context);
+    const away = await faultOf(takeLease(context, null, { change: choose }), 'ARBITER_AWAY');
+    if (away === null) return true;
+    context.log.warn({ reason: away.message }, 'an admin claims main while the arbiter is away');
+    await askPromises(context, leaseTtlMs);
+    if ((await faultOf(overrideArbiter(context), 'BLOCKED')) === null) return false;
+    // The arbiter answers again, and may have given the lease. With it, this server becomes main. So a refusal would be untrue.
+    await untilLeaseIsFound(context, membership, leaseTtlMs);
+    if (hasLease(context)) return true;
+  }
+  throw new Fault(
+    'ARBITER_AWAY',
+    say('The arbiter answers only at times. It may have given the lease, so this server may still become main.'),
+  );
+}
+
+const LEASE_TRIES = 3;
+const LEASE_POLL_MS = 200;
+
+/** While the arbiter is away, nobody tells this server that its lease has ended. So the lease does not count then. */
+function hasLease({ memory }: PromotionContext): boolean {
+  return memory.lease?.lost === false && !memory.arbiter.silent;
+}
+
+/** Returns the Fault of this code with which the work ends, or null if the work is done. Throws every other error. */
+async function faultOf(work: Promise<unknown>, code: Fault['code']): Promise<Fault | null> {
   try {
-    await takeLease(context, null, { change: choose });
-    return true;
+    await work;
+    return null;
   } catch (error) {
-    if (!(error instanceof Fault) || error.code !== 'ARBITER_AWAY') throw error;
-    context.log.warn({ reason: messageOf(error) }, 'an admin claims main while the arbiter is away');
-    await askPromises(context, policyOf(context, membership).leaseTtlMs);
-    await overrideArbiter(context);
-    return false;
+    if (error instanceof Fault && error.code === code) return error;
+    throw error;
+  }
+}
+
+/** Waits while the arbiter shows a lease of this server that this panel does not know. `readArbiter` takes it over, or it ends. */
+async function untilLeaseIsFound(
+  context: PromotionContext,
+  { node_id: ownId }: Membership,
+  ttlMs: number,
+): Promise<void> {
+  const limit = context.clock.timeout(ttlMs);
+  while (!limit.aborted) {
+    await readArbiter(context, limit);
+    if (hasLease(context) || context.memory.arbiter.view?.main?.nodeId !== ownId) return;
+    await waitBeforeRetry(context, LEASE_POLL_MS);
   }
 }
 
