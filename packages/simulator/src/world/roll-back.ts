@@ -9,6 +9,8 @@ const HALF_RECORD_BYTES = 32 * 1024;
 
 /** Takes a snapshot of this server now, and sets it back to it after this time. */
 export function setBack(world: World, server: Server, afterMs: number): void {
+  // It would start writable on its old timeline, and write other records there (docs/safety.md#fail-safe).
+  if (!server.postgres.standbySignal) return;
   const putBack = takeSnapshot(world, server);
   const secret = membershipOf(server)?.secret;
   const { timeline } = server.postgres.end;
