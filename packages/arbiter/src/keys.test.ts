@@ -24,3 +24,13 @@ test.each(['members/a;reboot', 'members/$(reboot)/members/a', 'members/$(reboot)
     expect(withKey(name)).toThrow(/no server of this cluster wrote\.$/);
   },
 );
+
+test('the members are in the order of their numbers, although etcd sorts its keys as text', () => {
+  const kvs = ['10', '2', '9'].map((id) => ({
+    key: `/proxpanel/c1/members/${id}`,
+    value: '',
+    lease: '0',
+    mod_revision: 1,
+  }));
+  expect(readKeys('c1', kvs).memberNodeIds).toEqual([2, 9, 10]);
+});

@@ -97,3 +97,10 @@ test.each([
   if (goesOn) await expect(fenced).resolves.toMatchObject({ skipped: true });
   else await expect(fenced).rejects.toMatchObject({ code: 'BLOCKED' });
 });
+
+test('a sender whose port is not known is not asked: another PostgreSQL on its host may be read-only', async () => {
+  const upstreamInRecovery = ({ host }: { host: string }) => (host === '10.0.0.3' ? true : null);
+  await using secondary = await aServerInMemory({ node_id: 2 }, { replication: { upstreamInRecovery } });
+  secondary.disk.receives({ senderHost: '10.0.0.3', senderPort: null });
+  await expect(fenceMain(secondary.context)).rejects.toMatchObject({ code: 'BLOCKED' });
+});

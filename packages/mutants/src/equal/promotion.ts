@@ -43,6 +43,13 @@ export const EQUAL_IN_PROMOTION: readonly EqualMutant[] = [
     why: 'Only a server that knows another main comes here, and it has a source.',
   },
   {
+    file: 'promotion/fence-main.ts',
+    line: 'if (main === null) return false;',
+    original: 'false',
+    replacement: 'true',
+    why: 'Only a server that knows another main comes here, so this line never returns.',
+  },
+  {
     file: 'promotion/resume-main.ts',
     line: 'if (deadlineMs === null || deadlineMs <= bootMs(context)) {',
     original: 'deadlineMs === null',
