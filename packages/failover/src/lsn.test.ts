@@ -159,3 +159,8 @@ test('an error about a long text shows only its beginning', () => {
 test('the first and the last LSN have their text', () => {
   expect([formatLsn(0n), formatLsn(2n ** 64n - 1n)]).toEqual(['0/0', 'FFFFFFFF/FFFFFFFF']);
 });
+
+test('a sample is compared with the newest one of the history', () => {
+  const samples = [100n, 200n, 300n].map((lsn, index) => ({ lsn, atMs: index * 1_000 }));
+  expect(record([...samples, { lsn: 300n, atMs: 3_000 }])).toEqual(samples);
+});
