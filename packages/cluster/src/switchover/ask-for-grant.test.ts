@@ -183,3 +183,19 @@ test('a candidate that has no address of main says so', async () => {
   await changeMembership(second.context, (now) => ({ ...now, peers: [peerOf(2)] }));
   await expect(run('ask_grant')).rejects.toMatchObject({ code: 'NOT_MAIN' });
 });
+
+test.each([
+  ['a new timeline', 2, 1, false],
+  ['its old timeline', 1, 1, true],
+  ['nothing', null, 1, true],
+  ['a timeline, and has never compared one', 2, null, true],
+])('safety.md#promotions: main refuses a candidate that has received %s', async (_, received, proved, isCleared) => {
+  const { two, second, run } = await aCandidate(() => Promise.reject(new Fault('GRANT_REFUSED', 'It takes writes.')));
+  await using _two = two;
+  const line = proved === null ? null : { timeline: proved, fork: null };
+  await changeMembership(second.context, (now) => ({ ...now, proved_line: line }));
+  second.context.memory.receivedTimeline = received;
+  await expect(run('ask_grant')).rejects.toMatchObject({ code: 'GRANT_REFUSED' });
+  // Without its source, it would never get the row of main's promotion, and would call itself diverged.
+  expect(second.calls.includes('replication.clearStandbySource')).toBe(isCleared);
+});

@@ -143,13 +143,19 @@ const askGrant =
     }
     // All of main's WAL is here, so PostgreSQL needs its source no more. If it crashes before its promotion is recorded, it must
     // follow nobody: main may have the same timeline number by then, and other rows (docs/safety.md#histories).
-    await Promise.all([
-      askUntilAnswered(context, operation, received, signal),
-      context.replication.clearStandbySource(),
-    ]);
+    const granted = askUntilAnswered(context, operation, received, signal);
+    // Main was promoted again, and will refuse. Only the source can bring the row of that promotion, so keep it until the answer.
+    if (isTimelineNew(context)) await granted;
+    await Promise.all([granted, context.replication.clearStandbySource()]);
     context.memory.handover.grantedId = operation.id;
     return { detail: say('Main has granted it.') };
   };
+
+/** Returns whether main sends WAL of a timeline that this server has not compared with main's promotions yet. */
+function isTimelineNew({ memory, nodeFile }: SwitchoverContext): boolean {
+  const proved = requireMembership(nodeFile.get()).proved_line;
+  return proved !== null && (memory.receivedTimeline ?? 0) > proved.timeline;
+}
 
 /** Writes to node.json that this server asks for the grant. Call this when the operation begins. */
 export async function beginCandidacy(context: SwitchoverContext, operationId: string): Promise<void> {
