@@ -3,6 +3,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { PeerStatusReply } from '@proxpanel/contracts/peer';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import { contactWith } from '../state/peer-contact.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
@@ -275,4 +276,15 @@ test('a server that leaves its cluster during a probe does not call main silent,
   await context.nodeFile.update((file) => ({ ...file, membership: null }));
   expect(await probed).toBe(true);
   await expect(probeMainPort(context)).resolves.toBeUndefined();
+});
+
+test('the last answer of a removed server is forgotten, and that of a silent member is kept', async () => {
+  const { server, context, member, answer, probe } = await aSecondary();
+  await using _ = server;
+  for (const nodeId of [1, 2]) answer(nodeId);
+  await probe();
+  await changeMembership(context, (now) => ({ ...now, peers: [peerOf(2), peerOf(3)] }));
+  member(2).askMs = Infinity;
+  await probe();
+  expect([...context.memory.probes].map(([nodeId, { reply }]) => [nodeId, reply?.node_id])).toEqual([[2, 2]]);
 });

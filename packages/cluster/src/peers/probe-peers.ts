@@ -27,9 +27,12 @@ const USUAL_AGE_MS = 1_000;
 export async function probePeers(context: PeersContext, signal: AbortSignal): Promise<boolean> {
   const { membership } = context.nodeFile.get();
   if (membership?.is_active !== true) return false;
-  const answered = await Promise.all(
-    otherPeers(membership).map((peer) => probePeer(context, membership, peer, signal)),
-  );
+  const peers = otherPeers(membership);
+  // Nobody asks a removed server again, so its last answer would count for ever.
+  for (const nodeId of context.memory.probes.keys()) {
+    if (!peers.some((peer) => peer.node_id === nodeId)) context.memory.probes.delete(nodeId);
+  }
+  const answered = await Promise.all(peers.map((peer) => probePeer(context, membership, peer, signal)));
   return answered.includes(true);
 }
 
