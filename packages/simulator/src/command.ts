@@ -108,13 +108,17 @@ async function writeScenarios(): Promise<number> {
   return 0;
 }
 
+const FILES_SHOWN = 6;
+
 async function measureReach(from: number, seeds: number): Promise<number> {
   const { beginCount } = await import('./measure-reach.ts');
   const { end } = await beginCount();
   const status = await runMany(from, seeds);
-  print('| room | lines of code | run |\n| --- | --- | --- |');
-  for (const { room, lines, reached } of await end()) {
-    print(`| ${room} | ${String(lines)} | ${((100 * reached) / lines).toFixed(0)} % |`);
+  print('| room | lines of code | run | most lines that did not run |\n| --- | --- | --- | --- |');
+  for (const { room, lines, reached, missed } of await end()) {
+    const most = missed.filter(([, count]) => count > 0).slice(0, FILES_SHOWN);
+    const files = most.map(([file, count]) => `${file} ${String(count)}`).join(', ');
+    print(`| ${room} | ${String(lines)} | ${((100 * reached) / lines).toFixed(0)} % | ${files} |`);
   }
   return status;
 }

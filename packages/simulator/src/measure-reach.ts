@@ -4,12 +4,14 @@ import { stripTypeScriptTypes } from 'node:module';
 import { Session, type Profiler } from 'node:inspector/promises';
 import { fileURLToPath } from 'node:url';
 
-const ROOM = /\/packages\/cluster\/src\/([^/]+)\/.*\.ts$/;
+const ROOM = /\/packages\/cluster\/src\/([^/]+)\/(.*)\.ts$/;
 
 interface Reach {
   readonly room: string;
   readonly lines: number;
   readonly reached: number;
+  /** The files of this room, each with the number of its lines that did not run. The largest number is first. */
+  readonly missed: readonly (readonly [file: string, lines: number])[];
 }
 
 /** Begins to count. Call it before anything of `packages/cluster` is loaded. */
@@ -28,19 +30,20 @@ export async function beginCount(): Promise<{ readonly end: () => Promise<readon
 }
 
 function byRoom(scripts: readonly Profiler.ScriptCoverage[]): readonly Reach[] {
-  const rooms = new Map<string, { lines: number; reached: number }>();
+  const rooms = new Map<string, Omit<Reach, 'room'>>();
   for (const { url, functions } of scripts) {
-    const name = ROOM.exec(url)?.[1];
-    if (name === undefined) continue;
-    const room = rooms.get(name) ?? { lines: 0, reached: 0 };
+    const [, name, file] = ROOM.exec(url) ?? [];
+    if (name === undefined || file === undefined) continue;
+    const room = rooms.get(name) ?? { lines: 0, reached: 0, missed: [] };
     const { lines, reached } = countLines(readFileSync(fileURLToPath(url), 'utf8'), functions);
-    rooms.set(name, { lines: room.lines + lines, reached: room.reached + reached });
+    const missed = [...room.missed, [file, lines - reached] as const].toSorted((a, b) => b[1] - a[1]);
+    rooms.set(name, { lines: room.lines + lines, reached: room.reached + reached, missed });
   }
   return [...rooms].map(([room, counted]) => ({ room, ...counted })).sort((a, b) => a.room.localeCompare(b.room));
 }
 
 /** Node replaces types by spaces, so a place in the code is the same place in the file. */
-function countLines(source: string, functions: readonly Profiler.FunctionCoverage[]): Omit<Reach, 'room'> {
+function countLines(source: string, functions: readonly Profiler.FunctionCoverage[]): Pick<Reach, 'lines' | 'reached'> {
   const isReached = new Uint8Array(source.length).fill(1);
   // An inner range comes after the outer one, and says more.
   for (const { startOffset, endOffset, count } of functions.flatMap(({ ranges }) => ranges)) {
