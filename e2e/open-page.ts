@@ -114,6 +114,17 @@ export async function countInOnePoll(page: Page): Promise<Counts> {
   return countDuring(page, () => passPoll(page));
 }
 
+/** From now on, each address of the API is asked only once more. After that, the page always gets this same reply. */
+export async function repeatReplies(page: Page): Promise<void> {
+  const bodies = new Map<string, string>();
+  await page.route('**/api/**', async (route) => {
+    const { pathname } = new URL(route.request().url());
+    const body = bodies.get(pathname) ?? (await (await route.fetch()).text());
+    bodies.set(pathname, body);
+    await route.fulfill({ body, contentType: 'application/json' });
+  });
+}
+
 /** Moves the whole page down. Returns what was counted. Use it to prove that the counter sees a shift. */
 export async function countInOneShift(page: Page): Promise<Counts> {
   return countDuring(page, () => page.evaluate('void (document.body.style.paddingTop = "100px")'));

@@ -3,7 +3,7 @@ import process from 'node:process';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { waitUntilDrawn } from '../drawn-page.ts';
-import { countInOnePoll, countInOneShift, reloadWatched } from '../open-page.ts';
+import { countInOnePoll, countInOneShift, reloadWatched, repeatReplies } from '../open-page.ts';
 import { expectAccessible } from './steps/accessible.ts';
 import { expectStreaming } from './steps/cluster-page.ts';
 import { expectFaultless, languages } from './steps/every-page.ts';
@@ -70,9 +70,14 @@ test('a page that stays open does not move, and renders little while nothing hap
   // A poll lets 5 s pass. Its replies render only what they change, and the ages go on without React.
   const rendered = polls.map((poll) => poll.rendered);
   const most = rendered.toSorted((one, other) => one - other);
-  // Sometimes several figures change at once, so one poll of ten may render more.
-  expect(most[89], rendered.join(' ')).toBeLessThan(10);
+  // Real figures change, such as the CPU's load. The slower the machine is, the more polls have such a change.
+  expect(most[24], rendered.join(' ')).toBeLessThan(10);
   expect(most[99], 'the counter sees renders').toBeGreaterThan(0);
+  // If no figure changes, no poll may render more. Within the first 12 polls, the page has asked for each reply once.
+  await repeatReplies(page);
+  const repeated: number[] = [];
+  for (let poll = 0; poll < 36; poll += 1) repeated.push((await countInOnePoll(page)).rendered);
+  expect(Math.max(...repeated.slice(13)), repeated.join(' ')).toBeLessThan(10);
   expect((await countInOneShift(page)).shifted, 'the counter sees a shift').toBeGreaterThan(0.01);
 });
 
