@@ -44,7 +44,7 @@ export function checkWriters(world: World): void {
 }
 
 function writesWithoutLease({ arbiter }: World, server: Server): boolean {
-  return arbiter?.isUp === true && membershipOf(server)?.arbiter_override != null;
+  return (arbiter?.isUp === true || server.isChosenBesideArbiter) && membershipOf(server)?.arbiter_override != null;
 }
 
 /**

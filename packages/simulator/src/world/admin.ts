@@ -142,7 +142,8 @@ function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void 
   // An arbiter without data is no help either: main of a new cluster has no lease and no guard yet.
   const isEmpty = arbiter?.view.term === null;
   chosen.isChosenUnchecked ||= arbiter?.isUp === false || isEmpty;
-  if (arbiter?.isUp === true && !isEmpty) return;
+  chosen.isChosenBesideArbiter = arbiter?.isUp === true && !isEmpty;
+  if (chosen.isChosenBesideArbiter) return;
   for (const other of servers) {
     if (arbiter?.isUp === true && other.guard.isAlive()) continue;
     // It takes writes, or something makes it main just now. Or it was main, and its panel will take a change back.

@@ -84,6 +84,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
         promotedInTerm: null,
         isChosen: false,
         isChosenUnchecked: false,
+        isChosenBesideArbiter: false,
       },
     };
   }

@@ -109,6 +109,8 @@ export interface Server {
   isChosen: boolean;
   /** The arbiter could not know better then: it had no data, or did not answer. */
   isChosenUnchecked: boolean;
+  /** The arbiter ran at the admin's last choice of this server. So it may have given the lease to another one. */
+  isChosenBesideArbiter: boolean;
 }
 
 /** Returns whether nobody could have kept this server from taking writes now. */
