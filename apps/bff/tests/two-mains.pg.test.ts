@@ -63,6 +63,13 @@ test('safety.md#terms: once they hear each other both are shut, also if one was 
 });
 
 test('failover.md#rows-of-both-sides: before the choice, both pages list the rows of both servers', async () => {
+  // A server knows where the two part only after its next probe of the other one.
+  for (const panel of Object.values(panels)) {
+    await waitFor(() => panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows')), {
+      describe: 'the page to offer the comparison',
+      until: ({ parting }) => parting?.at != null,
+    });
+  }
   await panels.b.expectOk(panels.b.post('/api/cluster/lost-rows/comparison', {}));
   for (const panel of Object.values(panels)) {
     const { lists, parting } = await panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows'));
