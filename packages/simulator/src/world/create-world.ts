@@ -82,10 +82,8 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
         isPromotedByHand: false,
         saidToBeOff: null,
         promotedInTerm: null,
-        isChosen: false,
-        isChosenUnchecked: false,
-        isChosenBesideArbiter: false,
       },
+      ...{ isChosen: false, isChosenUnchecked: false, isChosenBesideArbiter: false },
     };
   }
   for (const server of world.servers) {
