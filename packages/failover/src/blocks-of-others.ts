@@ -127,8 +127,8 @@ function notHeard(other: string): Sentence {
 
 /**
  * Returns the nodes in the arbiter's durability record. For each write, main waited for at least one of them before it
- * acknowledged the write. So each of them may have acknowledged writes that are missing here. The record counts
- * whatever the setting `durability` says here: this server may not have heard of its change yet.
+ * acknowledged the write. So each of them may have acknowledged writes that are missing here. This function
+ * ignores the setting `durability`, because this server may still have its old value.
  */
 function namedNodeIds({ arbiter }: CandidateView): readonly number[] {
   return arbiter?.durability?.nodeIds ?? [];

@@ -28,7 +28,7 @@ export async function probePeers(context: PeersContext, signal: AbortSignal): Pr
   const { membership } = context.nodeFile.get();
   if (membership?.is_active !== true) return false;
   const peers = otherPeers(membership);
-  // Nobody asks a removed server again, so its last answer would count for ever.
+  // This panel does not probe a removed server. So delete its last answer, which would never be replaced.
   for (const nodeId of context.memory.probes.keys()) {
     if (!peers.some((peer) => peer.node_id === nodeId)) context.memory.probes.delete(nodeId);
   }

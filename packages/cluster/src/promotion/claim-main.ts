@@ -213,7 +213,7 @@ async function takeLeaseIfThere(
 const LEASE_TRIES = 3;
 const LEASE_POLL_MS = 200;
 
-/** While the arbiter is away, nobody tells this server that its lease has ended. So the lease does not count then. */
+/** Returns false while the arbiter does not answer, because the lease may have ended in that time. */
 function hasLease({ memory }: PromotionContext): boolean {
   return memory.lease?.lost === false && !memory.arbiter.silent;
 }
