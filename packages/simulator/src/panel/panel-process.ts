@@ -23,12 +23,11 @@ export interface PanelProcess {
 /** @param onCall called before each question or message of this process, and again when it is on its way. */
 export function createPanelProcess(machine: Machine, onCall: (isSent: boolean) => void): PanelProcess {
   const delayed: (() => void)[] = [];
-  let state: PanelProcess['state'] = 'running';
   const after: PanelProcess['after'] = (delayMs, run) => {
     let isCancelled = false;
     const runIfAlive = (): void => {
-      if (isCancelled || state === 'ended') return;
-      if (state === 'hung') delayed.push(runIfAlive);
+      if (isCancelled || own.state === 'ended') return;
+      if (own.state === 'hung') delayed.push(runIfAlive);
       else run();
     };
     const cancel = machine.after(delayMs, runIfAlive);
@@ -39,16 +38,14 @@ export function createPanelProcess(machine: Machine, onCall: (isSent: boolean) =
   };
   const send: PanelProcess['send'] = (run) => {
     onCall(false);
-    if (state === 'ended') return;
+    if (own.state === 'ended') return;
     // What has begun to run goes on until it waits, also if this process was stopped a moment ago.
-    if (state === 'running' && machine.state === 'running') run();
+    if (own.state === 'running' && machine.state === 'running') run();
     else after(0, run);
     onCall(true);
   };
-  return {
-    get state() {
-      return state;
-    },
+  const own: { -readonly [Key in keyof PanelProcess]: PanelProcess[Key] } = {
+    state: 'running',
     after,
     send,
     ask<Answer>(takesMs: number, answer: () => Answer) {
@@ -67,18 +64,19 @@ export function createPanelProcess(machine: Machine, onCall: (isSent: boolean) =
       return promise;
     },
     hang() {
-      if (state === 'running') state = 'hung';
+      if (own.state === 'running') own.state = 'hung';
     },
     goOn() {
-      if (state !== 'hung') return;
-      state = 'running';
+      if (own.state !== 'hung') return;
+      own.state = 'running';
       for (const run of delayed.splice(0)) machine.after(0, run);
     },
     kill() {
-      state = 'ended';
+      own.state = 'ended';
       delayed.length = 0;
     },
   };
+  return own;
 }
 
 /** @param lateMs how late a sleeping panel wakes up, because its machine is busy. */

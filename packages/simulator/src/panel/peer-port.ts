@@ -17,8 +17,8 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
     { apiUrl, secret }: PeerTarget,
     body: unknown,
     options: PeerCallOptions,
-  ): Promise<string> => {
-    const { promise, resolve, reject } = Promise.withResolvers<string>();
+  ): Promise<unknown> => {
+    const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     const text = body === undefined ? undefined : JSON.stringify(body);
     const sent = { name, fromNodeId: server.id, fromAddress: server.address, secret, startId, body: text, options };
     const stopTimer = process.after(options.timeoutMs, () => reject(new Fault('MAIN_TIMEOUT', `${apiUrl} is silent.`)));
@@ -44,12 +44,11 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
     async call(name, target, body, options) {
       const askedMs = server.machine.bootMs();
       const asked = name as AnsweredName;
-      const text = await send(asked, target, body, options).catch((error: unknown) => {
+      const said = await send(asked, target, body, options).catch((error: unknown) => {
         const isOtherSecret = error instanceof Fault && error.code === 'SECRET_MISMATCH';
         if (!isOtherSecret || target.nextSecret == null) throw error;
         return send(asked, { ...target, secret: target.nextSecret }, body, options);
       });
-      const said: unknown = JSON.parse(text);
       // Two of three calls are probes, and their schema changes nothing. So it checks only the first reply: this saves time.
       const reply = name === 'peerStatus' && isProbeChecked ? said : endpoints[name].reply.parse(said);
       isProbeChecked ||= name === 'peerStatus';
@@ -63,14 +62,14 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
 
 interface Waiting {
   readonly answer: (settle: () => void) => void;
-  readonly resolve: (text: string) => void;
+  readonly resolve: (reply: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
 function deliver({ process, answer: answerCall }: Panel, sent: Sent, { answer, resolve, reject }: Waiting): void {
   process.after(0, () => {
     answerCall(sent).then(
-      (text) => answer(() => resolve(text)),
+      (reply) => answer(() => resolve(reply)),
       // Over the wire come the code and the sentence, not the error itself.
       (error: unknown) =>
         answer(() => {
@@ -106,7 +105,9 @@ export function createAnswer(context: ClusterContext, auth: PeerAuthPort): Panel
       peer,
       remoteAddress: fromAddress,
     };
-    return JSON.stringify(await memberAnswers[name](context, call as never));
+    const reply = await memberAnswers[name](context, call as never);
+    // Nobody changes the reply to a probe, so it needs no copy.
+    return name === 'peerStatus' ? reply : (JSON.parse(JSON.stringify(reply)) as unknown);
   };
 }
 

@@ -1,6 +1,6 @@
 /** Planned events, sorted by time. If two events have the same time, the event that was planned first runs first. */
 export interface EventQueue {
-  push(atMs: number, run: () => void): void;
+  push(atMs: number, run: () => void): PlannedEvent;
   /** Removes the next event and returns it; undefined: there is none. */
   pop(): PlannedEvent | undefined;
 }
@@ -8,7 +8,8 @@ export interface EventQueue {
 export interface PlannedEvent {
   readonly atMs: number;
   readonly sequence: number;
-  readonly run: () => void;
+  /** null: it was cancelled. */
+  run: (() => void) | null;
 }
 
 /** Uses a binary heap for speed: there are ten thousand schedules with thousands of events each. */
@@ -18,8 +19,10 @@ export function createEventQueue(): EventQueue {
   return {
     push(atMs, run) {
       sequence += 1;
-      heap.push({ atMs, sequence, run });
+      const event = { atMs, sequence, run };
+      heap.push(event);
       rise(heap, heap.length - 1);
+      return event;
     },
     pop() {
       const first = heap[0];

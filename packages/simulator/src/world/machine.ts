@@ -35,26 +35,21 @@ export function bootIdOf(boot: number, machineId: number): string {
 export function createMachine(time: WorldTime, { id, drift }: { id: number; drift: number }): Machine {
   const rate = 1 + drift * MAX_DRIFT;
   const delayed: (() => void)[] = [];
-  let state: Machine['state'] = 'running';
   let boot = 1;
   let bootAtMs = time.nowMs;
   let bootBaseMs = 100_000 * id;
   let wallOffsetMs = WORLD_BEGAN_AT_MS;
-  return {
-    get state() {
-      return state;
-    },
-    get bootId() {
-      return bootIdOf(boot, id);
-    },
+  const machine: { -readonly [Key in keyof Machine]: Machine[Key] } = {
+    state: 'running',
+    bootId: bootIdOf(boot, id),
     bootMs: () => Math.floor(bootBaseMs + (time.nowMs - bootAtMs) * rate),
     wallMs: () => Math.floor(time.nowMs + wallOffsetMs),
     after(delayMs, run) {
       const itsBoot = boot;
       let isCancelled = false;
       const runIfAwake = (): void => {
-        if (isCancelled || boot !== itsBoot || state === 'off') return;
-        if (state === 'suspended') delayed.push(runIfAwake);
+        if (isCancelled || boot !== itsBoot || machine.state === 'off') return;
+        if (machine.state === 'suspended') delayed.push(runIfAwake);
         else run();
       };
       const cancel = time.after(delayMs / rate, runIfAwake);
@@ -64,25 +59,27 @@ export function createMachine(time: WorldTime, { id, drift }: { id: number; drif
       };
     },
     suspend() {
-      if (state === 'running') state = 'suspended';
+      if (machine.state === 'running') machine.state = 'suspended';
     },
     wake() {
-      if (state !== 'suspended') return;
-      state = 'running';
+      if (machine.state !== 'suspended') return;
+      machine.state = 'running';
       for (const run of delayed.splice(0)) time.after(0, run);
     },
     cutPower() {
-      state = 'off';
+      machine.state = 'off';
       delayed.length = 0;
     },
     boot() {
-      if (state !== 'off') return;
-      state = 'running';
+      if (machine.state !== 'off') return;
+      machine.state = 'running';
       boot += 1;
+      machine.bootId = bootIdOf(boot, id);
       [bootAtMs, bootBaseMs] = [time.nowMs, BOOT_MS];
     },
     moveWallClock(byMs) {
       wallOffsetMs += byMs;
     },
   };
+  return machine;
 }

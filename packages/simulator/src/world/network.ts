@@ -5,6 +5,7 @@ import type { WorldTime } from './world-time.ts';
 /** The arbiter's place in the network. */
 export const ARBITER = 0;
 
+const MOST_PLACES = 16;
 const SLOW_RATE = 0.01;
 const TWICE_RATE = 0.005;
 
@@ -23,9 +24,9 @@ export interface Network {
 
 /** @param isCalm true: every message arrives after 2 ms, if its way is not cut. */
 export function createNetwork(time: WorldTime, random: Random, isCalm: boolean): Network {
-  const cuts = new Set<string>();
-  const delays = new Map<string, number>();
-  const wayOf = (from: number, to: number): string => `${String(from)}>${String(to)}`;
+  const cuts = new Set<number>();
+  const delays = new Map<number, number>();
+  const wayOf = (from: number, to: number): number => from * MOST_PLACES + to;
   const network: Network = {
     lossRate: 0,
     cut: (from, to) => void cuts.add(wayOf(from, to)),

@@ -14,45 +14,38 @@ export interface WorldTime {
 
 export function createWorldTime(): WorldTime {
   const queue = createEventQueue();
-  let nowMs = 0;
   let hasRun = false;
   let count = 0;
-  const after: WorldTime['after'] = (delayMs, run) => {
-    let isCancelled = false;
-    queue.push(nowMs + Math.max(0, Math.round(delayMs)), () => {
-      if (isCancelled) return;
-      hasRun = true;
-      run();
-    });
-    return () => {
-      isCancelled = true;
-    };
-  };
-  return {
-    get nowMs() {
-      return nowMs;
+  // Plain fields, here and in the machine and the process: V8 makes an object with a getter of its own slow.
+  const time = {
+    nowMs: 0,
+    after(delayMs: number, run: () => void) {
+      const event = queue.push(time.nowMs + Math.max(0, Math.round(delayMs)), run);
+      return () => {
+        event.run = null;
+      };
     },
-    after,
     wakeNobody() {
       hasRun = false;
     },
-    async runUntil(untilMs, isOver) {
+    async runUntil(untilMs: number, isOver: () => boolean) {
       let isReached = false;
-      after(untilMs - nowMs, () => {
+      time.after(untilMs - time.nowMs, () => {
         isReached = true;
       });
       while (!isReached && !isOver()) {
         const event = queue.pop();
         if (event === undefined) return;
-        nowMs = event.atMs;
-        hasRun = false;
-        event.run();
+        time.nowMs = event.atMs;
+        hasRun = event.run !== null;
+        event.run?.();
         if (!hasRun) continue;
         count += 1;
         await untilNobodyCanGoOn(count);
       }
     },
   };
+  return time;
 }
 
 /** After so many events, Node may do its other work, such as the messages of a test runner. */

@@ -60,7 +60,7 @@ export interface Panel {
   /** When this process began, by the world's time. */
   readonly startedMs: number;
   /** Answers a call of another server. */
-  answer(sent: Sent): Promise<string>;
+  answer(sent: Sent): Promise<unknown>;
 }
 
 export interface Server {
