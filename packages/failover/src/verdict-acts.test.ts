@@ -47,6 +47,25 @@ test.each([
   expect(verdict.sentence).toMatch(says);
 });
 
+test.each([
+  ['fenced', { fence: { at: AT, kind: 'superseded', reason: 'Superseded.' } }, ''],
+  [
+    'diverged_here',
+    { divergence: { at: AT, bytes: 9, waits: null } },
+    'It holds writes that the new main does not have. Save them first. ',
+  ],
+] as const)(
+  '%s: a server that had removed its new main is told to leave, and not to take over',
+  (code, changes, first) => {
+    const verdict = judge(secondaryFacts({ ...standing({ ...changes, isMainRemoved: true }), mainTakesWrites: null }));
+    expect(verdict).toMatchObject({
+      ...{ code, level: 'act_now', act: { code: 'leave' }, params: { main_removed: 1 } },
+      sentence: 'Tripoli DC2 cannot follow the new main, because it had removed that server from the cluster.',
+      consequence: `${first}Tripoli DC2 stays read-only. Leave the cluster here, remove Tripoli DC2 on the new main, and join again.`,
+    });
+  },
+);
+
 test('where the writes could not be stopped, the verdict says why, and promises nothing', () => {
   const fenceFault = 'PostgreSQL has restart_after_crash = off.';
   const fence = { at: AT, kind: 'superseded', reason: 'Superseded.' } as const;

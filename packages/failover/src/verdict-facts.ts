@@ -70,6 +70,8 @@ export interface StandingFacts {
   readonly unproved: { readonly at: string; readonly reason: Phrase } | null;
   /** Somebody promoted this secondary's PostgreSQL without the panel. */
   readonly promotedOutside: boolean;
+  /** This server had removed the server that is main now. */
+  readonly isMainRemoved: boolean;
   /** Why this server still takes writes, although the panel has tried to stop them. null: they are stopped, or will be. */
   readonly fenceFault: Phrase | null;
 }

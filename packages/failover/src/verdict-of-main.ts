@@ -5,8 +5,9 @@
 import type { Reason } from './reason.ts';
 import { inTurn, say } from './say.ts';
 import { sayCureOfDatabase, sayStart } from './start-database.ts';
-import type { MainLossFacts, StandingFacts, VerdictFacts } from './verdict-facts.ts';
+import type { MainLossFacts, VerdictFacts } from './verdict-facts.ts';
 import { waitsForChecklist } from './verdict-of-changes.ts';
+import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './verdict-of-old-main.ts';
 import { row, type VerdictAct, type VerdictRow } from './verdict-row.ts';
 
 /** Says whether this blocker comes from an admin's decision. All other blockers are problems. */
@@ -27,21 +28,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       say('The rows of both are kept.'),
     ],
   }),
-  row({
-    code: 'diverged_here',
-    level: 'act_now',
-    topic: 'main',
-    act: 'compare',
-    when: ({ standing: { divergence }, self, main }) =>
-      divergence === null ? null : { self, main, bytes: divergence.bytes, waits: inTurn(divergence.waits) },
-    since: ({ standing: { divergence } }) => divergence?.at ?? null,
-    words: ({ self, main, bytes, waits }) => [
-      bytes === null
-        ? say('{self} holds writes that {main} does not have.', { self, main })
-        : say('{self} holds {bytes} of writes that {main} does not have.', { self, main, bytes }),
-      inTurn(say('It stays read-only, and nothing is thrown away.'), waits),
-    ],
-  }),
+  ROW_OF_DIVERGENCE,
   row({
     code: 'promoted_outside',
     level: 'at_risk',
@@ -183,41 +170,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       inTurn(say('Nobody can save until then.'), params.decision),
     ],
   }),
-  row({
-    code: 'fenced',
-    level: 'at_risk',
-    topic: 'main',
-    act: ({ standing: { fenceFault }, mainTakesWrites }) =>
-      fenceFault === null && mainTakesWrites !== true ? 'promote' : null,
-    when: ({ standing, self, main, mainTakesWrites }) => {
-      if (standing.fence?.kind !== 'superseded') return null;
-      const takesWrites = mainTakesWrites === null ? null : Number(mainTakesWrites);
-      return { self, main, main_takes_writes: takesWrites, ...fenceFaultOf(standing) };
-    },
-    // If the other server is not known to take writes, perhaps no server is main.
-    isUrgent: ({ main_takes_writes: takesWrites, fence_fault: fault }) => takesWrites !== 1 || fault !== null,
-    since: ({ standing: { fence } }) => fence?.at ?? null,
-    words: (params) => {
-      if (params.fence_fault !== null) {
-        return [say('{main} has replaced {self} as main, but {self} still takes writes.', params), params.fence_fault];
-      }
-      if (params.main_takes_writes === 1) {
-        return [
-          say('{main} has replaced {self} as main, so {self} is read-only.', params),
-          say('It follows {main} by itself, if its history allows.', params),
-        ];
-      }
-      return [
-        params.main_takes_writes === 0
-          ? say('{self} is read-only, because {main} became main. But {main} takes no writes either.', params)
-          : say('{self} is read-only, because {main} became main. But {main} is not heard now.', params),
-        say(
-          'Perhaps no server is main. Look at {main} first. If it does not take writes soon, promote {self}.',
-          params,
-        ),
-      ];
-    },
-  }),
+  ROW_OF_FENCE,
   row({
     code: 'not_compared',
     level: 'at_risk',
@@ -268,10 +221,6 @@ function actAgainst(blocker: Reason | undefined): VerdictAct {
 /** The sentence has the reason, and `blocker` its code. So the page need not show the same reason again. */
 function toldReason(blocker: Reason) {
   return { blocker: blocker.code, reason: inTurn(blocker) };
-}
-
-function fenceFaultOf({ fenceFault }: StandingFacts) {
-  return { fence_fault: fenceFault === null ? null : inTurn(fenceFault) };
 }
 
 function heardAt({ loss }: VerdictFacts): string | null {

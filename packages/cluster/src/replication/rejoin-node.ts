@@ -13,7 +13,7 @@ import type { ReplicationContext } from './context.ts';
 import { keepLostRows, listOf } from './lost-rows/keep-lost-rows.ts';
 import { countOf } from './lost-rows/lost-row.ts';
 import { makeRejoinScript } from '../scripts/make-rejoin-script.ts';
-import { mainPeer, withMembership } from '../state/membership.ts';
+import { isMainRemoved, mainPeer, withMembership } from '../state/membership.ts';
 import { compareWithMain } from '../observing/own-standing.ts';
 import { idsOf, mainsPromotionsOf } from '../observing/promotions.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -39,6 +39,10 @@ export function judgeRejoin(context: ReplicationContext): Reason[] {
   }
   if (membership.fence === null && membership.divergence === null) {
     return [{ code: 'not_diverged', ...say('This server has not parted from main: there is nothing to repair.') }];
+  }
+  if (isMainRemoved(membership)) {
+    const why = say('This server had removed the new main from the cluster. Leave the cluster, and join again.');
+    return [{ code: 'main_removed', ...why }];
   }
   if (mainPeer(membership) === null) {
     return [{ code: 'main_unknown', ...say('This server does not know yet where the new main is.') }];

@@ -89,6 +89,13 @@ test('safety.md#rejoin: why a server cannot be repaired', async () => {
   expect(judgeRejoin(context)).toEqual([]);
   await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, peers: [peerOf(2)] })));
   expect(judgeRejoin(context)).toMatchObject([{ code: 'main_unknown' }]);
+  const removed = (nodeId: number) => ({ node_id: nodeId, secret: 'ab'.repeat(32), until: AT });
+  await changeMembership(context, (now) => ({ ...now, removed_nodes: [removed(9)] }));
+  expect(judgeRejoin(context)).toMatchObject([{ code: 'main_unknown' }]);
+  await changeMembership(context, (now) => ({ ...now, removed_nodes: [removed(9), removed(now.main_node_id)] }));
+  expect(judgeRejoin(context)).toMatchObject([
+    { code: 'main_removed', sentence: expect.stringMatching(/join again/) as string },
+  ]);
   await context.nodeFile.update((file) => ({ ...file, membership: null }));
   expect(judgeRejoin(context)).toMatchObject([{ code: 'not_configured' }]);
   await completeRejoin(context);

@@ -71,6 +71,11 @@ export function mainPeer(membership: Membership): Peer | null {
   return peerById(membership, membership.main_node_id);
 }
 
+/** Returns whether main is a server that this one had removed, without the others hearing of it (docs/safety.md#leavers). */
+export function isMainRemoved({ removed_nodes: removed, main_node_id: mainId }: Membership): boolean {
+  return removed.some(({ node_id: nodeId }) => nodeId === mainId);
+}
+
 /** Returns all members except this server and the removed ones. */
 export function otherPeers(membership: Membership): Peer[] {
   return membership.peers.filter((peer) => peer.node_id !== membership.node_id && peer.status !== 'removed');

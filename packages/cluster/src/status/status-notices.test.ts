@@ -9,6 +9,8 @@ import { readNotices } from './status-notices.ts';
 function noticesOf(changes: Partial<Membership> = {}) {
   const { context } = seenByMain([{}], changes);
   Object.assign(context.database, { view: () => ({ state: 'recovery', sentence: 'PostgreSQL is in recovery.' }) });
+  Object.assign(context, { postgresControl: { kind: null } });
+  context.memory.probes.clear();
   return readNotices(context, []).map(({ code, sentence }) => ({ code, sentence }));
 }
 
@@ -22,6 +24,16 @@ test('a main that an admin has shut says who did that, and promises nothing', ()
   const reason = 'admin shut the writes of this main.';
   const fence = { kind: 'ordered', at: new Date(NOW_MS).toISOString(), reason, term: 1 } as const;
   expect(noticesOf({ fence })).toEqual([{ code: 'fenced', sentence: reason }]);
+});
+
+test('safety.md#leavers: an old main that had removed the new one does not promise to follow it', () => {
+  const at = new Date(NOW_MS).toISOString();
+  const fence = { kind: 'superseded', at, reason: 'Superseded.', term: 1 } as const;
+  const removed = [{ node_id: 9, secret: 'ab'.repeat(32), until: at }];
+  expect(noticesOf({ fence, main_node_id: 9, removed_nodes: removed })).toContainEqual({
+    code: 'fenced',
+    sentence: 'Superseded. This server had removed the new main from the cluster. Leave the cluster, and join again.',
+  });
 });
 
 test('safety.md#root: a package says its own program for the script; root never runs a file of the panel', async () => {

@@ -1,27 +1,22 @@
 /** Lists the page's notices: problems that an admin should see at once, the most urgent first. */
-import { panelCommand, sqlCommand } from '@proxpanel/contracts/host-commands';
+import { sqlCommand } from '@proxpanel/contracts/host-commands';
 import type { StatusNode } from '@proxpanel/contracts/nodes';
 import type { Notice } from '@proxpanel/contracts/status';
 import { FULL_PERCENT, isSameDisk, judgeDisk, sayHowFull, type DiskRoom } from '@proxpanel/failover/disk-room';
 import { nextToUpdate } from '@proxpanel/failover/next-update';
 import { whyReplayStopped } from '@proxpanel/failover/replay';
-import { inTurn, quoteServer, say, withoutCommand, type Phrase } from '@proxpanel/failover/say';
+import { inTurn, quoteServer, say, withoutCommand } from '@proxpanel/failover/say';
 import { readEnd } from '../peers/end-membership.ts';
 import type { StatusContext } from './context.ts';
 import { scriptCommand } from '../scripts/join-script.ts';
-import { isRejoinScript } from '../state/script-progress.ts';
 import { configuredRole, mainPeer, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { replayCure } from '../observing/replay-cure.ts';
 import { fenceFaultOf } from '../peers/fence-database.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { nodeIdsWithoutNewestSecret } from '../state/shared-values.ts';
-import { isComingBack } from '../replication/come-back.ts';
-import { isShutTwin, reasonOf } from '../state/change-membership.ts';
-import { readPromote } from './status-promote.ts';
+import { sayOfStanding, type Tell } from './standing-notices.ts';
 import { nameOf } from './verdict-copies.ts';
-
-type Tell = (code: string, severity: Notice['severity'], notice: Phrase, command?: string | null) => void;
 
 export function readNotices(context: StatusContext, nodes: readonly StatusNode[]): Notice[] {
   const { membership } = context.nodeFile.get();
@@ -80,38 +75,6 @@ function sayOfDisks({ memory: { disks } }: StatusContext, tell: Tell): void {
   }
 }
 
-/** Says why this server takes no writes, and what an admin can do about that. */
-function sayOfStanding(context: StatusContext, membership: Membership, tell: Tell): void {
-  const { divergence, fence, unproved } = membership;
-  if (divergence !== null) {
-    const script = context.nodeFile.get().join_script;
-    const command = script !== null && isRejoinScript(script) ? scriptCommand(context.own, script.script_path) : null;
-    const cure = say('It stays read-only and keeps its rows until you have it repaired with Rejoin.');
-    if (isComingBack(context)) tell('diverged', 'warning', inTurn(reasonOf(divergence), context.memory.comesBack));
-    else tell('diverged', 'critical', inTurn(reasonOf(divergence), context.memory.comesBack, cure), command);
-  } else if (unproved !== null) {
-    const cure = say('It is compared with main as soon as main answers. Until then it does not take over by itself.');
-    tell('unproved', 'critical', inTurn(reasonOf(unproved), cure));
-  } else if (fence !== null && isShutTwin(membership)) {
-    const cure = say('Say on one of the two servers that it is the only main; the other one is then repaired.');
-    tell('fenced', 'critical', inTurn(reasonOf(fence), cure));
-  } else if (fence?.kind === 'ordered') {
-    tell('fenced', 'critical', reasonOf(fence));
-  } else if (fence !== null) {
-    const cure = say('It follows the new main by itself as soon as that one is heard and its history allows.');
-    tell('fenced', 'critical', inTurn(reasonOf(fence), cure));
-  }
-  if (divergence !== null || fence !== null || unproved !== null) offerToWrite(context, membership, tell);
-  const { operation } = context.memory;
-  const isShut = configuredRole(membership) === 'main' && context.database.view().state === 'recovery';
-  // An admin who has shut this main also opens it again: it does not do that by itself.
-  if (!isShut || fence?.kind === 'ordered' || operation?.state === 'running') return;
-  const notice = say(
-    'This server is main, and its database came up read-only, as it does after every restart; it promotes itself again when it is certain that it is still main.',
-  );
-  tell('main_waiting', 'critical', inTurn(notice, context.memory.decision));
-}
-
 /** Reports a secondary that no longer replays main's WAL. It still receives WAL, so no other notice shows the problem. */
 function sayOfReplay(context: StatusContext, membership: Membership, tell: Tell): void {
   if (configuredRole(membership) === 'secondary') {
@@ -128,24 +91,6 @@ function sayOfReplay(context: StatusContext, membership: Membership, tell: Tell)
       tell(reason.code, 'critical', inTurn(quoteServer(name, rest), where), command);
     }
   }
-}
-
-/**
- * Offers to promote this server if main does not answer. A server never takes over by itself if it is fenced (read-only,
- * because another server is main), has other rows than main, or was not compared with main yet. So the admin must know that
- * they can promote it by hand.
- */
-function offerToWrite(context: StatusContext, membership: Membership, tell: Tell): void {
-  const isSilent = context.memory.probes.get(membership.main_node_id)?.lastFailedAtMs != null;
-  const { allowed, mode, reasons } = readPromote(context);
-  // An admin may promote this server without the arbiter, with a separate confirmation (docs/safety.md#arbiter-away).
-  const needsOption = !allowed && reasons.every(({ code }) => code === 'arbiter_away');
-  if (!isSilent || !(allowed || needsOption) || mode !== 'emergency') return;
-  const offer = say(
-    'Main does not answer. If it is lost and no other server takes writes, make this server main: press "Promote to Main", or run this command.',
-  );
-  const command = panelCommand(context.own.commands, 'promote --emergency');
-  tell('promote_offered', 'critical', offer, needsOption ? `${command} --without-arbiter` : command);
 }
 
 function sayOfArbiter(context: StatusContext, membership: Membership, tell: Tell): void {

@@ -24,7 +24,7 @@ import { judgeLeave } from '../membership/leave-cluster.ts';
 import { judgeOwnPromotion } from '../promotion/judge-promotion.ts';
 import { readEnd } from '../peers/end-membership.ts';
 import type { StatusContext } from './context.ts';
-import { configuredRole } from '../state/membership.ts';
+import { configuredRole, isMainRemoved } from '../state/membership.ts';
 import { isShutTwin, reasonOf } from '../state/change-membership.ts';
 import { readArbiterStatus, readDurability } from './status-failover.ts';
 import { arbiterNeighbour } from './status-notices.ts';
@@ -117,7 +117,7 @@ function mainsDatabaseAsHeard({ memory }: StatusContext, membership: Membership)
 
 const withoutFaults: StandingFacts = {
   ...{ divergence: null, fence: null, unproved: null },
-  ...{ promotedOutside: false, fenceFault: null },
+  ...{ promotedOutside: false, isMainRemoved: false, fenceFault: null },
 };
 
 function standingFacts(context: StatusContext, membership: Membership, isRepaired: boolean): StandingFacts {
@@ -140,6 +140,7 @@ function standingFacts(context: StatusContext, membership: Membership, isRepaire
       fence === null ? null : { at: fence.at, kind: fenceKind(context, membership, fence), reason: reasonOf(fence) },
     unproved: unproved === null || fence !== null ? null : { at: unproved.since, reason: reasonOf(unproved) },
     promotedOutside,
+    isMainRemoved: isMainRemoved(membership),
     fenceFault: fenceFaultOf(context),
   };
 }

@@ -29,6 +29,8 @@ function waitingState(status: ClusterStatus): Waiting | null {
   // If the servers hold different rows, the page Repair says so and asks whose rows stay.
   if (differenceOf(status) !== null) return null;
   if (toldByVerdict.has(status.verdict.code) || database.state === 'writable') return null;
+  // This server waits for nothing: it can never follow its main.
+  if (status.verdict.act?.code === 'leave') return null;
   // During a change of main a server has the same states for a short time. The operation's own card explains them.
   if (server.role === 'standalone' || operation?.state === 'running') return null;
   if (server.role === 'main' && !writes.allowed && database.state === 'recovery') return 'main';

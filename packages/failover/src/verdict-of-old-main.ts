@@ -1,0 +1,88 @@
+/** Rows of the verdict about a server that another main has left behind. `verdict-of-main.ts` says where they stand in the table. */
+import { inTurn, say, type Sentence } from './say.ts';
+import type { StandingFacts } from './verdict-facts.ts';
+import { row } from './verdict-row.ts';
+
+export const ROW_OF_DIVERGENCE = row({
+  code: 'diverged_here',
+  level: 'act_now',
+  topic: 'main',
+  act: ({ standing }) => (standing.isMainRemoved ? 'leave' : 'compare'),
+  when: ({ standing: { divergence, isMainRemoved }, self, main }) => {
+    if (divergence === null) return null;
+    return {
+      self,
+      main,
+      bytes: divergence.bytes,
+      waits: inTurn(divergence.waits),
+      main_removed: Number(isMainRemoved),
+    };
+  },
+  since: ({ standing: { divergence } }) => divergence?.at ?? null,
+  words: ({ self, main, bytes, waits, main_removed: mainRemoved }) => {
+    if (mainRemoved === 1) {
+      const [what, cure] = sayOfRemovedMain(self);
+      return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), cure)];
+    }
+    return [
+      bytes === null
+        ? say('{self} holds writes that {main} does not have.', { self, main })
+        : say('{self} holds {bytes} of writes that {main} does not have.', { self, main, bytes }),
+      inTurn(say('It stays read-only, and nothing is thrown away.'), waits),
+    ];
+  },
+});
+
+export const ROW_OF_FENCE = row({
+  code: 'fenced',
+  level: 'at_risk',
+  topic: 'main',
+  act: ({ standing: { fenceFault, isMainRemoved }, mainTakesWrites }) => {
+    if (fenceFault !== null || mainTakesWrites === true) return null;
+    return isMainRemoved ? 'leave' : 'promote';
+  },
+  when: ({ standing, self, main, mainTakesWrites }) => {
+    if (standing.fence?.kind !== 'superseded') return null;
+    const takesWrites = mainTakesWrites === null ? null : Number(mainTakesWrites);
+    return {
+      self,
+      main,
+      main_takes_writes: takesWrites,
+      main_removed: Number(standing.isMainRemoved),
+      ...fenceFaultOf(standing),
+    };
+  },
+  // If the other server is not known to take writes, perhaps no server is main.
+  isUrgent: ({ main_takes_writes: takesWrites, fence_fault: fault }) => takesWrites !== 1 || fault !== null,
+  since: ({ standing: { fence } }) => fence?.at ?? null,
+  words: (params) => {
+    if (params.fence_fault !== null) {
+      return [say('{main} has replaced {self} as main, but {self} still takes writes.', params), params.fence_fault];
+    }
+    if (params.main_removed === 1) return sayOfRemovedMain(params.self);
+    if (params.main_takes_writes === 1) {
+      return [
+        say('{main} has replaced {self} as main, so {self} is read-only.', params),
+        say('It follows {main} by itself, if its history allows.', params),
+      ];
+    }
+    return [
+      params.main_takes_writes === 0
+        ? say('{self} is read-only, because {main} became main. But {main} takes no writes either.', params)
+        : say('{self} is read-only, because {main} became main. But {main} is not heard now.', params),
+      say('Perhaps no server is main. Look at {main} first. If it does not take writes soon, promote {self}.', params),
+    ];
+  },
+});
+
+/** This server does not trust a server that it has removed, so no repair is possible (docs/safety.md#leavers). */
+function sayOfRemovedMain(self: string): readonly [Sentence, Sentence] {
+  return [
+    say('{self} cannot follow the new main, because it had removed that server from the cluster.', { self }),
+    say('{self} stays read-only. Leave the cluster here, remove {self} on the new main, and join again.', { self }),
+  ];
+}
+
+export function fenceFaultOf({ fenceFault }: StandingFacts) {
+  return { fence_fault: fenceFault === null ? null : inTurn(fenceFault) };
+}
