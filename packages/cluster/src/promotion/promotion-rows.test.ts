@@ -1,6 +1,8 @@
 /** Tests what the database and the list of events say of a promotion (docs/safety.md#promotions, docs/failover.md). */
 import type { Operation } from '@proxpanel/contracts/operations';
 import { expect, test } from 'vitest';
+import { inDurabilityTurn } from '../replication/durability-turn.ts';
+import { untilAwaited } from '../testing/main-with-standbys.ts';
 import { StepObsolete } from '../operations/run-plan.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { withMain, withMembership } from '../state/membership.ts';
@@ -121,4 +123,18 @@ test('safety.md#rejoin: a repair that had not ended cannot run on a server that 
     await main.record();
     expect(main.context.nodeFile.get().join_script).toEqual(finished ? script : null);
   }
+});
+
+test('safety.md#durability: a new main chooses its standbys only after an older change of them has ended', async () => {
+  await using main = await aNewMain();
+  const { context } = main;
+  const steps: string[] = [];
+  context.replication.restoreAfterPromotion = () => Promise.resolve(void steps.push('the first standbys'));
+  const { promise: hasEnded, resolve: end } = Promise.withResolvers<void>();
+  void inDurabilityTurn(context, () => hasEnded.then(() => steps.push('the older change')));
+  const completed = completePromotion(context, own, cause);
+  await Promise.race([completed, untilAwaited(context.memory)]);
+  end();
+  await completed;
+  expect(steps).toEqual(['the older change', 'the first standbys']);
 });

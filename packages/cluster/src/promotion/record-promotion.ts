@@ -9,6 +9,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
 import { completePromotionList, ownPromotions, haveSamePromotions, idsOf } from '../observing/promotions.ts';
 import { StepObsolete, type RunStep } from '../operations/run-plan.ts';
+import { inDurabilityTurn } from '../replication/durability-turn.ts';
 import { chooseFirstStandbys } from '../replication/first-standbys.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { withSettings } from '../state/member-list.ts';
@@ -56,7 +57,9 @@ export async function completePromotion(
   // Clients may write to PostgreSQL already, and the arbiter may not answer for minutes. Until this row has arrived, a secondary
   // that restarts cannot know that the new timeline is main's.
   await writePromotion(context, promotion, cause);
-  await context.replication.restoreAfterPromotion(await chooseFirstStandbys(context));
+  await inDurabilityTurn(context, async () => {
+    await context.replication.restoreAfterPromotion(await chooseFirstStandbys(context));
+  });
   // Remove the address of the former main from PostgreSQL's settings. Otherwise this main would follow that server after a
   // crash (docs/safety.md#fail-safe).
   await context.replication.clearStandbySource();

@@ -3,10 +3,12 @@ import { defaultClusterSettings } from '@proxpanel/contracts/settings';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
+import { untilAwaited } from '../testing/main-with-standbys.ts';
 import { senderOfNode } from '../testing/seen-cluster.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { allowAsync, judgeAllowAsync } from './allow-async.ts';
+import { inDurabilityTurn } from './durability-turn.ts';
 
 /** Creates a main whose commits wait for node 2. `steps` has what happens, in this order. */
 async function aWaitingMain() {
@@ -43,6 +45,18 @@ test('safety.md#durability: the others promise to wait before a commit goes on a
   await run('DC1 Primary');
   expect(steps).toEqual(['promise', 'node.json: async', 'names ']);
   expect(main.context.nodeFile.get().journal).toMatchObject([{ details: { not_promised: [2] } }]);
+});
+
+test('safety.md#durability: the decision waits for a change of the standbys that runs', async () => {
+  const { main, steps, run } = await aWaitingMain();
+  await using _ = main;
+  const { promise: hasEnded, resolve: end } = Promise.withResolvers<void>();
+  void inDurabilityTurn(main.context, () => hasEnded.then(() => steps.push('the other change')));
+  const allowed = run('DC1 Primary');
+  await Promise.race([allowed, untilAwaited(main.context.memory)]);
+  end();
+  await allowed;
+  expect(steps).toEqual(['promise', 'the other change', 'node.json: async', 'names ']);
 });
 
 test('safety.md#durability: nobody lets commits go on alone while a standby streams, or where the arbiter decides', async () => {

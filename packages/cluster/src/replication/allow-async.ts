@@ -11,8 +11,8 @@ import { configuredRole, otherPeers, requireMembership } from '../state/membersh
 import { senderOf } from '../observing/observe-replication.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
-import { changeMembership } from '../state/change-membership.ts';
-import { withDurability } from '../state/who-may-write.ts';
+import { waitForNobody } from './change-durability.ts';
+import { inDurabilityTurn } from './durability-turn.ts';
 
 /** How long each secondary promises not to be promoted: 5 min, the longest promise that it gives. */
 const PROMISE_MS = 300_000;
@@ -66,10 +66,7 @@ export async function allowAsync(context: ReplicationContext, confirm: string, a
       (peer) => (contactWith(context, peer.node_id).promiseAskedMs ?? -Infinity) < askedMs,
     );
     const since = new Date(context.clock.nowMs()).toISOString();
-    await changeMembership(context, (now) => withDurability(now, [], since));
-    await context.replication.setSynchronousNodes([]);
-    context.memory.synchronous = await context.replication.synchronousState();
-    context.memory.stalledSinceMs = null;
+    await inDurabilityTurn(context, () => waitForNobody(context, since));
     const names = silent.map((peer) => `"${peer.display_name}"`).join(', ');
     const fate =
       silent.length === 0

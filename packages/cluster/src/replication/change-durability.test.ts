@@ -1,72 +1,12 @@
 /** Tests the order in which a main changes whom its commits wait for (docs/safety.md#durability). */
 import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
 import { expect, test } from 'vitest';
-import type { DurabilityRecord } from '../ports/arbiter-ports.ts';
 import { withMembership } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
-import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
-import { aServerInMemory } from '../testing/server-in-memory.ts';
+import { aMain, hear, namedInFile, senderFor, type Server } from '../testing/main-with-standbys.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { degradeDurability, recordAsyncBeforeWrites, restoreDurability } from './change-durability.ts';
-
-const sender = { clientAddress: null, state: 'streaming', sentLsn: 1n, flushLsn: 1n, replayLsn: 1n, replyAgeMs: 0 };
-
-/**
- * Creates a main with the lease. Its commits wait for the standbys `names`, and the standbys `followers` stream.
- * `steps` has what was changed, in this order.
- */
-async function aMain(
-  names: number[],
-  followers: number[],
-  recorded: DurabilityRecord['state'] = 'async',
-  durability: DurabilityRecord['state'] = 'sync',
-) {
-  const steps: string[] = [];
-  const now = { names, slow: [] as number[], isLeaseLost: false, namedInFileBefore: [] as unknown };
-  const settings = { ...defaultClusterSettings, durability };
-  const main = await aServerInMemory(
-    { settings, peers: [peerOf(1), peerOf(3), peerOf(2)] },
-    {
-      arbiter: {
-        writeDurability: (_cluster: never, _lease: never, { state, nodeIds }: DurabilityRecord) => {
-          if (now.isLeaseLost) return null;
-          steps.push(`record ${state} ${nodeIds.join()}`);
-          return 1;
-        },
-      },
-      replication: {
-        setSynchronousNodes: (nodeIds: number[]) => {
-          steps.push(`names ${nodeIds.join()}`);
-          now.namedInFileBefore = namedInFile(main.context);
-          now.names = nodeIds;
-        },
-        synchronousState: () => {
-          const caughtUpNodeIds = now.names.filter((nodeId) => !now.slow.includes(nodeId));
-          return { nodeIds: now.names, caughtUpNodeIds, waitingBackends: 0, currentLsn: 1n };
-        },
-      },
-    },
-  );
-  const { context, outside } = main;
-  const record = { state: recorded, nodeIds: names, since: '2026-01-01T00:00:00.000Z' };
-  outside.arbiter = arbiterWith({}, { durability: { record, modRevision: 1 } });
-  context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: bootMs(context), lost: false };
-  context.memory.positions = { ...outside.positions, senders: followers.map(senderFor) };
-  for (const nodeId of followers) hear(context, outside.status, nodeId);
-  return { main, context, now, steps };
-}
-
-const senderFor = (nodeId: number) => ({ ...sender, applicationName: `node_${String(nodeId)}` });
-
-type Server = Awaited<ReturnType<typeof aServerInMemory>>;
-
-function hear(context: Server['context'], status: Server['outside']['status'], nodeId: number): void {
-  const reply = { ...status, standing: 'following', receiver_streaming: true } as PeerStatusReply;
-  context.memory.probes.set(nodeId, { lastGoodAtMs: 0, lastFailedAtMs: null, lastFailure: null, reply });
-  contactWith(context, nodeId).heardMs = bootMs(context);
-}
 
 test('safety.md#durability: no commit goes on alone before the arbiter knows it, so no candidate lacks acknowledged rows', async () => {
   const { main, context, now, steps } = await aMain([2], []);
@@ -78,8 +18,6 @@ test('safety.md#durability: no commit goes on alone before the arbiter knows it,
   await degradeDurability(context, 1);
   expect(steps).toEqual(['record async ', 'names ']);
 });
-
-const namedInFile = ({ nodeFile }: Server['context']) => nodeFile.get().membership?.durability?.node_ids;
 
 test('safety.md#rejoin: node.json names every standby that alone may have an acknowledged row, and nobody once main writes alone', async () => {
   const { main, context, now } = await aMain([], [2]);

@@ -6,6 +6,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
 import type { ReplicationContext } from './context.ts';
+import { inDurabilityTurn } from './durability-turn.ts';
 import { otherPeers, peerById, requireMembership, configuredRole } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { senderOf } from '../observing/observe-replication.ts';
@@ -33,10 +34,10 @@ const CATCH_UP_POLL_MS = 50;
 export async function degradeDurability(context: ReplicationContext, rule: number): Promise<void> {
   const membership = requireMembership(context.nodeFile.get());
   const since = new Date(context.clock.nowMs()).toISOString();
-  await record(context, membership, { state: 'async', nodeIds: [], since });
-  await changeMembership(context, (now) => withDurability(now, [], since));
-  await context.replication.setSynchronousNodes([]);
-  await refresh(context);
+  await inDurabilityTurn(context, async () => {
+    await record(context, membership, { state: 'async', nodeIds: [], since });
+    await waitForNobody(context, since);
+  });
   await recordEvent(context, {
     type: 'durability_degraded',
     message: say(
@@ -58,22 +59,34 @@ export async function degradeDurability(context: ReplicationContext, rule: numbe
  */
 export async function restoreDurability(context: ReplicationContext, rule: number): Promise<void> {
   const membership = requireMembership(context.nodeFile.get());
+  const nodeIds = await inDurabilityTurn(context, () => applySetting(context, membership));
+  if (nodeIds === null) return;
+  const names = nodeIds.map((nodeId) => `"${peerById(membership, nodeId)?.display_name ?? String(nodeId)}"`);
+  await recordEvent(context, {
+    type: 'durability_restored',
+    message: say('Every commit waits for a standby again: {names}.', { names: names.join(', ') }),
+    actor: 'system',
+    nodeId: membership.node_id,
+    rule,
+  });
+}
+
+/** Returns the standbys for which commits wait now, if this call has recorded them. */
+async function applySetting(context: ReplicationContext, membership: Membership): Promise<readonly number[] | null> {
   const since = new Date(context.clock.nowMs()).toISOString();
   if (membership.settings.durability === 'async') {
     if (context.arbiter.configured) await record(context, membership, { state: 'async', nodeIds: [], since });
-    await changeMembership(context, (now) => withDurability(now, [], since));
-    await context.replication.setSynchronousNodes([]);
-    await refresh(context);
-    return;
+    await waitForNobody(context, since);
+    return null;
   }
   const nodeIds = followers(context, membership);
   const isRecordedSync = context.memory.arbiter.view?.durability.record?.state === 'sync';
-  if (nodeIds.length === 0 && !isRecordedSync) return;
+  if (nodeIds.length === 0 && !isRecordedSync) return null;
   const current = await context.replication.synchronousState();
   // Commits wait for nobody, so no candidate may trust the record.
   if (isRecordedSync && current.nodeIds.length === 0)
     await record(context, membership, { state: 'async', nodeIds: [], since });
-  if (nodeIds.length === 0) return;
+  if (nodeIds.length === 0) return null;
   const added = nodeIds.filter((nodeId) => !current.nodeIds.includes(nodeId));
   const removed = current.nodeIds.filter((nodeId) => !nodeIds.includes(nodeId));
   // An added standby may later be the only standby that holds the last acknowledged write. Every candidate has to know this
@@ -90,19 +103,19 @@ export async function restoreDurability(context: ReplicationContext, rule: numbe
     // Commits waited for no standby before. So remove the new names again: otherwise commits would wait for a standby that
     // does not catch up.
     if (current.nodeIds.length === 0) await context.replication.setSynchronousNodes([]);
-    return;
+    return null;
   }
   if (context.arbiter.configured) await record(context, membership, { state: 'sync', nodeIds, since });
   await changeMembership(context, (now) => withDurability(now, nodeIds, since));
   await refresh(context);
-  const names = nodeIds.map((nodeId) => `"${peerById(membership, nodeId)?.display_name ?? String(nodeId)}"`);
-  await recordEvent(context, {
-    type: 'durability_restored',
-    message: say('Every commit waits for a standby again: {names}.', { names: names.join(', ') }),
-    actor: 'system',
-    nodeId: membership.node_id,
-    rule,
-  });
+  return nodeIds;
+}
+
+/** Call this only after the arbiter's record says "async", if there is an arbiter. */
+export async function waitForNobody(context: ReplicationContext, since: string): Promise<void> {
+  await changeMembership(context, (now) => withDurability(now, [], since));
+  await context.replication.setSynchronousNodes([]);
+  await refresh(context);
 }
 
 /**

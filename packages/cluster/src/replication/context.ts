@@ -24,6 +24,8 @@ export interface ReplicationMemory {
   replayMendedMs: BootMs;
   /** The running attempt to keep the rows that only this server has. */
   keepingRows: Promise<LostRowList | null> | null;
+  /** Resolves when the running change of the synchronous standbys has ended. null: none runs. */
+  durabilityTurn: Promise<void> | null;
   /** The running attempt to list this server's rows for a comparison, and with which server and fork it is. */
   listingRows: { readonly key: string; readonly done: Promise<unknown> } | null;
   /** On an old main that has diverged: whether it comes back by itself, and if not, why. null: not known yet. */
@@ -35,7 +37,7 @@ export interface ReplicationMemory {
 export function createReplicationMemory(): ReplicationMemory {
   return {
     ...{ following: null, idleSlots: new Map(), unreadSlots: new Map(), slotDrop: null, replayMendedMs: -Infinity },
-    ...{ keepingRows: null, listingRows: null, comesBack: null, comesBackLogged: null },
+    ...{ keepingRows: null, durabilityTurn: null, listingRows: null, comesBack: null, comesBackLogged: null },
   };
 }
 

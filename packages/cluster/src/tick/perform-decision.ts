@@ -51,6 +51,9 @@ const operationPausesMs: Partial<Record<ActionKind, number>> = {
 };
 
 function isDue(context: TickContext, kind: ActionKind): boolean {
+  // This decision would be too old when its turn comes.
+  const changesDurability = kind === 'degrade_durability' || kind === 'restore_durability';
+  if (changesDurability && context.memory.durabilityTurn !== null) return false;
   const pauseMs = operationPausesMs[kind];
   if (pauseMs === undefined) return true;
   const { actionsBegunMs } = context.memory;
