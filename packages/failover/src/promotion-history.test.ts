@@ -217,3 +217,70 @@ test('safety.md#promotions: main left a recorded timeline, and nobody wrote down
     bytesPastFork: 500,
   });
 });
+
+const left = (...forks: readonly (readonly [timeline: number, lsn: bigint])[]) =>
+  forks.map(([timeline, leftAtLsn]) => ({ timeline, leftAtLsn }));
+
+test.each<[string, PromotionRecord[], PromotionRecord[], Partial<CurrentTimelines>, number]>([
+  ['main has the same number now', [], [first], { ownHistory: { timeline: 2, forks: left([1, 900n]) } }, 900],
+  ['main was first', [], [first], { ownHistory: { timeline: 2, forks: left([1, 1_100n]) } }, 1_000],
+  [
+    'it was promoted twice, and main never',
+    [],
+    [],
+    { mains: 1, mainsForks: [], ownHistory: { timeline: 3, forks: left([1, 900n], [2, 1_500n]) } },
+    900,
+  ],
+  [
+    'it was promoted twice, and main too',
+    [],
+    [second],
+    {
+      mains: 3,
+      mainsForks: left([1, 1_000n], [2, 2_000n]),
+      ownHistory: { timeline: 3, forks: left([1, 900n], [2, 1_500n]) },
+    },
+    900,
+  ],
+  [
+    'both began the timeline at one LSN, without a record',
+    [],
+    [second],
+    {
+      mains: 3,
+      mainsForks: left([1, 900n], [2, 2_000n]),
+      ownHistory: { timeline: 2, forks: left([1, 900n]) },
+      proved: 1,
+    },
+    900,
+  ],
+  [
+    'it went on on a timeline from before the cluster',
+    [],
+    [second],
+    {
+      mains: 3,
+      mainsForks: left([1, 900n], [2, 2_000n]),
+      ownHistory: { timeline: 2, forks: left([1, 900n]) },
+      proved: 2,
+      tookWrites: true,
+    },
+    2_000,
+  ],
+  [
+    'only its second promotion was recorded',
+    [{ promotionId: 'mine', timeline: 3, forkLsn: 1_500n }],
+    [first],
+    { ownHistory: { timeline: 3, forks: left([1, 900n], [2, 1_500n]) } },
+    900,
+  ],
+])('safety.md#rejoin: its own rows begin at the earliest fork: %s', (_, own, mains, changes, forkLsn) => {
+  const timelines = {
+    own: 1,
+    mains: 2,
+    mainsForks: left([1, 1_000n]),
+    ownHistory: { timeline: 1, forks: [] },
+    ...changes,
+  };
+  expect(comparePromotionHistories(own, mains, 5_000n, timelines)).toMatchObject({ bytesPastFork: 5_000 - forkLsn });
+});

@@ -92,19 +92,19 @@ export function comparePromotionHistories(
   const unknownToMain = lacking(mains, own);
   const unknownHere = lacking(own, mains);
   const shared = lowestFork([...unknownToMain, ...unknownHere]);
-  if (timelines !== null && isUnrecorded(own, mains, timelines)) {
+  const apart = timelines === null ? undefined : whereForksPart(timelines);
+  if (timelines !== null && (timelines.tookWrites === true || isUnrecorded(own, mains, timelines))) {
     const reason = say(
       'This server took writes on timeline {timeline} without a record of a promotion; its rows past that point are its own.',
       { timeline: presentTimeline(timelines) },
     );
-    const parted = lowest([shared, whereOwnBegan(timelines)]);
+    const parted = lowest([shared, apart, whereOwnBegan(own, mains, timelines)]);
     const bytesPastFork = parted === undefined ? null : lsnDistanceBytes(ownLastLsn, parted);
     return { mayFollow: false, code: 'own_promotion_unrecorded', reason, bytesPastFork, repair: 'base_backup' };
   }
   if (shared !== undefined && unknownToMain.length > 0) {
-    return refuseOwnPromotion(unknownToMain, unknownHere, lsnDistanceBytes(ownLastLsn, shared));
+    return refuseOwnPromotion(unknownToMain, unknownHere, lsnDistanceBytes(ownLastLsn, earlier(shared, apart)));
   }
-  const apart = timelines === null ? undefined : whereForksPart(timelines);
   if (apart !== undefined) {
     const reason = say(
       'PostgreSQL’s own history says that this server and main came to a timeline of one number apart from each other.',
@@ -144,10 +144,8 @@ function refuseOwnPromotion(
 }
 
 /**
- * Says whether this server took writes without a recorded promotion. This is so if `tookWrites` is true.
- *
- * It is also so if two things come together. First, this server's present timeline is missing in its own list of promotions.
- * Second, one of these is true:
+ * Says whether this server has begun its present timeline itself, without a record. This is so if two things come together. First,
+ * this timeline is missing in its own list of promotions. Second, one of these is true:
  *
  * - Main has not reached that timeline number. Main's number never falls, so the timeline belongs to this server alone.
  * - The timeline began after this server was last proved to be main's copy. So it is not from before the cluster, and its promotion
@@ -162,7 +160,6 @@ function isUnrecorded(
   mains: readonly PromotionRecord[],
   timelines: CurrentTimelines,
 ): boolean {
-  if (timelines.tookWrites === true) return true;
   const present = presentTimeline(timelines);
   if (own.some(({ timeline }) => timeline === present)) return false;
   if (timelines.mains !== null && present > timelines.mains) return true;
@@ -178,9 +175,22 @@ function presentTimeline({ own, ownHistory }: CurrentTimelines): number {
   return Math.max(own, ownHistory.timeline);
 }
 
-/** Returns the LSN at which this node's own timeline began, if main never reached that timeline number. */
-function whereOwnBegan({ mains, ownHistory }: CurrentTimelines): bigint | undefined {
-  return mains !== null && ownHistory.timeline > mains ? ownHistory.forks.at(-1)?.leftAtLsn : undefined;
+/**
+ * Returns the LSN at which the first timeline began that only this node has. The list of its rows begins there, so this LSN must never
+ * be too high (docs/safety.md#rejoin).
+ */
+function whereOwnBegan(
+  own: readonly PromotionRecord[],
+  mains: readonly PromotionRecord[],
+  timelines: CurrentTimelines,
+): bigint | undefined {
+  const { forks } = timelines.ownHistory;
+  const leftMains = forks.find(({ timeline }) => timeline === timelines.mains);
+  return (leftMains ?? (isUnrecorded(own, mains, timelines) ? forks.at(-1) : undefined))?.leftAtLsn;
+}
+
+function earlier(lsn: bigint, other: bigint | undefined): bigint {
+  return lowest([lsn, other]) ?? lsn;
 }
 
 /** Returns the records of `all` whose promotion is missing in `known`. */

@@ -107,7 +107,8 @@ function currentTimelines(context: ObservingContext, received: TimelineHistory):
   // While main stays the same server, a timeline without a record came from it.
   // The first main of a cluster was never attached.
   const isOtherMain = membership !== null && membership.attached?.main_node_id !== membership.main_node_id;
-  const proved = isOtherMain ? membership.proved_line?.timeline : undefined;
+  // But a candidate that was fenced, or a server that took writes, may have begun such a timeline at the same LSN as main.
+  const proved = isOtherMain || tookWrites || membership?.fence != null ? membership?.proved_line?.timeline : undefined;
   return { own, mains, mainsForks: asForks(forks), ownHistory, tookWrites, proved };
 }
 

@@ -1,8 +1,10 @@
 /** Tests what a server writes down when it has diverged. An admin decides by it (docs/failover.md#the-old-main-returns). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { aFollower, promotionOf, second, third } from '../testing/follower-in-memory.ts';
+import { AT, supersededFence } from '../testing/old-main-in-memory.ts';
 
 const [own, others] = [promotionOf(2, '0/2000000', { node_id: 2 }), promotionOf(3, '0/2100000', { node_id: 3 })];
 
@@ -51,4 +53,23 @@ test('safety.md#standings: nobody has diverged from a main that was replaced mea
   expect(await server.follow()).toBe('not_yet');
   expect(server.membership()?.divergence).toBeNull();
   expect(server.events()).toEqual([]);
+});
+
+const attached = { main_node_id: 1, term: 1 };
+const doubt = { since: AT, reason: 'It took writes.', took_writes: true };
+
+test.each<[string, Partial<Membership>]>([
+  ['a candidate that was fenced', { fence: supersededFence }],
+  ['a secondary that took writes', { unproved: doubt }],
+])('safety.md#histories: %s may have begun its timeline at the same LSN as main', async (_, changes) => {
+  // Nobody has recorded the promotions to timeline 2.
+  const forks = [
+    { timeline: 1, left_at_lsn: second.fork_lsn },
+    { timeline: 2, left_at_lsn: third.fork_lsn },
+  ];
+  const membership = { attached, proved_line: { timeline: 1, fork: null }, ...changes };
+  await using server = await aFollower({ membership, mains: [third], forks, timeline: 2, end: 0x300_1600n });
+  server.mainAnswers();
+  expect(await server.follow()).toBe('diverged');
+  expect(server.membership()?.divergence).toMatchObject({ fork_lsn: second.fork_lsn, bytes_past_fork: 0x1600 });
 });

@@ -56,10 +56,8 @@ async function describe(
   const parting = divergingPromotion(own, mains);
   const { bytesPastFork } = verdict;
   // Find the fork: the LSN at which this server's data and main's data parted. If nobody recorded the promotion at this
-  // fork, the lists do not contain the fork, or contain only a later one. Then calculate it from `bytesPastFork`.
-  const codes: readonly string[] = ['past_fork', 'own_promotion_unrecorded'];
-  const isFromVerdict = codes.includes(verdict.code) && bytesPastFork !== null;
-  const forkLsn = isFromVerdict ? formatLsn(ownLastLsn - BigInt(bytesPastFork)) : parting?.fork_lsn;
+  // fork, the lists do not contain the fork, or contain only a later one. So calculate it from `bytesPastFork`.
+  const forkLsn = bytesPastFork === null ? parting?.fork_lsn : formatLsn(ownLastLsn - BigInt(bytesPastFork));
   // Only a recorded promotion has a time. If a promotion is only in PostgreSQL's timeline history, the rows since that
   // promotion cannot be counted.
   const partedAt = parting !== null && parting.fork_lsn === forkLsn ? new Date(parting.at) : null;

@@ -87,7 +87,12 @@ export function rejoinNode(
 export function beginRejoin(context: ReplicationContext, attempt: number): Promise<void> {
   return context.lock.run(say('a rejoin'), async () => {
     requireRepairable(context);
+    const { databaseSinceMs } = context.memory;
     const { script_path: path } = await makeRejoinScript(context, attempt);
+    // The disk may be slow. If somebody has promoted this PostgreSQL meanwhile, it has rows that are in no list.
+    if (context.memory.databaseSinceMs !== databaseSinceMs) {
+      throw new Fault('BUSY', 'PostgreSQL has changed its state, so the repair was not begun.');
+    }
     startScript(context, path);
   });
 }

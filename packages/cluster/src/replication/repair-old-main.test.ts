@@ -83,6 +83,14 @@ test('safety.md#rejoin: no repair begins that would delete rows of a server that
   expect(old.world.scripts).toEqual([]);
 });
 
+test('safety.md#rejoin: no repair begins by itself if PostgreSQL changed its state while the script was written', async () => {
+  await using old = await anOldMain();
+  const { context } = old;
+  context.nodeFile.onChange(() => (context.memory.databaseSinceMs += 1));
+  await expect(beginRejoin(context, 1)).rejects.toMatchObject({ code: 'BUSY' });
+  expect(old.world.scripts).toEqual([]);
+});
+
 test('safety.md#rejoin: why a server cannot be repaired', async () => {
   await using old = await anOldMain({ fence: null });
   const { context } = old;
