@@ -1,5 +1,5 @@
 /** What must always be true, whatever happens (docs/safety.md). */
-import { configuredRole, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
+import { configuredRole, mainPeer, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import type { Operation } from '@proxpanel/contracts/operations';
 import { isMain } from './world/admin.ts';
@@ -99,10 +99,20 @@ export function isSettled(world: World): boolean {
   const membership = membershipOf(main);
   if (membership === null) return false;
   const others = otherPeers(membership).map(({ node_id: id }) => serverOf(world, id));
-  if (!others.every((server) => follows(server, main))) return false;
+  if (!others.every((server) => follows(server, main)) || !world.servers.every(hasRightRedis)) return false;
   // A removed server may not have heard of that yet.
   const members = [main, ...others].filter((server) => membershipOf(server) !== null);
   return members.every((server) => hasEnded(server) && saysTheTruth(server));
+}
+
+/** Redis of a secondary follows main's, and no other Redis follows anybody (docs/safety.md#redis). */
+function hasRightRedis(server: Server): boolean {
+  const { follows: source, hasUsers } = server.redis;
+  const membership = membershipOf(server);
+  if (membership === null) return source === null;
+  if (isMain(server)) return source === null && hasUsers;
+  // A removed server that has not heard of that yet follows nobody's data any more.
+  return server.postgres.receiver === null || source === mainPeer(membership)?.address;
 }
 
 /** Every operation ends, also if a panel was killed in the middle of it. */
@@ -146,6 +156,7 @@ function describeServer(server: Server): string {
   const standing = membership === null ? '' : `, ${standingOf(membership)}`;
   const sentence = panel?.context.memory.decision?.sentence ?? '';
   const running = hasEnded(server) ? '' : ' An operation has not ended.';
+  const redis = hasRightRedis(server) ? '' : ` Its Redis follows ${server.redis.follows ?? 'nobody'}.`;
   const verdict = panel === null ? '' : ` Its verdict: ${readVerdict(panel.context).code}.`;
-  return `${name} is ${role}, ${postgres.state}${standing}. ${sentence}${running}${verdict}`;
+  return `${name} is ${role}, ${postgres.state}${standing}. ${sentence}${running}${redis}${verdict}`;
 }

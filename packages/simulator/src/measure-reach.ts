@@ -1,10 +1,11 @@
 /** Measures which lines of `packages/cluster` the schedules reach, with the coverage that V8 counts itself. */
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { Session, type Profiler } from 'node:inspector/promises';
-import { fileURLToPath } from 'node:url';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 
-const ROOM = /\/packages\/cluster\/src\/([^/]+)\/(.*)\.ts$/;
+const SOURCES = path.resolve(import.meta.dirname, '../../cluster/src');
 
 interface Reach {
   readonly room: string;
@@ -31,11 +32,16 @@ export async function beginCount(): Promise<{ readonly end: () => Promise<readon
 
 function byRoom(scripts: readonly Profiler.ScriptCoverage[]): readonly Reach[] {
   const rooms = new Map<string, Omit<Reach, 'room'>>();
-  for (const { url, functions } of scripts) {
-    const [, name, file] = ROOM.exec(url) ?? [];
-    if (name === undefined || file === undefined) continue;
+  for (const relative of globSync('*/**/*.ts', {
+    cwd: SOURCES,
+    exclude: ['**/testing/**', '**/*.test.ts', '**/*.d.ts'],
+  })) {
+    const [, name = '', file = ''] = /^([^/]+)\/(.*)\.ts$/.exec(relative) ?? [];
+    const whole = path.join(SOURCES, relative);
+    // V8 knows only the files that were loaded. Of the others, no line has run.
+    const functions = scripts.find(({ url }) => url === pathToFileURL(whole).href)?.functions ?? [];
     const room = rooms.get(name) ?? { lines: 0, reached: 0, missed: [] };
-    const { lines, reached } = countLines(readFileSync(fileURLToPath(url), 'utf8'), functions);
+    const { lines, reached } = countLines(readFileSync(whole, 'utf8'), functions);
     const missed = [...room.missed, [file, lines - reached] as const].toSorted((a, b) => b[1] - a[1]);
     rooms.set(name, { lines: room.lines + lines, reached: room.reached + reached, missed });
   }
@@ -44,7 +50,7 @@ function byRoom(scripts: readonly Profiler.ScriptCoverage[]): readonly Reach[] {
 
 /** Node replaces types by spaces, so a place in the code is the same place in the file. */
 function countLines(source: string, functions: readonly Profiler.FunctionCoverage[]): Pick<Reach, 'lines' | 'reached'> {
-  const isReached = new Uint8Array(source.length).fill(1);
+  const isReached = new Uint8Array(source.length).fill(functions.length > 0 ? 1 : 0);
   // An inner range comes after the outer one, and says more.
   for (const { startOffset, endOffset, count } of functions.flatMap(({ ranges }) => ranges)) {
     isReached.fill(count > 0 ? 1 : 0, startOffset, endOffset);

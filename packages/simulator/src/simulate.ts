@@ -3,13 +3,14 @@ import { otherPeers } from '@proxpanel/cluster/state/membership';
 import { checkWriters, describeWorld, isSettled } from './invariants.ts';
 import { membershipOf } from './world/read-membership.ts';
 import { startPanel } from './panel/start-panel.ts';
-import { choose, disbandIfUnknown, isMain, leave, mainOf, remove, repair, settleAll } from './world/admin.ts';
+import { choose, disbandIfUnknown, isMain, isToldToLeave, leave, mainOf, remove, settleAll } from './world/admin.ts';
 import { createWorld } from './world/create-world.ts';
 import { place } from './schedule/fault.ts';
 import { ARBITER } from './world/network.ts';
 import { makeSchedule, type Schedule } from './schedule/make-schedule.ts';
 import type { PlotName } from './schedule/plots.ts';
 import { boot, wake } from './world/power.ts';
+import { compare, repair } from './world/repair.ts';
 import { strike } from './world/strike.ts';
 import { serverOf, type Server, type Trace, type World } from './world/world.ts';
 
@@ -19,6 +20,7 @@ const SETTLE_LIMIT_MS = 120_000;
 const ADMIN_WAITS_MS = 45_000;
 /** A repair needs some seconds. Only after this time the admin tries again. */
 const ADMIN_REPEATS_MS = 15_000;
+const COMPARES_BEFORE_MS = 2_000;
 const LOOK_MS = 1_000;
 const SETTLED_LOOKS = 3;
 
@@ -80,9 +82,18 @@ async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: n
     await runUntil(world, time.nowMs + LOOK_MS);
     const sinceMs = time.nowMs - beganMs;
     if (isWell(sinceMs)) return;
-    if (sinceMs <= SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.longestTtlMs ?? 0)) continue;
+    if (sinceMs <= SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.longestTtlMs ?? 0) + promotingMs(world, beganMs))
+      continue;
     world.violation ??= `${String(sinceMs / 1_000)} s after the last fault ${otherwise}: ${describeWorld(world).join(' ')}`;
   }
+}
+
+/** Returns how long the slowest promotion since that time has taken. The panels cannot make PostgreSQL faster. */
+function promotingMs({ servers, time }: World, sinceMs: number): number {
+  const durations = servers.map(({ postgres: { promotionBeganMs: beganMs, promotedMs, isPromoting } }) =>
+    beganMs < sinceMs ? 0 : (isPromoting ? time.nowMs : promotedMs) - beganMs,
+  );
+  return Math.max(0, ...durations);
 }
 
 /** Creates a world, and lets the faults of this schedule happen in it. */
@@ -140,6 +151,7 @@ function makePeace(world: World, broken: readonly number[]): void {
     wake(world, server);
     server.panel?.process.goOn();
     server.postgres.start();
+    server.redis.state = 'up';
     startPanel(world, server);
   }
 }
@@ -156,13 +168,16 @@ function removeLeavers(world: World, main: Server): void {
 /** Does what an admin would do now: ends a hold, has servers repaired, and chooses a main if no server can. */
 function intervene(world: World, sinceMs: number, waitsMs: number): void {
   settleAll(world);
+  const isBeforeAct = (sinceMs + COMPARES_BEFORE_MS) % ADMIN_REPEATS_MS < LOOK_MS;
+  if (isBeforeAct && world.config.isAdminCareful) for (const server of world.servers) compare(world, server);
   if (sinceMs % ADMIN_REPEATS_MS >= LOOK_MS) return;
   const main = mainOf(world);
   if (main !== undefined) {
     removeLeavers(world, main);
     disbandIfUnknown(world, main);
     for (const server of world.servers) {
-      if (membershipOf(server)?.divergence != null && server.postgres.process === 'up') repair(world, server);
+      if (isToldToLeave(server)) leave(world, server);
+      else if (membershipOf(server)?.divergence != null && server.postgres.process === 'up') repair(world, server);
     }
     return;
   }

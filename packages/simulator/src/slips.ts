@@ -1,10 +1,12 @@
 /** Slips in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
 import { cluster, failover, model, type Slip } from './slip.ts';
+import { SLIPS_OF_REDIS } from './slips-of-redis.ts';
 import { SLIPS_OF_ARBITER } from './slips-of-arbiter.ts';
 import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
 
 export const SLIPS: Readonly<Record<string, Slip>> = {
   ...SLIPS_OF_ARBITER,
+  ...SLIPS_OF_REDIS,
   ...SLIPS_OF_CANDIDATES,
   lease_margin: {
     what: 'safety.md#lease: main goes on to the very end of its lease',

@@ -49,6 +49,8 @@ function configOf({ nodes, hasArbiter, settings }: Scenario): WorldConfig {
       hasArbiter,
       leaseTtlMs: 10_000,
       canStart: false,
+      isSupervised: false,
+      isAdminCareful: false,
       isNew: true,
       runsScripts: false,
       wakesLateMs: 0,
@@ -58,10 +60,11 @@ function configOf({ nodes, hasArbiter, settings }: Scenario): WorldConfig {
   };
 }
 
-export function sayConfig({ nodes, hasArbiter, leaseTtlMs, settings }: WorldConfig): string {
+export function sayConfig({ nodes, hasArbiter, leaseTtlMs, settings, isSupervised }: WorldConfig): string {
   const parts = [
     `${String(nodes)} servers, Beirut is main`,
     hasArbiter ? `an arbiter, lease ${String(leaseTtlMs / 1_000)} s` : 'no arbiter',
+    ...(isSupervised ? ['PostgreSQL is supervised'] : []),
     `durability ${settings.durability}`,
     `max_failover_lag_bytes ${String(settings.max_failover_lag_bytes)}`,
   ];

@@ -2,8 +2,9 @@
  * The rows that only an old main has, and the lists of them in STATE_DIR (docs/failover.md#rows-of-the-old-main). In this world, each
  * record of the WAL is a row that was created.
  */
+import type { LostRowFilesPort } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
-import type { FoundRow } from '@proxpanel/contracts/lost-rows';
+import type { FoundRow, LostRowList } from '@proxpanel/contracts/lost-rows';
 import { hasRecord, type WalRecord } from '../postgres/wal.ts';
 import { membershipOf } from '../world/read-membership.ts';
 import { localCallMs, type Server, type World } from '../world/world.ts';
@@ -17,7 +18,7 @@ const NOTHING_MISSING = {
 };
 
 function notAsked(): never {
-  throw new Error('No admin of this world compares the two sides, or adds a row to main.');
+  throw new Error('No admin of this world adds a row to main.');
 }
 
 /** @param writeState writes into STATE_DIR. */
@@ -32,6 +33,15 @@ export function createLostRowsPorts(
       requireUp(postgres);
       return answer();
     });
+  const filesOf = (lists: LostRowList[]): LostRowFilesPort => ({
+    list: () => lists,
+    begin: (id) => writeState(() => void disk.lostRows.set(id, [])),
+    append: (id, rows) => writeState(() => void disk.lostRows.get(id)?.push(...rows)),
+    finish: (list) => writeState(() => void lists.unshift(list)),
+    async *rows(id) {
+      yield await Promise.resolve(disk.lostRows.get(id) ?? []);
+    },
+  });
   return {
     lostRows: {
       async read({ fork, end, take }) {
@@ -43,16 +53,8 @@ export function createLostRowsPorts(
         ask(() => rows.map(() => ({ act: 'created' as const, main: null, is_changed_on_main: false }))),
     },
     addedRows: { list: () => Promise.resolve([]), change: notAsked },
-    comparedRowFiles: { list: () => [], begin: notAsked, append: notAsked, finish: notAsked, rows: notAsked },
-    lostRowFiles: {
-      list: () => disk.lostRowLists,
-      begin: (id) => writeState(() => void disk.lostRows.set(id, [])),
-      append: (id, rows) => writeState(() => void disk.lostRows.get(id)?.push(...rows)),
-      finish: (list) => writeState(() => void disk.lostRowLists.unshift(list)),
-      async *rows(id) {
-        yield await Promise.resolve(disk.lostRows.get(id) ?? []);
-      },
-    },
+    comparedRowFiles: filesOf(disk.comparedLists),
+    lostRowFiles: filesOf(disk.lostRowLists),
   };
 }
 
@@ -71,7 +73,7 @@ function idOf({ lsn, writtenMs }: WalRecord): string {
   return `${String(lsn)} of ${String(writtenMs)}`;
 }
 
-/** An old main that repairs itself loses no row that is in no list. Call this just before its data are replaced. */
+/** A repair with a list loses no row that is in no list. Call this when it begins. */
 export function checkRowsAreKept(world: World, server: Server): void {
   const main = world.servers.find(({ id }) => id === membershipOf(server)?.main_node_id);
   if (main === undefined) return;
@@ -79,7 +81,7 @@ export function checkRowsAreKept(world: World, server: Server): void {
   for (let at: WalRecord | null = server.postgres.end; at !== null; at = at.before) {
     if (hasRecord(main.postgres.end, at)) return;
     if (kept.has(idOf(at))) continue;
-    world.violation ??= `${server.name} repairs itself, and its row at ${String(at.lsn)} is in no list.`;
+    world.violation ??= `${server.name} is repaired, and its row at ${String(at.lsn)} is in no list.`;
   }
 }
 

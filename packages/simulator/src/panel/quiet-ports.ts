@@ -1,7 +1,6 @@
-/** Ports that are always well in this world: Redis, the disk's figures, pictures, DNS. */
-import type { Ports, RedisPort } from '@proxpanel/cluster/ports/ports';
+/** Ports that are always well in this world: the disk's figures, pictures, DNS. */
+import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
 import { reachPostgres } from '../postgres/traffic.ts';
 import { isMain } from '../world/admin.ts';
 import { localCallMs, type Server, type World } from '../world/world.ts';
@@ -11,10 +10,7 @@ const nothing = (): Promise<void> => Promise.resolve();
 const none = (): Promise<null> => Promise.resolve(null);
 const PROBE_LIMIT_MS = 5_000;
 
-type QuietPorts = Pick<
-  Ports,
-  'host' | 'redis' | 'portProbes' | 'outside' | 'seal' | 'panelFacts' | 'panelTls' | 'uploads'
->;
+type QuietPorts = Pick<Ports, 'host' | 'portProbes' | 'outside' | 'seal' | 'panelFacts' | 'panelTls' | 'uploads'>;
 
 /** @param runScript runs rejoin.sh, and returns how it has ended. */
 export function createQuietPorts(
@@ -38,7 +34,6 @@ export function createQuietPorts(
       newestVersion: none,
       installVersion: () => process.ask(localCallMs(world), () => installVersion(world, server)),
     },
-    redis: createRedis(),
     portProbes: {
       async postgresAnswers(host) {
         const reached = reachPostgres(world, server.id, host);
@@ -73,34 +68,6 @@ export function createQuietPorts(
       finishPulled: () => Promise.resolve(false),
       adopt: nothing,
     },
-  };
-}
-
-function createRedis(): RedisPort {
-  let follows: string | null = null;
-  const view = () => ({
-    state: follows === null ? ('main' as const) : ('replica' as const),
-    linkUp: follows === null ? null : true,
-    follows,
-    alert: null,
-    ...say('Redis answers.'),
-  });
-  return {
-    view,
-    look: () => Promise.resolve(view()),
-    ensureReplicationUsers: nothing,
-    follow({ host, port }) {
-      follows = `${host}:${String(port)}`;
-      return Promise.resolve();
-    },
-    stopFollowing() {
-      follows = null;
-      return Promise.resolve();
-    },
-    listensBeyondLoopback: () => Promise.resolve(true),
-    openToReplicas: none,
-    pushMetric: nothing,
-    readMetrics: () => Promise.resolve([]),
   };
 }
 

@@ -1,11 +1,6 @@
 /** What the panel does to the simulated PostgreSQL beside it. */
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
-import type {
-  ShutdownChecks,
-  PostgresControlPort,
-  ReplicationPort,
-  WalPositions,
-} from '@proxpanel/cluster/ports/postgres-ports';
+import type { ShutdownChecks, ReplicationPort, WalPositions } from '@proxpanel/cluster/ports/postgres-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { formatLsn } from '@proxpanel/failover/lsn';
 import { NOBODY, type Postgres } from '../postgres/postgres.ts';
@@ -15,7 +10,7 @@ import { membershipOf } from '../world/read-membership.ts';
 import { localCallMs, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
 
-const POLL_MS = 20;
+export const POLL_MS = 20;
 const ASK_UPSTREAM_LIMIT_MS = 2_000;
 const SEGMENT_BYTES = 16 * 1024 * 1024;
 /** All servers of this world have copies of one database. */
@@ -177,12 +172,14 @@ const harmless = {
   countRowsSince: () => Promise.resolve([]),
 } satisfies Partial<ReplicationPort>;
 
-/** One file waits for an archiver that hangs. */
-function checkForShutdown({ time }: World, { archiverHangsSinceMs: sinceMs }: Postgres): ShutdownChecks {
+/** One file waits for an archiver that hangs. A backup is one more sender of WAL. */
+function checkForShutdown({ time }: World, { archiverHangsSinceMs: sinceMs, backupEndsMs }: Postgres): ShutdownChecks {
   const waits = sinceMs === null ? { waiting: 0, oldestMs: null } : { waiting: 1, oldestMs: time.nowMs - sinceMs };
+  const backup = { name: 'pg_basebackup', address: null, state: 'backup', sinceMs: 0, behindBytes: null };
+  const senders = time.nowMs < backupEndsMs ? [backup] : [];
   return {
     ...{ refusals: [], warnings: [], databaseBytes: 1e9, walSinceCheckpointBytes: 0 },
-    hindrances: { archiver: { ...waits, lastSuccessMs: null, lastFailureMs: null }, senders: [] },
+    hindrances: { archiver: { ...waits, lastSuccessMs: null, lastFailureMs: null }, senders },
   };
 }
 
@@ -253,44 +250,4 @@ function synchronousStateOf(postgres: Postgres, beyond: bigint | null) {
     firstWaiting: waits ? 'a client' : null,
     currentLsn: isInRecovery ? null : BigInt(end.lsn),
   };
-}
-
-/** Stops and starts PostgreSQL, if the panels of this world can do that. */
-export function createControlPort(
-  world: World,
-  { postgres }: Server,
-  process: PanelProcess,
-  clock: ClockPort,
-): PostgresControlPort {
-  const ask = <Answer>(answer: () => Answer): Promise<Answer> => process.ask(localCallMs(world), answer);
-  return {
-    kind: world.config.canStart ? 'pg_ctl' : null,
-    async stop(signal) {
-      const { incarnation } = postgres;
-      await ask(() => postgres.stop());
-      // Somebody may start it again at once.
-      while (postgres.process !== 'down' && postgres.incarnation === incarnation) {
-        signal.throwIfAborted();
-        await clock.sleep(POLL_MS, signal);
-      }
-    },
-    start: () => ask(() => postgres.start()),
-    latestCheckpoint: () =>
-      ask(() => {
-        if (!postgres.isShutDown) throw new Fault('HOST_FAULT', 'PostgreSQL was not shut down in order.');
-        return shutdownLsnOf(postgres);
-      }),
-    shutdownRecord: () =>
-      ask(() => {
-        const { number: timeline } = postgres.end.timeline;
-        return postgres.isShutDown ? { lsn: shutdownLsnOf(postgres), timeline, systemIdentifier: SYSTEM_ID } : null;
-      }),
-    endStop: () => ask(() => postgres.kill()),
-    livingProcesses: () => Promise.resolve(postgres.process === 'down' ? 0 : 10),
-  };
-}
-
-/** Where the record of the shutdown begins, which is the last record. */
-function shutdownLsnOf({ end }: Postgres): bigint {
-  return BigInt(end.before?.lsn ?? 0);
 }

@@ -15,10 +15,9 @@ export async function runRejoinScript(world: World, server: Server, process: Pan
   const file = server.panel?.context.nodeFile.get();
   const source = file?.membership == null ? null : standbySourceOf(file.membership);
   const isByItself = file?.join_script?.attempt !== undefined;
-  const copy = (): boolean => {
-    if (isByItself) checkRowsAreKept(world, server);
-    return copyMain(world, server, source);
-  };
+  // Nothing protects the rows of a person who promotes this server while its script runs. So the check comes first.
+  if (isByItself) checkRowsAreKept(world, server);
+  const copy = (): boolean => copyMain(world, server, source);
   await report(server, { phase: 'preflight', state: 'running', detail: '' });
   const isCopied = await process.ask(REPAIR_MS, copy);
   await report(server, { phase: isCopied ? 'done' : 'rolled_back', state: 'completed', detail: '' });

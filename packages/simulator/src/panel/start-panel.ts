@@ -25,12 +25,14 @@ import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
 import { localCallMs, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
+import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
 import { createDatabaseWatch } from './database-watch.ts';
 import { createLostRowsPorts } from './lost-rows-ports.ts';
 import { createPanelClock, createPanelProcess, type PanelProcess } from './panel-process.ts';
 import { createAnswer, createPeerAuth, createPeerPort } from './peer-port.ts';
 import { createQuietPorts } from './quiet-ports.ts';
-import { createControlPort, createReplicationPort, requireUp } from './replication-port.ts';
+import { createRedisPort } from './redis-port.ts';
+import { createReplicationPort, requireUp } from './replication-port.ts';
 import { createRowsPort } from './rows-port.ts';
 import { runRejoinScript } from './run-rejoin-script.ts';
 
@@ -57,6 +59,7 @@ export function startPanel(world: World, server: Server): void {
     ...createQuietPorts(world, server, process, () => runRejoinScript(world, server, process)),
     ...createLostRowsPorts(world, server, process, writeHere),
     operationFiles: createOperationFiles(world, server, process),
+    redis: createRedisPort(world, server, process),
     rows: createRowsPort(world, server, process),
     replication: createReplicationPort(world, server, process, clock),
     postgresControl: createControlPort(world, server, process, clock),
@@ -205,7 +208,7 @@ function describeOwnServer({ config }: World, server: Server, startId: string): 
       return server.version;
     },
     ...{
-      postgresControl: { kind: 'pg_ctl', dataDirectory: '/data' },
+      postgresControl: config.isSupervised ? { kind: 'supervised' } : { kind: 'pg_ctl', dataDirectory: '/data' },
       runScripts: config.runsScripts,
       allowedPostgres: null,
       certificatePath: null,
@@ -218,6 +221,6 @@ function describeOwnServer({ config }: World, server: Server, startId: string): 
     leaseTtlMs: config.leaseTtlMs,
     ...{ arbiterHosts: [], arbiterGap: null, startId, startedMs: server.machine.bootMs() },
     walTimeoutMs: walTimeoutMs(config),
-    stopLimitMs: 20_000,
+    stopLimitMs: STOP_LIMIT_MS,
   };
 }

@@ -60,6 +60,8 @@ export class Postgres {
   readonly standbys = new Map<number, Standby>();
   /** The archiver hangs since this time of the world. A stop writes everything, but does not end. null: it works. */
   archiverHangsSinceMs: number | null = null;
+  /** Somebody takes a backup until this time of the world. */
+  backupEndsMs = 0;
   /** Somebody has paused the replay here. The WAL after this record is on disk, and nobody can read its rows. */
   pausedAt: WalRecord | null = null;
   /** When somebody paused the replay, by the world's time. */
@@ -233,6 +235,7 @@ export class Postgres {
 
   #disconnect(): void {
     this.incarnation += 1;
+    this.backupEndsMs = 0;
     this.isPromoting = false;
     this.isStopping = false;
     this.tornBytes = 0;

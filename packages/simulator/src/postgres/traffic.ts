@@ -101,6 +101,8 @@ function acknowledge(world: World, server: Server): void {
   // The cluster need not keep the writes of a server that has left it.
   const membership = membershipOf(server);
   if (world.isLossAllowed || membership?.is_active !== true) return;
+  // The arbiter may run, and only this server does not reach it.
+  server.isChosenUnchecked ||= membership.arbiter_override !== null;
   if (membership.arbiter_override !== null || hasUncheckedRival(world)) {
     world.protectedRecord = null;
     return;

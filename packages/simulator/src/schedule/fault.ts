@@ -34,6 +34,10 @@ export type Fault =
   /** Somebody takes a snapshot of this virtual machine now, and sets the machine back to it after this time. */
   | { readonly kind: 'set_back'; readonly node: number; readonly afterMs: number }
   | { readonly kind: 'database_killed'; readonly node: number; readonly forMs: number }
+  /** Redis does not answer for so long. If it does not hang, it was killed, and starts without its settings. */
+  | { readonly kind: 'redis_away'; readonly node: number; readonly hangs: boolean; readonly forMs: number }
+  /** Somebody takes a backup of this PostgreSQL. */
+  | { readonly kind: 'backup_runs'; readonly node: number; readonly forMs: number }
   | { readonly kind: 'signal_removed'; readonly node: number }
   /** The command that archives WAL hangs for so long. A stop of PostgreSQL waits for it. */
   | { readonly kind: 'archiver_hangs'; readonly node: number; readonly forMs: number }
@@ -84,8 +88,11 @@ export type Fault =
   /** Somebody writes the address of another server into primary_conninfo of this main. */
   | { readonly kind: 'source_set'; readonly node: number }
   | { readonly kind: 'sync_switched'; readonly on: boolean }
+  | { readonly kind: 'pressed'; readonly button: Button }
   /** An admin installs a new version on all servers. */
   | { readonly kind: 'update_installed' };
+
+export type Button = 'rehearse' | 'allow_async' | 'rotate_secret';
 
 /** A fault of one server. */
 export type ServerFault = Extract<Fault, { readonly node: number }>;
@@ -148,6 +155,8 @@ export function describeFault(fault: Fault): string {
       return `somebody takes a snapshot of ${server}, and sets it back ${durationInWords(fault.afterMs)} later`;
     case 'database_killed':
       return `PostgreSQL of ${server} is killed, and started by nobody else${time}`;
+    case 'redis_away':
+      return `Redis of ${server} ${fault.hangs ? 'hangs' : 'is killed, and stays away'}${time}`;
     case 'disk_hangs':
       return `the disk with node.json of ${server} hangs${time}`;
     case 'disk_full':
@@ -156,8 +165,6 @@ export function describeFault(fault: Fault): string {
       return `the archiver of ${server} hangs${time}`;
     case 'clock_jumps':
       return `the wall clock of ${server} jumps by ${fault.byMs < 0 ? '-' : '+'}${durationInWords(Math.abs(fault.byMs))}`;
-    case 'hold':
-      return `an admin holds automatic failover on ${server}${time}`;
     case 'updated':
       return `${server} is updated to version ${fault.version}`;
     case 'receives_slowly':
@@ -182,7 +189,18 @@ export function describeFault(fault: Fault): string {
 type FaultOfAdmin = Extract<
   Fault,
   {
-    kind: 'switchover' | 'removed' | 'chosen' | 'demoted' | 'left' | 'repaired' | 'sync_switched' | 'update_installed';
+    kind:
+      | 'switchover'
+      | 'hold'
+      | 'backup_runs'
+      | 'pressed'
+      | 'removed'
+      | 'chosen'
+      | 'demoted'
+      | 'left'
+      | 'repaired'
+      | 'sync_switched'
+      | 'update_installed';
   }
 >;
 
@@ -190,6 +208,10 @@ function describeAdmin(fault: FaultOfAdmin, server: string, time: string): strin
   switch (fault.kind) {
     case 'switchover':
       return `an admin makes server ${String(fault.to)} the main one (switchover)`;
+    case 'hold':
+      return `an admin holds automatic failover on ${server}${time}`;
+    case 'backup_runs':
+      return `an admin takes a backup of ${server}${time}`;
     case 'removed':
       return `an admin removes ${server} from the cluster`;
     case 'chosen':
@@ -202,6 +224,8 @@ function describeAdmin(fault: FaultOfAdmin, server: string, time: string): strin
       return `an admin runs rejoin.sh on ${server}`;
     case 'sync_switched':
       return `durability is set to ${fault.on ? 'sync' : 'async'}`;
+    case 'pressed':
+      return `an admin presses "${fault.button.replaceAll('_', ' ')}" on main`;
     case 'update_installed':
       return 'an admin installs an update on all servers';
   }

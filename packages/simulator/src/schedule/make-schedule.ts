@@ -29,7 +29,8 @@ export function makeSchedule(seed: number, plot: PlotName | null): Schedule {
     atMs: Math.min(atMs, schedule.peaceMs - 1),
     fault,
   }));
-  return { ...schedule, faults, brokenPlaces: random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [] };
+  const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
+  return { ...schedule, faults, brokenPlaces };
 }
 
 /** The share of schedules in which something is not mended in time. */
@@ -57,8 +58,13 @@ function makePlotted(random: Random, name: PlotName): Schedule {
   return { config, faults, peaceMs: plot.lengthMs };
 }
 
+/** No plot has such servers: each plot was made for one way to stop PostgreSQL. */
+const SUPERVISED = { isSupervised: true, canStart: false, runsScripts: false } as const;
+const SUPERVISED_RATE = 0.15;
+
 function makeRandom(random: Random): Schedule {
-  const config = makeConfig(random);
+  const drawn = makeConfig(random);
+  const config = random.chance(SUPERVISED_RATE) ? { ...drawn, ...SUPERVISED } : drawn;
   const lengthMs = random.between(12_000, 32_000);
   const faults: PlannedFault[] = [];
   const count = random.between(2, 8);
@@ -114,8 +120,13 @@ function makeMore(random: Random, { config, faults, peaceMs }: Schedule): Planne
   add(0.08, (node) => ({ kind: 'panel_restarted', node, forMs: random.between(500, 30_000) }));
   add(0.06, (node) => ({ kind: 'set_back', node, afterMs: random.between(500, 20_000) }));
   add(0.04, (node) => ({ kind: 'limits_raised', node }));
-  if (config.canStart) add(0.08, (node) => ({ kind: 'archiver_hangs', node, forMs: random.between(1_000, 60_000) }));
+  if (config.canStart || config.isSupervised)
+    add(0.08, (node) => ({ kind: 'archiver_hangs', node, forMs: random.between(1_000, 60_000) }));
   add(0.03, () => ({ kind: 'update_installed' }));
+  add(0.15, (node) => ({ kind: 'redis_away', node, hangs: random.chance(0.5), forMs: random.between(100, 15_000) }));
+  add(0.03, (node) => ({ kind: 'backup_runs', node, forMs: random.between(1_000, 15_000) }));
+  add(0.1, () => ({ kind: 'pressed', button: random.pick(['rehearse', 'rotate_secret'] as const) }));
+  if (!config.hasArbiter) add(0.3, () => ({ kind: 'pressed', button: 'allow_async' }));
   return more;
 }
 
@@ -142,6 +153,8 @@ function makeConfig(random: Random): WorldConfig {
     hasArbiter,
     leaseTtlMs,
     canStart: random.chance(0.3),
+    isSupervised: false,
+    isAdminCareful: random.chance(0.5),
     isNew: random.chance(0.1),
     runsScripts: random.chance(0.5),
     wakesLateMs: random.pick([50, 150, 250]),

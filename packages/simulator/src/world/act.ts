@@ -1,7 +1,8 @@
 /** What people do to a server: an admin on the page, or somebody who uses psql and a shell. */
 import { slotNameOf } from '@proxpanel/cluster/state/membership';
 import type { ServerFault } from '../schedule/fault.ts';
-import { choose, hold, isMain, leave, remove, repair } from './admin.ts';
+import { choose, hold, isMain, leave, remove } from './admin.ts';
+import { repair } from './repair.ts';
 import type { Server, World } from './world.ts';
 
 type OfPeople = Extract<
@@ -10,6 +11,7 @@ type OfPeople = Extract<
     kind:
       | 'signal_removed'
       | 'hold'
+      | 'backup_runs'
       | 'promoted_by_hand'
       | 'slots_dropped'
       | 'replay_paused'
@@ -43,6 +45,9 @@ export function act(world: World, server: Server, fault: OfPeople): void {
       if (world.isLossAllowed) world.protectedRecord = null;
       postgres.promote();
       return;
+    case 'backup_runs':
+      postgres.backupEndsMs = time.nowMs + fault.forMs;
+      return;
     case 'slots_dropped':
       for (const name of postgres.slots) postgres.slots.delete(name);
       return;
@@ -67,7 +72,8 @@ export function act(world: World, server: Server, fault: OfPeople): void {
   }
 }
 
-function isChosenNow({ panel }: Server): boolean {
+function isChosenNow({ panel, askedToPromote }: Server): boolean {
+  if (panel !== null && askedToPromote === panel) return true;
   const operation = panel?.context.memory.operation ?? null;
   return operation?.state === 'running' && operation.kind === 'emergency_promotion';
 }

@@ -9,13 +9,12 @@ import { demoteMain, endDemotion } from '@proxpanel/cluster/promotion/demote-mai
 import { promoteSecondary } from '@proxpanel/cluster/promotion/fail-over';
 import { judgeOwnPromotion } from '@proxpanel/cluster/promotion/judge-promotion';
 import { acknowledgeFailover, endHold, setHold } from '@proxpanel/cluster/promotion/set-hold';
-import { rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
 import { isShutTwin } from '@proxpanel/cluster/state/change-membership';
-import { configuredRole, otherPeers, standbySourceOf } from '@proxpanel/cluster/state/membership';
+import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership';
+import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import { switchOver } from '@proxpanel/cluster/switchover/switch-over';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { copyMain } from '../postgres/copy-main.ts';
 import { takesWrites } from '../postgres/traffic.ts';
 import { membershipOf } from './read-membership.ts';
 import { serverOf, type Server, type World } from './world.ts';
@@ -82,8 +81,15 @@ export function disbandIfUnknown(world: World, main: Server): void {
     return membership === null ? [] : otherPeers(membership).map(({ node_id: id }) => id);
   };
   const members = world.servers.filter((other) => known(main).includes(other.id) && membershipOf(other) !== null);
-  const isUnknown = members.length > 0 && members.every((other) => !known(other).includes(main.id));
+  const isUnknown =
+    members.length > 0 && members.every((other) => !known(other).includes(main.id) && !isToldToLeave(other));
   if (isUnknown) ask(world, main, 'the end of its cluster', (context) => disbandCluster(context, ADMIN));
+}
+
+/** Returns whether the page of this member offers "Leave Cluster" as the next step. */
+export function isToldToLeave(server: Server): boolean {
+  if (server.panel === null || membershipOf(server)?.is_active !== true) return false;
+  return readVerdict(server.panel.context).act?.code === 'leave';
 }
 
 export function leave(world: World, server: Server): void {
@@ -118,9 +124,14 @@ export function choose(world: World, server: Server): void {
     );
     return;
   }
-  ask(world, server, 'an emergency promotion', (context) =>
-    countChoice(world, promoteWithName(context, world.arbiter?.isUp === false)),
-  );
+  ask(world, server, 'an emergency promotion', async (context) => {
+    server.askedToPromote = server.panel;
+    try {
+      await countChoice(world, promoteWithName(context, world.arbiter?.isUp === false));
+    } finally {
+      server.askedToPromote = null;
+    }
+  });
 }
 
 /** A choice that the panel refuses changes nothing, and so excuses no loss. */
@@ -185,14 +196,4 @@ export function settleAll(world: World): void {
       ask(world, server, 'the end of a hold', (context) => endHold(context, ADMIN));
     }
   }
-}
-
-/** The admin has the server repaired. Here the script copies main's whole database. */
-export function repair(world: World, server: Server): void {
-  ask(world, server, 'a repair', async (context) => {
-    await rejoinNode(context, { without_list: true });
-    const { membership } = context.nodeFile.get();
-    // With RUN_SCRIPTS, the panel has begun the script itself.
-    if (membership !== null && !context.own.runScripts) copyMain(world, server, standbySourceOf(membership));
-  });
 }

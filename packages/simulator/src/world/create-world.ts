@@ -40,7 +40,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
       const drift = config.isCalm ? 0 : random.next() * 2 - 1;
       const membership = membershipOf(id, peers, config);
       const file = { ...(files[id - 1] ?? firstFile('')), membership };
-      return createServer({ id, drift, file, first });
+      return createServer({ config, time, random, trace }, { id, drift, file, first });
     }),
     ...{
       strike: () => undefined,
@@ -53,39 +53,6 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     },
     isLossAllowed: config.settings.durability === 'async' || !config.hasArbiter,
   };
-  function createServer(made: { id: number; drift: number; file: NodeFile; first: WalRecord }): Server {
-    const { id, drift, file } = made;
-    const machine = createMachine(time, { id, drift });
-    const name = NAMES[id - 1] ?? '';
-    const postgres = new Postgres({ time, machine, random }, made.first, id !== 1);
-    const onFence = (): void => trace(time.nowMs, name, 'the guard stops the writes: the deadline has passed');
-    postgres.source = file.membership === null ? null : standbySourceOf(file.membership);
-    for (const other of ids) if (id === 1 && other !== id) postgres.slots.add(slotNameOf(other));
-    return {
-      ...{ id, name, address: addressOf(id), machine, postgres, version: '1.0.0' },
-      guard: createGuard(machine, postgres, random, onFence),
-      disk: {
-        nodeFile: JSON.stringify(fileForm(file)),
-        operations: new Map(),
-        lostRowLists: [],
-        lostRows: new Map(),
-        script: '',
-      },
-      ...{ isBroken: false, panel: null, receivesNothing: false, trap: null, callTrap: null, isDiverged: false },
-      ...{
-        disturbedMs: 0,
-        signalRemovedMs: -Infinity,
-        sourceSetMs: -Infinity,
-        diskHangsUntilMs: 0,
-        isDiskFull: false,
-        excusedUntilMs: 0,
-        isPromotedByHand: false,
-        saidToBeOff: null,
-        promotedInTerm: null,
-      },
-      ...{ isChosen: false, isChosenUnchecked: false, isChosenBesideArbiter: false },
-    };
-  }
   for (const server of world.servers) {
     server.postgres.onPromotion = (last) => checkPromotion(world, server, last);
     startPanel(world, server);
@@ -93,6 +60,45 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
   if (!config.isNew) world.arbiter?.takeLease(firstLease(ids, config.leaseTtlMs), 'the first lease');
   startTraffic(world);
   return world;
+}
+
+function createServer(
+  { config, time, random, trace }: Pick<World, 'config' | 'time' | 'random' | 'trace'>,
+  made: { id: number; drift: number; file: NodeFile; first: WalRecord },
+): Server {
+  const { id, drift, file } = made;
+  const machine = createMachine(time, { id, drift });
+  const name = NAMES[id - 1] ?? '';
+  const postgres = new Postgres({ time, machine, random }, made.first, id !== 1);
+  const onFence = (): void => trace(time.nowMs, name, 'the guard stops the writes: the deadline has passed');
+  postgres.source = file.membership === null ? null : standbySourceOf(file.membership);
+  for (let other = 2; id === 1 && other <= config.nodes; other += 1) postgres.slots.add(slotNameOf(other));
+  return {
+    ...{ id, name, address: addressOf(id), machine, postgres, version: '1.0.0' },
+    redis: { state: 'up', follows: id === 1 ? null : addressOf(1), hasUsers: id === 1 },
+    guard: createGuard(machine, postgres, random, onFence),
+    disk: {
+      nodeFile: JSON.stringify(fileForm(file)),
+      operations: new Map(),
+      lostRowLists: [],
+      comparedLists: [],
+      lostRows: new Map(),
+      script: '',
+    },
+    ...{ isBroken: false, panel: null, receivesNothing: false, trap: null, callTrap: null, isDiverged: false },
+    ...{
+      disturbedMs: 0,
+      signalRemovedMs: -Infinity,
+      sourceSetMs: -Infinity,
+      diskHangsUntilMs: 0,
+      isDiskFull: false,
+      excusedUntilMs: 0,
+      isPromotedByHand: false,
+      saidToBeOff: null,
+      promotedInTerm: null,
+    },
+    ...{ askedToPromote: null, isChosen: false, isChosenUnchecked: false, isChosenBesideArbiter: false },
+  };
 }
 
 function firstLease(foundMembers: readonly number[], ttlMs: number): LeaseRequest {

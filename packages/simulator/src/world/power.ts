@@ -4,6 +4,7 @@ import { startPanel } from '../panel/start-panel.ts';
 import { WRITE_BYTES } from '../postgres/traffic.ts';
 import { isMain } from './admin.ts';
 import { FENCE_LIMIT_MS, GUARD_PERIOD_MS } from './guard.ts';
+import { killRedis } from './redis.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
 export function endPanel(world: World, server: Server): void {
@@ -26,6 +27,7 @@ export function cutPower(world: World, server: Server, lostWrites: number): void
   server.machine.cutPower();
   endPanel(world, server);
   server.postgres.kill();
+  killRedis(server.redis);
   if (lostWrites > 0) server.postgres.loseWal(lostWrites * WRITE_BYTES);
   server.guard.stop();
 }
@@ -34,6 +36,7 @@ export function boot(world: World, server: Server): void {
   if (server.machine.state !== 'off' || server.isBroken) return;
   server.machine.boot();
   server.postgres.start();
+  server.redis.state = 'up';
   world.time.after(world.config.isCalm ? 1_000 : world.random.between(0, 4_000), () => startPanel(world, server));
 }
 

@@ -12,17 +12,23 @@ export function setBack(world: World, server: Server, afterMs: number): void {
   // It would start writable on its old timeline, and write other records there (docs/safety.md#fail-safe).
   if (!server.postgres.standbySignal) return;
   const putBack = takeSnapshot(world, server);
-  const secret = membershipOf(server)?.secret;
+  const secrets = secretsOf(server);
   const { timeline } = server.postgres.end;
   world.time.after(afterMs, () => {
     // If it loses its own promotion and is promoted again, PostgreSQL of its followers cannot tell the two timelines apart.
     if (server.postgres.end.timeline !== timeline) return;
     // With an old secret it would have to join again, and nobody joins in this world.
-    if (server.machine.state === 'off' || membershipOf(server)?.secret !== secret) return;
+    if (server.machine.state === 'off' || secretsOf(server) !== secrets) return;
     cutPower(world, server, 0);
     putBack();
     boot(world, server);
   });
+}
+
+/** Main begins to use the next secret as soon as this server has it. */
+function secretsOf(server: Server): string {
+  const membership = membershipOf(server);
+  return [membership?.secret, membership?.next_secret].join();
 }
 
 /** Keeps what is on this server's disk now. Returns what puts it back. Call that while the machine is off. */

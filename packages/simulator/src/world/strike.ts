@@ -4,14 +4,25 @@ import { describeFault, place, type Fault, type ServerFault } from '../schedule/
 import { startPanel } from '../panel/start-panel.ts';
 import { act } from './act.ts';
 import { demote, hold, installUpdate, makeMain, setDurability } from './admin.ts';
+import { press } from './buttons.ts';
 import { boot, cutPower, endPanel, hangPanel, wake } from './power.ts';
+import { killRedis } from './redis.ts';
 import { setBack } from './roll-back.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
 /** These keep no server from hearing another one, and so excuse nothing. A trap disturbs only when it strikes. */
 const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
   ...(['trap', 'at_call', 'hold', 'updated', 'clock_jumps', 'archiver_hangs', 'update_installed'] as const),
-  ...(['switchover', 'sync_switched', 'slots_dropped', 'signal_removed', 'source_set'] as const),
+  ...([
+    'switchover',
+    'sync_switched',
+    'slots_dropped',
+    'signal_removed',
+    'source_set',
+    'redis_away',
+    'backup_runs',
+    'pressed',
+  ] as const),
 ]);
 
 /** These disturb only the server that they hit. */
@@ -55,6 +66,9 @@ function strikeWorld(world: World, fault: Exclude<Fault, ServerFault>): void {
     case 'demoted':
       demote(world, fault.forMs);
       return;
+    case 'pressed':
+      press(world, fault.button);
+      return;
     case 'update_installed':
       installUpdate(world);
       return;
@@ -96,9 +110,9 @@ const SOURCE_IS_EMPTY_MS = 3_000;
 /** So long the panel needs to write standby.signal after a promotion. Nothing can be done about a power cut in this moment. */
 const SIGNAL_IS_WRITTEN_MS = 60;
 
-function strikeServer(world: World, server: Server, fault: ServerFault): void {
-  const { time } = world;
-  const { machine, postgres } = server;
+/** No fault hits a server in the few moments in which no rule can protect it. The README lists them. */
+function spareShortMoments({ time }: World, server: Server): void {
+  const { postgres } = server;
   // PostgreSQL has removed the file itself, a moment ago. A panel empties the source before it promotes, so if there is one, a
   // person has promoted this server. Then it comes up writable, and its panel shuts it.
   const isByPanel = postgres.source === null;
@@ -107,6 +121,12 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
   if (time.nowMs - server.signalRemovedMs < SIGNAL_IS_BACK_MS) postgres.standbySignal = true;
   // Nobody can empty it sooner, and a main that crashes now follows whoever stands there.
   if (time.nowMs - server.sourceSetMs < SOURCE_IS_EMPTY_MS) postgres.source = null;
+}
+
+function strikeServer(world: World, server: Server, fault: ServerFault): void {
+  const { time } = world;
+  const { machine, postgres } = server;
+  spareShortMoments(world, server);
   switch (fault.kind) {
     case 'panel_killed':
       endPanel(world, server);
@@ -133,6 +153,9 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
     case 'database_killed':
       postgres.kill();
       time.after(fault.forMs, () => machine.state === 'running' && postgres.start());
+      return;
+    case 'redis_away':
+      stopRedis(server, fault);
       return;
     case 'disk_hangs':
       server.diskHangsUntilMs = time.nowMs + fault.forMs;
@@ -177,6 +200,12 @@ function trappedFault({ then: kind, node, forMs }: Extract<ServerFault, { kind: 
   if (kind === 'switchover') return { kind, to: node };
   const its = { kind, node, forMs };
   return its;
+}
+
+function stopRedis({ machine, redis }: Server, { hangs, forMs }: Extract<Fault, { kind: 'redis_away' }>): void {
+  if (hangs && redis.state === 'up') redis.state = 'hung';
+  else killRedis(redis);
+  machine.after(forMs, () => (redis.state = 'up'));
 }
 
 function fillDisk(

@@ -13,6 +13,7 @@ import type { Fault } from '../schedule/fault.ts';
 import type { Guard } from './guard.ts';
 import type { Machine } from './machine.ts';
 import type { Network } from './network.ts';
+import type { Redis } from './redis.ts';
 import type { WorldTime } from './world-time.ts';
 
 export interface WorldConfig {
@@ -22,6 +23,10 @@ export interface WorldConfig {
   readonly leaseTtlMs: number;
   /** The panels can stop and start PostgreSQL. */
   readonly canStart: boolean;
+  /** The panels can only stop PostgreSQL, and another program starts it again at once. */
+  readonly isSupervised: boolean;
+  /** Before a repair or a choice of main, the admin compares both sides, and wants a list of the rows. */
+  readonly isAdminCareful: boolean;
   /** Main has no lease yet, and must first wait for one. */
   readonly isNew: boolean;
   /** The panels may run rejoin.sh themselves (RUN_SCRIPTS). */
@@ -39,6 +44,7 @@ export interface StateDirectory {
   /** The text of rejoin.sh. */
   script: string;
   readonly lostRowLists: LostRowList[];
+  readonly comparedLists: LostRowList[];
   /** The rows of each list, also of lists that are not complete. */
   readonly lostRows: Map<string, LostRow[]>;
 }
@@ -69,6 +75,7 @@ export interface Server {
   readonly address: string;
   readonly machine: Machine;
   readonly postgres: Postgres;
+  readonly redis: Redis;
   readonly guard: Guard;
   readonly disk: StateDirectory;
   version: string;
@@ -105,6 +112,8 @@ export interface Server {
   saidToBeOff: number | null;
   /** The term of this server when its panel last called pg_promote. */
   promotedInTerm: number | null;
+  /** This panel checks an admin's request for a promotion just now. */
+  askedToPromote: Panel | null;
   /** An admin has said that this server is main. */
   isChosen: boolean;
   /** The arbiter could not know better then: it had no data, or did not answer. */

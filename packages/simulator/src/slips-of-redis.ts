@@ -1,0 +1,15 @@
+/** Slips in what the panels do to Redis (see slips.ts). */
+import { cluster, type Slip } from './slip.ts';
+
+export const SLIPS_OF_REDIS: Readonly<Record<string, Slip>> = {
+  redis_attached: {
+    what: "safety.md#redis: a secondary's Redis is not told again and again whom to follow",
+    plot: null,
+    edits: [cluster('tick/assert-cluster.ts', 'attach_redis: followMainRedis,', 'attach_redis: async () => {},')],
+  },
+  redis_detached: {
+    what: "safety.md#redis: a new main's Redis that hung during the promotion follows the old main for ever",
+    plot: null,
+    edits: [cluster('tick/assert-cluster.ts', 'if (redis.view().follows !== null) await redis.stopFollowing();', '')],
+  },
+};
