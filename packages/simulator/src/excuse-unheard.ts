@@ -2,6 +2,7 @@
  * What two mains are excused for without an arbiter (docs/safety.md#two-servers-alone). Only an admin can tell whether a main that
  * nobody hears is off, and the admin may be wrong. A server that could have been asked has no excuse.
  */
+import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import { GRANT_VALID_MS } from '@proxpanel/failover/plans';
 import { membershipOf } from './world/read-membership.ts';
 import { undisturbedSinceMs, type Server, type World } from './world/world.ts';
@@ -66,5 +67,13 @@ export function excuseWithoutPanel({ arbiter, time }: World, server: Server): vo
 
 function hears({ network }: World, one: Server, other: Server): boolean {
   const answers = other.machine.state === 'running' && other.panel?.process.state === 'running';
-  return answers && network.isConnected(one.id, other.id);
+  return answers && network.isConnected(one.id, other.id) && knowsSecretOf(other, one);
+}
+
+/** A server that has missed a change of the secret answers nobody who signs with the new one. It gets that a moment later. */
+function knowsSecretOf(server: Server, caller: Server): boolean {
+  const [membership, secret] = [membershipOf(server), membershipOf(caller)?.secret];
+  if (membership === null || secret === undefined) return true;
+  const former = formerSecrets(membership).map((known) => known.secret);
+  return [membership.secret, membership.next_secret, ...former].includes(secret);
 }
