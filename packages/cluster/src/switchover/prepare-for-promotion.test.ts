@@ -158,6 +158,16 @@ test('safety.md#guard: a candidate has a guard before it can take the lease', as
   expect(deadlines).toEqual([outside.bootMs + 120_000]);
 });
 
+test('safety.md#grant: a candidate whose PostgreSQL takes writes does not tell main that it may go on', async () => {
+  const heard: object[] = [];
+  const { candidate, giveUp } = await aCandidate((news) => heard.push(news));
+  await using _ = candidate;
+  candidate.outside.database = { ...candidate.outside.database, state: 'writable' };
+  await giveUp();
+  expect(heard).toEqual([]);
+  expect(candidate.context.nodeFile.get().membership?.handover?.state).toBe('discarded');
+});
+
 test('a reason that is too long for main is shortened, so that main still hears that its candidate gives up', async () => {
   const heard: object[] = [];
   const { candidate } = await aCandidate((news) => heard.push(news));

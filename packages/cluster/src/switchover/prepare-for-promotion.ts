@@ -86,6 +86,8 @@ async function tellMain(context: SwitchoverContext, operationId: string, reason:
   const { membership } = context.nodeFile.get();
   const main = membership === null ? null : mainPeer(membership);
   if (membership === null || main === null || configuredRole(membership) === 'main') return;
+  // Somebody has promoted this PostgreSQL by hand. Main must not take writes again before this panel has shut it.
+  if ((await context.database.look()).state === 'writable') return;
   try {
     const target = targetOf(membership, main);
     const options = { timeoutMs: TELL_TIMEOUT_MS };
