@@ -18,6 +18,16 @@ const WORK: readonly (readonly [name: string, rows: readonly Situation[]])[] = [
     [
       ['is put back', { database: { standbySignal: false } }, [39, 40]],
       ['is left alone during an operation', { database: { standbySignal: false }, self: busy }, [24]],
+      [
+        'is put back while a change of main waits',
+        { database: { standbySignal: false }, self: { ...busy, handover: { side: 'main', state: 'shutting' } } },
+        [24, 40],
+      ],
+      [
+        'is left to the operation that takes a change back',
+        { database: { standbySignal: false }, self: { ...busy, handover: { side: 'main', state: 'rolled_back' } } },
+        [24],
+      ],
       ['is taken away from the only server', { peers: [] }, [39, 47]],
       ['is not put back on the only server', { peers: [], database: { standbySignal: false } }, [39]],
       ['stays on the only server during an operation', { peers: [], self: busy }, [24]],

@@ -38,7 +38,11 @@ const arbiterHears = ({ arbiter, nowMs, policy }: View): boolean =>
 export const UPKEEP_TRANSITIONS: readonly Transition[] = [
   {
     rule: 40,
-    when: (view) => serves(view) && view.database.standbySignal === false && view.self.operation === null,
+    // A change of main may wait for minutes, and somebody may promote main's PostgreSQL by hand in that time.
+    when: (view) =>
+      serves(view) &&
+      view.database.standbySignal === false &&
+      (view.self.operation === null || view.self.handover?.state === 'shutting'),
     actions: () => [{ kind: 'keep_standby_signal' }],
     sentence: () => say('standby.signal is put back, so that a restart comes up read-only.'),
   },
