@@ -168,6 +168,14 @@ test('safety.md#grant: a candidate whose PostgreSQL takes writes does not tell m
   expect(candidate.context.nodeFile.get().membership?.handover?.state).toBe('discarded');
 });
 
+test('a candidate that has become main tells nobody that it gives up, also while it is read-only', async () => {
+  const { candidate, giveUp } = await aCandidate(() => null);
+  await using _ = candidate;
+  await changeMembership(candidate.context, (now) => ({ ...now, main_node_id: 2 }));
+  await giveUp();
+  expect(candidate.calls.filter((name) => name.startsWith('discard'))).toEqual([]);
+});
+
 test('a reason that is too long for main is shortened, so that main still hears that its candidate gives up', async () => {
   const heard: object[] = [];
   const { candidate } = await aCandidate((news) => heard.push(news));
