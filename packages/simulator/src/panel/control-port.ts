@@ -5,7 +5,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { Postgres } from '../postgres/postgres.ts';
 import { localCallMs, type Server, type World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
-import { POLL_MS, SYSTEM_ID } from './replication-port.ts';
+import { POLL_MS, requireUp, SYSTEM_ID } from './replication-port.ts';
 
 export const STOP_LIMIT_MS = 20_000;
 
@@ -24,6 +24,8 @@ export function createControlPort(
     async stop(signal) {
       const { incarnation } = postgres;
       await ask(() => {
+        // The panel asks for this stop over a connection.
+        if (isSupervised) requireUp(postgres);
         postgres.stop();
         if (isSupervised) supervise(server);
       });

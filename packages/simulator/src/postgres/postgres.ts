@@ -53,6 +53,8 @@ export class Postgres {
   /** When its processes last came up. */
   upSinceMs = -Infinity;
   receiver: WalReceiver | null = null;
+  /** From where this standby last got WAL. */
+  sourceOfEnd: Postgres | null = null;
   /** WAL that is on its way to this standby. */
   inFlight: { readonly end: WalRecord; readonly incarnation: number } | null = null;
   /** Bytes of the next record that have arrived on this standby without their end. The record itself does not count. */
@@ -78,6 +80,8 @@ export class Postgres {
    */
   connectionLimit: 'enough' | 'too_low' | 'raised' = 'enough';
   end: WalRecord;
+  /** When a repair last replaced these data, by the world's time. */
+  copiedMs = -Infinity;
   standbySignal = true;
   source: StandbySource | null = null;
   syncNodeIds: readonly number[] = [];
@@ -219,6 +223,7 @@ export class Postgres {
     this.end = { lsn: lsn + ROW_BYTES, timeline, before: last, tables, writtenMs: this.#parts.time.nowMs };
     this.isPromoting = false;
     this.isInRecovery = false;
+    this.sourceOfEnd = null;
     this.tornBytes = 0;
     this.standbySignal = false;
     this.promotedMs = this.#parts.time.nowMs;

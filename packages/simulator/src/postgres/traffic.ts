@@ -56,7 +56,12 @@ function receive(world: World, server: Server): void {
     return;
   }
   const upstream = source?.postgres ?? null;
-  if (source === null || upstream === null || !wouldStream(upstream.end, postgres.end)) {
+  if (
+    source === null ||
+    upstream === null ||
+    !wouldStream(upstream.end, postgres.end) ||
+    isOfFormerData(upstream, postgres)
+  ) {
     loseConnection(world, postgres);
     return;
   }
@@ -66,11 +71,20 @@ function receive(world: World, server: Server): void {
   }
   if (postgres.inFlight?.incarnation === upstream.incarnation && !server.receivesNothing) {
     postgres.end = postgres.inFlight.end;
+    postgres.sourceOfEnd = upstream;
     postgres.tornBytes = 0;
   }
   postgres.inFlight = { end: upstream.end, incarnation: upstream.incarnation };
   postgres.receiver = receiver;
   upstream.standbys.set(server.id, { flushLsn: postgres.end.lsn, repliedMs: source.machine.bootMs() });
+}
+
+/**
+ * Returns whether this standby has WAL that its source had before a repair, and has lost since. No panel can keep PostgreSQL from
+ * asking for more (docs/safety.md#histories), so this world lets none flow. The standby's panel still has to find that it has diverged.
+ */
+function isOfFormerData(upstream: Postgres, { end, sourceOfEnd }: Postgres): boolean {
+  return sourceOfEnd === upstream && end.writtenMs < upstream.copiedMs && !hasRecord(upstream.end, end);
 }
 
 /** Of the WAL that was on its way, half a record may have arrived. */
