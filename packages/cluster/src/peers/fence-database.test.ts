@@ -54,6 +54,18 @@ test('safety.md#histories: PostgreSQL forgets its source before it is shut, or i
   expect(clock.steadyMs() - beganMs).toBeLessThan(500);
 });
 
+test('safety.md#histories: a machine that sleeps before its fence still lets PostgreSQL forget its source', async () => {
+  await using secondary = await aServerInMemory({ node_id: 2 }, { replication: { clearStandbySource: () => true } });
+  const { context, outside, takesMs, clock } = secondary;
+  outside.seeDatabase('writable');
+  takesMs['replication.clearStandbySource'] = 50;
+  // After the sleep, the first time limit is over at once.
+  const limits = [AbortSignal.abort()];
+  Object.assign(context, { clock: { ...clock, timeout: (ms: number) => limits.pop() ?? clock.timeout(ms) } });
+  await fenceDatabase(context);
+  expect(reasonsInLog(context)).toEqual([]);
+});
+
 /** Creates a main that has given node 2 the grant. Its database has ended its writes. */
 async function aMainThatHandsOver() {
   const handover = {

@@ -57,7 +57,10 @@ export async function cancelPromotion({ replication, clock, log, database }: Pee
  */
 async function forgetSource({ replication, clock, log }: PeersContext): Promise<void> {
   try {
-    await untilAborted(clock.timeout(FORGET_LIMIT_MS), replication.clearStandbySource());
+    const forgotten = replication.clearStandbySource();
+    const waitHalf = (): Promise<unknown> => untilAborted(clock.timeout(FORGET_LIMIT_MS / 2), forgotten);
+    // If this machine sleeps now, the first half ends as soon as it wakes up. PostgreSQL has had no time to answer then.
+    await waitHalf().catch(waitHalf);
   } catch (error) {
     // The fence is more important.
     log.warn({ reason: messageOf(error) }, 'PostgreSQL may still have a source of WAL');
