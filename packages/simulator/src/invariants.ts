@@ -111,8 +111,8 @@ function hasRightRedis(server: Server): boolean {
   const membership = membershipOf(server);
   if (membership === null) return source === null;
   if (isMain(server)) return source === null && hasUsers;
-  // A removed server that has not heard of that yet follows nobody's data any more.
-  return server.postgres.receiver === null || source === mainPeer(membership)?.address;
+  // A server that leaves, or was removed and has not heard of that yet, needs no copy of main's Redis.
+  return !membership.is_active || server.postgres.receiver === null || source === mainPeer(membership)?.address;
 }
 
 /** Every operation ends, also if a panel was killed in the middle of it. */
