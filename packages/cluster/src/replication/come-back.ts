@@ -5,7 +5,6 @@
 import type { LostRowList } from '@proxpanel/contracts/lost-rows';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { decideComeBack, type ComeBackFacts } from '@proxpanel/failover/comes-back';
-import { parseLsn } from '@proxpanel/failover/lsn';
 import { inFields, say } from '@proxpanel/failover/say';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { divergingPromotion, mainsPromotionsOf, ownPromotions } from '../observing/promotions.ts';
@@ -23,6 +22,7 @@ import {
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
 import { countOf, spanMsOf } from './lost-rows/lost-row.ts';
+import { whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { beginRejoin } from './rejoin-node.ts';
 
 /** After a failed repair. Main may have restarted, or a disk may have been full. */
@@ -48,7 +48,7 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   const rejoin = repair?.finished === false ? repair : null;
   if (database.view().state !== 'recovery') return goOnAfterInterruption(context, rejoin);
   const isUntouched = !isRepaired(context, membership, repair) && (rejoin === null || !leavesDataIncomplete(rejoin));
-  if (isUntouched && hasWrittenMore(context)) return compareAgain(context);
+  if (isUntouched && whyListIsOutdated(context) !== null) return compareAgain(context);
   memory.comesBack = decideComeBack(factsOf(context, membership, rejoin, null));
   const list = await keepRows(context, signal);
   const decision = decideComeBack(factsOf(context, membership, rejoin, list));
@@ -57,17 +57,9 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   memory.comesBack = decision;
   if (decision.state !== 'repairs' || isTooSoon(context, rejoin) || isRepaired(context, membership, repair)) return;
   await observeReplication(context);
-  if (hasWrittenMore(context)) return compareAgain(context);
+  if (whyListIsOutdated(context) !== null) return compareAgain(context);
   context.log.info({ list_id: list?.id, bytes: membership.divergence.bytes_past_fork }, 'this old main comes back');
   await beginRejoin(context, (rejoin?.attempt ?? 0) + 1);
-}
-
-/** Somebody may have promoted this server by hand after it had diverged. Its newer rows are in no list then. */
-function hasWrittenMore({ nodeFile, memory: { positions } }: ReplicationContext): boolean {
-  const divergence = nodeFile.get().membership?.divergence ?? null;
-  // The data of a server that receives WAL are main's: its repair has ended.
-  if (divergence === null || positions?.receiver !== null) return false;
-  return (positions.currentLsn ?? positions.replayLsn ?? 0n) > parseLsn(divergence.own_last_lsn);
 }
 
 /** After the new comparison with main, this server gets a new list. */
@@ -76,8 +68,11 @@ async function compareAgain(context: ReplicationContext): Promise<void> {
     'reason',
     say("This server's data were not compared with main's since it took writes or left main's history."),
   );
-  // Only the comparison can say that for certain: somebody may have repaired this server while its panel did not run.
-  const doubt = { since: new Date(context.clock.nowMs()).toISOString(), ...reason, took_writes: false };
+  // If only main has changed, what was known of this server stays true. Otherwise only the comparison can say it for certain: somebody
+  // may have repaired this server while its panel did not run.
+  const code = context.nodeFile.get().membership?.divergence?.code;
+  const tookWrites = code === 'own_promotion_unrecorded' && whyListIsOutdated(context) === 'main_has_less';
+  const doubt = { since: new Date(context.clock.nowMs()).toISOString(), ...reason, took_writes: tookWrites };
   // Nothing is compared while a script has begun and not finished.
   await context.nodeFile.update((file) =>
     withMembership(withoutUnfinishedScript(file), (now) => withDivergenceOutdated(now, doubt)),

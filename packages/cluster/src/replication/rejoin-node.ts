@@ -12,6 +12,7 @@ import type { Promotion } from '@proxpanel/contracts/change-of-main';
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows, listOf } from './lost-rows/keep-lost-rows.ts';
 import { countOf } from './lost-rows/lost-row.ts';
+import { whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { makeRejoinScript } from '../scripts/make-rejoin-script.ts';
 import { isMainRemoved, mainPeer, withMembership } from '../state/membership.ts';
 import { compareWithMain } from '../observing/own-standing.ts';
@@ -22,7 +23,7 @@ import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { reasonOf, withRepairedData } from '../state/change-membership.ts';
 import { refuseWhileScriptRuns, startScript } from '../scripts/join-script.ts';
-import { isRejoinScript, withScriptFinished } from '../state/script-progress.ts';
+import { isRejoinScript, leavesDataIncomplete, withScriptFinished } from '../state/script-progress.ts';
 
 /** The admin waits for this. A longer list is made in the background, and the admin may try again. */
 const LIST_LIMIT_MS = 25_000;
@@ -113,6 +114,15 @@ async function requireKeptRows(context: ReplicationContext): Promise<void> {
     const { unproved = null } = context.nodeFile.get().membership ?? {};
     // It may have rows of its own, and was not compared with main yet. A list from before this doubt may lack them.
     if (unproved !== null) throw new Fault('NOT_AVAILABLE', reasonOf(unproved));
+    // A repair that was interrupted may have replaced some of the data already. Their WAL says nothing about the list.
+    const { join_script: script } = context.nodeFile.get();
+    const isHalfRepaired = script?.finished === false && leavesDataIncomplete(script);
+    if (!isHalfRepaired && whyListIsOutdated(context) !== null) {
+      throw new Fault(
+        'NOT_AVAILABLE',
+        say("This server's data were not compared with main's since it took writes or left main's history."),
+      );
+    }
   } catch (error) {
     if (!(error instanceof Fault) && !signal.aborted) throw error;
     const sentence = say('The rows that only this server has could not be kept in a list: {fault}', {
