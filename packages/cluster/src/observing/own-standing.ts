@@ -97,9 +97,9 @@ export async function readOwnHistory(context: ObservingContext): Promise<Timelin
  * Returns the timelines of both servers. They also show a promotion that neither server has in its list, because it was
  * interrupted before the panel could record it.
  */
-function currentTimelines(context: ObservingContext, received: TimelineHistory): CurrentTimelines | null {
-  const { timeline: own } = context.database.view();
-  if (own === null) return null;
+function currentTimelines(context: ObservingContext, received: TimelineHistory): CurrentTimelines {
+  // The last look may have found PostgreSQL down, although it has told its history. That history must count all the same.
+  const own = context.database.view().timeline ?? received.timeline;
   const { timeline: mains = null, forks = [] } = context.memory.mainsPromotions ?? {};
   const ownHistory = { timeline: received.timeline, forks: asForks(received.forks ?? []) };
   const { membership } = context.nodeFile.get();

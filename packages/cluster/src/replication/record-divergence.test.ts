@@ -73,3 +73,11 @@ test.each<[string, Partial<Membership>]>([
   expect(await server.follow()).toBe('diverged');
   expect(server.membership()?.divergence).toMatchObject({ fork_lsn: second.fork_lsn, bytes_past_fork: 0x1600 });
 });
+
+test('safety.md#histories: its own timeline counts, also if the last look found PostgreSQL down', async () => {
+  await using server = await aFollower({ membership: { attached, unproved: doubt }, timeline: 2 });
+  const { outside } = server.server;
+  outside.database = { ...outside.database, timeline: null };
+  server.mainAnswers();
+  expect(await server.follow()).toBe('diverged');
+});
