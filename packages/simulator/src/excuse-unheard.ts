@@ -3,6 +3,7 @@
  * nobody hears is off, and the admin may be wrong. A server that could have been asked has no excuse.
  */
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
+import type { NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { GRANT_VALID_MS } from '@proxpanel/failover/plans';
 import { membershipOf } from './world/read-membership.ts';
 import { undisturbedSinceMs, type Server, type World } from './world/world.ts';
@@ -11,6 +12,8 @@ import { undisturbedSinceMs, type Server, type World } from './world/world.ts';
 const SHUT_WITHOUT_DISK_MS = 2_500;
 /** Before an admin's promotion begins, the panel asks all servers. For a silent one, it waits so long. */
 const LOOKS_BEFORE_MS = 7_000;
+/** A main that has returned begins to promote itself so long after it has asked the others. */
+const ASKS_BEFORE_MS = 500;
 /** Within this time, the other panels hear of a promotion. */
 const PROMOTION_IS_HEARD_MS = 1_500;
 
@@ -41,7 +44,10 @@ export function excuseUnheard(world: World, server: Server): void {
       operation.kind === 'emergency_promotion' && server.isChosen && (isDisturbed || !hears(world, server, other));
     if (isSaidToBeOff) other.saidToBeOff = other.postgres.incarnation;
     // This main has returned, and nobody who answers it can know that an admin has chosen another one.
-    const isUnheard = operation.kind === 'resume_main' && other.isChosen && (isDisturbed || !isKnown);
+    const isUnheard =
+      operation.kind === 'resume_main' &&
+      other.isChosen &&
+      (isDisturbed || !isKnown || other.gotSecretMs >= beganMs - ASKS_BEFORE_MS);
     // An admin chose this server and then that one, whose panel has not been heard since its promotion.
     const { promotedMs } = other.postgres;
     const isHeard =
@@ -76,4 +82,12 @@ function knowsSecretOf(server: Server, caller: Server): boolean {
   if (membership === null || secret === undefined) return true;
   const former = formerSecrets(membership).map((known) => known.secret);
   return [membership.secret, membership.next_secret, ...former].includes(secret);
+}
+
+export function noteNewSecrets({ time }: World, server: Server, nodeFile: NodeFilePort): void {
+  let rotation = nodeFile.get().membership?.rotation.number;
+  nodeFile.onChange(({ membership }) => {
+    if (membership?.rotation.number !== rotation) server.gotSecretMs = time.nowMs;
+    rotation = membership?.rotation.number;
+  });
 }

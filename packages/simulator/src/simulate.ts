@@ -78,22 +78,20 @@ async function goOnWithout(world: World, places: readonly number[]): Promise<voi
 async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: number) => boolean): Promise<void> {
   const { time, config, arbiter } = world;
   const beganMs = time.nowMs;
+  // The panels cannot make PostgreSQL's own promotion faster.
+  let promotingMs = 0;
   while (world.violation === null) {
     await runUntil(world, time.nowMs + LOOK_MS);
     const sinceMs = time.nowMs - beganMs;
     if (isWell(sinceMs)) return;
-    if (sinceMs <= SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.longestTtlMs ?? 0) + promotingMs(world, beganMs))
+    if (world.servers.some(({ postgres }) => postgres.isPromoting)) promotingMs += LOOK_MS;
+    if (
+      sinceMs <=
+      SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.longestTtlMs ?? 0) + Math.min(promotingMs, SETTLE_LIMIT_MS)
+    )
       continue;
     world.violation ??= `${String(sinceMs / 1_000)} s after the last fault ${otherwise}: ${describeWorld(world).join(' ')}`;
   }
-}
-
-/** Returns how long the slowest promotion since that time has taken. The panels cannot make PostgreSQL faster. */
-function promotingMs({ servers, time }: World, sinceMs: number): number {
-  const durations = servers.map(({ postgres: { promotionBeganMs: beganMs, promotedMs, isPromoting } }) =>
-    beganMs < sinceMs ? 0 : (isPromoting ? time.nowMs : promotedMs) - beganMs,
-  );
-  return Math.max(0, ...durations);
 }
 
 /** Creates a world, and lets the faults of this schedule happen in it. */

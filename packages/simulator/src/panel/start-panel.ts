@@ -23,6 +23,7 @@ import { usualCommands } from '@proxpanel/contracts/host-commands';
 import type { Operation } from '@proxpanel/contracts/operations';
 import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
+import { noteNewSecrets } from '../excuse-unheard.ts';
 import { localCallMs, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
 import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
@@ -74,6 +75,7 @@ export function startPanel(world: World, server: Server): void {
     ending: new AbortController().signal,
   };
   nodeFile.onChange(() => checkDivergence(world, server));
+  noteNewSecrets(world, server, nodeFile);
   context.roles.onChange(({ writesAllowed }) => {
     if (writesAllowed && database.view().state === 'writable')
       world.trace(world.time.nowMs, server.name, 'takes writes');

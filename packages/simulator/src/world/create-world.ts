@@ -88,6 +88,7 @@ function createServer(
     ...{ isBroken: false, panel: null, receivesNothing: false, trap: null, callTrap: null, isDiverged: false },
     ...{
       disturbedMs: 0,
+      gotSecretMs: -Infinity,
       signalRemovedMs: -Infinity,
       sourceSetMs: -Infinity,
       diskHangsUntilMs: 0,

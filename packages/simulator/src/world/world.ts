@@ -91,6 +91,8 @@ export interface Server {
   callTrap: { calls: number; readonly isSent: boolean; readonly fault: Fault } | null;
   /** When something last began or ended that kept only this server from its work. */
   disturbedMs: number;
+  /** When this server last got a new secret. Before that, it could not answer a caller who signs with it. */
+  gotSecretMs: number;
   /** This server has said that it has diverged. */
   isDiverged: boolean;
   /** When somebody removed standby.signal. */
