@@ -115,5 +115,16 @@ function acknowledgedWal(view: CandidateView): { readonly lackingBytes: number }
 /** WAL can be lost if the machine was set back to an older snapshot, or if its disk lost writes. */
 function sayLostWal(view: CandidateView): readonly Sentence[] {
   const bytes = acknowledgedWal(view)?.lackingBytes ?? 0;
-  return when(bytes > 0, () => say('This server no longer has {bytes} that it had acknowledged to main.', { bytes }));
+  if (bytes === 0) return sayWalOfOthers(view);
+  return [say('This server no longer has {bytes} that it had acknowledged to main.', { bytes })];
+}
+
+/** Another standby may have lost what it had acknowledged. Then its answer says that it is not ahead, and only the record knows better. */
+function sayWalOfOthers({ arbiter, database: { heldLsn } }: CandidateView): readonly Sentence[] {
+  // While main has the lease, one standby is often a little behind another one.
+  if (arbiter?.lease !== null || arbiter.durability?.state !== 'sync' || heldLsn == null) return [];
+  const bytes = lsnDistanceBytes(arbiter.othersAcknowledgedLsn ?? 0n, heldLsn);
+  return when(bytes > UNFINISHED_RECORD_BYTES, () =>
+    say('This server lacks {bytes} that another server had acknowledged to main.', { bytes }),
+  );
 }

@@ -92,3 +92,19 @@ test('a reason names the other server, not its number', () => {
   const view = { ...candidateView({ arbiter: { lease: { nodeId: 1, term: 5 } } }), names };
   expect(whatBlocks('automatic', view).map(({ sentence }) => sentence)).toEqual(['Beirut DC1 still holds the lease.']);
 });
+
+test('safety.md#fresh: with sync, nobody takes over without WAL that another standby had acknowledged', () => {
+  const sentencesOf = (moreBytes: bigint, changes: object = {}, database: object = {}) => {
+    const record = { durability: { state: 'sync', nodeIds: [2] }, acknowledgedLsn: MAINS_END } as const;
+    const arbiter = { ...record, othersAcknowledgedLsn: MAINS_END + moreBytes, ...changes };
+    const blocks = whatBlocks('automatic', candidateView({ ...sync, arbiter, database }));
+    return blocks.map(({ sentence }) => sentence).filter((sentence) => sentence.includes('another server had'));
+  };
+  expect(sentencesOf(2_000_000n)).toEqual(['This server lacks 2.0 MB that another server had acknowledged to main.']);
+  // This may be the first part of a record that never got its end.
+  expect(sentencesOf(32n * 1_024n)).toEqual([]);
+  expect(sentencesOf(2_000_000n, { lease: { nodeId: 1, term: 1 } })).toEqual([]);
+  expect(sentencesOf(2_000_000n, { durability: { state: 'async', nodeIds: [] } })).toEqual([]);
+  expect(sentencesOf(2_000_000n, { durability: null })).toEqual([]);
+  expect(sentencesOf(2_000_000n, {}, { heldLsn: null })).toEqual([]);
+});

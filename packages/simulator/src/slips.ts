@@ -133,7 +133,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   lost_wal: {
     what: 'safety.md#fresh: a standby that has lost acknowledged writes is judged by the limits for a lag',
     plot: 'standbyIsSetBack',
-    edits: [failover('blocks-of-data.ts', 'when(bytes > 0', 'when(bytes < 0')],
+    edits: [failover('blocks-of-data.ts', 'if (bytes === 0)', 'if (bytes >= 0)')],
   },
   freshness: {
     what: 'safety.md#fresh: nobody looks at how long main has written unheard',

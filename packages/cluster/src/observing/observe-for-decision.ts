@@ -215,7 +215,8 @@ function isAfter(failedMs: number | null, goodMs: number | null): boolean {
 function arbiterFacts(context: ObservingContext, membership: Membership): ArbiterFacts {
   const { view, heardMs, silent, forgotMs, forgottenTtlMs, seenEnd } = context.memory.arbiter;
   const { node_id: ownNodeId } = membership;
-  const acknowledged = arbitersEndOf(context)?.acknowledged.find(({ nodeId }) => nodeId === ownNodeId);
+  const all = arbitersEndOf(context)?.acknowledged ?? [];
+  const acknowledged = all.find(({ nodeId }) => nodeId === ownNodeId);
   return {
     heardMs,
     silent,
@@ -225,6 +226,7 @@ function arbiterFacts(context: ObservingContext, membership: Membership): Arbite
     memberNodeIds: view?.memberNodeIds ?? [],
     durability: view?.durability.record ?? null,
     acknowledgedLsn: acknowledged?.lsn ?? null,
+    othersAcknowledgedLsn: all.reduce((most, each) => (each !== acknowledged && each.lsn > most ? each.lsn : most), 0n),
     ownLsn: view?.end?.nodeId === ownNodeId ? view.end.lsn : null,
     forgotMs,
     forgottenTtlMs,
