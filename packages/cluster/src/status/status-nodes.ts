@@ -10,11 +10,11 @@ import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/fa
 import type { StatusContext } from './context.ts';
 import { commandsOfMember } from '../ports/host-commands.ts';
 import { judgeNode } from '../heartbeat/judge-nodes.ts';
-import { configuredRole, peerById, slotNameOf } from '../state/membership.ts';
+import { configuredRole, peerById, slotNameOf, standingOf } from '../state/membership.ts';
 import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { ownReplication } from '../observing/own-replication.ts';
-import { takesWrites } from './takes-writes.ts';
+import type { ProbeMemory } from '../state/context.ts';
 import {
   lagSeenByMain,
   ownLag,
@@ -231,4 +231,28 @@ function removable(context: StatusContext, membership: Membership, row: ClusterN
   const state = context.database.view().state;
   if (state !== 'writable') return no('database_down', say('The database cannot be written now.'));
   return { allowed: true, reasons: [] };
+}
+
+/**
+ * Says whether this server takes writes now. null: not known, because it does not answer.
+ *
+ * Main takes writes if its panel allows them. A secondary whose writes should be stopped takes writes as long as its
+ * PostgreSQL is writable: somebody has promoted it by hand, or the panel could not stop its writes.
+ */
+export function takesWrites(context: StatusContext, membership: Membership, nodeId: number): boolean | null {
+  const isMain = nodeId === membership.main_node_id;
+  if (nodeId === membership.node_id) {
+    const isOpen = isMain ? context.roles.view().writesAllowed : standingOf(membership) !== 'following';
+    return isOpen && context.database.view().state === 'writable';
+  }
+  const reply = lastReply(context, nodeId);
+  if (reply === null) return null;
+  const { effective_role: role, gate_open: isGateOpen, database_state: state, standing } = reply;
+  return state === 'writable' && (isMain ? role === 'main' && isGateOpen : standing !== 'following');
+}
+
+/** If the last probe failed, the reply before it is too old. */
+function lastReply({ memory }: StatusContext, nodeId: number): ProbeMemory['reply'] {
+  const probe = memory.probes.get(nodeId);
+  return probe === undefined || probe.lastFailedAtMs !== null ? null : probe.reply;
 }

@@ -1,7 +1,7 @@
 import type { PeerStatusReply } from '@proxpanel/contracts/peer';
 import { expect, test } from 'vitest';
 import { seenByMain } from '../testing/seen-cluster.ts';
-import { takesWrites } from './takes-writes.ts';
+import { takesWrites } from './status-nodes.ts';
 
 /** What main says of its secondary. */
 const ofSecondary = (reply: Partial<PeerStatusReply>) => {

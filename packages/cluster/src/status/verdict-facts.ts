@@ -30,7 +30,7 @@ import { readArbiterStatus, readDurability } from './status-failover.ts';
 import { arbiterNeighbour } from './status-notices.ts';
 import { currentOperation, mergedChange } from './read-change.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
-import { takesWrites } from './takes-writes.ts';
+import { takesWrites } from './status-nodes.ts';
 import { inFuture, nameOf, readCopies } from './verdict-copies.ts';
 import { isComingBack } from '../replication/come-back.ts';
 
