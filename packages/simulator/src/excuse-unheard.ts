@@ -12,7 +12,7 @@ import { undisturbedSinceMs, type Server, type World } from './world/world.ts';
 const SHUT_WITHOUT_DISK_MS = 2_500;
 /** Before an admin's promotion begins, the panel asks all servers. For a silent one, it waits so long. */
 const LOOKS_BEFORE_MS = 7_000;
-/** A main that has returned begins to promote itself so long after it has asked the others. */
+/** A main that has returned first asks the others. At most this much later, it begins to promote itself. */
 const ASKS_BEFORE_MS = 500;
 /** Within this time, the other panels hear of a promotion. */
 const PROMOTION_IS_HEARD_MS = 1_500;
@@ -76,7 +76,7 @@ function hears({ network }: World, one: Server, other: Server): boolean {
   return answers && network.isConnected(one.id, other.id) && knowsSecretOf(other, one);
 }
 
-/** A server that has missed a change of the secret answers nobody who signs with the new one. It gets that a moment later. */
+/** A server refuses calls that are signed with a secret which it has not received yet. */
 function knowsSecretOf(server: Server, caller: Server): boolean {
   const [membership, secret] = [membershipOf(server), membershipOf(caller)?.secret];
   if (membership === null || secret === undefined) return true;
@@ -84,6 +84,7 @@ function knowsSecretOf(server: Server, caller: Server): boolean {
   return [membership.secret, membership.next_secret, ...former].includes(secret);
 }
 
+/** Records in `gotSecretMs` when this server receives a new secret. */
 export function noteNewSecrets({ time }: World, server: Server, nodeFile: NodeFilePort): void {
   let rotation = nodeFile.get().membership?.rotation.number;
   nodeFile.onChange(({ membership }) => {

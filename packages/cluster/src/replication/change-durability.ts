@@ -111,7 +111,7 @@ async function applySetting(context: ReplicationContext, membership: Membership)
   return nodeIds;
 }
 
-/** Call this only after the arbiter's record says "async", if there is an arbiter. */
+/** Lets commits end without a standby. Call this only after the arbiter's record says "async", if there is an arbiter. */
 export async function waitForNobody(context: ReplicationContext, since: string): Promise<void> {
   await changeMembership(context, (now) => withDurability(now, [], since));
   await context.replication.setSynchronousNodes([]);

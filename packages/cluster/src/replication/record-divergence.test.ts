@@ -62,7 +62,7 @@ test.each<[string, Partial<Membership>]>([
   ['a candidate that was fenced', { fence: supersededFence }],
   ['a secondary that took writes', { unproved: doubt }],
 ])('safety.md#histories: %s may have begun its timeline at the same LSN as main', async (_, changes) => {
-  // Nobody has recorded the promotions to timeline 2.
+  // Both servers began timeline 2, and neither recorded that promotion.
   const forks = [
     { timeline: 1, left_at_lsn: second.fork_lsn },
     { timeline: 2, left_at_lsn: third.fork_lsn },

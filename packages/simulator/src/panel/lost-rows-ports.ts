@@ -73,7 +73,7 @@ function idOf({ lsn, writtenMs }: WalRecord): string {
   return `${String(lsn)} of ${String(writtenMs)}`;
 }
 
-/** A repair with a list loses no row that is in no list. Call this when it begins. */
+/** Checks that each row which only this server has is in a list. Call this when a repair begins. */
 export function checkRowsAreKept(world: World, server: Server): void {
   const main = world.servers.find(({ id }) => id === membershipOf(server)?.main_node_id);
   if (main === undefined) return;

@@ -106,7 +106,7 @@ export function createAnswer(context: ClusterContext, auth: PeerAuthPort): Panel
       remoteAddress: fromAddress,
     };
     const reply = await memberAnswers[name](context, call as never);
-    // Nobody changes the reply to a probe, so it needs no copy.
+    // The caller only reads the reply to a probe, so a copy is not needed.
     return name === 'peerStatus' ? reply : (JSON.parse(JSON.stringify(reply)) as unknown);
   };
 }

@@ -8,7 +8,7 @@ export interface Redis {
   hasUsers: boolean;
 }
 
-/** Ends the process. As in docker, no file keeps its settings. So after its next start it follows nobody, and has no users. */
+/** Ends Redis. It loses its source and its users, as in docker, where no file keeps them. */
 export function killRedis(redis: Redis): void {
   redis.state = 'down';
   redis.follows = null;
