@@ -229,3 +229,20 @@ test('what waits in the rows for a member cannot be read with any secret, nor wi
     leaver_node_id: leaver,
   });
 });
+
+test('safety.md#leavers: main goes on handing out the secret while its node.json hangs', async () => {
+  const [main, second, third] = await fourMembers();
+  for (const member of [second, third]) member.goAway();
+  const { secret } = await rotateSecret(main.context, 'admin');
+  const nodeFile = { ...main.context.nodeFile, update: () => new Promise<never>(() => undefined) };
+  const startTimer = (_durationMs: number, onEnd: () => void) => {
+    const timer = setImmediate(onEnd);
+    return () => clearImmediate(timer);
+  };
+  const hanging = { ...main.context, nodeFile, clock: { ...main.context.clock, startTimer } };
+  for (const member of [second, third]) {
+    member.comeBack();
+    await runRotationTick(hanging);
+    expect(member.membership().secret).toBe(secret);
+  }
+});

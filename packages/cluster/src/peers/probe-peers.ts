@@ -12,6 +12,7 @@ import { rememberMainsPromotions } from '../observing/promotions.ts';
 import { handleTerm } from './meet-term.ts';
 import { noteAgeOfReign, noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 import { bootMs, recordContact, recordNoAnswer, recordNoDatabase, contactWith } from '../state/peer-contact.ts';
 import { helpStuckFollower } from './watch-followers.ts';
 import type { ObservingContext } from '../observing/context.ts';
@@ -44,13 +45,7 @@ const ROUND_LIMIT_MS = PROBE_TIMEOUT_MS + 100;
  * main (docs/safety.md#terms).
  */
 export async function probeRegularly(context: PeersContext, signal: AbortSignal): Promise<void> {
-  const { promise: isLate, resolve } = Promise.withResolvers<void>();
-  const stopTimer = context.clock.startTimer(ROUND_LIMIT_MS, resolve);
-  try {
-    await Promise.race([probePeers(context, signal), isLate]);
-  } finally {
-    stopTimer();
-  }
+  await waitAtMost(context.clock, ROUND_LIMIT_MS, probePeers(context, signal));
 }
 
 /** Asks one member for its status, and keeps the reply in memory.probes. Returns whether the member answered. */

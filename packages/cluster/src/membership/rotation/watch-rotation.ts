@@ -8,6 +8,7 @@ import { confirmRotation, sendSharedValues } from './hand-out.ts';
 import type { RotationRow } from '../../ports/member-ports.ts';
 import { configuredRole, otherPeers, peerById, requireMembership } from '../../state/membership.ts';
 import type { Membership } from '../../ports/node-file.ts';
+import { waitAtMost } from '../../ports/shared/wait-at-most.ts';
 import { continueRotation, finishRotation, waitsForOldVersion } from './rotate-secret.ts';
 import { adopt, openGrant, switchSecret } from './take-rotation.ts';
 import {
@@ -47,6 +48,12 @@ export async function runRotationTick(context: MembershipContext): Promise<void>
 }
 
 /**
+ * If node.json hangs, the next round must still reach the other members. A member without the new secret refuses this server's probes.
+ * So this server would not hear that the member has become main (docs/safety.md#leavers).
+ */
+const CONFIRM_LIMIT_MS = 500;
+
+/**
  * Sends the newest values to members that may have missed them, until they have them. Does not wait for other operations.
  * Secondaries do this too: a main that died may have told only one secondary, and the next main must learn the values from
  * this secondary.
@@ -58,7 +65,7 @@ async function tellMembers(context: MembershipContext, isWritingMain: boolean): 
   const ids = isWritingMain ? nodeIdsWithoutNewestSecret(file.membership) : untold(context, file.membership);
   if (ids.length === 0) return;
   const reached = await sendSharedValues(context, grant, ids);
-  await confirmRotation(context, reached, file.membership.secret);
+  await waitAtMost(context.clock, CONFIRM_LIMIT_MS, confirmRotation(context, reached, file.membership.secret));
 }
 
 /**
