@@ -73,3 +73,18 @@ test('changes that wait run one by one, also after one of them has failed', asyn
   expect(results.map(({ status }) => status)).toEqual(['rejected', 'fulfilled', 'fulfilled']);
   expect(steps).toEqual(['a begins', 'a ends', 'b begins', 'b ends', 'c begins', 'c ends']);
 });
+
+test('a change that waits for its turn ends with the panel, and does not run', async () => {
+  await using main = await aMainWhoseDiskHangs();
+  const panel = new AbortController();
+  const context = { memory: main.context.memory, ending: panel.signal };
+  const { promise: isWritten, resolve: endWrite } = Promise.withResolvers<void>();
+  const older = inDurabilityTurn(context, () => isWritten);
+  const change = vi.fn<() => Promise<void>>();
+  const newer = inDurabilityTurn(context, change);
+  panel.abort(new Error('The panel ends.'));
+  endWrite();
+  await expect(newer).rejects.toThrow('The panel ends.');
+  await older;
+  expect(change).not.toHaveBeenCalled();
+});
