@@ -12,7 +12,7 @@ import type { Promotion } from '@proxpanel/contracts/change-of-main';
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows, listOf } from './lost-rows/keep-lost-rows.ts';
 import { countOf } from './lost-rows/lost-row.ts';
-import { whyListIsOutdated } from './lost-rows/outdated-list.ts';
+import { sayWhyOutdated, whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { makeRejoinScript } from '../scripts/make-rejoin-script.ts';
 import { isMainRemoved, mainPeer, withMembership } from '../state/membership.ts';
 import { compareWithMain } from '../observing/own-standing.ts';
@@ -117,12 +117,8 @@ async function requireKeptRows(context: ReplicationContext): Promise<void> {
     // A repair that was interrupted may have replaced some of the data already. Their WAL says nothing about the list.
     const { join_script: script } = context.nodeFile.get();
     const isHalfRepaired = script?.finished === false && leavesDataIncomplete(script);
-    if (!isHalfRepaired && whyListIsOutdated(context) !== null) {
-      throw new Fault(
-        'NOT_AVAILABLE',
-        say("This server's data were not compared with main's since it took writes or left main's history."),
-      );
-    }
+    const why = isHalfRepaired ? null : whyListIsOutdated(context);
+    if (why !== null) throw new Fault('NOT_AVAILABLE', sayWhyOutdated(why));
   } catch (error) {
     if (!(error instanceof Fault) && !signal.aborted) throw error;
     const sentence = say('The rows that only this server has could not be kept in a list: {fault}', {

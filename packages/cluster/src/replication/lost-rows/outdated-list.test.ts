@@ -8,7 +8,7 @@ import { rejoinScriptOf } from '../../testing/node-file.ts';
 import { anOldMain, AT, divergence, promotion } from '../../testing/old-main-in-memory.ts';
 import { comeBack } from '../come-back.ts';
 import { rejoinNode } from '../rejoin-node.ts';
-import { whyListIsOutdated } from './outdated-list.ts';
+import { sayWhyOutdated, whyListIsOutdated } from './outdated-list.ts';
 
 /** @param forks where main's newer promotions began. */
 async function afterPromotions(forks: readonly string[], changes: Partial<Divergence> = {}, replayLsn = 0x300_1600n) {
@@ -72,3 +72,12 @@ test.each([
     expect(answer).toMatchObject(isAsked ? { code: 'CONFIRMATION_NEEDED' } : { script_path: '/scripts/rejoin.sh' });
   },
 );
+
+test('the question before a repair says that main has changed', async () => {
+  await using old = await afterPromotions(['0/2000000']);
+  await expect(rejoinNode(old.context, { without_list: false })).rejects.toThrow('Main has changed since the last');
+});
+
+test('a server that has written more is not told that main has changed', () => {
+  expect(sayWhyOutdated('wrote_more').sentence).toContain('since it took writes');
+});
