@@ -74,7 +74,12 @@ function checkFreshness(world: World, server: Server, last: WalRecord): void {
   // Without an arbiter, a cut link looks like a dead main (docs/safety.md#two-servers-alone).
   if (limit === 'no_limit' || arbiter === null) return;
   // What a secondary wrote after somebody had promoted it by hand is no write of main.
-  const lawful = servers.filter((each) => !each.isPromotedByHand && membershipOf(each)?.unproved?.took_writes !== true);
+  const isByHand = (each: Server): boolean =>
+    each.isPromotedByHand || membershipOf(each)?.unproved?.took_writes === true;
+  // Nor is what a server writes on its own after it has left the cluster.
+  const isOnItsOwn = (each: Server): boolean =>
+    membershipOf(each)?.is_active !== true && each.postgres.end.timeline !== last.timeline;
+  const lawful = servers.filter((each) => !isByHand(each) && !isOnItsOwn(each));
   // Main reports no position while its panel is restarted. So a server that was away does not know of these writes.
   const untold = server.disturbedMs > last.writtenMs ? world.restartWrites : new Set<WalRecord>();
   const missedMs = Math.max(0, ...lawful.map(({ postgres }) => missingMs(postgres.end, last, untold)));

@@ -80,13 +80,16 @@ async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: n
   const beganMs = time.nowMs;
   // The panels cannot make PostgreSQL's own promotion faster.
   let promotingMs = 0;
+  // Not even an admin can promote a server before its promise has ended (docs/safety.md#durability).
+  let promisedMs = 0;
   while (world.violation === null) {
     await runUntil(world, time.nowMs + LOOK_MS);
     const sinceMs = time.nowMs - beganMs;
     if (isWell(sinceMs)) return;
     if (world.servers.some(({ postgres }) => postgres.isPromoting)) promotingMs += LOOK_MS;
+    if (time.nowMs < world.promisesEndMs && mainOf(world) === undefined) promisedMs += LOOK_MS;
     if (
-      sinceMs <=
+      sinceMs - promisedMs <=
       SETTLE_LIMIT_MS + 2 * config.leaseTtlMs + (arbiter?.longestTtlMs ?? 0) + Math.min(promotingMs, SETTLE_LIMIT_MS)
     )
       continue;

@@ -1,5 +1,6 @@
 /** Slips in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
 import { cluster, failover, model, type Slip } from './slip.ts';
+import { SLIPS_OF_LOST_ROWS } from './slips-of-lost-rows.ts';
 import { SLIPS_OF_REDIS } from './slips-of-redis.ts';
 import { SLIPS_OF_ARBITER } from './slips-of-arbiter.ts';
 import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
@@ -7,6 +8,12 @@ import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
 export const SLIPS: Readonly<Record<string, Slip>> = {
   ...SLIPS_OF_ARBITER,
   ...SLIPS_OF_REDIS,
+  ...SLIPS_OF_LOST_ROWS,
+  hand_out_waits: {
+    what: 'safety.md#leavers: main hands out a new secret no more while its node.json hangs',
+    plot: 'secretIsMissed',
+    edits: [cluster('membership/rotation/watch-rotation.ts', 'CONFIRM_LIMIT_MS = 500', 'CONFIRM_LIMIT_MS = Infinity')],
+  },
   ...SLIPS_OF_CANDIDATES,
   lease_margin: {
     what: 'safety.md#lease: main goes on to the very end of its lease',

@@ -15,7 +15,7 @@ import { waitForNobody } from './change-durability.ts';
 import { inDurabilityTurn } from './durability-turn.ts';
 
 /** How long each secondary promises not to be promoted: 5 min, the longest promise that it gives. */
-const PROMISE_MS = 300_000;
+export const PROMISE_MS = 300_000;
 
 /**
  * Returns why an admin cannot let writes go on now, or why this is not needed. Empty: the admin may do it. The page shows

@@ -1,90 +1,104 @@
-/**
- * The rows that only an old main has, and the lists of them in STATE_DIR (docs/failover.md#rows-of-the-old-main). In this world, each
- * record of the WAL is a row that was created.
- */
-import type { LostRowFilesPort } from '@proxpanel/cluster/ports/lost-row-ports';
+/** The rows that only an old main has, and the lists of them in STATE_DIR (docs/failover.md#rows-of-the-old-main). */
+import type { LostRowFilesPort, MissingRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
-import type { FoundRow, LostRowList } from '@proxpanel/contracts/lost-rows';
-import { hasRecord, type WalRecord } from '../postgres/wal.ts';
+import type { FoundRow, LostRowList, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import { COLUMNS, originOf, placeOf, rowsAfter, type RowVersion } from '../postgres/panel-rows.ts';
+import { hasRecord, recordAt, type WalRecord } from '../postgres/wal.ts';
 import { membershipOf } from '../world/read-membership.ts';
 import { localCallMs, type Server, type World } from '../world/world.ts';
+import { createAddedRowsPort } from './added-rows-port.ts';
 import type { PanelProcess } from './panel-process.ts';
 import { requireUp } from './replication-port.ts';
 
-const TABLE = { name: 'writes', sql_name: 'writes', columns: [] };
-const NOTHING_MISSING = {
+const TABLES = Object.entries(COLUMNS).map(([name, columns]) => ({ name, sql_name: name, columns: [...columns] }));
+const NOTHING_MISSING: MissingRows = {
   ...{ vanished: 0, removedTables: 0, structure: 0, elsewhere: 0, leftOut: 0, shortened: 0 },
   ...{ mayBeginEarlier: false, isStartRemoved: false, unreadable: null },
 };
-
-function notAsked(): never {
-  throw new Error('No admin of this world adds a row to main.');
-}
+/** Each of these is a reason why a row is not found. */
+const GAPS: readonly Partial<MissingRows>[] = [
+  ...[{ vanished: 1 }, { removedTables: 1 }, { leftOut: 1 }],
+  ...[{ mayBeginEarlier: true }, { isStartRemoved: true }, { unreadable: 'invalid record length' }],
+];
+const GAP_RATE = 0.1;
 
 /** @param writeState writes into STATE_DIR. */
 export function createLostRowsPorts(
   world: World,
-  { postgres, disk }: Server,
+  server: Server,
   process: PanelProcess,
   writeState: (write: () => void) => Promise<void>,
 ): Pick<Ports, 'lostRows' | 'lostRowFiles' | 'comparedRowFiles' | 'addedRows'> {
+  const { postgres, disk } = server;
+  const { config, random } = world;
   const ask = <Answer>(answer: () => Answer): Promise<Answer> =>
     process.ask(localCallMs(world), () => {
       requireUp(postgres);
       return answer();
     });
-  const filesOf = (lists: LostRowList[]): LostRowFilesPort => ({
+  const filesOf = (lists: LostRowList[], onList?: (list: LostRowList) => void): LostRowFilesPort => ({
     list: () => lists,
     begin: (id) => writeState(() => void disk.lostRows.set(id, [])),
     append: (id, rows) => writeState(() => void disk.lostRows.get(id)?.push(...rows)),
-    finish: (list) => writeState(() => void lists.unshift(list)),
+    finish: (list) =>
+      writeState(() => {
+        lists.unshift(list);
+        onList?.(list);
+      }),
     async *rows(id) {
       yield await Promise.resolve(disk.lostRows.get(id) ?? []);
     },
   });
+  // An admin sees the list on main's page, and works with it a moment later.
+  const callAdmin = ({ node_id: oldMainId }: LostRowList): void => {
+    if (!config.isAdminCareful || oldMainId === server.id) return;
+    world.time.after(random.between(100, 2_000), () => world.strike({ kind: 'pressed', button: 'add_rows' }));
+  };
   return {
     lostRows: {
       async read({ fork, end, take }) {
-        const rows = await ask(() => rowsBetween(postgres.end, Number(fork), Number(end)));
-        await take(rows, 1);
-        return { tables: [TABLE], missing: NOTHING_MISSING };
+        const rows = await ask(() => [...rowsAfter(recordAt(postgres.end, Number(end)), Number(fork)).values()]);
+        const gap = !config.isCalm && random.chance(GAP_RATE) ? random.pick(GAPS) : null;
+        // Here the number of a transaction is its LSN.
+        await take((gap === null ? rows : rows.slice(0, -1)).map(asFound), Number(fork));
+        return { tables: TABLES, missing: { ...NOTHING_MISSING, ...gap } };
       },
-      compare: (rows) =>
-        ask(() => rows.map(() => ({ act: 'created' as const, main: null, is_changed_on_main: false }))),
+      compare: (rows, { nextXid }) =>
+        ask(() => {
+          const own = rowsAfter(postgres.end, 0);
+          return rows.map((row) => versionOf(row, own.get(row.place ?? ''), nextXid));
+        }),
     },
-    addedRows: { list: () => Promise.resolve([]), change: notAsked },
+    addedRows: createAddedRowsPort(world, server, ask),
     comparedRowFiles: filesOf(disk.comparedLists),
-    lostRowFiles: filesOf(disk.lostRowLists),
+    lostRowFiles: filesOf(disk.lostRowLists, callAdmin),
   };
 }
 
-/** Returns the rows after `fork`, newest first. */
-function rowsBetween(last: WalRecord, fork: number, end: number): FoundRow[] {
-  const rows: FoundRow[] = [];
-  for (let at: WalRecord | null = last; at !== null && at.lsn > fork; at = at.before) {
-    if (at.lsn > end) continue;
-    const old = { id: idOf(at) };
-    rows.push({ table: TABLE.name, act: 'created', at: null, by: null, old, place: null, may_be_new: true });
-  }
-  return rows;
+function asFound(row: RowVersion): FoundRow {
+  const { table, values: old } = row;
+  const act = old === null ? 'deleted' : table === 'writes' ? 'created' : 'changed';
+  return { table, act, at: null, by: null, old, place: placeOf(row), may_be_new: act === 'created' };
 }
 
-function idOf({ lsn, writtenMs }: WalRecord): string {
-  return `${String(lsn)} of ${String(writtenMs)}`;
+function versionOf({ act, old }: FoundRow, own: RowVersion | undefined, forkLsn: number): MainsVersion {
+  const isStranger = act === 'created' && own?.values?.['origin'] !== old?.['origin'];
+  if (own === undefined || isStranger) return { act, main: null, is_changed_on_main: false };
+  const isChanged = own.record.lsn > forkLsn;
+  // The old main has written a note that did not exist at the fork.
+  const isNew = own.values === null && !isChanged;
+  return { act: isNew ? 'created' : act, main: own.values, is_changed_on_main: isChanged };
 }
 
 /** Checks that each row which only this server has is in a list. Call this when a repair begins. */
 export function checkRowsAreKept(world: World, server: Server): void {
   const main = world.servers.find(({ id }) => id === membershipOf(server)?.main_node_id);
   if (main === undefined) return;
-  const kept = new Set(server.disk.lostRowLists.flatMap(({ id }) => server.disk.lostRows.get(id) ?? []).map(keyOf));
+  const rows = server.disk.lostRowLists.flatMap(({ id }) => server.disk.lostRows.get(id) ?? []);
+  const kept = new Set(rows.filter(({ table }) => table === 'writes').map(({ old }) => old?.['origin']));
   for (let at: WalRecord | null = server.postgres.end; at !== null; at = at.before) {
     if (hasRecord(main.postgres.end, at)) return;
-    if (kept.has(idOf(at))) continue;
+    if (kept.has(originOf(at))) continue;
     world.violation ??= `${server.name} is repaired, and its row at ${String(at.lsn)} is in no list.`;
   }
-}
-
-function keyOf({ old }: Pick<FoundRow, 'old'>): string | null {
-  return old?.['id'] ?? null;
 }

@@ -9,6 +9,9 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { Panel, Sent, Server, World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
 
+/** A real panel refuses every call that it has seen before. Only these calls need that: each of them appends rows to a list. */
+const ONLY_ONCE: ReadonlySet<AnsweredName> = new Set(['takeLostRows', 'takeComparedRows']);
+
 export function createPeerPort(world: World, server: Server, process: PanelProcess, startId: string): PeerPort {
   const { network, servers } = world;
   let isProbeChecked = false;
@@ -29,8 +32,10 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
     const receiver = servers.find(({ address }) => apiUrl === `http://${address}`);
     const answer = (settle: () => void): void =>
       network.send(receiver?.id ?? 0, server.id, () => process.after(0, settle));
+    let hasArrived = false;
     const arrive = (): void => {
-      if (receiver?.machine.state !== 'running') return;
+      if (receiver?.machine.state !== 'running' || (hasArrived && ONLY_ONCE.has(name))) return;
+      hasArrived = true;
       if (receiver.panel === null) answer(() => reject(refused(apiUrl)));
       else deliver(receiver.panel, sent, { answer, resolve, reject });
     };

@@ -9,6 +9,8 @@ import { requireUp } from './replication-port.ts';
 
 type Change = (tables: ClusterTables) => ClusterTables;
 
+const NO_CLUSTER = { config: null, nodes: [], members: [], promotions: [], rotations: [], checklists: [] };
+
 /** Where the rows are read and changed: in the database, or in a transaction that has not ended. */
 interface Store {
   read<Answer>(look: (tables: ClusterTables) => Answer): Promise<Answer>;
@@ -56,7 +58,7 @@ export function createRowsPort(world: World, { postgres, machine }: Server, proc
   };
 }
 
-function requireWritable({ isInRecovery }: Postgres): void {
+export function requireWritable({ isInRecovery }: Postgres): void {
   if (isInRecovery) throw new Fault('READ_ONLY', 'The database is read-only.');
 }
 
@@ -92,8 +94,7 @@ function rowsOf({ read, change }: Store, nowText: () => string): ClusterRows {
           throw new Fault('NODE_UNKNOWN', `There is no node ${String(id)}.`);
         return { ...tables, nodes: tables.nodes.map((node) => (node.id === id ? { ...node, ...patch } : node)) };
       }),
-    clearCluster: () =>
-      change(() => ({ config: null, nodes: [], members: [], promotions: [], rotations: [], checklists: [] })),
+    clearCluster: () => change((tables) => ({ ...tables, ...NO_CLUSTER })),
     // Nobody reads the events here. But a write of them must fail when any other write would.
     appendEvents: () => change((tables) => tables),
     insertPromotion: (promotion) =>

@@ -6,7 +6,7 @@ import { createFenceService } from '@proxpanel/cluster/loops/fence-service';
 import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
 import { createResumeService } from '@proxpanel/cluster/loops/resume-service';
 import { createOwnEndService, createSaveEndService } from '@proxpanel/cluster/loops/save-end-service';
-import { startServices } from '@proxpanel/cluster/loops/service';
+import { startServices, type Service } from '@proxpanel/cluster/loops/service';
 import { switchSecret } from '@proxpanel/cluster/membership/rotation/take-rotation';
 import { restoreMainsEnd } from '@proxpanel/cluster/observing/save-mains-end';
 import { withCurrentMemberList } from '@proxpanel/cluster/peers/hear-who-left';
@@ -24,7 +24,7 @@ import type { Operation } from '@proxpanel/contracts/operations';
 import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
 import { noteNewSecrets } from '../excuse-unheard.ts';
-import { localCallMs, type Server, type World, walTimeoutMs } from '../world/world.ts';
+import { localCallMs, type Panel, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
 import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
 import { createDatabaseWatch } from './database-watch.ts';
@@ -45,6 +45,26 @@ const ONLY_FOR_THE_PAGE: ReadonlySet<string> = new Set(['measure', 'disks', 'ver
 /** Starts the panel. It knows only what is on the disk. Does nothing if it runs, or if its machine does not. */
 export function startPanel(world: World, server: Server): void {
   if (server.panel !== null || server.machine.state !== 'running') return;
+  const { panel, databaseService } = createPanel(world, server);
+  const { context } = panel;
+  server.panel = panel;
+  startServices(
+    [
+      databaseService,
+      createFenceService(context),
+      createResumeService(context),
+      createSaveEndService(context),
+      createOwnEndService(context),
+      ...createClusterLoops(context).filter(({ name }) => !ONLY_FOR_THE_PAGE.has(name)),
+      ...createDecideServices(context),
+      createOldMainLoop(context),
+    ],
+    context.log,
+  );
+}
+
+/** Creates a panel whose loops do not run yet. */
+export function createPanel(world: World, server: Server): { panel: Panel; databaseService: Service } {
   const process = createPanelProcess(server.machine, (isSent) => springAtCall(world, server, isSent));
   const clock = createPanelClock(server.machine, process, world.config.wakesLateMs);
   const log = createLog(world, server);
@@ -77,7 +97,7 @@ export function startPanel(world: World, server: Server): void {
   nodeFile.onChange(() => checkDivergence(world, server));
   noteNewSecrets(world, server, nodeFile);
   context.roles.onChange(({ writesAllowed }) => {
-    if (writesAllowed && database.view().state === 'writable')
+    if (writesAllowed && database.view().state === 'writable' && server.postgres.state === 'writable')
       world.trace(world.time.nowMs, server.name, 'takes writes');
   });
   shutGateUntilAsked(context);
@@ -89,20 +109,8 @@ export function startPanel(world: World, server: Server): void {
     ),
     context,
   );
-  server.panel = { process, context, startedMs: world.time.nowMs, answer: createAnswer(context, auth) };
-  startServices(
-    [
-      database.service,
-      createFenceService(context),
-      createResumeService(context),
-      createSaveEndService(context),
-      createOwnEndService(context),
-      ...createClusterLoops(context).filter(({ name }) => !ONLY_FOR_THE_PAGE.has(name)),
-      ...createDecideServices(context),
-      createOldMainLoop(context),
-    ],
-    log,
-  );
+  const panel = { process, context, startedMs: world.time.nowMs, answer: createAnswer(context, auth) };
+  return { panel, databaseService: database.service };
 }
 
 function createGuardPort(world: World, { guard, postgres }: Server, process: PanelProcess): GuardPort {

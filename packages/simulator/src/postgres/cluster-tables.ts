@@ -1,6 +1,7 @@
 /** The tables of the cluster. They never change: a write makes new ones, and the WAL keeps the old ones. */
 import type { Promotion } from '@proxpanel/contracts/change-of-main';
 import type { Checklist } from '@proxpanel/contracts/checklist';
+import type { AddedRow, RowValues } from '@proxpanel/contracts/lost-rows';
 import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
 import type { MemberRow, RotationRow } from '@proxpanel/cluster/ports/member-ports';
 import type { ClusterConfigRow } from '@proxpanel/cluster/ports/ports';
@@ -12,4 +13,21 @@ export interface ClusterTables {
   readonly promotions: readonly Promotion[];
   readonly rotations: readonly RotationRow[];
   readonly checklists: readonly Checklist[];
+  /** The rows of old mains that an admin has added, oldest first. */
+  readonly additions: readonly Addition[];
+}
+
+/** A row of the panel's own tables (panel-rows.ts) as a write has left it. */
+export interface RowChange {
+  readonly table: string;
+  readonly id: string;
+  /** null: the row was deleted. */
+  readonly values: RowValues | null;
+}
+
+export interface Addition {
+  readonly listId: string;
+  readonly added: AddedRow;
+  /** null: main's row was already as it should be. */
+  readonly change: RowChange | null;
 }

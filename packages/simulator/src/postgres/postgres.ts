@@ -8,7 +8,7 @@ import type { Random } from '../schedule/random.ts';
 import type { Machine } from '../world/machine.ts';
 import type { WorldTime } from '../world/world-time.ts';
 import type { ClusterTables } from './cluster-tables.ts';
-import { recordAt, type WalRecord } from './wal.ts';
+import { recordAt, type Timeline, type WalRecord } from './wal.ts';
 
 /** The connection over which a standby gets WAL. Times are the boot clock of the standby, ms. */
 export interface WalReceiver {
@@ -137,9 +137,7 @@ export class Postgres {
 
   /** Writes a record of this many bytes. */
   write(tables: ClusterTables = this.end.tables, bytes = ROW_BYTES): WalRecord {
-    const { lsn, timeline } = this.end;
-    this.end = { lsn: lsn + bytes, timeline, before: this.end, tables, writtenMs: this.#parts.time.nowMs };
-    return this.end;
+    return this.#append(this.end.timeline, tables, bytes);
   }
 
   /** Ends all processes at once, as a crash or a power cut does. */
@@ -201,6 +199,13 @@ export class Postgres {
     this.end = recordAt(this.end, Math.max(timeline.forkLsn + 2 * ROW_BYTES, lsn - bytes));
   }
 
+  #append(timeline: Timeline, tables: ClusterTables, bytes: number): WalRecord {
+    const { end: before } = this;
+    const { nowMs: writtenMs } = this.#parts.time;
+    this.end = { lsn: before.lsn + bytes, number: before.number + 1, timeline, before, tables, writtenMs };
+    return this.end;
+  }
+
   /** standby.signal alone decides whether PostgreSQL is read-only after a start. */
   #startProcesses(tookMs: number): void {
     this.process = 'starting';
@@ -217,10 +222,10 @@ export class Postgres {
 
   #leaveRecovery(): void {
     const { lsn, timeline: before, tables } = this.end;
-    const timeline = { number: before.number + 1, forkLsn: lsn, before };
+    const timeline = { number: before.number + 1, forkLsn: lsn, before, beganOn: this.#parts.machine.bootId };
     // PostgreSQL writes a record at the end of recovery, and removes standby.signal.
     const last = this.end;
-    this.end = { lsn: lsn + ROW_BYTES, timeline, before: last, tables, writtenMs: this.#parts.time.nowMs };
+    this.#append(timeline, tables, ROW_BYTES);
     this.isPromoting = false;
     this.isInRecovery = false;
     this.sourceOfEnd = null;

@@ -19,6 +19,7 @@ export function startTraffic(world: World): void {
     for (const server of world.servers) receive(world, server);
     for (const server of world.servers) {
       if (!takesWrites(server)) continue;
+      forgetSilentStandbys(world, server);
       if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, WRITE_BYTES);
       if (isInPlannedRestart(world, server)) world.restartWrites.add(server.postgres.end);
       acknowledge(world, server);
@@ -27,6 +28,13 @@ export function startTraffic(world: World): void {
     world.time.wakeNobody();
   };
   next();
+}
+
+/** PostgreSQL ends the connection of a standby that has not answered within wal_sender_timeout. */
+function forgetSilentStandbys({ config }: World, { machine, postgres: { standbys } }: Server): void {
+  for (const [nodeId, { repliedMs }] of standbys) {
+    if (machine.bootMs() - repliedMs > walTimeoutMs(config)) standbys.delete(nodeId);
+  }
 }
 
 /** Returns whether this server has the long lease of a planned restart. It reports no position until its next panel runs. */

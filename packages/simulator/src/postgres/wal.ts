@@ -12,11 +12,15 @@ export interface Timeline {
   /** Where this timeline left the one before it. */
   readonly forkLsn: number;
   readonly before: Timeline | null;
+  /** The boot id of the machine that began it. No panel may read this. */
+  readonly beganOn: string;
 }
 
 export interface WalRecord {
   /** Where the record ends. */
   readonly lsn: number;
+  /** How many records came before it. */
+  readonly number: number;
   readonly timeline: Timeline;
   readonly before: WalRecord | null;
   /** When it was written, by the world's time. Only checks may read this: no server knows it. */
@@ -26,7 +30,8 @@ export interface WalRecord {
 }
 
 export function createFirstRecord(tables: ClusterTables): WalRecord {
-  return { lsn: 0x300_0000, writtenMs: 0, timeline: { number: 1, forkLsn: 0, before: null }, before: null, tables };
+  const timeline = { number: 1, forkLsn: 0, before: null, beganOn: '' };
+  return { lsn: 0x300_0000, number: 0, timeline, before: null, tables, writtenMs: 0 };
 }
 
 /** Returns whether a database whose WAL ends with `end` has this record. */

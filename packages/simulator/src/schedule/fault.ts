@@ -33,6 +33,8 @@ export type Fault =
   | { readonly kind: 'power_cut'; readonly node: number; readonly forMs: number; readonly losesWrites?: number }
   /** Somebody takes a snapshot of this virtual machine now, and sets the machine back to it after this time. */
   | { readonly kind: 'set_back'; readonly node: number; readonly afterMs: number }
+  /** Somebody starts a copy of this virtual machine at another address. */
+  | { readonly kind: 'copied'; readonly node: number }
   | { readonly kind: 'database_killed'; readonly node: number; readonly forMs: number }
   /** Redis does not answer for so long. If it does not hang, it was killed, and starts without its settings. */
   | { readonly kind: 'redis_away'; readonly node: number; readonly hangs: boolean; readonly forMs: number }
@@ -92,7 +94,7 @@ export type Fault =
   /** An admin installs a new version on all servers. */
   | { readonly kind: 'update_installed' };
 
-export type Button = 'rehearse' | 'allow_async' | 'rotate_secret';
+export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows';
 
 /** A fault of one server. */
 export type ServerFault = Extract<Fault, { readonly node: number }>;
@@ -120,6 +122,7 @@ export interface PlannedFault {
 const BY_HAND = {
   signal_removed: 'removes standby.signal from',
   source_set: 'sets primary_conninfo on',
+  copied: 'starts a copy of',
   slots_dropped: 'drops the replication slots of',
   limits_raised: 'raises max_connections on main, but not on',
 } as const;
@@ -175,6 +178,7 @@ export function describeFault(fault: Fault): string {
       return `somebody pauses the replay of ${server}${time}`;
     case 'signal_removed':
     case 'source_set':
+    case 'copied':
     case 'slots_dropped':
     case 'limits_raised':
       return `somebody ${BY_HAND[fault.kind]} ${server}`;

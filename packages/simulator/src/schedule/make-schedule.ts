@@ -127,6 +127,7 @@ function makeMore(random: Random, { config, faults, peaceMs }: Schedule): Planne
   add(0.03, (node) => ({ kind: 'backup_runs', node, forMs: random.between(1_000, 15_000) }));
   add(0.1, () => ({ kind: 'pressed', button: random.pick(['rehearse', 'rotate_secret'] as const) }));
   if (!config.hasArbiter) add(0.3, () => ({ kind: 'pressed', button: 'allow_async' }));
+  add(0.04, (node) => ({ kind: 'copied', node }));
   return more;
 }
 

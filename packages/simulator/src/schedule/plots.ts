@@ -3,6 +3,7 @@
  * Random faults create it too rarely.
  */
 import { at, cut, LONG_MS, type Plot } from './plot.ts';
+import { PLOTS_OF_ADMINS } from './plots-of-admins.ts';
 import { PLOTS_OF_CANDIDATES } from './plots-of-candidates.ts';
 import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
 import type { Random } from './random.ts';
@@ -72,25 +73,6 @@ function grantInTheDark(random: Random): Plot {
     settings: { ...LIMITLESS, auto_failover: arbiter, durability: 'async' },
     faults,
     lengthMs: startMs + 28_000,
-  };
-}
-
-/**
- * Main removes a server that does not hear of its removal. When main's lease ends, the removed server can still reach the
- * arbiter.
- */
-function removedUnheard(random: Random): Plot {
-  const startMs = random.between(3_500, 6_000);
-  return {
-    config: { hasArbiter: true, nodes: 3 },
-    settings: { ...LIMITLESS, durability: 'async' },
-    faults: [
-      cut(startMs, 1, 3, LONG_MS),
-      cut(startMs, 2, 3, LONG_MS),
-      at(startMs + 500, { kind: 'removed', node: 3 }),
-      cut(startMs + random.between(1_000, 3_000), 0, 1, LONG_MS),
-    ],
-    lengthMs: startMs + 14_000,
   };
 }
 
@@ -283,7 +265,6 @@ export const PLOTS = {
   arbiterAwayForMain,
   promiserRestarts,
   grantInTheDark,
-  removedUnheard,
   decidedLongAgo,
   arbiterForgetsTheNewMain,
   arbiterIsRestored,
@@ -294,6 +275,7 @@ export const PLOTS = {
   secondaryWasOff,
   rackLosesItsPower,
   diskHadLied,
+  ...PLOTS_OF_ADMINS,
 } as const satisfies Readonly<Record<string, (random: Random) => Plot>>;
 
 export type PlotName = keyof typeof PLOTS;

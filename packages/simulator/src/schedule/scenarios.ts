@@ -46,6 +46,15 @@ const DEATHS: readonly Scenario[] = [
     script: [at(20, { kind: 'suspended', node: 1, forMs: 40 * SECOND_MS })],
     lengthMs: 70 * SECOND_MS,
   },
+  {
+    ...two,
+    name: 'copied-machine',
+    title: "Somebody starts a copy of main's machine",
+    about:
+      'The copy calls the address of main, and another panel answers there. So it shuts its database and leaves. Main goes on.',
+    script: [at(20, { kind: 'copied', node: 1 })],
+    lengthMs: 30 * SECOND_MS,
+  },
 ];
 
 const PARTITIONS: readonly Scenario[] = [

@@ -2,6 +2,7 @@
 import { slotNameOf } from '@proxpanel/cluster/state/membership';
 import type { ServerFault } from '../schedule/fault.ts';
 import { choose, hold, isMain, leave, remove } from './admin.ts';
+import { copyServer } from './copy-server.ts';
 import { repair } from './repair.ts';
 import type { Server, World } from './world.ts';
 
@@ -10,6 +11,7 @@ type OfPeople = Extract<
   {
     kind:
       | 'signal_removed'
+      | 'copied'
       | 'hold'
       | 'backup_runs'
       | 'promoted_by_hand'
@@ -32,6 +34,9 @@ export function act(world: World, server: Server, fault: OfPeople): void {
       if (machine.state !== 'running' || postgres.state !== 'writable' || panel?.process.state !== 'running') return;
       postgres.standbySignal = false;
       server.signalRemovedMs = time.nowMs;
+      return;
+    case 'copied':
+      copyServer(world, server);
       return;
     case 'hold':
       hold(world, server, fault.forMs);

@@ -1,21 +1,26 @@
 /** Buttons on main's page that need no other input. An admin may press them at any moment. */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { rotateSecret } from '@proxpanel/cluster/membership/rotation/rotate-secret';
-import { allowAsync } from '@proxpanel/cluster/replication/allow-async';
+import { allowAsync, judgeAllowAsync, PROMISE_MS } from '@proxpanel/cluster/replication/allow-async';
 import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switchover';
 import type { Button } from '../schedule/fault.ts';
+import { addRows } from './add-rows.ts';
 import { ADMIN, ask, mainOf } from './admin.ts';
-import type { World } from './world.ts';
+import type { Server, World } from './world.ts';
 
-const WORK: Readonly<Record<Button, (context: ClusterContext, name: string) => Promise<unknown>>> = {
+const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, world: World) => Promise<unknown>>> = {
   rehearse: (context) => rehearseSwitchover(context, ADMIN),
   // The panel refuses this if there is an arbiter. Without one, no check counts on `sync`.
-  allow_async: (context, name) => allowAsync(context, name, ADMIN),
+  allow_async: (context, { name }, world) => {
+    if (judgeAllowAsync(context).length === 0) world.promisesEndMs = world.time.nowMs + PROMISE_MS;
+    return allowAsync(context, name, ADMIN);
+  },
   rotate_secret: (context) => rotateSecret(context, ADMIN),
+  add_rows: (context, main, world) => addRows(world, main, context),
 };
 
 /** Does nothing if no main takes writes. */
 export function press(world: World, button: Button): void {
   const main = mainOf(world);
-  if (main !== undefined) ask(world, main, button, (context) => WORK[button](context, main.name));
+  if (main !== undefined) ask(world, main, button, (context) => WORK[button](context, main, world));
 }

@@ -49,6 +49,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
       restartWrites: new Set(),
       forgivenRecord: null,
       choices: 0,
+      promisesEndMs: 0,
       violation: null,
     },
     isLossAllowed: config.settings.durability === 'async' || !config.hasArbiter,
@@ -62,7 +63,8 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
   return world;
 }
 
-function createServer(
+/** Creates a server whose panel does not run yet. */
+export function createServer(
   { config, time, random, trace }: Pick<World, 'config' | 'time' | 'random' | 'trace'>,
   made: { id: number; drift: number; file: NodeFile; first: WalRecord },
 ): Server {
@@ -181,5 +183,5 @@ function tablesOf(peers: readonly Peer[], { settings }: WorldConfig): ClusterTab
     redis_users: {},
     is_settled: true,
   }));
-  return { config, nodes, members, promotions: [], rotations: [], checklists: [] };
+  return { config, nodes, members, promotions: [], rotations: [], checklists: [], additions: [] };
 }

@@ -21,11 +21,13 @@ export function repair(world: World, server: Server): void {
   });
 }
 
-/** If the panel begins this repair without a question, no row may be lost. */
+/** If the panel begins this repair without a question, and the list names no gap, no row may be lost. */
 async function rejoinWithList(world: World, server: Server, context: ClusterContext): Promise<void> {
   try {
     await rejoinNode(context, { without_list: false });
-    checkRowsAreKept(world, server);
+    // The page shows what a list lacks, and the admin has to confirm that.
+    const list = server.disk.lostRowLists.find(({ node_id: id }) => id === server.id);
+    if (list === undefined || list.gaps.length === 0) checkRowsAreKept(world, server);
   } catch (error) {
     if (!(error instanceof Fault) || error.code !== 'CONFIRMATION_NEEDED') throw error;
     await rejoinNode(context, { without_list: true });

@@ -21,6 +21,7 @@ const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
     'source_set',
     'redis_away',
     'backup_runs',
+    'copied',
     'pressed',
   ] as const),
 ]);

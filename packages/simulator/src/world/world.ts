@@ -160,6 +160,8 @@ export interface World {
   isLossAllowed: boolean;
   /** How many choices of a main an admin has begun. Until the chosen one takes writes, the admin decides which writes are kept. */
   choices: number;
+  /** An admin has let commits go on alone. The secondaries have promised not to be promoted before this time. */
+  promisesEndMs: number;
   /** The first broken rule. null: none. */
   violation: string | null;
 }

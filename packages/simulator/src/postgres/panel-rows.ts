@@ -1,0 +1,73 @@
+/**
+ * The rows that clients write. Nobody stores them, because few schedules look at them: each record of the WAL tells by its number and
+ * its time what it has changed.
+ *
+ * - Each record creates a row in `writes`. Two mains give the same ids to different rows. Some rows refer to the row before them.
+ * - Some records also change or delete a row of `notes`. Two mains may change the same note.
+ */
+import type { MainsColumn } from '@proxpanel/cluster/ports/lost-row-ports';
+import { HIDDEN } from '@proxpanel/contracts/lost-rows';
+import type { RowChange } from './cluster-tables.ts';
+import type { WalRecord } from './wal.ts';
+
+const NOTES = 40;
+
+function column(name: string, facts: Partial<MainsColumn> = {}): MainsColumn {
+  const usual = { is_key: false, is_counted: false, is_generated: false, may_be_secret: false, is_required: false };
+  return { name, ...usual, ...facts };
+}
+
+/** `origin` names the record that wrote the row. It is the same on no two histories. */
+export const COLUMNS: Readonly<Record<string, readonly MainsColumn[]>> = {
+  writes: [
+    ...[column('id', { is_key: true, is_counted: true }), column('origin'), column('parent_id')],
+    column('password', { may_be_secret: true, is_required: true }),
+  ],
+  notes: [column('id', { is_key: true }), column('origin')],
+};
+
+/** A row, with the record that has last changed it. */
+export interface RowVersion extends RowChange {
+  readonly record: WalRecord;
+}
+
+export function originOf({ lsn, writtenMs, timeline }: WalRecord): string {
+  return `${String(lsn)} at ${String(writtenMs)} ms on ${timeline.beganOn}`;
+}
+
+export function placeOf({ table, id }: Pick<RowChange, 'table' | 'id'>): string {
+  return `${table} ${id}`;
+}
+
+/** Yields all changes of the records after `forkLsn`, newest first. */
+export function* changesAfter(end: WalRecord, forkLsn: number): Generator<RowVersion> {
+  for (let record: WalRecord | null = end; record !== null && record.lsn > forkLsn; record = record.before) {
+    for (const change of changesOf(record)) yield { ...change, record };
+  }
+}
+
+/** Returns the newest version of each row that was changed after `forkLsn`, by its place. Newest first. */
+export function rowsAfter(end: WalRecord, forkLsn: number): ReadonlyMap<string, RowVersion> {
+  const rows = new Map<string, RowVersion>();
+  for (const version of changesAfter(end, forkLsn)) {
+    if (!rows.has(placeOf(version))) rows.set(placeOf(version), version);
+  }
+  return rows;
+}
+
+function changesOf(record: WalRecord): RowChange[] {
+  const { number, before, tables, writtenMs } = record;
+  const origin = originOf(record);
+  const note = (index: number, isDeleted: boolean): RowChange => {
+    const id = String(index % NOTES);
+    return { table: 'notes', id, values: isDeleted ? null : { id, origin } };
+  };
+  if (before === null) return Array.from({ length: NOTES }, (_, index) => note(index, false));
+  const id = String(number);
+  const values = { id, origin, parent_id: number % 2 === 0 ? String(number - 1) : null, password: `${HIDDEN}code` };
+  const changes: RowChange[] = [{ table: 'writes', id, values }];
+  const added = tables.additions === before.tables.additions ? null : (tables.additions.at(-1)?.change ?? null);
+  if (added !== null) changes.push(added);
+  else if (number % 9 === 0) changes.push(note(number + Math.floor(writtenMs / 70), number % 4 === 0));
+  return changes;
+}
