@@ -32,6 +32,9 @@ export function excuseUnheard(world: World, server: Server): void {
     server.excusedUntilMs = world.time.nowMs + SHUT_WITHOUT_DISK_MS;
   }
   const askedMs = operation.kind === 'emergency_promotion' ? beganMs - LOOKS_BEFORE_MS : beganMs;
+  // An admin's choice also ends the wait for a silent candidate: main then takes its planned change back.
+  const isByChoice =
+    server.isChosen && (operation.kind === 'emergency_promotion' || membershipOf(server)?.handover?.side === 'main');
   const others = world.servers.filter((other) => other !== server);
   for (const other of others) {
     const isDisturbed = world.network.lossRate > 0 || undisturbedSinceMs(world, server, other) >= askedMs;
@@ -40,8 +43,7 @@ export function excuseUnheard(world: World, server: Server): void {
     // It is shut before this server is promoted.
     if (!isDisturbed && hears(world, server, other)) other.saidToBeOff = null;
     // An admin chose this server and said that the other one is off. That one may have taken a change back since then.
-    const isSaidToBeOff =
-      operation.kind === 'emergency_promotion' && server.isChosen && (isDisturbed || !hears(world, server, other));
+    const isSaidToBeOff = isByChoice && (isDisturbed || !hears(world, server, other));
     if (isSaidToBeOff) other.saidToBeOff = other.postgres.incarnation;
     // This main has returned, and nobody who answers it can know that an admin has chosen another one.
     const isUnheard =
