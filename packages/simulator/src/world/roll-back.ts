@@ -14,15 +14,22 @@ export function setBack(world: World, server: Server, afterMs: number): void {
   const putBack = takeSnapshot(world, server);
   const secrets = secretsOf(server);
   const { timeline } = server.postgres.end;
+  const wasMember = isMember(server);
   world.time.after(afterMs, () => {
     // If it loses its own promotion and is promoted again, PostgreSQL of its followers cannot tell the two timelines apart.
     if (server.postgres.end.timeline !== timeline) return;
     // With an old secret it would have to join again, and nobody joins in this world.
     if (server.machine.state === 'off' || secretsOf(server) !== secrets) return;
+    // It would forget that it has left. Main trusts this word, and writes without a lease (docs/safety.md#leavers).
+    if (wasMember && !isMember(server)) return;
     cutPower(world, server, 0);
     putBack();
     boot(world, server);
   });
+}
+
+function isMember(server: Server): boolean {
+  return membershipOf(server)?.is_active === true;
 }
 
 /** Main begins to use the next secret as soon as this server has it. */
