@@ -57,7 +57,7 @@ test('safety.md#arbiter-away: the promise is on the disk before it is answered, 
   expect(await acceptPromise(secondary.context, ask, 1)).toEqual({ promised: true, reason: null });
   expect(secondary.memory.peerContacts.get(1)?.heardMs).toBe(100_000);
   const until = '1970-01-01T00:00:11.000Z';
-  const promised = { boot_id: 'this-boot', boot_ms: 110_000, until, to_node_id: 1, term: 2 };
+  const promised = { boot_id: 'this-boot', boot_ms: 110_000, until, duration_ms: 10_000, to_node_id: 1, term: 2 };
   expect(await secondary.promiseOnDisk()).toEqual(promised);
   await acceptPromise(secondary.context, { ...ask, duration_ms: 1_000 }, 1);
   expect(await secondary.promiseOnDisk()).toEqual(promised);

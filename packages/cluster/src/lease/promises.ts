@@ -70,6 +70,7 @@ export async function acceptPromise(
       boot_id: context.clock.bootId(),
       boot_ms: bootMs(context) + body.duration_ms,
       until: new Date(context.clock.nowMs() + body.duration_ms).toISOString(),
+      duration_ms: body.duration_ms,
     };
     return withMembership(file, (now) => withPromise(now, { ...until, to_node_id: body.node_id, term: body.term }));
   });

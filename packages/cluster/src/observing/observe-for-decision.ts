@@ -110,14 +110,14 @@ function handoverFacts(context: ObservingContext, handover: Handover | null): Ha
  * Returns until when this server has promised main not to be promoted (boot clock, ms). null: no promise is known.
  *
  * After a restart of the machine, the wall clock says when the promise ends. That clock may be wrong. But the new boot clock
- * began at 0 after the promise was given. So the promise never ends later than the longest promise on this clock.
+ * began at 0 after the promise was given. So on this clock, the promise ends at the latest after its own duration.
  */
 export function promisedUntilMs(context: ObservingContext, { promise }: Membership): number | null {
   if (promise === null) return null;
   if (promise.boot_id === context.clock.bootId()) return promise.boot_ms;
   if (promise.until === undefined) return null;
   const leftMs = Date.parse(promise.until) - context.clock.nowMs();
-  return Math.min(bootMs(context) + leftMs, LONGEST_PROMISE_MS);
+  return Math.min(bootMs(context) + leftMs, promise.duration_ms ?? LONGEST_PROMISE_MS);
 }
 
 /**

@@ -34,6 +34,8 @@ import { bootInstantSchema, handoverSchema } from './handover-schema.ts';
 export const promiseSchema = bootInstantSchema.extend({
   /** The same time by the wall clock. It counts after a restart of the machine. Missing: an older panel wrote this. */
   until: timestampSchema.optional(),
+  /** How long the promise lasted when it was given. Missing: an older panel wrote this. */
+  duration_ms: z.int().positive().optional(),
   to_node_id: nodeIdSchema,
   term: termSchema,
 });

@@ -6,8 +6,10 @@ import type { Operation, PromoteBody } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { describe, expect, test } from 'vitest';
 import { acceptPromise } from '../lease/promises.ts';
+import { promisedUntilMs } from '../observing/observe-for-decision.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { probeMainPort, probePeers } from '../peers/probe-peers.ts';
+import { requireMembership, withMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { readPromote } from '../status/status-promote.ts';
 import { peerOf } from '../testing/node-file.ts';
@@ -141,6 +143,29 @@ test('safety.md#arbiter-away: a promise counts after a restart of the machine, t
   await expect(takeLeaseStep(context, operation, AbortSignal.abort())).rejects.toThrow(/promised main/);
   pass(90_000);
   expect(codes()).not.toContain('promise_runs');
+});
+
+test.each([
+  ['its own duration', 3_000, 3_000],
+  ['five minutes, if an older panel wrote it', undefined, 300_000],
+])('safety.md#arbiter-away: after a boot with a clock in the past, a promise lasts %s', async (_, written, lastsMs) => {
+  await using secondary = await afterMainsDeath({ hasArbiter: true });
+  const { context, outside, pass } = secondary;
+  const until = new Date(context.clock.nowMs() + 7_200_000).toISOString();
+  const promise = { boot_id: 'last-boot', boot_ms: 1, until, duration_ms: written, to_node_id: 1, term: 1 };
+  await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, promise })));
+  outside.bootMs = lastsMs - 1;
+  const codes = () => judgeOwnPromotion(context).blockers.map(({ code }) => code);
+  expect(codes()).toContain('promise_runs');
+  pass(1);
+  expect(codes()).not.toContain('promise_runs');
+});
+
+test('a promise of an earlier boot is not known if its panel wrote no time of the wall clock', async () => {
+  await using secondary = await afterMainsDeath({ hasArbiter: true });
+  const promise = { boot_id: 'last-boot', boot_ms: 1, to_node_id: 1, term: 1 };
+  const membership = requireMembership(secondary.context.nodeFile.get());
+  expect(promisedUntilMs(secondary.context, { ...membership, promise })).toBeNull();
 });
 
 test('safety.md#arbiter-away: main is not shut either if the arbiter falls silent after the admin’s request', async () => {

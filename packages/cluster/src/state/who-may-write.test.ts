@@ -9,6 +9,7 @@ const promise = { boot_id: 'now', boot_ms: 10_000, to_node_id: 1, term: 3 };
 test('safety.md#arbiter-away: a shorter promise does not end a longer one, unless the machine was restarted', () => {
   const promised = withPromise(secondary, promise);
   expect(withPromise(promised, { ...promise, boot_ms: 9_000 }).promise).toEqual(promise);
+  expect(withPromise(promised, { ...promise, duration_ms: 7 }).promise?.duration_ms).toBe(7);
   expect(withPromise(promised, { ...promise, boot_ms: 11_000 }).promise?.boot_ms).toBe(11_000);
   expect(withPromise(promised, { ...promise, boot_id: 'next', boot_ms: 5 }).promise).toMatchObject({ boot_ms: 5 });
 });

@@ -15,7 +15,7 @@ import { configuredRole, withMain } from './membership.ts';
 export function withPromise(membership: Membership, promise: NonNullable<Membership['promise']>): Membership {
   const { promise: known } = membership;
   const endsLater = known?.boot_id === promise.boot_id && known.boot_ms > promise.boot_ms;
-  const end = endsLater ? { boot_ms: known.boot_ms, until: known.until } : {};
+  const end = endsLater ? { boot_ms: known.boot_ms, until: known.until, duration_ms: known.duration_ms } : {};
   return { ...membership, promise: { ...promise, ...end } };
 }
 
