@@ -5,82 +5,11 @@
 import { expect, test } from 'vitest';
 import type { Promotion } from '@proxpanel/contracts/change-of-main';
 import { Fault } from '@proxpanel/contracts/fault';
-import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
-import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
-import { attachToMain, copyMainsPromotions } from './attach-to-main.ts';
-import type { JoinScript, Membership } from '../ports/node-file.ts';
+import { copyMainsPromotions } from './attach-to-main.ts';
+import type { JoinScript } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { standingForDecision } from '../observing/own-standing.ts';
-import { testClock, testRandom } from '../testing/test-clock.ts';
-
-const newPromotion: Promotion = {
-  promotion_id: '00000000-0000-4000-8000-000000000003',
-  ...{ term: 3, timeline: 4, fork_lsn: '0/3000000', node_id: 1, at: '2026-01-01T00:00:00.000Z' },
-};
-
-interface Given {
-  readonly rows?: object;
-  readonly peers?: object;
-  readonly membership?: Partial<Membership>;
-  /** The timeline of the newest WAL on this server. Main is on timeline 4. */
-  readonly timeline?: number;
-}
-
-/** What main has said of itself. It lacks `newPromotion`. */
-const mainsList = { nodeId: 1, term: 3, promotions: [], timeline: 4, forks: [] };
-
-const noRows = { listPromotions: () => Promise.resolve([]) };
-
-/**
- * Creates server 2, which does not follow server 1 yet. Server 1 is main of term 3, and has said that it was never promoted.
- */
-async function aSecondary({ rows = noRows, peers = {}, membership = {}, timeline = 4 }: Given) {
-  const temporary = await temporaryNodeFile(
-    membershipOf({
-      ...{ node_id: 2, main_node_id: 1, term: 3, peers: [peerOf(1), peerOf(2)] },
-      ...membership,
-    }),
-  );
-  const memory = createClusterMemory();
-  memory.mainsPromotions = { ...mainsList, askedMs: 9_000 };
-  const view = { state: 'recovery', timeline: 4 };
-  const clock = { seconds: 10 };
-  const calls: string[] = [];
-  const context = {
-    log: recordingLog(),
-    clock: testClock({ nowMs: () => clock.seconds * 1_000, bootSeconds: () => clock.seconds, bootId: () => 'boot' }),
-    random: testRandom,
-    memory,
-    nodeFile: temporary.file,
-    database: { view: () => view, look: () => Promise.resolve(view) },
-    replication: {
-      clearStandbySource: () => Promise.resolve(),
-      setStandbySource: () => Promise.resolve(void calls.push('follow')),
-      positions: () => Promise.resolve({ receiver: null, slots: [] }),
-      receivedHistory: () => {
-        calls.push('history');
-        return Promise.resolve({ timeline, forks: [{ timeline: timeline - 1, left_at_lsn: '0/2000000' }] });
-      },
-      endOfWal: () => {
-        // The replay takes some time.
-        clock.seconds += 1;
-        calls.push('end');
-        return Promise.resolve(0x300_0100n);
-      },
-    },
-    redis: {},
-    rows,
-    peers,
-  } as unknown as ClusterContext;
-  return {
-    context,
-    calls,
-    clock,
-    follow: () => attachToMain(context, AbortSignal.timeout(10_000)),
-    membership: () => temporary.file.get().membership,
-    [Symbol.asyncDispose]: () => temporary[Symbol.asyncDispose](),
-  };
-}
+import { aSecondary, mainsList, newPromotion } from '../testing/unattached-secondary.ts';
 
 test('safety.md#standings: a server whose own promotions cannot be read neither follows nor calls itself diverged', async () => {
   const listPromotions = () => Promise.reject(new Fault('DATABASE_DOWN', 'It is away.'));
@@ -296,4 +225,24 @@ test('safety.md#promotions: a server that was promoted a moment ago does not rep
   secondary.context.memory.mainsPromotions = { ...mainsList, promotions: [newPromotion], askedMs: 9_000 };
   await copyMainsPromotions(secondary.context);
   expect(secondary.membership()?.promotions).toEqual([own]);
+});
+
+test.each([
+  ['before its turn at node.json', true, null],
+  ['while node.json is written', false, attached.attached],
+])('safety.md#histories: a server that is promoted and shut %s gets no source', async (_, isBefore, written) => {
+  const promotions = [{ ...newPromotion, fork_lsn: '0/2000000' }];
+  await using secondary = await aSecondary({ rows: { listPromotions: () => Promise.resolve(promotions) } });
+  const { memory, nodeFile } = secondary.context;
+  memory.mainsPromotions = { ...mainsList, promotions, askedMs: 9_000 };
+  const update: typeof nodeFile.update = async (change) => {
+    if (isBefore) memory.databaseSinceMs += 1;
+    const file = await nodeFile.update(change);
+    if (!isBefore) memory.databaseSinceMs += 1;
+    return file;
+  };
+  Object.assign(secondary.context, { nodeFile: { ...nodeFile, update } });
+  expect(await secondary.follow()).toBe('not_yet');
+  expect(secondary.calls).toEqual(['history']);
+  expect(secondary.membership()?.attached).toEqual(written);
 });

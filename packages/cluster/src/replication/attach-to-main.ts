@@ -70,7 +70,7 @@ async function followOnce(context: ReplicationContext, signal: AbortSignal): Pro
   if (isAttached(membership)) return (await checkStillMainsCopy(context, membership, signal)) ? 'attached' : 'not_yet';
   const said = mainsPromotionsOf(context, membership);
   if (said === null) return 'not_yet';
-  const history = await readOwnHistory(context);
+  const history = await readHistory(context);
   if (history === null) return 'not_yet';
   // This server may have taken writes, or was cloned a moment ago. Then the list that main sent earlier is too old for the
   // comparison.
@@ -88,6 +88,14 @@ async function followOnce(context: ReplicationContext, signal: AbortSignal): Pro
   if (!mayFollow) context.memory.lineInDoubtSinceMs ??= bootMs(context);
   if (!mayFollow && isRowOnItsWay(context, history)) return 'not_yet';
   return compareEnds(context, membership, mains, signal);
+}
+
+/** The history is true only until PostgreSQL changes its state. `databaseSinceMs` shows that. */
+type ReadHistory = TimelineHistory & Pick<ReplicationContext['memory'], 'databaseSinceMs'>;
+
+async function readHistory(context: ReplicationContext): Promise<ReadHistory | null> {
+  const history = await readOwnHistory(context);
+  return history === null ? null : { ...history, databaseSinceMs: context.memory.databaseSinceMs };
 }
 
 /**
@@ -113,7 +121,7 @@ async function compareEnds(
 ): Promise<FollowState> {
   const ownLastLsn = await lastLsn(context, signal);
   // Read the history again: the last replayed records may contain another promotion.
-  const history = await readOwnHistory(context);
+  const history = await readHistory(context);
   if (history === null) return 'not_yet';
   if (compareWithMain(context, mains, ownLastLsn, history).mayFollow) return attach(context, membership, history);
   // Main may have been promoted after it sent its list, and this server may have received WAL of that promotion. So ask main
@@ -200,11 +208,12 @@ async function lastLsn(context: ReplicationContext, signal: AbortSignal): Promis
   return context.replication.endOfWal(AbortSignal.any([signal, context.clock.timeout(END_OF_WAL_LIMIT_MS)]));
 }
 
-async function attach(context: ReplicationContext, asked: Membership, history: TimelineHistory): Promise<FollowState> {
+async function attach(context: ReplicationContext, asked: Membership, history: ReadHistory): Promise<FollowState> {
   const line = newestTimelineOf(history);
-  // Do not attach if this server was promoted since the comparison began.
+  // The disk may be slow. Somebody may promote this PostgreSQL meanwhile, and the panel may have shut it again already.
+  const isUnchanged = (): boolean => context.memory.databaseSinceMs === history.databaseSinceMs;
   const { before, after } = await changeMembership(context, (now) =>
-    mayBeAsked(context, now) ? withAttachment(now, asked, line) : now,
+    mayBeAsked(context, now) && isUnchanged() ? withAttachment(now, asked, line) : now,
   );
   const source = after === null || after === before ? null : standbySourceOf(after);
   if (source === null) return 'not_yet';
@@ -214,6 +223,8 @@ async function attach(context: ReplicationContext, asked: Membership, history: T
   const { membership } = context.nodeFile.get();
   // If another call has fenced this server again (stopped its writes) since the comparison began, the new fence stays.
   if (asked.fence !== null && membership?.fence === null) context.roles.openGate('fence');
+  // `restoreSource` sets the source later, if a new check allows it.
+  if (!isUnchanged()) return 'not_yet';
   await context.replication.setStandbySource(source);
   await followMainRedis(context).catch((error: unknown) => {
     // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
