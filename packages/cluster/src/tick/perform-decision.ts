@@ -16,6 +16,7 @@ import { extendGuardDeadline, renewLease, takeLease } from '../lease/hold-lease.
 import { acceptRemoval } from '../peers/end-membership.ts';
 import { fenceDatabase, enforceFence } from '../peers/fence-database.ts';
 import { meetEqualTerm, handleTerm } from '../peers/meet-term.ts';
+import type { Membership } from '../ports/node-file.ts';
 import { configuredRole } from '../state/membership.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { markTookWrites } from '../observing/own-standing.ts';
@@ -143,7 +144,10 @@ async function askPromisesOften(context: TickContext): Promise<void> {
 async function fence(context: TickContext, cause: FenceCause, why: Sentence, rule: number): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (membership === null) return;
-  if (cause === 'superseded') return meetNewerMain(context);
+  if (cause === 'superseded') {
+    await meetNewerMain(context, membership);
+    if (!writesBesideNewerLease(context, membership)) return;
+  }
   if (cause === 'equal_term') return meetEqualTerm(context);
   // This server is fenced (must stay read-only) already, and its database may still be going into recovery. Wait for that,
   // but do not record the fence again.
@@ -166,12 +170,21 @@ async function fence(context: TickContext, cause: FenceCause, why: Sentence, rul
   });
 }
 
-async function meetNewerMain(context: TickContext): Promise<void> {
-  const { membership } = context.nodeFile.get();
+/**
+ * After a grant, main does not give up its role for a server that is not main yet. But with an arbiter, a higher term means that
+ * another server has got the lease. So main must not write any more (docs/safety.md#terms).
+ */
+function writesBesideNewerLease({ nodeFile, arbiter, database }: TickContext, before: Membership): boolean {
+  return arbiter.configured && nodeFile.get().membership?.term === before.term && database.view().state === 'writable';
+}
+
+async function meetNewerMain(context: TickContext, membership: Membership): Promise<void> {
   const lease = context.memory.arbiter.view?.main ?? null;
   const saidBy = [...context.memory.probes.values()]
     .flatMap(({ reply }) => (reply === null ? [] : [reply]))
-    .find(({ term }) => term > (membership?.term ?? 0));
+    // The decision ignores such a reply, and so does `handleTerm`. It must not hide the reply or the lease that counts.
+    .filter((reply) => !context.arbiter.configured || reply.main_node_id !== membership.node_id)
+    .find(({ term }) => term > membership.term);
   if (saidBy !== undefined) {
     await handleTerm(context, {
       term: saidBy.term,
@@ -179,7 +192,7 @@ async function meetNewerMain(context: TickContext): Promise<void> {
       saidBy: say('node {node_id}', { node_id: saidBy.node_id }),
       speakerIsMain: saidBy.main_node_id === saidBy.node_id,
     });
-  } else if (lease !== null && lease.term > (membership?.term ?? 0)) {
+  } else if (lease !== null && lease.term > membership.term) {
     await handleTerm(context, { term: lease.term, mainNodeId: lease.nodeId, saidBy: say('the arbiter') });
   }
 }
