@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { removeNode } from '@proxpanel/cluster/membership/remove-node';
 import { confirmRotation } from '@proxpanel/cluster/membership/rotation/hand-out';
 import { rotateSecret } from '@proxpanel/cluster/membership/rotation/rotate-secret';
-import { runRotationTick } from '@proxpanel/cluster/membership/rotation/watch-rotation';
+import { runRotationTick, tellMembers } from '@proxpanel/cluster/membership/rotation/watch-rotation';
 import { expectLeaverRefused, fourMembers, leaver, settle } from './support/rotations.ts';
 
 /** Returns how many calls to the outside (disk, database, other servers) a complete removal makes. */
@@ -234,6 +234,7 @@ test('safety.md#leavers: main goes on handing out the secret while its node.json
   const [main, second, third] = await fourMembers();
   for (const member of [second, third]) member.goAway();
   const { secret } = await rotateSecret(main.context, 'admin');
+  await runRotationTick(main.context);
   const nodeFile = { ...main.context.nodeFile, update: () => new Promise<never>(() => undefined) };
   const startTimer = (_durationMs: number, onEnd: () => void) => {
     const timer = setImmediate(onEnd);
@@ -242,7 +243,7 @@ test('safety.md#leavers: main goes on handing out the secret while its node.json
   const hanging = { ...main.context, nodeFile, clock: { ...main.context.clock, startTimer } };
   for (const member of [second, third]) {
     member.comeBack();
-    await runRotationTick(hanging);
+    await tellMembers(hanging);
     expect(member.membership().secret).toBe(secret);
   }
 });

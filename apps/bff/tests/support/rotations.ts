@@ -1,6 +1,6 @@
 /** Four members in memory. The last one leaves the cluster. */
 import { expect } from 'vitest';
-import { runRotationTick } from '@proxpanel/cluster/membership/rotation/watch-rotation';
+import { runRotationTick, tellMembers } from '@proxpanel/cluster/membership/rotation/watch-rotation';
 import { makeMembers, type Member } from './members-in-memory.ts';
 
 export const leaver = 4;
@@ -13,7 +13,12 @@ export async function fourMembers(): Promise<[Member, Member, Member, Member]> {
 
 /** Runs the rotation loops of these members until nothing is left to do. */
 export async function settle(members: readonly Member[]): Promise<void> {
-  for (let tick = 0; tick < 3; tick += 1) for (const { context } of members) await runRotationTick(context);
+  for (let tick = 0; tick < 3; tick += 1) {
+    for (const { context } of members) {
+      await runRotationTick(context);
+      await tellMembers(context);
+    }
+  }
 }
 
 /**

@@ -22,7 +22,7 @@ import { recordFigures } from '../status/figures.ts';
 import { saveVerdict } from '../status/status-verdict.ts';
 import { flushJournal } from '../state/record-event.ts';
 import { sendHeartbeat } from '../heartbeat/send-heartbeat.ts';
-import { runRotationTick } from '../membership/rotation/watch-rotation.ts';
+import { runRotationTick, tellMembers } from '../membership/rotation/watch-rotation.ts';
 import { startAfterCrash } from '../peers/watch-followers.ts';
 import { waitForMemberList, memberListIsCurrent } from '../peers/hear-who-left.ts';
 import { createTicker, type Service } from './service.ts';
@@ -95,11 +95,7 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       intervalMs: () => JUDGE_INTERVAL_MS,
       tick: () => ignoringFaults(context, () => judgeNodes(context)),
     }),
-    createTicker(context, {
-      name: 'rotation',
-      intervalMs: () => (context.memory.rotationRead ? ROTATION_INTERVAL_MS : FIRST_ROTATION_MS),
-      tick: () => ignoringFaults(context, () => runRotationTick(context)),
-    }),
+    ...createRotationLoops(context),
     createTicker(context, {
       name: 'assert',
       intervalMs: () => Math.min(settings().probe_interval_ms, 10_000),
@@ -128,6 +124,21 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       name: 'journal',
       intervalMs: () => OBSERVE_INTERVAL_MS * 5,
       tick: () => ignoringFaults(context, () => flushJournal(context)),
+    }),
+  ];
+}
+
+function createRotationLoops(context: ClusterContext): Service[] {
+  return [
+    createTicker(context, {
+      name: 'rotation',
+      intervalMs: () => (context.memory.rotationRead ? ROTATION_INTERVAL_MS : FIRST_ROTATION_MS),
+      tick: () => ignoringFaults(context, () => runRotationTick(context)),
+    }),
+    createTicker(context, {
+      name: 'hand-out',
+      intervalMs: () => ROTATION_INTERVAL_MS,
+      tick: () => ignoringFaults(context, () => tellMembers(context)),
     }),
   ];
 }

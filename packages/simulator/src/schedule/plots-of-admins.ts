@@ -37,6 +37,7 @@ function standbyIsLost(random: Random): Plot {
 function secretIsMissed(random: Random): Plot {
   const startMs = random.between(2_000, 4_000);
   const healMs = startMs + random.between(27_000, 30_000);
+  const again = random.chance(0.5) ? [at(healMs - 400, { kind: 'pressed', button: 'rotate_secret' })] : [];
   const firstMs = healMs - random.between(1_500, 3_000);
   return {
     config: { hasArbiter: false, nodes: 3 },
@@ -46,6 +47,7 @@ function secretIsMissed(random: Random): Plot {
       at(startMs + 200, { kind: 'chosen', node: 3 }),
       at(startMs + 300, { kind: 'pressed', button: 'rotate_secret' }),
       at(firstMs + random.between(-500, 1_000), { kind: 'disk_hangs', node: 1, forMs: LONG_MS }),
+      ...again,
     ],
     lengthMs: healMs + 14_000,
   };

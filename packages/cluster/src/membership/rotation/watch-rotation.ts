@@ -22,8 +22,8 @@ import {
 import { changeMembership } from '../../state/change-membership.ts';
 
 /**
- * Runs each second on every member. Reads the newest shared values from the database, and sends them to members that may not
- * know them. Main also continues an unfinished rotation.
+ * Runs each second on every member. Reads the newest shared values from the database. Main also continues an unfinished
+ * rotation.
  */
 export async function runRotationTick(context: MembershipContext): Promise<void> {
   const { membership } = context.nodeFile.get();
@@ -41,7 +41,6 @@ export async function runRotationTick(context: MembershipContext): Promise<void>
   if (writes && (isUnwritten || isUnswitched) && context.lock.running() === null) {
     await context.lock.run(say('a change of the secret'), () => continueRotation(context));
   }
-  await tellMembers(context, writes);
   // Check here whether the rotation is complete. The last member may have confirmed the new secret by a heartbeat, or a
   // former main may have died before it could finish the rotation.
   if (writes && row?.is_finished === false) await finishRotation(context);
@@ -57,11 +56,14 @@ const CONFIRM_LIMIT_MS = 500;
  * Sends the newest values to members that may have missed them, until they have them. Does not wait for other operations.
  * Secondaries do this too: a main that died may have told only one secondary, and the next main must learn the values from
  * this secondary.
+ *
+ * This has a loop of its own, because `runRotationTick` stands still or fails while node.json cannot be written.
  */
-async function tellMembers(context: MembershipContext, isWritingMain: boolean): Promise<void> {
+export async function tellMembers(context: MembershipContext): Promise<void> {
   const file = context.nodeFile.get();
   const grant = currentRotationGrant(file);
-  if (file.membership === null || grant === null) return;
+  if (file.membership?.is_active !== true || grant === null || !context.memory.rotationRead) return;
+  const isWritingMain = configuredRole(file.membership) === 'main' && context.database.view().state === 'writable';
   const ids = isWritingMain ? nodeIdsWithoutNewestSecret(file.membership) : untold(context, file.membership);
   if (ids.length === 0) return;
   const reached = await sendSharedValues(context, grant, ids);
