@@ -76,7 +76,7 @@ function checkFreshness(world: World, server: Server, last: WalRecord): void {
   // What a secondary wrote after somebody had promoted it by hand is no write of main.
   const isByHand = (each: Server): boolean =>
     each.isPromotedByHand || membershipOf(each)?.unproved?.took_writes === true;
-  // Nor is what a server writes on its own after it has left the cluster.
+  // A server that has left the cluster may write too. These are no writes of main either.
   const isOnItsOwn = (each: Server): boolean =>
     membershipOf(each)?.is_active !== true && each.postgres.end.timeline !== last.timeline;
   const lawful = servers.filter((each) => !isByHand(each) && !isOnItsOwn(each));

@@ -10,7 +10,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   ...SLIPS_OF_REDIS,
   ...SLIPS_OF_LOST_ROWS,
   hand_out_waits: {
-    what: 'safety.md#leavers: main hands out a new secret no more while its node.json hangs',
+    what: 'safety.md#leavers: main stops handing out a new secret while its node.json hangs',
     plot: 'secretIsMissed',
     edits: [cluster('membership/rotation/watch-rotation.ts', 'CONFIRM_LIMIT_MS = 500', 'CONFIRM_LIMIT_MS = Infinity')],
   },

@@ -75,7 +75,7 @@ function whatIsWrong({ disk }: Server, begun: WalRecord, { listId, added, change
   if (change === null || list === undefined) return null;
   const replaced = rowsAfter(begun, Number(parseLsn(list.fork_lsn))).get(placeOf(change));
   const listed = disk.lostRows.get(listId) ?? [];
-  // Main may have deleted a row that it never had.
+  // A client on main may have tried to delete a row that did not exist. That changed nothing.
   const isNoChange = replaced?.values === null && listed[added.number]?.act === 'created';
   if (replaced !== undefined && !isNoChange) return `main's own change of "${placeOf(change)}" is lost.`;
   const rows = listed.map(({ table, old }) => (table === change.table ? old : null));

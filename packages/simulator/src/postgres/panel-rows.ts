@@ -1,6 +1,6 @@
 /**
- * The rows that clients write. Nobody stores them, because few schedules look at them: each record of the WAL tells by its number and
- * its time what it has changed.
+ * The rows that clients write. Few schedules read them, so the simulator does not store them. It computes them from the number and the
+ * time of each WAL record.
  *
  * - Each record creates a row in `writes`. Two mains give the same ids to different rows. Some rows refer to the row before them.
  * - Some records also change or delete a row of `notes`. Two mains may change the same note.
@@ -17,7 +17,7 @@ function column(name: string, facts: Partial<MainsColumn> = {}): MainsColumn {
   return { name, ...usual, ...facts };
 }
 
-/** `origin` names the record that wrote the row. It is the same on no two histories. */
+/** `origin` names the record that wrote the row. Two different records never have the same origin. */
 export const COLUMNS: Readonly<Record<string, readonly MainsColumn[]>> = {
   writes: [
     ...[column('id', { is_key: true, is_counted: true }), column('origin'), column('parent_id')],

@@ -9,7 +9,7 @@ import { createServer } from './create-world.ts';
 import { membershipOf } from './read-membership.ts';
 import { undisturbedSinceMs, type Server, type World } from './world.ts';
 
-/** Does nothing if the panel of this server does not answer: nobody could tell the copy from a server that has moved. */
+/** Makes a copy only if the original's panel answers. Otherwise the copy would look like a server that has moved. */
 export function copyServer(world: World, original: Server): void {
   const { id, panel, postgres, machine } = original;
   if (machine.state !== 'running' || panel?.process.state !== 'running' || panel.context.memory.isListOld) return;

@@ -20,7 +20,7 @@ export function setBack(world: World, server: Server, afterMs: number): void {
     if (server.postgres.end.timeline !== timeline) return;
     // With an old secret it would have to join again, and nobody joins in this world.
     if (server.machine.state === 'off' || secretsOf(server) !== secrets) return;
-    // It would forget that it has left. Main trusts this word, and writes without a lease (docs/safety.md#leavers).
+    // This server would forget that it has left. But main has removed it, and writes without a lease (docs/safety.md#leavers).
     if (wasMember && !isMember(server)) return;
     cutPower(world, server, 0);
     putBack();

@@ -1,8 +1,9 @@
 import type { ClockPort } from '../ports.ts';
 
 /**
- * Waits for `work`, but not longer than `limitMs`. The work then goes on alone, and nobody hears how it ends. This is for a loop
- * that repeats its work anyway, and must not stand still while a disk hangs (docs/safety.md#terms).
+ * Waits for `work`, for at most `limitMs`. The work continues after this limit, but a later error of it is ignored.
+ *
+ * Use this in a loop that repeats its work anyway. Then the loop goes on while a disk hangs (docs/safety.md#terms).
  */
 export async function waitAtMost(clock: ClockPort, limitMs: number, work: Promise<unknown>): Promise<void> {
   const { promise: isLate, resolve } = Promise.withResolvers<void>();
