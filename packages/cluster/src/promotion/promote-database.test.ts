@@ -4,7 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { withMembership } from '../state/membership.ts';
+import { requireMembership, withMembership } from '../state/membership.ts';
 import { aServerWithRows } from '../testing/rows-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { promoteAndSave, saveMissingPromotion } from './promote-database.ts';
@@ -121,4 +121,48 @@ test.each([
   else expect(saved).toMatchObject(added);
   const timelines = main.context.nodeFile.get().membership?.promotions.map(({ timeline }) => timeline);
   expect(timelines).toEqual(added === undefined ? known : [...known, 4]);
+});
+
+/** Begins a promotion that PostgreSQL never ends by itself, and lets it run for this long. */
+async function aSlowPromotion(forMs: number, replayLsn = 0x3000000n) {
+  const promote = async (limitSeconds: number, signal: AbortSignal) => {
+    await server.clock.sleep(limitSeconds * 1_000, signal);
+    signal.throwIfAborted();
+    throw lost;
+  };
+  const server = await aServerWithRows({ node_id: 2, term: 2 }, { promote });
+  const { context, outside, clock, calls } = server;
+  outside.positions = { ...outside.positions, replayLsn };
+  const ended = promoteAndSave(context).catch((error: unknown) => error);
+  await clock.runFor(forMs);
+  const cancelsAfter = async (membership: Membership): Promise<boolean> => {
+    await context.nodeFile.update((file) => ({ ...file, membership }));
+    await clock.runFor(50);
+    return calls.includes('replication.cancelPromotion');
+  };
+  return Object.assign(server, { ended, cancelsAfter, membership: requireMembership(context.nodeFile.get()) });
+}
+
+test.each([
+  ['for PostgreSQL', 1_000, 0x3000000n],
+  ['for the replay', 12_000, 0x2000000n],
+  ['for its next try', 10_200, 0x3000000n],
+])('safety.md#promotion: a candidate that waits %s gives up as soon as it meets a newer main', async (_, ms, lsn) => {
+  await using server = await aSlowPromotion(ms, lsn);
+  expect(await server.cancelsAfter({ ...server.membership, term: 3 })).toBe(true);
+  expect(await server.ended).toBeInstanceOf(StepObsolete);
+});
+
+test('another change of node.json does not disturb a promotion', async () => {
+  await using server = await aSlowPromotion(1_000);
+  expect(await server.cancelsAfter({ ...server.membership, display_name: 'Tyre' })).toBe(false);
+  expect(server.calls.filter((call) => call === 'replication.promote')).toHaveLength(1);
+});
+
+test('a promotion that has ended does not watch node.json any more', async () => {
+  await using server = await aCandidate(() => FORK);
+  let watchers = 0;
+  const onChange = () => ((watchers += 1), () => (watchers -= 1));
+  await promoteAndSave({ ...server.context, nodeFile: { ...server.context.nodeFile, onChange } });
+  expect(watchers).toBe(0);
 });

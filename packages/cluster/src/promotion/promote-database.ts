@@ -22,6 +22,12 @@ import type { PromotionContext } from './context.ts';
 const PROMOTE_LIMIT_SECONDS = 10;
 const PROMOTE_PAUSE_MS = 1_000;
 
+/** The new timeline of a promotion, and the LSN at which it begins. */
+interface Fork {
+  readonly timeline: number;
+  readonly forkLsn: string;
+}
+
 /**
  * Runs pg_promote. Writes the promotion with a new id to node.json before the database accepts any other write of the panel.
  * The caller may repeat the call.
@@ -75,7 +81,7 @@ export function requireStillMain({ nodeFile }: PromotionContext): void {
  */
 export async function saveNewPromotion(
   context: PromotionContext,
-  { timeline, forkLsn }: { readonly timeline: number; readonly forkLsn: string },
+  { timeline, forkLsn }: Fork,
   claimed: Membership,
 ): Promise<Promotion> {
   context.roles.shutGate('promotion');
@@ -135,10 +141,7 @@ export async function saveMissingPromotion(context: PromotionContext): Promise<P
  * @throws StepObsolete if PostgreSQL is still read-only and this server has no leave to write any more. Its guard may have
  * started PostgreSQL again, and that ends a promotion. Also if another server has become main since this one `claimed` its term.
  */
-async function promoteUntilDone(
-  context: PromotionContext,
-  claimed: Membership,
-): Promise<{ timeline: number; forkLsn: string }> {
+async function promoteUntilDone(context: PromotionContext, claimed: Membership): Promise<Fork> {
   for (;;) {
     if (context.database.view().state !== 'writable') {
       try {
@@ -148,14 +151,60 @@ async function promoteUntilDone(
         throw error;
       }
     }
-    try {
-      return await context.replication.promote(PROMOTE_LIMIT_SECONDS, context.ending);
-    } catch (error) {
-      if (!(error instanceof Fault) || error.code !== 'DATABASE_DOWN') throw error;
-      context.log.warn({ reason: error.message }, 'the promotion is waited for');
-      await requireReplay(context);
-      await waitBeforeRetry(context, PROMOTE_PAUSE_MS);
-    }
+    const fork = await unlessNewerMain(context, claimed, (signal) => promoteOnce(context, signal));
+    if (fork !== null) return fork;
+  }
+}
+
+/**
+ * Runs pg_promote once. If this throws, the promotion may still end, so the caller must cancel it.
+ *
+ * @throws StepObsolete as soon as another server has become main since this one `claimed` its term.
+ * @throws Fault DATABASE_DOWN after `limitSeconds`.
+ */
+export async function promoteWithin(
+  context: PromotionContext,
+  claimed: Membership,
+  limitSeconds: number,
+): Promise<Fork> {
+  const fork = await unlessNewerMain(context, claimed, (signal) => context.replication.promote(limitSeconds, signal));
+  if (fork === null) throw metNewerMain();
+  return fork;
+}
+
+/**
+ * Ends the waits of `work` as soon as node.json names a newer main, and returns null then. This server tells that main that it
+ * takes no writes. So its promotion must end at once (docs/safety.md#promotion).
+ */
+async function unlessNewerMain(
+  { nodeFile, ending }: PromotionContext,
+  claimed: Membership,
+  work: (signal: AbortSignal) => Promise<Fork | null>,
+): Promise<Fork | null> {
+  const met = new AbortController();
+  const stopWatching = nodeFile.onChange((file) => {
+    if (hasNewerMain(requireMembership(file), claimed)) met.abort();
+  });
+  try {
+    return await work(AbortSignal.any([ending, met.signal]));
+  } catch (error) {
+    if (!met.signal.aborted) throw error;
+    return null;
+  } finally {
+    stopWatching();
+  }
+}
+
+/** Returns null if the promotion has not ended in time, or if the connection was lost. */
+async function promoteOnce(context: PromotionContext, signal: AbortSignal): Promise<Fork | null> {
+  try {
+    return await context.replication.promote(PROMOTE_LIMIT_SECONDS, signal);
+  } catch (error) {
+    if (!(error instanceof Fault) || error.code !== 'DATABASE_DOWN') throw error;
+    context.log.warn({ reason: error.message }, 'the promotion is waited for');
+    await requireReplay(context, signal);
+    await waitBeforeRetry({ clock: context.clock, ending: signal }, PROMOTE_PAUSE_MS);
+    return null;
   }
 }
 
@@ -174,9 +223,9 @@ function requireLeaveToWrite(context: PromotionContext): void {
 }
 
 /** Ends the operation if the replay cannot end. Otherwise the panel would repeat this step for ever. */
-export async function requireReplay(context: PromotionContext): Promise<void> {
+export async function requireReplay(context: PromotionContext, signal = context.ending): Promise<void> {
   try {
-    await finishReplay(context);
+    await finishReplay(context, signal);
   } catch (error) {
     if (error instanceof Fault && error.code === 'BLOCKED') throw new StepObsolete(sentenceOf(error));
     throw error;

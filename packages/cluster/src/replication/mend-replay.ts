@@ -92,9 +92,10 @@ async function raiseAndRestart(context: ReplicationContext): Promise<void> {
  * This finds a setting that is too low for the replay. During pg_promote such a setting would end PostgreSQL. The caller
  * may repeat the call.
  *
+ * @param signal ends the wait for the replay. It does not interrupt a restart of PostgreSQL.
  * @throws Fault BLOCKED when the replay has stopped and this panel cannot repair it. The sentence says why, and what to do.
  */
-export async function finishReplay(context: ReplicationContext): Promise<void> {
+export async function finishReplay(context: ReplicationContext, signal = context.ending): Promise<void> {
   // Only a secondary needs this: a main that comes back replays the WAL that it wrote itself.
   if (configuredRole(context.nodeFile.get().membership) !== 'secondary') return;
   await startAfterInterruption(context);
@@ -116,7 +117,7 @@ export async function finishReplay(context: ReplicationContext): Promise<void> {
     // Main may still write. So wait only for the WAL that this server had received at the first look.
     target ??= receiveLsn;
     if (target === null || (replayLsn !== null && replayLsn >= target) || context.clock.steadyMs() > deadlineMs) return;
-    await waitBeforeRetry(context, POLL_MS);
+    await waitBeforeRetry({ clock: context.clock, ending: signal }, POLL_MS);
   }
 }
 

@@ -2,6 +2,8 @@
 import type { Operation } from '@proxpanel/contracts/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
+import { StepObsolete } from '../operations/run-plan.ts';
+import { handleTerm } from '../peers/meet-term.ts';
 import type { Handover } from '../ports/handover-schema.ts';
 import { beginHandover, requireHandover } from '../state/handover.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -49,6 +51,22 @@ test('safety.md#promotion: PostgreSQL does not end a promotion later that this s
   await using _ = server;
   await expect(promote()).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
   expect(server.calls).toContain('replication.cancelPromotion');
+});
+
+test('safety.md#promotion: a candidate that meets a newer main ends its promotion before its grant ends', async () => {
+  const slow = async (limitSeconds: number, signal: AbortSignal): Promise<void> => {
+    await server.clock.sleep(limitSeconds * 1_000, signal);
+    signal.throwIfAborted();
+  };
+  const { server, promote } = await aCandidate(10, { promote: slow });
+  await using _ = server;
+  const { context, clock, calls } = server;
+  const ended = promote().catch((error: unknown) => error);
+  await clock.runFor(1_000);
+  await handleTerm(context, { term: 2, mainNodeId: 3, saidBy: 'node 3', speakerIsMain: true });
+  await clock.runFor(100);
+  expect(calls).toContain('replication.cancelPromotion');
+  expect(await ended).toBeInstanceOf(StepObsolete);
 });
 
 test('safety.md#grant: a late promotion is shut at once, although the panel has not seen yet that it ended', async () => {

@@ -27,7 +27,7 @@ import { prepareForPromotion, giveUpCandidacy } from './prepare-for-promotion.ts
 import { promotionSteps } from '../promotion/promotion-steps.ts';
 import type { PlanRun, RunStep } from '../operations/run-plan.ts';
 import { cancelPromotion, enforceFence, fenceWithoutRecord } from '../peers/fence-database.ts';
-import { requireTurn, saveNewPromotion } from '../promotion/promote-database.ts';
+import { promoteWithin, requireTurn, saveNewPromotion } from '../promotion/promote-database.ts';
 
 const REPLAY_POLL_MS = 10;
 const GRANT_TIMEOUT_MS = 1_500;
@@ -227,7 +227,7 @@ const promoteWithinGrant: RunStep<SwitchoverContext> = async (context, operation
   try {
     // The grant may last longer than the lease, for example if this operation was interrupted.
     requireTurn(context, claimed);
-    const fork = await context.replication.promote(Math.max(1, Math.floor(leftMs / 1_000)), context.ending);
+    const fork = await promoteWithin(context, claimed, Math.max(1, Math.floor(leftMs / 1_000)));
     if (remainingGrantMs(context, handover) <= 0)
       throw new Fault('GRANT_REFUSED', say('pg_promote returned after the grant had run out.'));
     const promotion = await saveNewPromotion(context, fork, claimed);
