@@ -58,7 +58,7 @@ function endChoice(world: World): void {
   world.protectedRecord = null;
 }
 
-/** Nobody can cancel pg_promote. So another server may have become main since it began, and the panel shuts this one again. */
+/** Another server may have become main since pg_promote began. If the panel cancels it too late, it shuts this one again. */
 function wasSupersededMeanwhile({ time }: World, server: Server): boolean {
   const membership = membershipOf(server);
   if (server.promotedInTerm !== null && (membership?.term ?? 0) > server.promotedInTerm) return true;
@@ -117,9 +117,16 @@ function checkOthersHoldLess(world: World, server: Server, last: WalRecord): voi
       // Only replayed records count, and main waits 10 s for a replay.
       other.postgres.pausedAt === null &&
       other.postgres.end !== last &&
-      hasRecord(other.postgres.end, last)
+      hasRecord(other.postgres.end, last) &&
+      hasLastPromotion(other, server)
     );
   });
   if (holder === undefined) return;
   world.violation ??= `${server.name} goes on as main without WAL that ${holder.name} has.`;
+}
+
+/** Without the row of main's last promotion, a secondary cannot show that its newest WAL is main's (docs/safety.md#returned-main). */
+function hasLastPromotion({ postgres }: Server, main: Server): boolean {
+  const last = membershipOf(main)?.promotions.at(-1);
+  return last === undefined || postgres.end.tables.promotions.some((row) => row.promotion_id === last.promotion_id);
 }
