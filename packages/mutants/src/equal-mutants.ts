@@ -13,6 +13,7 @@ import { EQUAL_IN_PROMOTION } from './equal/promotion.ts';
 import { EQUAL_IN_REPLICATION } from './equal/replication.ts';
 import { EQUAL_IN_SHUTTING } from './equal/shutting.ts';
 import { EQUAL_IN_SWITCHOVER } from './equal/switchover.ts';
+import { EQUAL_IN_TICK } from './equal/tick.ts';
 
 export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_ARBITER,
@@ -29,4 +30,5 @@ export const EQUAL_MUTANTS: readonly EqualMutant[] = [
   ...EQUAL_IN_REPLICATION,
   ...EQUAL_IN_SHUTTING,
   ...EQUAL_IN_SWITCHOVER,
+  ...EQUAL_IN_TICK,
 ];

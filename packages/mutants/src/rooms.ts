@@ -1,4 +1,4 @@
-const CLUSTER_ROOMS = ['lease', 'promotion', 'switchover', 'replication', 'peers', 'heartbeat', 'operations'];
+const CLUSTER_ROOMS = ['lease', 'promotion', 'switchover', 'replication', 'peers', 'heartbeat', 'operations', 'tick'];
 
 /** The rooms in which a slip can lose rows or make two mains, each with its directory. */
 export const ROOMS: ReadonlyMap<string, string> = new Map([

@@ -26,3 +26,41 @@ test('the gate of an operation that runs stays shut, and the time begins again a
   expect(await secondsUntilOpen(() => true)).toBe(Infinity);
   expect(await secondsUntilOpen((second) => second === 5)).toBe(16);
 });
+
+/** Calls `openGate` after each of these pauses, and returns who has shut the gate then. */
+async function gateAfter(shutBy: 'lease' | 'promotion', pausesMs: readonly number[], isFencing = false) {
+  await using main = await aServerInMemory();
+  const { context, clock } = main;
+  if (isFencing) context.memory.fencing = Promise.resolve();
+  context.roles.shutGate(shutBy);
+  for (const pauseMs of pausesMs) {
+    clock.pass(pauseMs);
+    openGate(context);
+  }
+  return context.roles.view().gateShutBy;
+}
+
+test('the loop opens its own gate at once', async () => {
+  expect(await gateAfter('lease', [0])).toBeNull();
+});
+
+test('the gate of a fence that runs stays shut', async () => {
+  expect(await gateAfter('promotion', [0, 3_000, 3_000, 3_000, 3_000], true)).toBe('promotion');
+});
+
+test('the time begins again if the loop has not allowed writes for more than 3 s', async () => {
+  expect(await gateAfter('promotion', [0, 3_000, 3_000, 3_000, 3_000])).toBeNull();
+  expect(await gateAfter('promotion', [0, 3_000, 3_001, 3_000, 3_000])).toBe('promotion');
+});
+
+test('the time while the gate was open does not count', async () => {
+  await using main = await aServerInMemory();
+  const { context, clock } = main;
+  for (let second = 0; second < 12; second += 1) {
+    openGate(context);
+    clock.pass(1_000);
+  }
+  context.roles.shutGate('promotion');
+  openGate(context);
+  expect(context.roles.view().gateShutBy).toBe('promotion');
+});

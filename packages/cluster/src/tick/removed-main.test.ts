@@ -13,7 +13,8 @@ test.each([
   ['stays if only one member says so', silent, 'recovery', false],
   ['stays if its database takes writes meanwhile', removed, 'writable', false],
 ] as const)('safety.md#leavers: a main that has come back %s', async (_, third, state, leaves) => {
-  await using main = await aServerInMemory({}, { replication: { setSynchronousNodes: () => undefined } });
+  const replication = { setSynchronousNodes: () => undefined, timelineHistory: () => ({ timeline: 1, forks: [] }) };
+  await using main = await aServerInMemory({}, { replication });
   const { context, members, outside, calls } = main;
   Object.assign(context, { redis: { stopFollowing: () => Promise.resolve() } });
   Object.assign(members.get(2)?.answers ?? {}, { confirmMain: removed });
@@ -24,5 +25,6 @@ test.each([
     ...{ countdownMs: null, deadlineMs: null, sentence: 'It asks.' },
   });
   await waitForStartedActions(context);
+  expect(calls).toContain('confirmMain 3');
   expect([context.nodeFile.get().membership === null, calls.includes('guard.stop')]).toEqual([leaves, leaves]);
 });

@@ -74,3 +74,8 @@ test('a main that has taken its grant back gives way when its candidate says tha
   const given = { hasArbiter: false, changes: { handover }, said: { term: 2, main_node_id: 2 } };
   expect(await afterDecision(given)).toEqual({ fences: 1, term: 2 });
 });
+
+test.each([null, 1])('a main keeps its term if the arbiter shows no newer one any more (%s)', async (leaseTerm) => {
+  const said = { term: 1, main_node_id: 1 };
+  expect(await afterDecision({ hasArbiter: true, said, leaseTerm, state: 'recovery' })).toEqual({ fences: 0, term: 1 });
+});
