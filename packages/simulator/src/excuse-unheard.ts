@@ -53,7 +53,9 @@ export function excuseUnheard(world: World, server: Server): void {
     // An admin chose this server and then that one, whose panel has not been heard since its promotion.
     const { promotedMs } = other.postgres;
     const isHeard =
-      undisturbedSinceMs(world, server, other) < promotedMs && world.time.nowMs - promotedMs > PROMOTION_IS_HEARD_MS;
+      isKnown &&
+      undisturbedSinceMs(world, server, other) < promotedMs &&
+      world.time.nowMs - promotedMs > PROMOTION_IS_HEARD_MS;
     const isOvertaken = other.isChosen && promotedMs > beganMs && !isHeard;
     if ((isUnheard || isOvertaken) && other.postgres.state === 'writable') {
       server.saidToBeOff = server.postgres.incarnation;
