@@ -93,7 +93,7 @@ function freshnessOf(view: CandidateView): Freshness | null {
  * A standby may have acknowledged the first part of its last record, which is no commit yet. After a restart, PostgreSQL does not
  * count this part any more. Large records with several pages have some ten kB.
  */
-const UNFINISHED_RECORD_BYTES = 32 * 1024;
+export const UNFINISHED_RECORD_BYTES = 32 * 1024;
 
 /**
  * With `sync`, the arbiter's record says how much WAL this server has acknowledged to main. Main's clients rely on this WAL.
@@ -123,7 +123,7 @@ function sayLostWal(view: CandidateView): readonly Sentence[] {
 function sayWalOfOthers({ arbiter, database: { heldLsn } }: CandidateView): readonly Sentence[] {
   // While main has the lease, one standby is often a little behind another one.
   if (arbiter?.lease !== null || arbiter.durability?.state !== 'sync' || heldLsn == null) return [];
-  const bytes = lsnDistanceBytes(arbiter.othersAcknowledgedLsn ?? 0n, heldLsn);
+  const bytes = Math.max(...(arbiter.acknowledgedByOthers ?? []).map(({ lsn }) => lsnDistanceBytes(lsn, heldLsn)));
   return when(bytes > UNFINISHED_RECORD_BYTES, () =>
     say('This server lacks {bytes} that another server had acknowledged to main.', { bytes }),
   );

@@ -3,6 +3,7 @@
  * before this server. In an emergency, the admin is told to promote that one instead (docs/safety.md#the-other-secondaries).
  */
 import { WITHOUT_ADMIN, type BlockRow, type CandidateView } from './block-row.ts';
+import { UNFINISHED_RECORD_BYTES } from './blocks-of-data.ts';
 import { lsnDistanceBytes } from './lsn.ts';
 import { nameOfNode, type PeerFacts } from './observation.ts';
 import { inTurn, say, type Sentence } from './say.ts';
@@ -13,7 +14,14 @@ export const ROWS_OF_OTHERS: readonly BlockRow[] = [
     code: 'other_not_heard',
     blocks: WITHOUT_ADMIN,
     warnsAdmin: true,
-    why: (view) => unheardNodeIds(view).map((nodeId) => notHeard(nameOfNode(view, nodeId))),
+    why: (view) => [
+      ...unheardNodeIds(view).map((nodeId) => notHeard(nameOfNode(view, nodeId))),
+      ...standbysThatLostWal(view).map(({ nodeId }) =>
+        say('{other} has lost WAL, so it cannot say whether it had acknowledged writes that are missing here.', {
+          other: nameOfNode(view, nodeId),
+        }),
+      ),
+    ],
   },
   {
     code: 'other_is_ahead',
@@ -152,6 +160,22 @@ function unheardNodeIds(view: CandidateView): readonly number[] {
   return namedNodeIds(view).filter((nodeId) => {
     const peer = peers.find((each) => each.nodeId === nodeId);
     return nodeId !== self.nodeId && (peer === undefined || !saidItsEnd(peer, endMs));
+  });
+}
+
+/**
+ * Returns the standbys that have less WAL than they had acknowledged, for example after a snapshot was put back. Main's record
+ * is up to some seconds old. So such a standby may have acknowledged even more, and only main still has these writes.
+ */
+function standbysThatLostWal(view: CandidateView): readonly PeerFacts[] {
+  const { arbiter, peers, memory } = view;
+  const { leaseAbsentMs } = memory;
+  if (leaseAbsentMs === null) return [];
+  return peers.filter((peer) => {
+    const recorded = arbiter?.acknowledgedByOthers?.find(({ nodeId }) => nodeId === peer.nodeId);
+    if (recorded === undefined || !namedNodeIds(view).includes(peer.nodeId) || !saidItsEnd(peer, leaseAbsentMs))
+      return false;
+    return lsnDistanceBytes(recorded.lsn, peer.receivedLsn ?? 0n) > UNFINISHED_RECORD_BYTES;
   });
 }
 

@@ -222,8 +222,8 @@ export interface ArbiterFacts {
   readonly durability: { readonly state: 'sync' | 'async'; readonly nodeIds: readonly number[] } | null;
   /** With `sync`: the LSN up to which this server has acknowledged WAL, as main recorded it. Missing or null: not known. */
   readonly acknowledgedLsn?: bigint | null;
-  /** The highest such LSN of the other standbys. Missing or 0: none is recorded. */
-  readonly othersAcknowledgedLsn?: bigint;
+  /** The same LSN of each other standby. Missing: none is recorded. */
+  readonly acknowledgedByOthers?: readonly { readonly nodeId: number; readonly lsn: bigint }[];
   /** The LSN that this server itself recorded when it last renewed its lease as main. Missing or null: not known. */
   readonly ownLsn?: bigint | null;
   /**

@@ -96,7 +96,11 @@ test('a reason names the other server, not its number', () => {
 test('safety.md#fresh: with sync, nobody takes over without WAL that another standby had acknowledged', () => {
   const sentencesOf = (moreBytes: bigint, changes: object = {}, database: object = {}) => {
     const record = { durability: { state: 'sync', nodeIds: [2] }, acknowledgedLsn: MAINS_END } as const;
-    const arbiter = { ...record, othersAcknowledgedLsn: MAINS_END + moreBytes, ...changes };
+    const acknowledgedByOthers = [
+      { nodeId: 3, lsn: MAINS_END + moreBytes },
+      { nodeId: 4, lsn: MAINS_END },
+    ];
+    const arbiter = { ...record, acknowledgedByOthers, ...changes };
     const blocks = whatBlocks('automatic', candidateView({ ...sync, arbiter, database }));
     return blocks.map(({ sentence }) => sentence).filter((sentence) => sentence.includes('another server had'));
   };
@@ -107,4 +111,26 @@ test('safety.md#fresh: with sync, nobody takes over without WAL that another sta
   expect(sentencesOf(2_000_000n, { durability: { state: 'async', nodeIds: [] } })).toEqual([]);
   expect(sentencesOf(2_000_000n, { durability: null })).toEqual([]);
   expect(sentencesOf(2_000_000n, {}, { heldLsn: null })).toEqual([]);
+});
+
+test('safety.md#fresh: with sync, nobody takes over by itself on the word of a standby that has lost WAL', () => {
+  const doubtsOf = (lostBytes: bigint, { arbiter: changes, otherPeer: said, memory }: Changes = {}) => {
+    const acknowledgedByOthers = [
+      { nodeId: 4, lsn: 0n },
+      { nodeId: 3, lsn: MAINS_END },
+    ];
+    const arbiter = { durability: { state: 'sync', nodeIds: [2, 3] } as const, acknowledgedByOthers, ...changes };
+    const otherPeer = { receivedLsn: MAINS_END - lostBytes, receivedAskedMs: NOW_MS, ...said };
+    const blocks = whatBlocks('automatic', candidateView({ ...sync, arbiter, otherPeer, memory: { ...memory } }));
+    return blocks.filter(({ sentence }) => sentence.includes('has lost WAL')).map(({ code }) => code);
+  };
+  expect(doubtsOf(2_000_000n)).toEqual(['other_not_heard']);
+  // This may be the first part of a record that never got its end.
+  expect(doubtsOf(32n * 1_024n)).toEqual([]);
+  // These answers may be older than the record.
+  expect(doubtsOf(2_000_000n, { memory: { leaseAbsentMs: null } })).toEqual([]);
+  expect(doubtsOf(2_000_000n, { otherPeer: { receivedAskedMs: NOW_MS - 2_000 } })).toEqual([]);
+  // No commit has waited for it, or main has recorded nothing.
+  expect(doubtsOf(2_000_000n, { arbiter: { durability: { state: 'sync', nodeIds: [2] } } })).toEqual([]);
+  expect(doubtsOf(2_000_000n, { arbiter: { acknowledgedByOthers: [] } })).toEqual([]);
 });

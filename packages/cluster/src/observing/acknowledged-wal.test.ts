@@ -5,7 +5,7 @@ import { requireMembership } from '../state/membership.ts';
 import { arbiterWith, aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
 import { observeForDecision } from './observe-for-decision.ts';
 
-test('safety.md#fresh: it tells its own acknowledged WAL from the most that another standby has acknowledged', async () => {
+test('safety.md#fresh: it tells its own acknowledged WAL from that of the other standbys', async () => {
   await using secondary = await aSecondaryInMemory();
   const { context, outside } = secondary;
   const acknowledged = [
@@ -17,5 +17,5 @@ test('safety.md#fresh: it tells its own acknowledged WAL from the most that anot
   outside.arbiter = arbiterWith({}, { end: { ...end, acknowledged } });
   await readArbiter(context, new AbortController().signal);
   const { arbiter } = observeForDecision(context, requireMembership(context.nodeFile.get()));
-  expect(arbiter).toMatchObject({ acknowledgedLsn: 900n, othersAcknowledgedLsn: 700n });
+  expect(arbiter).toMatchObject({ acknowledgedLsn: 900n, acknowledgedByOthers: [acknowledged[0], acknowledged[2]] });
 });

@@ -226,7 +226,7 @@ function arbiterFacts(context: ObservingContext, membership: Membership): Arbite
     memberNodeIds: view?.memberNodeIds ?? [],
     durability: view?.durability.record ?? null,
     acknowledgedLsn: acknowledged?.lsn ?? null,
-    othersAcknowledgedLsn: all.reduce((most, each) => (each !== acknowledged && each.lsn > most ? each.lsn : most), 0n),
+    acknowledgedByOthers: all.filter((each) => each !== acknowledged),
     ownLsn: view?.end?.nodeId === ownNodeId ? view.end.lsn : null,
     forgotMs,
     forgottenTtlMs,
