@@ -88,6 +88,12 @@ function knowsSecretOf(server: Server, caller: Server): boolean {
   return [membership.secret, membership.next_secret, ...former].includes(secret);
 }
 
+/** Returns until when a disk that hangs keeps this server from writing the caller's new secret (docs/safety.md#leavers). 0: it does not. */
+export function secretWaitsUntilMs(server: Server, caller: Server): number {
+  const { diskHangsUntilMs, gotSecretMs } = server;
+  return !knowsSecretOf(server, caller) || gotSecretMs >= diskHangsUntilMs ? diskHangsUntilMs : 0;
+}
+
 /** Records in `gotSecretMs` when this server receives a new secret. */
 export function noteNewSecrets({ time }: World, server: Server, nodeFile: NodeFilePort): void {
   let rotation = nodeFile.get().membership?.rotation.number;

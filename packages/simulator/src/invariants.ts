@@ -2,6 +2,7 @@
 import { configuredRole, mainPeer, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import type { Operation } from '@proxpanel/contracts/operations';
+import { secretWaitsUntilMs } from './excuse-unheard.ts';
 import { isMain } from './world/admin.ts';
 import { membershipOf } from './world/read-membership.ts';
 import { takesWrites } from './postgres/traffic.ts';
@@ -54,7 +55,8 @@ function writesWithoutLease({ arbiter }: World, server: Server): boolean {
 function haveHeard(world: World, one: Server, other: Server): boolean {
   const { time, network } = world;
   if (one === other || network.lossRate > 0 || !network.isConnected(one.id, other.id)) return false;
-  return time.nowMs - Math.max(wellSinceMs(world, one), wellSinceMs(world, other)) > SPLIT_IS_SEEN_MS;
+  const secretsMs = Math.max(secretWaitsUntilMs(one, other), secretWaitsUntilMs(other, one));
+  return time.nowMs - Math.max(wellSinceMs(world, one), wellSinceMs(world, other), secretsMs) > SPLIT_IS_SEEN_MS;
 }
 
 /**
