@@ -93,23 +93,25 @@ export function comparePromotionHistories(
   const unknownHere = lacking(own, mains);
   const shared = lowestFork([...unknownToMain, ...unknownHere]);
   const apart = timelines === null ? undefined : whereForksPart(timelines);
+  const unproved = timelines === null ? undefined : whereProofEnds(own, mains, timelines);
+  const bytesPast = (parted: bigint): number => lsnDistanceBytes(ownLastLsn, earlier(parted, unproved));
   if (timelines !== null && (timelines.tookWrites === true || isUnrecorded(own, mains, timelines))) {
     const reason = say(
       'This server took writes on timeline {timeline} without a record of a promotion; its rows past that point are its own.',
       { timeline: presentTimeline(timelines) },
     );
     const parted = lowest([shared, apart, whereOwnBegan(own, mains, timelines)]);
-    const bytesPastFork = parted === undefined ? null : lsnDistanceBytes(ownLastLsn, parted);
+    const bytesPastFork = parted === undefined ? null : bytesPast(parted);
     return { mayFollow: false, code: 'own_promotion_unrecorded', reason, bytesPastFork, repair: 'base_backup' };
   }
   if (shared !== undefined && unknownToMain.length > 0) {
-    return refuseOwnPromotion(unknownToMain, unknownHere, lsnDistanceBytes(ownLastLsn, earlier(shared, apart)));
+    return refuseOwnPromotion(unknownToMain, unknownHere, bytesPast(earlier(shared, apart)));
   }
   if (apart !== undefined) {
     const reason = say(
       'PostgreSQL’s own history says that this server and main came to a timeline of one number apart from each other.',
     );
-    const bytesPastFork = lsnDistanceBytes(ownLastLsn, apart);
+    const bytesPastFork = bytesPast(apart);
     return { mayFollow: false, code: 'own_promotion_unrecorded', reason, bytesPastFork, repair: 'base_backup' };
   }
   const leftAt = timelines === null ? undefined : whereMainLeft(own, timelines);
@@ -187,6 +189,20 @@ function whereOwnBegan(
   const { forks } = timelines.ownHistory;
   const leftMains = forks.find(({ timeline }) => timeline === timelines.mains);
   return (leftMains ?? (isUnrecorded(own, mains, timelines) ? forks.at(-1) : undefined))?.leftAtLsn;
+}
+
+/**
+ * Returns the LSN at which this node left the last timeline that is known to be main's too. Both servers may have left it at the same
+ * LSN without a record. Then their next timelines only look equal (docs/safety.md#histories).
+ */
+function whereProofEnds(
+  own: readonly PromotionRecord[],
+  mains: readonly PromotionRecord[],
+  { ownHistory, proved = 0 }: CurrentTimelines,
+): bigint | undefined {
+  const recorded = own.filter(({ promotionId }) => mains.some((other) => other.promotionId === promotionId));
+  const known = Math.max(proved, ...recorded.map(({ timeline }) => timeline));
+  return ownHistory.forks.find(({ timeline }) => timeline === known)?.leftAtLsn;
 }
 
 function earlier(lsn: bigint, other: bigint | undefined): bigint {
