@@ -40,7 +40,7 @@ function secretsOf(server: Server): string {
 
 /** Keeps what is on this server's disk now. Returns what puts it back. Call that while the machine is off. */
 function takeSnapshot(world: World, server: Server): () => void {
-  const { disk, postgres, isPromotedByHand } = server;
+  const { disk, postgres, isPromotedByHand, isDiverged } = server;
   const { nodeFile } = disk;
   const operations = [...disk.operations];
   const lists = [...disk.lostRowLists];
@@ -54,7 +54,7 @@ function takeSnapshot(world: World, server: Server): () => void {
     Object.assign(postgres, { end, standbySignal, source, syncNodeIds });
     postgres.slots.clear();
     for (const name of slots) postgres.slots.add(name);
-    Object.assign(server, { isPromotedByHand, disturbedMs: world.time.nowMs });
+    Object.assign(server, { isPromotedByHand, isDiverged, disturbedMs: world.time.nowMs });
     if (!isLossUnknown(world, server)) return;
     world.forgivenRecord = world.protectedRecord;
     world.protectedRecord = null;
