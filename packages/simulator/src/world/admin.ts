@@ -151,7 +151,8 @@ async function countChoice(world: World, choice: Promise<unknown>): Promise<void
  */
 function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void {
   // An arbiter without data is no help either: main of a new cluster has no lease and no guard yet.
-  const isEmpty = arbiter?.view.term === null;
+  // A main that is alone has none either, also if an older state of the arbiter still names the chosen server.
+  const isEmpty = arbiter?.view.term === null || servers.some((other) => isAloneAfterRemoval(other, chosen));
   chosen.isChosenUnchecked ||= arbiter?.isUp === false || isEmpty;
   chosen.isChosenBesideArbiter = arbiter?.isUp === true && !isEmpty;
   if (chosen.isChosenBesideArbiter) return;
@@ -164,6 +165,12 @@ function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void 
     if (other !== chosen && isOn) other.saidToBeOff = other.postgres.incarnation;
   }
   chosen.isChosen = true;
+}
+
+function isAloneAfterRemoval(main: Server, removed: Server): boolean {
+  const membership = membershipOf(main);
+  if (membership === null || otherPeers(membership).length > 0) return false;
+  return membership.removed_nodes.some(({ node_id: id }) => id === removed.id);
 }
 
 /** The servers may change while the admin types. Then the page asks for another name. */
