@@ -6,7 +6,7 @@ import { serverOf, type Server, type World } from './world/world.ts';
 /** The panel sees within this time that its PostgreSQL receives a new timeline. */
 const TIMELINE_IS_SEEN_MS = 1_500;
 /** A panel that runs writes the row of its promotion within this time. */
-const ROW_IS_WRITTEN_MS = 3_000;
+const ROW_IS_WRITTEN_MS = 1_500;
 
 /**
  * Returns whether the row of a promotion is missing on this server. Then it cannot know that main has its data
@@ -25,7 +25,7 @@ function isRowMissing({ postgres }: Server, main: Server, { promotions, divergen
   return promotions.some(({ promotion_id: id }) => !rows.includes(id));
 }
 
-/** Returns whether this timeline had no row for seconds: somebody had promoted main by hand while its panel did not run. */
+/** Returns whether this timeline had no row in time: main was promoted while its panel did not run. */
 function isRowLate(end: WalRecord): boolean {
   const lateMs = firstOfTimeline(end).writtenMs + ROW_IS_WRITTEN_MS;
   let at = end;
