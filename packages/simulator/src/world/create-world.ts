@@ -6,6 +6,7 @@ import type { Membership, NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { firstFile } from '@proxpanel/cluster/ports/shared-node-file';
 import { initialChangeState, slotNameOf, standbySourceOf } from '@proxpanel/cluster/state/membership';
 import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
+import { leaseMarginMs } from '@proxpanel/failover/lease';
 import type { Peer } from '@proxpanel/contracts/peer';
 import { createRandom } from '../schedule/random.ts';
 import type { ClusterTables } from '../postgres/cluster-tables.ts';
@@ -18,7 +19,7 @@ import { Arbiter } from './arbiter.ts';
 import { createGuard } from './guard.ts';
 import { bootIdOf, createMachine } from './machine.ts';
 import { createNetwork } from './network.ts';
-import type { Server, Trace, World, WorldConfig } from './world.ts';
+import { serverOf, type Server, type Trace, type World, type WorldConfig } from './world.ts';
 import { createWorldTime } from './world-time.ts';
 
 const CLUSTER_ID = '10000000-0000-4000-8000-000000000000';
@@ -58,7 +59,13 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     server.postgres.onPromotion = (last) => checkPromotion(world, server, last);
     startPanel(world, server);
   }
-  if (!config.isNew) world.arbiter?.takeLease(firstLease(ids, config.leaseTtlMs), 'the first lease');
+  if (!config.isNew && world.arbiter !== null) {
+    const { leaseTtlMs: ttlMs } = config;
+    world.arbiter.takeLease(firstLease(ids, ttlMs), 'the first lease');
+    // A real main starts its guard before it takes a lease.
+    const { guard, machine } = serverOf(world, 1);
+    guard.beginWith(machine.bootMs() + ttlMs - leaseMarginMs(ttlMs));
+  }
   startTraffic(world);
   return world;
 }

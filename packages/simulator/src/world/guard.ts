@@ -11,6 +11,8 @@ export const FENCE_LIMIT_MS = 400;
 export interface Guard {
   /** Sets the deadline, and starts the guard if it does not run. */
   keep(deadlineMs: number): void;
+  /** Gives main the deadline of the lease with which the world begins. It counts only until a panel sets or stops the guard. */
+  beginWith(deadlineMs: number): void;
   isAlive(): boolean;
   stop(): void;
 }
@@ -22,6 +24,7 @@ const LOOKS_AFTERWARDS_MS = 60_000;
 export function createGuard(machine: Machine, postgres: Postgres, random: Random, onFence: () => void): Guard {
   let deadlineMs: number | null = null;
   let cancel = (): void => undefined;
+  let isUntouched = true;
   const look = (): void => {
     if (deadlineMs === null) return;
     if (!postgres.standbySignal) {
@@ -38,18 +41,24 @@ export function createGuard(machine: Machine, postgres: Postgres, random: Random
     } else if (machine.bootMs() < deadlineMs + LOOKS_AFTERWARDS_MS) cancel = machine.after(GUARD_PERIOD_MS, look);
     else deadlineMs = null;
   };
-  return {
+  const guard: Guard = {
     keep(nextMs) {
+      isUntouched = false;
       const isNew = deadlineMs === null;
       deadlineMs = nextMs;
       if (!isNew) return;
       cancel();
       cancel = machine.after(random.between(0, GUARD_PERIOD_MS), look);
     },
+    beginWith(firstMs) {
+      machine.after(firstMs - machine.bootMs() - GUARD_PERIOD_MS, () => isUntouched && guard.keep(firstMs));
+    },
     isAlive: () => deadlineMs !== null,
     stop() {
+      isUntouched = false;
       deadlineMs = null;
       cancel();
     },
   };
+  return guard;
 }
