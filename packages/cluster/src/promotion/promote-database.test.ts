@@ -4,6 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { requireMembership, withMembership } from '../state/membership.ts';
 import { aServerWithRows } from '../testing/rows-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -126,8 +127,7 @@ test.each([
 /** Begins a promotion that PostgreSQL never ends by itself, and lets it run for this long. */
 async function aSlowPromotion(forMs: number, replayLsn = 0x3000000n) {
   const promote = async (limitSeconds: number, signal: AbortSignal) => {
-    await server.clock.sleep(limitSeconds * 1_000, signal);
-    signal.throwIfAborted();
+    await untilAborted(signal, server.clock.runFor(limitSeconds * 1_000));
     throw lost;
   };
   const server = await aServerWithRows({ node_id: 2, term: 2 }, { promote });

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import { handleTerm } from '../peers/meet-term.ts';
 import type { Handover } from '../ports/handover-schema.ts';
+import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { beginHandover, requireHandover } from '../state/handover.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
@@ -55,8 +56,7 @@ test('safety.md#promotion: PostgreSQL does not end a promotion later that this s
 
 test('safety.md#promotion: a candidate that meets a newer main ends its promotion before its grant ends', async () => {
   const slow = async (limitSeconds: number, signal: AbortSignal): Promise<void> => {
-    await server.clock.sleep(limitSeconds * 1_000, signal);
-    signal.throwIfAborted();
+    await untilAborted(signal, server.clock.runFor(limitSeconds * 1_000));
   };
   const { server, promote } = await aCandidate(10, { promote: slow });
   await using _ = server;
