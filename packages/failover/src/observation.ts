@@ -222,7 +222,7 @@ export interface ArbiterFacts {
   readonly durability: { readonly state: 'sync' | 'async'; readonly nodeIds: readonly number[] } | null;
   /** With `sync`: the LSN up to which this server has acknowledged WAL, as main recorded it. Missing or null: not known. */
   readonly acknowledgedLsn?: bigint | null;
-  /** The same LSN of each other standby. Missing: none is recorded. */
+  /** The LSN up to which each other standby has acknowledged WAL. Missing: none is recorded. */
   readonly acknowledgedByOthers?: readonly { readonly nodeId: number; readonly lsn: bigint }[];
   /** The LSN that this server itself recorded when it last renewed its lease as main. Missing or null: not known. */
   readonly ownLsn?: bigint | null;

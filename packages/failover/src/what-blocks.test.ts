@@ -113,7 +113,7 @@ test('safety.md#fresh: with sync, nobody takes over without WAL that another sta
   expect(sentencesOf(2_000_000n, {}, { heldLsn: null })).toEqual([]);
 });
 
-test('safety.md#fresh: with sync, nobody takes over by itself on the word of a standby that has lost WAL', () => {
+test('safety.md#fresh: with sync, nobody takes over by itself if another standby has lost WAL', () => {
   const doubtsOf = (lostBytes: bigint, { arbiter: changes, otherPeer: said, memory }: Changes = {}) => {
     const acknowledgedByOthers = [
       { nodeId: 4, lsn: 0n },

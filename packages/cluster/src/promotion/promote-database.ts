@@ -173,8 +173,9 @@ export async function promoteWithin(
 }
 
 /**
- * Ends the waits of `work` as soon as node.json names a newer main, and returns null then. This server tells that main that it
- * takes no writes. So its promotion must end at once (docs/safety.md#promotion).
+ * Ends the waits of `work` as soon as node.json names a newer main, and returns null then. An error of `work` is ignored
+ * then, because the promotion is given up anyway. The newer main believes that this server takes no writes. So the promotion must
+ * end at once (docs/safety.md#promotion).
  */
 async function unlessNewerMain(
   { nodeFile, ending }: PromotionContext,

@@ -151,7 +151,7 @@ async function countChoice(world: World, choice: Promise<unknown>): Promise<void
  */
 function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void {
   // An arbiter without data is no help either: main of a new cluster has no lease and no guard yet.
-  // A main that is alone has none either, also if an older state of the arbiter still names the chosen server.
+  // A main that has removed its last secondary has no lease either. An older state of the arbiter does not change that.
   const isEmpty = arbiter?.view.term === null || servers.some((other) => isAloneAfterRemoval(other, chosen));
   chosen.isChosenUnchecked ||= arbiter?.isUp === false || isEmpty;
   chosen.isChosenBesideArbiter = arbiter?.isUp === true && !isEmpty;

@@ -11,7 +11,7 @@ export const FENCE_LIMIT_MS = 400;
 export interface Guard {
   /** Sets the deadline, and starts the guard if it does not run. */
   keep(deadlineMs: number): void;
-  /** Gives main the deadline of the lease with which the world begins. It counts only until a panel sets or stops the guard. */
+  /** Sets the deadline of the world's first lease. This deadline is ignored after a panel has called `keep` or `stop`. */
   beginWith(deadlineMs: number): void;
   isAlive(): boolean;
   stop(): void;
