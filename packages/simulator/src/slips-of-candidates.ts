@@ -1,5 +1,5 @@
 /** Slips in the reasons against a promotion, and in what an admin can do where no server takes writes (see slips.ts). */
-import { cluster, failover, type Slip } from './slip.ts';
+import { cluster, failover, model, type Slip } from './slip.ts';
 
 export const SLIPS_OF_CANDIDATES: Readonly<Record<string, Slip>> = {
   switched_off: {
@@ -32,6 +32,53 @@ export const SLIPS_OF_CANDIDATES: Readonly<Record<string, Slip>> = {
         'replication/first-standbys.ts',
         'if (await couldRecordAsync(context)) return [];',
         'if (await couldRecordAsync(context)) return []; throw new Fault("ARBITER_AWAY", "It is away.");',
+      ),
+    ],
+  },
+  just_started: {
+    what: 'safety.md#arbiter-away: a server takes over directly after its panel has started',
+    plot: 'promiserRestarts',
+    edits: [failover('blocks-of-main.ts', 'when(nowMs - self.startedMs < policy.leaseTtlMs,', 'when(false,')],
+  },
+  member_key: {
+    what: 'safety.md#lease: a server takes the lease although the arbiter does not list it as a member',
+    plot: 'removedUnheard',
+    edits: [
+      cluster('observing/observe-for-decision.ts', 'view?.memberNodeIds.includes(membership.node_id) ?? false', 'true'),
+      model('world/arbiter.ts', 'if (!members.includes(nodeId))', 'if (false)'),
+    ],
+  },
+  stale_by_contact: {
+    what: "safety.md#fresh: a server that has heard of main's WAL counts as one that has this WAL",
+    plot: 'receiverIsDead',
+    edits: [
+      failover(
+        'blocks-of-data.ts',
+        'judgeFreshness(database.mainsEnd, database.heldLsn ?? null, policy)',
+        'judgeFreshness(database.mainsEnd, database.mainsEnd?.history.at(-1)?.lsn ?? null, policy)',
+      ),
+    ],
+  },
+  arbiter_lsn_ignored: {
+    what: 'safety.md#position: nobody looks at the position that main writes beside its lease',
+    plot: 'linkCutForLong',
+    edits: [
+      cluster(
+        'observing/note-mains-end.ts',
+        '  if (end === null) return;\n  if (!isTrue) {',
+        '  return;\n  if (!isTrue) {',
+      ),
+    ],
+  },
+  hand_over_unchecked: {
+    what: 'safety.md#becoming-main: a main whose database is dead hands over to any server that follows it',
+    plot: 'receiverIsDead',
+    edits: [
+      cluster('observing/what-blocks-here.ts', "hand_over: whatBlocksHere(context, 'hand_over'),", 'hand_over: [],'),
+      cluster(
+        'switchover/accept-prepare.ts',
+        "whatBlocksHere(context, body.kind === 'switchover' ? 'planned' : 'hand_over')",
+        "body.kind === 'switchover' ? whatBlocksHere(context, 'planned') : []",
       ),
     ],
   },

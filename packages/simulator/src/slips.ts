@@ -1,5 +1,6 @@
 /** Slips in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
 import { cluster, failover, model, type Slip } from './slip.ts';
+import { SLIPS_OF_HISTORIES } from './slips-of-histories.ts';
 import { SLIPS_OF_LOST_ROWS } from './slips-of-lost-rows.ts';
 import { SLIPS_OF_REDIS } from './slips-of-redis.ts';
 import { SLIPS_OF_ARBITER } from './slips-of-arbiter.ts';
@@ -74,39 +75,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
     plot: 'panelDiesAtStart',
     edits: [cluster('lease/hold-lease.ts', 'await guardFirst(context, membership, ttlMsAsked);', 'void guardFirst;')],
   },
-  history_check: {
-    what: 'safety.md#following-main: a server follows whoever is main',
-    plot: null,
-    edits: [
-      cluster(
-        'replication/attach-to-main.ts',
-        'if (mayFollow && haveSamePromotions(ownPromotions(context), mains)) return',
-        'return',
-      ),
-    ],
-  },
-  whole_list: {
-    what: 'safety.md#promotions: a new main tells a list of promotions with a gap',
-    plot: 'newMainRestarts',
-    edits: [
-      cluster(
-        'observing/promotions.ts',
-        "if (memory.promotionRows === null || state !== 'writable') return false;",
-        'return true;',
-      ),
-    ],
-  },
-  newest_list: {
-    what: "safety.md#promotions: a server is judged by a list that main said before that server's own end was known",
-    plot: 'mainCrashesAgain',
-    edits: [
-      cluster(
-        'replication/attach-to-main.ts',
-        'const newest = await askMain(context, membership, signal);',
-        'const newest = mains;',
-      ),
-    ],
-  },
+  ...SLIPS_OF_HISTORIES,
   returned_unasked: {
     what: 'safety.md#returned-main: a main whose machine was started anew does not ask what the others hold',
     plot: 'diskHadLied',
@@ -174,6 +143,11 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
         'if (added.length < 0) {',
       ),
     ],
+  },
+  busy_is_lost: {
+    what: 'safety.md#durability: a standby that is a moment behind a busy main counts as lost',
+    plot: null,
+    edits: [cluster('replication/change-durability.ts', 'memory.synchronous?.currentLsn ?? null', 'null')],
   },
   promise_in_emergency: {
     what: 'safety.md#arbiter-away: nobody looks at a running promise before a lease or a term is taken',

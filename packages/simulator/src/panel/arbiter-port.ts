@@ -1,6 +1,7 @@
 /** How a panel asks the simulated arbiter, over the network. */
 import type { ArbiterPort, ArbiterView, LeaseResult, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';
 import { Fault } from '@proxpanel/contracts/fault';
+import { checkEndOfSync } from '../check-durability.ts';
 import type { Arbiter } from '../world/arbiter.ts';
 import { ARBITER } from '../world/network.ts';
 import type { Server, World } from '../world/world.ts';
@@ -8,7 +9,8 @@ import type { PanelProcess } from './panel-process.ts';
 
 const away = (): Fault => new Fault('ARBITER_AWAY', 'The arbiter does not answer.');
 
-export function createArbiterPort(world: World, { id, machine }: Server, process: PanelProcess): ArbiterPort {
+export function createArbiterPort(world: World, server: Server, process: PanelProcess): ArbiterPort {
+  const { id, machine } = server;
   const { arbiter, network, config } = world;
   const timeoutMs = Math.min(1_000, Math.floor(config.leaseTtlMs / 5));
   const ask = <Answer>(answer: (arbiter: Arbiter) => Answer): Promise<Answer> => {
@@ -58,22 +60,28 @@ export function createArbiterPort(world: World, { id, machine }: Server, process
     releaseLease: (leaseId) => ask((it) => it.releaseLease(leaseId)),
     writeMembers: (_clusterId, leaseId, memberNodeIds) => write(leaseId, 'memberNodeIds', memberNodeIds),
     writeEnd: (_clusterId, leaseId, end) => write(leaseId, 'end', end),
-    writeDurability: (_clusterId, leaseId, record, revision) =>
-      ask((it) => it.writeDurability(leaseId, record, revision)),
+    writeDurability(_clusterId, leaseId, record, revision) {
+      if (record.state === 'async') checkEndOfSync(world, server);
+      return ask((it) => it.writeDurability(leaseId, record, revision));
+    },
     async forgetCluster(_clusterId, leaseId) {
       if (await ask((it) => it.forgetCluster(leaseId))) return;
       throw new Fault('LEASE_HELD', 'Another server holds the lease.');
     },
-    watchMain(_clusterId, onChange, signal) {
-      const tell = (): void => network.send(ARBITER, id, () => process.after(0, onChange));
-      arbiter?.watchers.add(tell);
-      const { promise, resolve } = Promise.withResolvers<void>();
-      const end = (): void => {
-        arbiter?.watchers.delete(tell);
-        resolve();
-      };
-      signal.addEventListener('abort', end, { once: true });
-      return promise;
-    },
+    watchMain: createWatch(world, server, process),
+  };
+}
+
+function createWatch({ arbiter, network }: World, { id }: Server, process: PanelProcess): ArbiterPort['watchMain'] {
+  return (_clusterId, onChange, signal) => {
+    const tell = (): void => network.send(ARBITER, id, () => process.after(0, onChange));
+    arbiter?.watchers.add(tell);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    const end = (): void => {
+      arbiter?.watchers.delete(tell);
+      resolve();
+    };
+    signal.addEventListener('abort', end, { once: true });
+    return promise;
   };
 }

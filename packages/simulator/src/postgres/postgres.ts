@@ -22,6 +22,8 @@ export interface WalReceiver {
 export interface Standby {
   readonly flushLsn: number;
   readonly repliedMs: number;
+  /** Since this time of the world, the standby has got its WAL in each round. The panels do not see this. */
+  readonly keepsUpSinceMs: number;
 }
 
 /** Stands in `syncNodeIds` while no commit may be acknowledged. No server has this id. */

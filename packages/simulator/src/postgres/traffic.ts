@@ -77,14 +77,16 @@ function receive(world: World, server: Server): void {
   if (!hasRecord(upstream.end, postgres.end)) {
     world.violation ??= `Server ${String(server.id)} has diverged and follows server ${String(source.id)}.`;
   }
+  let keepsUpSinceMs = world.time.nowMs;
   if (postgres.inFlight?.incarnation === upstream.incarnation && !server.receivesNothing) {
+    keepsUpSinceMs = upstream.standbys.get(server.id)?.keepsUpSinceMs ?? keepsUpSinceMs;
     postgres.end = postgres.inFlight.end;
     postgres.sourceOfEnd = upstream;
     postgres.tornBytes = 0;
   }
   postgres.inFlight = { end: upstream.end, incarnation: upstream.incarnation };
   postgres.receiver = receiver;
-  upstream.standbys.set(server.id, { flushLsn: postgres.end.lsn, repliedMs: source.machine.bootMs() });
+  upstream.standbys.set(server.id, { flushLsn: postgres.end.lsn, repliedMs: source.machine.bootMs(), keepsUpSinceMs });
 }
 
 /**
