@@ -11,6 +11,7 @@ import { signalProcess, withDescendants } from '@proxpanel/testbed/processes';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killQuietly } from './support/kill-quietly.ts';
 import {
   addSubscriber,
   expectRefusal,
@@ -106,7 +107,7 @@ test('safety.md#silence: main is lost with its machine, and the other server tak
     'the time after a start to pass',
     ({ failover }) => failover?.blockers.every(({ code }) => code !== 'just_started') === true,
   );
-  await Promise.all([one.bff.kill(), one.postgres.kill(), one.redis.kill()]);
+  await killQuietly(one, other);
   await writes(otherPanel, 'the other server');
   expect(readNodeFile(other).membership?.term).toBeGreaterThan(termBefore);
   await addSubscriber(otherPanel, 'after');

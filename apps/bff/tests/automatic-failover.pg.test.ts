@@ -10,6 +10,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killQuietly } from './support/kill-quietly.ts';
 import { addSubscriber, readNodeFile, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf, writableServers } from './support/promotions.ts';
 
@@ -105,7 +106,7 @@ test('safety.md#becoming-main: main silent by every path is replaced by itself, 
     describe: 'the row on the secondary',
     until: (names) => names.includes('before-the-failover'),
   });
-  await Promise.all([one.bff.kill(), one.postgres.kill(), one.redis.kill()]);
+  await killQuietly(one, other);
   // As after a power cut of both servers: the secondary must still know about main after a restart of its panel.
   await other.bff.kill();
   await other.bff.start();

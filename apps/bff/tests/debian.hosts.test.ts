@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { configureMain, waitForRole, waitForStreaming, waitForWrites } from '@proxpanel/testbed/join-servers';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killQuietly } from './support/kill-quietly.ts';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { askToSwitch, panelOf, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
@@ -47,7 +48,7 @@ test('safety.md#control: after a planned change the stopped main is started agai
 
 test('main dies, the other server takes over, and the old main follows it when it is back', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  await main.kill();
+  await killQuietly(main, secondary);
   await waitFor(async () => !(await secondary.postgres.isInRecovery()), {
     describe: 'the secondary to take over',
     deadlineMs: 90_000,

@@ -9,6 +9,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killQuietly, waitUntilWalIsCopied } from './support/kill-quietly.ts';
 import {
   addSubscriber,
   expectRefusal,
@@ -56,26 +57,6 @@ const streams = (panel: PanelClient, name: string) =>
       divergence === null && nodes.some((node) => node.is_self && node.wal.state === 'streaming'),
     60_000,
   );
-
-async function endOfWal(server: TestServer): Promise<string> {
-  const [row] = await server.postgres.query<{ lsn: string }>(
-    `SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_receive_lsn() ELSE pg_current_wal_lsn() END::text AS lsn`,
-  );
-  return row?.lsn ?? '';
-}
-
-/**
- * Kills the server's panel first, so that it writes nothing more. Kills PostgreSQL and Redis once the other servers hold all
- * WAL.
- */
-async function killQuietly(server: TestServer, ...others: TestServer[]): Promise<void> {
-  await server.bff.kill();
-  await waitFor(() => Promise.all([server, ...others].map((each) => endOfWal(each))), {
-    describe: `the others to hold all that ${server.name} wrote`,
-    until: (ends) => new Set(ends).size === 1,
-  });
-  await Promise.all([server.postgres.kill(), server.redis.kill()]);
-}
 
 async function takeOver(server: TestServer, panel: PanelClient): Promise<void> {
   await promoteWhenLost(panel);
@@ -178,10 +159,7 @@ test('safety.md#standings: it stays read-only, says by how many bytes, and main 
   await b.postgres.query(
     "INSERT INTO subscribers (username) SELECT 'on-a-only-' || n FROM generate_series(1, 300) AS n",
   );
-  await waitFor(() => Promise.all([a, b].map((each) => endOfWal(each))), {
-    describe: 'a to hold what c lacks',
-    until: (ends) => new Set(ends).size === 1,
-  });
+  await waitUntilWalIsCopied(b, a);
   await a.postgres.stop('fast');
   await b.postgres.query("INSERT INTO subscribers (username) SELECT 'lost-' || n FROM generate_series(1, 300) AS n");
   await Promise.all([b.postgres.kill(), b.redis.kill()]);

@@ -19,6 +19,7 @@ import {
   takenIn,
   type Balancer,
 } from './support/balancers.ts';
+import { killQuietly } from './support/kill-quietly.ts';
 import { subscribersOf } from './support/panel-status.ts';
 import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
@@ -167,7 +168,7 @@ test('main is killed: the balancers find the one that takes over, and the old on
   const { main, secondary } = await waitUntilSettled(pair);
   const from = await logLength(haproxy);
   const sinceMs = checks.checks.at(-1)?.endedMs ?? 0;
-  await main.kill();
+  await killQuietly(main, secondary);
   await expectTakenIn(secondary, from);
   // Main is dead, so only the server that took over can answer with a 201. From now on no row may be lost.
   const writers = await startAdding('killed');

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killQuietly } from './support/kill-quietly.ts';
 import { addSubscriber, readNodeFile, subscribersOf } from './support/panel-status.ts';
 import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 import { startKeepalived, type VirtualAddress } from './support/virtual-address.ts';
@@ -65,7 +66,7 @@ test('a planned change: the address goes over to the new main', async () => {
 
 test('main is killed: the one that takes over gets the address, and keeps it when the old one returns', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  await main.kill();
+  await killQuietly(main, secondary);
   await expectAt(secondary, 'killed');
   await main.start();
   await waitUntilSettled(pair);

@@ -4,6 +4,7 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
+import { waitUntilWalIsCopied } from './support/kill-quietly.ts';
 import { waitForStatus } from './support/panel-status.ts';
 import {
   askToSwitch,
@@ -32,7 +33,11 @@ async function waitForBlocks(secondary: TestServer, codes: readonly string[]): P
 
 test('safety.md#becoming-main: a planned change goes on under a hold, with automatic failover off, and shortly after a failover', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
+  // The old main has to follow afterwards, so it must not die with WAL that only it has.
+  await main.bff.pause();
+  await waitUntilWalIsCopied(main, secondary);
   await main.postgres.kill();
+  main.bff.resume();
   await waitForStatus(panelOf(pair, secondary), 'the other server to be main', ({ writes }) => writes.allowed);
   await main.postgres.start();
   expect(await waitUntilSettled(pair)).toEqual({ main: secondary, secondary: main });

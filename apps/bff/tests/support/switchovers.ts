@@ -140,6 +140,7 @@ async function findFaults(pair: Pair): Promise<string[]> {
     const { handover } = membership ?? {};
     if (handover != null && handover.state !== 'discarded') faults.push(`${server.name}: ${handover.state}`);
     if (membership?.fence != null) faults.push(`${server.name} is fenced`);
+    if (membership?.divergence != null) faults.push(`${server.name} has diverged: ${membership.divergence.reason}`);
     if (membership?.main_node_id !== readNodeFile(main).membership?.node_id) faults.push(`${server.name}: other main`);
   }
   return faults;
