@@ -11,13 +11,15 @@ const ROUND_MS = 5;
  * Ends clients and never cancels them: a cancelled commit that waits for its standby is *acknowledged*
  * (docs/safety.md#clients). Other backends that hold a transaction id (autovacuum, a scheduler's worker) are ended too.
  * Walsenders stay. The cluster's own connections stay too, also those that are not in the pool (the watch) or are just being
- * made.
+ * made. PostgreSQL lists a new connection for a moment without its name and without a state. Such a connection has run no
+ * statement yet. If it is not ours, the next round ends it.
  */
 const END_CLIENTS_SQL = `
   WITH others AS MATERIALIZED (
     SELECT pid, backend_xid IS NOT NULL AS writes FROM pg_stat_activity
      WHERE pid <> ALL ($1::int[]) AND backend_type <> 'walsender'
-       AND NOT (application_name = 'proxpanel-cluster' AND usename = session_user)
+       AND NOT (usename = session_user
+                AND (application_name = 'proxpanel-cluster' OR (state IS NULL AND backend_xid IS NULL)))
        AND (backend_type = 'client backend' OR backend_xid IS NOT NULL)),
   ended AS MATERIALIZED (SELECT writes, pg_terminate_backend(pid) FROM others)
   SELECT count(*)::int AS clients, count(*) FILTER (WHERE writes)::int AS writers FROM ended`;
