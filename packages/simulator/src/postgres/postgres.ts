@@ -22,7 +22,7 @@ export interface WalReceiver {
 export interface Standby {
   readonly flushLsn: number;
   readonly repliedMs: number;
-  /** Since this time of the world, the standby has got its WAL in each round. The panels do not see this. */
+  /** Since this time of the world, the standby got its WAL in each round up to its last reply. The panels do not see this. */
   readonly keepsUpSinceMs: number;
 }
 

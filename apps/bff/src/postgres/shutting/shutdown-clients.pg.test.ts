@@ -3,7 +3,7 @@ import { startPostgres } from '@proxpanel/testbed/postgres-server';
 import { nodeOf } from '../testing/standby.ts';
 import { endClients } from './shutdown-clients.ts';
 
-/** The moment without a name is very short, and no setting makes it longer. So the test needs many connections. */
+/** PostgreSQL lists a new connection without its name only for a very short time. So the test needs many connections. */
 const CONNECTIONS = 1_500;
 
 test("safety.md#clients: the cluster's own connections are not ended while they are being made", async () => {
