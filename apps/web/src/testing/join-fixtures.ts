@@ -31,7 +31,8 @@ export function cloningStatus(changes: Partial<ClusterStatus> = {}): ClusterStat
     ...{ phase: 'streaming database files', streamed_bytes: 412e6, total_bytes: 1_003e6, percent: 41.1 },
     ...{ bytes_per_s: 18e6, left_s: 40 },
   };
-  const at = (secondsAgo: number) => agoIso(secondsAgo * 1_000);
+  const nowMs = Date.now();
+  const at = (secondsAgo: number) => agoIso(secondsAgo * 1_000, nowMs);
   return {
     ...base,
     poll_after_ms: 1_000,
@@ -109,11 +110,12 @@ export function failedPhases(): Join['phases'] {
     'pg_basebackup: write-ahead log start point: 0/6B001A8 on timeline 1',
     'pg_basebackup: error: could not read COPY data: connection reset by peer',
   ].join('\n');
+  const nowMs = Date.now();
   return [
     ...(['preflight', 'credential', 'stop', 'move_aside'] as const).map((phase, index) => ({
-      ...{ phase, state: 'completed' as const, detail: '', at: agoIso(90_000 - index * 1_300) },
+      ...{ phase, state: 'completed' as const, detail: '', at: agoIso(90_000 - index * 1_300, nowMs) },
     })),
-    { phase: 'base_backup', state: 'failed', detail, at: agoIso(8_000) },
-    { phase: 'rolled_back', state: 'completed', detail: 'The old database is back.', at: agoIso(5_000) },
+    { phase: 'base_backup', state: 'failed', detail, at: agoIso(8_000, nowMs) },
+    { phase: 'rolled_back', state: 'completed', detail: 'The old database is back.', at: agoIso(5_000, nowMs) },
   ];
 }
