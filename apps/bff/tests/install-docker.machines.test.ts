@@ -88,6 +88,17 @@ const waitUntilItTakesWrites = (server: DockerHost) =>
     ...{ describe: `${server.host.name} to take writes`, until: (status: number) => status === 200 },
   });
 
+/** With `async`, an old main follows by itself only if the new main has all its WAL (docs/safety.md#standings). */
+async function pausePanelUntilWalIsCopied(): Promise<void> {
+  // Not `docker pause`: with cgroup v1, even SIGKILL does not end a paused container.
+  const [, ...pids] = (await main.check(['docker', 'top', 'proxpanel-api', '-o', 'pid'])).trim().split(/\s+/);
+  await runChecked(['kill', '-STOP', ...pids]);
+  await waitFor(
+    () => Promise.all([sql(main, 'SELECT pg_current_wal_lsn()'), sql(secondary, 'SELECT pg_last_wal_receive_lsn()')]),
+    { describe: 'the secondary to hold all that main wrote', until: ([written, received]) => written === received },
+  );
+}
+
 test('two commands on each server end with "streaming"; no secret is in a log or in what docker shows', async () => {
   const said = await follow(main, commands.installMain);
   password = /as admin with the password (\w+)/.exec(said)?.[1] ?? '';
@@ -124,6 +135,7 @@ test('safety.md#root: no process of the panel or of PostgreSQL is root; the agen
 
 test('main loses its power: the other server is promoted, and the old main follows it by itself', async () => {
   const panel = await panelOf(secondary).signIn();
+  await pausePanelUntilWalIsCopied();
   await main.crash();
   await promoteWhenLost(panel);
   await waitUntilItTakesWrites(secondary);
