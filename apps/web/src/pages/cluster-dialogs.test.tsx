@@ -11,9 +11,12 @@ serveInTests();
 test('two quick clicks open a dialog once, and one click on Cancel closes it', async () => {
   statusIs(() => secondaryStatus());
   const user = openPanel('/settings/cluster');
-  const button = await screen.findByRole('button', { name: 'Promote to Main' });
-  fireEvent.click(button);
-  fireEvent.click(button);
+  // Click at the worst moment: the button is shown, but React has not run its effects yet. `findByRole` mostly returns later.
+  await waitFor(() => {
+    const button = screen.getByRole('button', { name: 'Promote to Main' });
+    fireEvent.click(button);
+    fireEvent.click(button);
+  });
   const drawer = within(await screen.findByRole('dialog'));
   expect(shownAddress()).toBe('/settings/cluster/switch');
   await user.click(drawer.getByRole('button', { name: 'Cancel' }));

@@ -2,7 +2,7 @@
  * The addresses of the Cluster tab. Its dialogs have addresses too. So the browser's Back button closes a dialog, and a
  * reload or a link from a colleague opens it. If a poll changes the page behind a dialog, the dialog stays open.
  */
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { NavigationType, useLocation, useNavigate, useNavigationType } from 'react-router';
 
 export const CLUSTER_TAB = '/settings/cluster';
@@ -117,7 +117,8 @@ export function useOpenDialog(): (dialog: ClusterDialog) => void {
   const location = useLocation();
   const { pathname, key } = location;
   const isOpening = useRef(false);
-  useEffect(() => {
+  // A normal effect runs some time after the button is shown. It could run between two clicks, and forget the first one.
+  useLayoutEffect(() => {
     isOpening.current = false;
   }, [key]);
   return (dialog) => {
@@ -149,7 +150,8 @@ export function useCloseDialog(): () => void {
   const { pathname, key } = location;
   const opened = location.state as Opened | null;
   const isOpen = useRef(false);
-  useEffect(() => {
+  // A normal effect runs too late here too: an action may end just after the dialog has gone.
+  useLayoutEffect(() => {
     isOpen.current = true;
     return () => {
       isOpen.current = false;
