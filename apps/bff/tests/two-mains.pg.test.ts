@@ -73,9 +73,11 @@ test('failover.md#rows-of-both-sides: before the choice, both pages list the row
   await panels.b.expectOk(panels.b.post('/api/cluster/lost-rows/comparison', {}));
   for (const panel of Object.values(panels)) {
     const { lists, parting } = await panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows'));
-    expect([lists, parting?.at]).toEqual([[], expect.any(String)]);
+    expect(parting?.at).toEqual(expect.any(String));
     const found: Record<string, unknown> = {};
     for (const { id, node_name: name, gaps } of parting?.lists ?? []) {
+      // `lists` can have another list: the server that was shut first keeps its rows if the other one is still main.
+      expect(lists.map((kept) => kept.id)).not.toContain(id);
       const path = `/api/cluster/lost-rows/${id}/rows?table=subscribers`;
       const { rows } = await panel.expectOk(panel.get<ReplyOf<'lostRows'>>(path));
       found[name] = [...gaps, ...rows.map(({ act, by, old }) => [act, by, old?.['username']])];

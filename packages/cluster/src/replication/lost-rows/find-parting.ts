@@ -27,7 +27,7 @@ export function findFork(context: ReplicationContext, membership: Membership): F
   // After a split, each of the two servers regards the other one as main.
   const main = mainPeer(membership);
   if (main === null) return null;
-  // The server that was shut first may have a divergence too. But it has no list, because no main takes one.
+  // The server that was shut first may have a divergence too. But it mostly has no list, because only a main takes one.
   if (isShutTwin(membership)) return forkAt(partingPromotion(context, main)?.fork_lsn, main, null);
   return forkAt(divergence?.fork_lsn, main, ownId);
 }
