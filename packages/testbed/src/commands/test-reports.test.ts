@@ -26,24 +26,31 @@ test('vitest: a skipped test and a file that cannot be loaded are failures with 
           { fullName: 'subtracts', status: 'skipped' },
         ],
       },
-      { name: 'b.test.ts', status: 'failed', assertionResults: [{ fullName: 'divides', status: 'failed' }] },
+      {
+        name: 'b.test.ts',
+        status: 'failed',
+        assertionResults: [{ fullName: 'divides', status: 'failed', failureMessages: ['1 is not 2\nat …'] }],
+      },
       { name: 'c.test.ts', status: 'failed', message: 'no such module', assertionResults: [] },
     ],
   };
   expect(await withReport(report, readVitestReport)).toEqual({
     passed: 1,
     failed: 3,
-    complaints: ['skipped: subtracts', 'failed: divides', 'failed: c.test.ts: no such module'],
+    complaints: ['skipped: subtracts', 'failed: divides: 1 is not 2', 'failed: c.test.ts: no such module'],
   });
 });
 
 test('Playwright: flaky and skipped tests and errors outside of tests are failures', async () => {
-  const spec = (title: string, status: string) => ({ title, tests: [{ status }] });
+  const spec = (title: string, status: string, error?: object) => ({
+    title,
+    tests: [{ status, results: [{ error }] }],
+  });
   const report = {
     suites: [
       {
         title: 'join.e2e.ts',
-        specs: [spec('joins', 'expected'), spec('leaves', 'flaky')],
+        specs: [spec('joins', 'expected'), spec('leaves', 'flaky', { message: 'no button\nat …' })],
         suites: [{ title: 'later', specs: [spec('promotes', 'skipped')] }],
       },
     ],
@@ -53,7 +60,7 @@ test('Playwright: flaky and skipped tests and errors outside of tests are failur
     passed: 1,
     failed: 3,
     complaints: [
-      'flaky: join.e2e.ts › leaves',
+      'flaky: join.e2e.ts › leaves: no button',
       'skipped: join.e2e.ts › later › promotes',
       'error: the web server did not start',
     ],

@@ -5,7 +5,10 @@ import { isSystemError } from '../errors.ts';
 export interface TestCounts {
   passed: number;
   failed: number;
-  /** Names of failed and skipped tests. A skipped test counts as failed, because otherwise nobody would notice it. */
+  /**
+   * Names of failed and skipped tests, each with the first line of its error: CI may keep only the end of the output. A skipped
+   * test counts as failed, because otherwise nobody would notice it.
+   */
   complaints: string[];
 }
 
@@ -14,14 +17,19 @@ interface VitestReport {
     name: string;
     status: string;
     message?: string;
-    assertionResults: { fullName: string; status: string }[];
+    assertionResults: { fullName: string; status: string; failureMessages?: string[] | null }[];
   }[];
 }
 
 interface PlaywrightSuite {
   title: string;
   suites?: PlaywrightSuite[];
-  specs?: { title: string; tests: { status: 'expected' | 'unexpected' | 'flaky' | 'skipped' }[] }[];
+  specs?: { title: string; tests: PlaywrightTest[] }[];
+}
+
+interface PlaywrightTest {
+  status: 'expected' | 'unexpected' | 'flaky' | 'skipped';
+  results?: { error?: { message?: string } }[];
 }
 
 interface PlaywrightReport {
@@ -35,7 +43,9 @@ export async function readVitestReport(path: string): Promise<TestCounts | undef
   if (!report) return undefined;
   const counts: TestCounts = { passed: 0, failed: 0, complaints: [] };
   for (const file of report.testResults) {
-    for (const test of file.assertionResults) count(counts, test.status === 'passed', test.status, test.fullName);
+    for (const { status, fullName, failureMessages } of file.assertionResults) {
+      count(counts, status === 'passed', status, withError(fullName, failureMessages?.[0]));
+    }
     // A file can fail without a failed test, for example if it cannot be loaded.
     const hasFailedTest = file.assertionResults.some(({ status }) => status === 'failed');
     if (file.status === 'failed' && !hasFailedTest)
@@ -51,13 +61,19 @@ export async function readPlaywrightReport(path: string): Promise<TestCounts | u
   const counts: TestCounts = { passed: 0, failed: 0, complaints: [] };
   const visit = (suite: PlaywrightSuite, path: string) => {
     for (const spec of suite.specs ?? []) {
-      for (const { status } of spec.tests) count(counts, status === 'expected', status, `${path}${spec.title}`);
+      for (const { status, results } of spec.tests) {
+        count(counts, status === 'expected', status, withError(`${path}${spec.title}`, results?.[0]?.error?.message));
+      }
     }
     for (const inner of suite.suites ?? []) visit(inner, `${path}${inner.title} › `);
   };
   for (const suite of report.suites) visit(suite, `${suite.title} › `);
   for (const { message } of report.errors) count(counts, false, 'error', message?.split('\n')[0] ?? 'no message');
   return counts;
+}
+
+function withError(name: string, error: string | undefined): string {
+  return error === undefined ? name : `${name}: ${error.split('\n')[0] ?? ''}`;
 }
 
 function count(counts: TestCounts, passed: boolean, status: string, name: string): void {
