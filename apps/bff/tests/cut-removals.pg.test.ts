@@ -4,9 +4,9 @@
  * before the statement. The two servers change places each time.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pauseProcess } from '@proxpanel/testbed/pause-process';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killWhenWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { expectNoLogin, expectNoVoice, joinOnPaper, membershipIn, signIn } from './support/leavers.ts';
 import { addSubscriber, readNodeFile } from './support/panel-status.ts';
@@ -147,19 +147,16 @@ async function expectUnderstood(main: TestServer, secondary: TestServer): Promis
 }
 
 /** Kills main as soon as the secondary has all of its WAL, so that main can follow afterwards. */
-async function kill(main: TestServer, secondary: TestServer): Promise<{ untilDead: Promise<unknown> }> {
-  const writers = await main.postgres.query<{ pid: number }>(
-    "SELECT pid FROM pg_stat_activity WHERE backend_type IN ('background writer', 'checkpointer')",
-  );
-  for (const { pid } of writers) await pauseProcess(pid);
+async function kill(main: TestServer, secondary: TestServer): Promise<void> {
+  await main.bff.pause();
   // A commit takes along to the disk what the transaction that stands has written.
   await main.postgres.query('BEGIN; SELECT pg_current_xact_id(); COMMIT');
-  const [end] = await main.postgres.query<{ lsn: string }>('SELECT pg_current_wal_insert_lsn()::text AS lsn');
-  await waitFor(() => secondary.postgres.query<{ lsn: string }>('SELECT pg_last_wal_replay_lsn()::text AS lsn'), {
-    ...{ describe: "main's last WAL to arrive", intervalMs: 5 },
-    until: ([row]) => row?.lsn === end?.lsn,
+  await killWhenWalIsCopied(main.postgres, secondary.postgres);
+  await main.bff.kill();
+  await waitFor(() => secondary.postgres.query('SELECT WHERE pg_last_wal_replay_lsn() >= pg_last_wal_receive_lsn()'), {
+    describe: "main's last WAL to be replayed",
+    until: (rows) => rows.length === 1,
   });
-  return { untilDead: Promise.all([main.postgres.kill(), main.bff.kill()]) };
 }
 
 function rotationsOf({ postgres }: TestServer): Promise<object[]> {
@@ -197,7 +194,7 @@ test.each(places)(
     await waitUntilBefore(place, gateOf(main));
     await expectUnderstood(main, secondary);
     await secondary.postgres.query('SELECT pg_wal_replay_resume()');
-    const { untilDead } = await kill(main, secondary);
+    await kill(main, secondary);
     const begun = await rotationsOf(secondary);
 
     const panel = panelOf(pair, secondary);
@@ -212,7 +209,6 @@ test.each(places)(
       await expectStillMember(leaver, secondary);
     }
 
-    await untilDead;
     gateOf(main).reset(Infinity);
     await main.start();
     await waitUntilSettled(pair, settledWithinMs);

@@ -9,7 +9,8 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { killQuietly, waitUntilWalIsCopied } from './support/kill-quietly.ts';
+import { waitUntilWalIsCopied } from '@proxpanel/testbed/wal-copies';
+import { killQuietly } from './support/kill-quietly.ts';
 import {
   addSubscriber,
   expectRefusal,
@@ -159,7 +160,7 @@ test('safety.md#standings: it stays read-only, says by how many bytes, and main 
   await b.postgres.query(
     "INSERT INTO subscribers (username) SELECT 'on-a-only-' || n FROM generate_series(1, 300) AS n",
   );
-  await waitUntilWalIsCopied(b, a);
+  await waitUntilWalIsCopied(b.postgres, a.postgres);
   await a.postgres.stop('fast');
   await b.postgres.query("INSERT INTO subscribers (username) SELECT 'lost-' || n FROM generate_series(1, 300) AS n");
   await Promise.all([b.postgres.kill(), b.redis.kill()]);

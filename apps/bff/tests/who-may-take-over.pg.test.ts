@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { waitUntilWalIsCopied } from './support/kill-quietly.ts';
+import { killWhenWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import { waitForStatus } from './support/panel-status.ts';
 import {
   askToSwitch,
@@ -35,8 +35,7 @@ test('safety.md#becoming-main: a planned change goes on under a hold, with autom
   const { main, secondary } = await waitUntilSettled(pair);
   // The old main has to follow afterwards, so it must not die with WAL that only it has.
   await main.bff.pause();
-  await waitUntilWalIsCopied(main, secondary);
-  await main.postgres.kill();
+  await killWhenWalIsCopied(main.postgres, secondary.postgres);
   main.bff.resume();
   await waitForStatus(panelOf(pair, secondary), 'the other server to be main', ({ writes }) => writes.allowed);
   await main.postgres.start();
