@@ -38,11 +38,35 @@ explain_by_hand() {
   if [[ -n $ASIDE ]]; then warn "The old data are in $ASIDE (what belongs to $DATA_DIR)."; fi
 }
 
+# A signal leaves the clone running. If the clone has only just been started, control_kill_clone cannot find it by
+# its arguments yet, and it could later write into the old data. So this ends it by its process id.
+end_jobs() {
+  local pid
+  for pid in $(jobs -pr); do
+    if [[ $pid == "$REPORT_PID" ]]; then continue; fi
+    # Otherwise bash prints "Killed" and a line of this script.
+    disown "$pid" 2>/dev/null
+    kill -s KILL "$pid" 2>/dev/null
+  done
+}
+
+# If a signal comes just as a report ends, bash does not learn of that end. `wait` then blocks while any other child
+# runs, and a clone can run for hours. So this asks the kernel first.
+await_report_after_signal() {
+  while [[ -n $REPORT_PID ]] && kill -0 "$REPORT_PID" 2>/dev/null; do sleep 0.02; done
+  # Forget a report that has ended, if bash still lists it as running.
+  if [[ $'\n'$(jobs -pr)$'\n' == *$'\n'"$REPORT_PID"$'\n'* ]]; then REPORT_PID=''; fi
+}
+
 on_exit() {
   local code=$?
   trap - EXIT ERR
   trap '' INT TERM HUP
   set +e
+  if ((code != 0)); then
+    end_jobs
+    await_report_after_signal
+  fi
   if ((code != 0)) && [[ -n $PHASE ]]; then
     if [[ -z $FAILURE ]]; then
       FAILURE="the step \"$PHASE\" ended unexpectedly${FAILED_LINE:+ (line $FAILED_LINE)}"

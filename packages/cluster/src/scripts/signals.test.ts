@@ -1,0 +1,47 @@
+/** Tests how the scripts end when a signal comes at the worst moment. The tests run the scripts' own functions in bash. */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+
+/** Runs a step that has changed the data. Reports and the way back only print what they are asked to do. */
+function runStep(step: string): { status: number | null; lines: string[] } {
+  const script = `set -Eeuo pipefail
+    source "$0/report.sh"
+    source "$0/main.sh"
+    SCRIPT_NAME=test PHASE=rewind CHANGED=yes LOCKED=no FAILURE='' FAILED_LINE='' LAST_LINES=''
+    report_lines() { echo "$1:$2"; }
+    send_reports() { cat; }
+    put_back() { echo 'put back'; }
+    install_traps
+    ${step}`;
+  // With one processor and the policy "batch", a child ends before the parent that it has woken can run.
+  const command = 'exec taskset -c "$(cut -d " " -f 39 /proc/self/stat)" chrt --batch 0 bash -c "$0" "$1"';
+  const { status, stdout } = spawnSync('sh', ['-c', command, script, join(import.meta.dirname, 'sh')], {
+    encoding: 'utf8',
+    timeout: 20_000,
+    killSignal: 'SIGKILL',
+  });
+  return { status, lines: stdout.trim().split('\n').sort() };
+}
+
+const UNTIL_THE_END = 'while kill -0 $$; do sleep 0.05; done';
+
+test('a signal just as a report ends: the script does not wait for its other children', () => {
+  const result = runStep(`
+    exec {messages}> >(cat)
+    { ${UNTIL_THE_END}; } &>/dev/null &
+    clone=$!
+    { until [[ $(</proc/$$/stat) == *') S '* ]]; do sleep 0.01; done; kill -TERM $$; } &
+    REPORT_PID=$!
+    wait "$clone"`);
+  expect(result).toEqual({ status: 143, lines: ['put back', 'rewind:failed', 'rolled_back:completed'] });
+});
+
+test('a signal just as the clone starts: the clone has ended before the old data are put back', () => {
+  const result = runStep(`
+    { ${UNTIL_THE_END}; } &>/dev/null &
+    clone=$!
+    put_back() { while kill -0 "$clone" 2>/dev/null; do sleep 0.01; done; echo 'put back'; }
+    kill -TERM $$`);
+  expect(result).toEqual({ status: 143, lines: ['put back', 'rewind:failed', 'rolled_back:completed'] });
+});
