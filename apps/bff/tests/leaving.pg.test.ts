@@ -27,6 +27,7 @@ import {
   subscribersOf,
   waitForStatus,
 } from './support/panel-status.ts';
+import { afterSlowDown } from './support/slow-down.ts';
 
 interface Left {
   told_main: boolean;
@@ -102,7 +103,8 @@ test('leaving read-only: main is told and forgets the node, the data stay as the
 
 test('what it knew opens nothing: not the secret for a stranger, not its logins, not its sessions', async () => {
   const panel = await other.panel().signIn();
-  const again = await panel.post('/api/cluster/setup-secondary', { main_address: main.url, cluster_secret: secret });
+  const body = { main_address: main.url, cluster_secret: secret };
+  const again = await afterSlowDown(() => panel.post('/api/cluster/setup-secondary', body));
   expectRefusal(again, 'SECRET_MISMATCH');
   expect(await openLoginsOf(main, joined.nodeId)).toEqual([]);
   const headers = { authorization: `Bearer ${panel.token ?? ''}` };

@@ -17,6 +17,7 @@ import {
   waitForStatus,
 } from './support/panel-status.ts';
 import { isSigned, peerStatusCall, sendSigned } from './support/signed-calls.ts';
+import { afterSlowDown } from './support/slow-down.ts';
 
 interface Removed {
   sentence: string;
@@ -117,7 +118,7 @@ test('a removed node that still signs with its old secret hears a signed 410, an
 
 test('the old secret joins nobody any more', async () => {
   const body = { main_address: main.url, cluster_secret: oldSecret };
-  const refused = await goesPanel.post('/api/cluster/setup-secondary', body);
+  const refused = await afterSlowDown(() => goesPanel.post('/api/cluster/setup-secondary', body));
   expect(expectRefusal(refused, 'SECRET_MISMATCH')).toBe('cluster secret mismatch');
 });
 

@@ -21,6 +21,7 @@ import {
   subscribersOf,
 } from './support/panel-status.ts';
 import { isSigned, peerStatusCall, sendSigned } from './support/signed-calls.ts';
+import { afterSlowDown } from './support/slow-down.ts';
 
 let testbed: Testbed;
 let main: TestServer;
@@ -214,7 +215,7 @@ test('a rotation is shown once, and every server renews its own logins after it'
 
 test('the old secret is refused, for joins and for the member itself', async () => {
   const call = peerStatusCall(main, { nodeId, secret: firstSecret });
-  const refused = await sendSigned(mainPanel, call);
+  const refused = await afterSlowDown(() => sendSigned(mainPanel, call));
   expect(expectRefusal(refused, 'SECRET_MISMATCH')).toBe('cluster secret mismatch');
   expect(isSigned(refused)).toBe(false);
   expect((await sendSigned(mainPanel, { ...call, secret: newSecret })).status).toBe(200);
@@ -225,7 +226,7 @@ test('the old secret is refused, for joins and for the member itself', async () 
       '/api/cluster/test-connection',
       { main_address: main.url, cluster_secret: secret },
     );
-  const wrong = await panel.expectOk(testWith(firstSecret));
+  const wrong = await panel.expectOk(afterSlowDown(() => testWith(firstSecret)));
   expect(wrong.checks.find(({ name }) => name === 'secret')).toMatchObject({
     ok: false,
     detail: 'cluster secret mismatch',
