@@ -45,3 +45,21 @@ test('a signal just as the clone starts: the clone has ended before the old data
     kill -TERM $$`);
   expect(result).toEqual({ status: 143, lines: ['put back', 'rewind:failed', 'rolled_back:completed'] });
 });
+
+test('a signal before docker has created the container of the clone: docker ends before the old data are put back', () => {
+  // A real docker cannot be held at this moment. This program stands for one that has not asked for the container yet.
+  const result = runStep(`
+    source "$0/control-docker.sh"
+    NODE_NAME=n NETWORK=n CONTAINER=c IMAGE=i OWNER_UID=1 OWNER_GID=1 MAIN_AUTHORITIES='' DISK_TOOL='' DATA_DIR=d
+    export SCRIPT_PID=$$ WORK PATH=$WORK:$PATH
+    echo '#!/bin/sh
+      [ "$1" = run ] || exit 0
+      echo $$ >"$WORK/docker.pid"
+      kill -TERM $SCRIPT_PID
+      while kill -0 $SCRIPT_PID; do sleep 0.05; done' >"$WORK/docker"
+    chmod +x "$WORK/docker"
+    touch "$PASSFILE"
+    put_back() { while kill -0 "$(<"$WORK/docker.pid")" 2>/dev/null; do sleep 0.01; done; echo 'put back'; }
+    control_clone /dev/null pg_basebackup`);
+  expect(result).toEqual({ status: 143, lines: ['put back', 'rewind:failed', 'rolled_back:completed'] });
+});

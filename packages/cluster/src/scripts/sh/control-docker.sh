@@ -40,12 +40,14 @@ run_as_owner() {
   docker run --rm -i --network none --volumes-from "$CONTAINER" --user "$OWNER_UID:$OWNER_GID" --entrypoint "$1" "$IMAGE" "${@:2}"
 }
 
-run_beside_main() { # name, then arguments of the disk tool
-  docker run --rm -i --name "$1" --network "$NETWORK" --volumes-from "$CONTAINER" \
+# Call this only in a subshell: docker takes its place. So end_jobs ends docker itself, and docker cannot start the
+# clone after the old data are back.
+exec_beside_main() { # name, then arguments of the disk tool
+  exec docker run --rm -i --name "$1" --network "$NETWORK" --volumes-from "$CONTAINER" \
     --user "$OWNER_UID:$OWNER_GID" -e "MAIN_AUTHORITIES=$MAIN_AUTHORITIES" --entrypoint sh "$IMAGE" -c "$DISK_TOOL" disk-tool "${@:2}"
 }
 
-run_with_passfile() { run_beside_main "proxpanel-login-$NODE_NAME" with_passfile "$DATA_DIR" "$@" <"$PASSFILE"; }
+run_with_passfile() { (exec_beside_main "proxpanel-login-$NODE_NAME" with_passfile "$DATA_DIR" "$@" <"$PASSFILE"); }
 
 control_ask_main() {
   docker run --rm --network "$NETWORK" --entrypoint pg_isready "$IMAGE" -q -t 10 -h "$MAIN_HOST" -p "$MAIN_PORT"
@@ -82,7 +84,9 @@ control_start() { docker start "$CONTAINER" >/dev/null </dev/null 9<&-; }
 control_stop() { docker stop -t "$STOP_TIMEOUT" "$CONTAINER" >/dev/null </dev/null; }
 
 control_clone() { # file for its messages, program, its arguments
-  run_beside_main "proxpanel-clone-$NODE_NAME" with_passfile "$DATA_DIR" "${@:2}" <"$PASSFILE" 2>"$1" 9<&- &
+  # An earlier run may have left a container of this name that was never started.
+  control_kill_clone
+  exec_beside_main "proxpanel-clone-$NODE_NAME" with_passfile "$DATA_DIR" "${@:2}" <"$PASSFILE" 2>"$1" 9<&- &
   wait "$!"
 }
 

@@ -52,7 +52,7 @@ end_jobs() {
 
 # If a signal comes just as a report ends, bash does not learn of that end. `wait` then blocks while any other child
 # runs, and a clone can run for hours. So this asks the kernel first.
-await_report_after_signal() {
+poll_for_report_end() {
   while [[ -n $REPORT_PID ]] && kill -0 "$REPORT_PID" 2>/dev/null; do sleep 0.02; done
   # Forget a report that has ended, if bash still lists it as running.
   if [[ $'\n'$(jobs -pr)$'\n' == *$'\n'"$REPORT_PID"$'\n'* ]]; then REPORT_PID=''; fi
@@ -65,7 +65,7 @@ on_exit() {
   set +e
   if ((code != 0)); then
     end_jobs
-    await_report_after_signal
+    poll_for_report_end
   fi
   if ((code != 0)) && [[ -n $PHASE ]]; then
     if [[ -z $FAILURE ]]; then
