@@ -61,6 +61,30 @@ test('safety.md#fail-safe: a main whose PostgreSQL crashed comes up read-only an
   );
 });
 
+test('main takes writes before its resumption has ended, and accepts a change of settings only after the end', async () => {
+  await waitForStatus(onePanel, 'no operation to run', ({ operation }) => operation?.state !== 'running');
+  await one.bff.stop();
+  await one.postgres.stop();
+  await one.postgres.start();
+  const findCheckpointer = "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'";
+  const checkpointer = await waitFor(async () => (await one.postgres.query<{ pid: number }>(findCheckpointer))[0], {
+    describe: "PostgreSQL's checkpointer",
+  });
+  // The resumption now cannot finish its step "checkpoint".
+  await pauseProcess(checkpointer.pid);
+  await one.bff.start();
+  await isWritable(onePanel, 'main');
+  const refused = await onePanel.patch('/api/cluster/settings', { keep_old_data: true });
+  process.kill(checkpointer.pid, 'SIGCONT');
+  expect(refused.body).toEqual({
+    code: 'BUSY',
+    error: 'This server is busy with the resumption of main; try again when it has ended.',
+  });
+  // All other tests rely on this: `expectOk` sends such a request again.
+  await onePanel.expectOk(refused);
+  expect(readNodeFile(one).membership?.settings.keep_old_data).toBe(true);
+});
+
 test('safety.md#fail-safe: with nobody to ask it stays read-only', async () => {
   await other.bff.stop();
   await one.postgres.kill();

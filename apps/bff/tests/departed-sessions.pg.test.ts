@@ -64,8 +64,7 @@ async function meAt(server: TestServer, token?: string): Promise<number> {
 }
 
 test("an admin of before the join goes on with that server's cluster, and acts on main as its local admin", async () => {
-  const changed = await formerPanel.patch('/api/cluster/settings', { max_failover_lag_seconds: 29 });
-  expect([changed.status, changed.body]).toEqual([200, expect.anything()]);
+  await formerPanel.expectOk(formerPanel.patch('/api/cluster/settings', { max_failover_lag_seconds: 29 }));
   const { events } = await readStatus(mainPanel);
   const change = events.find(({ type }) => type === 'settings_changed');
   expect(change?.message).toContain(`server ${String(going.nodeId)}, local admin admin`);

@@ -170,12 +170,7 @@ test('leaving a dead main works too, and main removes the node when it is back',
   // The only secondary has left, so no server can say that this is still main (docs/safety.md#terms). An admin says it.
   await waitForStatus(mainPanel, 'main to wait', ({ actions }) => actions.claim_main.allowed);
   await mainPanel.expectOk(mainPanel.post('/api/cluster/claim-main', { confirm: 'DC1 Primary' }));
-  // Main takes writes a moment before its operation ends. Until then it removes no server.
-  await waitForStatus(
-    mainPanel,
-    'main to take writes, and to end its operation',
-    ({ writes, operation }) => writes.allowed && operation?.state !== 'running',
-  );
+  await waitForStatus(mainPanel, 'main to take writes', ({ writes }) => writes.allowed);
   await waitForStatus(mainPanel, 'main to see that it is gone', ({ nodes }) =>
     nodes.some(({ id, status }) => id === joined.nodeId && status !== 'online'),
   );

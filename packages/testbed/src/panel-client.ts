@@ -37,6 +37,8 @@ export class PanelClient {
   #token: string | undefined;
   #refreshToken: string | undefined;
   #refreshAtMs = Infinity;
+  /** For each reply, a function that sends its request again. */
+  readonly #repeats = new WeakMap<PanelReply, () => Promise<PanelReply>>();
 
   constructor(url: string, defaultPassword?: string) {
     this.url = url;
@@ -101,14 +103,24 @@ export class PanelClient {
   }
 
   /**
-   * Returns the body of a successful reply.
+   * Returns the body of a successful reply. If the server is busy with another operation, sends the request again until that
+   * operation has ended, as an admin does. A server can begin an operation by itself at any time, and a new main takes writes
+   * before its promotion has ended. So a test cannot know that the server is free.
    *
-   * @throws TestbedError `BAD_REPLY` with the reply, if it is not a success.
+   * @throws TestbedError `BAD_REPLY` with the reply, if it is not a success; `DEADLINE` if the server stays busy.
    */
   async expectOk<Body>(reply: PanelReply<Body> | Promise<PanelReply<Body>>): Promise<Body> {
-    const settled = await reply;
+    const settled = await this.#repeatWhileBusy(await reply);
     if (settled.status >= 200 && settled.status < 300) return settled.body;
     throw new TestbedError('BAD_REPLY', `${this.url}: ${describeReply(settled)}`);
+  }
+
+  async #repeatWhileBusy<Body>(reply: PanelReply<Body>): Promise<PanelReply<Body>> {
+    const repeat = this.#repeats.get(reply);
+    if (repeat === undefined || !isBusyWithOperation(reply)) return reply;
+    const describe = `${this.url} to end its operation`;
+    const last = await waitFor(repeat, { describe, intervalMs: 250, until: (next) => !isBusyWithOperation(next) });
+    return last as PanelReply<Body>;
   }
 
   async #send<Body>(
@@ -118,7 +130,9 @@ export class PanelClient {
     options?: PanelRequestOptions,
   ): Promise<PanelReply<Body>> {
     await this.#refreshIfDue();
-    return this.#sendOnce(method, path, body, options);
+    const reply = await this.#sendOnce<Body>(method, path, body, options);
+    this.#repeats.set(reply, () => this.#send(method, path, body, options));
+    return reply;
   }
 
   async #sendOnce<Body>(
@@ -159,6 +173,14 @@ function refreshTokenOf(reply: PanelReply): string | undefined {
   return cookies
     .map((cookie) => /^proxpanel_refresh\w*=([^;]+)/.exec(cookie)?.[1])
     .find((token) => token !== undefined);
+}
+
+/**
+ * Returns true if the server has done nothing, because another operation runs. The code BUSY alone is not enough: it also
+ * reports work that has failed, and a test must see that.
+ */
+function isBusyWithOperation({ status, body }: PanelReply): boolean {
+  return status === 409 && /This server is busy with|began a change of main/.test(JSON.stringify(body));
 }
 
 function describeReply(reply: PanelReply): string {

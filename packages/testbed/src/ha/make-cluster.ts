@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { configureMain, joinSecondary, waitForWrites } from '../join-servers.ts';
 import type { TestServer } from '../server.ts';
 import { createTestbed, type Testbed } from '../testbed.ts';
+import { waitFor } from '../wait-for.ts';
 import { HaCluster, WRITER_ROLE, WRITER_TABLE, type HaNode } from './ha-cluster.ts';
 import { makePerishableDisk } from './perishable-disk.ts';
 import { waitUntilSteady } from './wait-until-steady.ts';
@@ -105,7 +106,11 @@ async function fillTestbed(testbed: Testbed, options: ClusterOptions): Promise<H
   // An admin can sign in before the panel knows that its database takes writes. So wait until the panel knows it.
   await waitForWrites(main.server);
   if (options.durability === 'sync') {
-    await main.panel.expectOk(main.panel.patch('/api/cluster/settings', { durability: 'sync' }));
+    // On a slow machine, main may miss a renewal of its short lease and be read-only for a moment. So try again.
+    await waitFor(() => main.panel.patch('/api/cluster/settings', { durability: 'sync' }), {
+      ...{ describe: 'main to accept the setting `sync`', intervalMs: 250 },
+      until: ({ status }) => status === 200,
+    });
   }
   const cluster = new HaCluster(testbed, nodes, arbiter);
   await waitUntilSteady(cluster);
