@@ -1,6 +1,6 @@
 /** Tests what an admin reads first, with real servers (docs/verdict.md). */
-import process from 'node:process';
 import { joinServers } from '@proxpanel/testbed/join-servers';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { waitUntilDrawn } from '../drawn-page.ts';
 import { countInOnePoll, countInOneShift, reloadWatched, repeatReplies } from '../open-page.ts';
@@ -88,16 +88,14 @@ test('a WAL receiver that hangs is said on top of both pages, and that it is ove
     await expectStreaming(page, STANDBY);
     await expect(verdictOf(page)).toContainText('Protected');
   }
-  const [receiver] = await secondary.postgres.query<{ pid: number }>('SELECT pid FROM pg_stat_wal_receiver');
-  if (receiver === undefined) throw new Error('no WAL receiver runs');
-  process.kill(receiver.pid, 'SIGSTOP');
+  const receiver = await pauseBackend(secondary.postgres, 'walreceiver');
   try {
     for (const page of pages) {
       await expect(verdictOf(page)).toContainText(`${STANDBY} receives nothing`, { timeout: 60_000 });
       await expect(verdictOf(page)).toContainText('At risk');
     }
   } finally {
-    process.kill(receiver.pid, 'SIGCONT');
+    receiver.resume();
   }
   for (const page of pages) await expect(verdictOf(page)).toContainText('Protected', { timeout: 60_000 });
 });

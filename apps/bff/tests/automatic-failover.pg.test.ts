@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
-import { pauseProcess } from '@proxpanel/testbed/pause-process';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
@@ -66,16 +66,12 @@ test('main takes writes before its resumption has ended, and accepts a change of
   await one.bff.stop();
   await one.postgres.stop();
   await one.postgres.start();
-  const findCheckpointer = "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'";
-  const checkpointer = await waitFor(async () => (await one.postgres.query<{ pid: number }>(findCheckpointer))[0], {
-    describe: "PostgreSQL's checkpointer",
-  });
   // The resumption now cannot finish its step "checkpoint".
-  await pauseProcess(checkpointer.pid);
+  using checkpointer = await pauseBackend(one.postgres, 'checkpointer');
   await one.bff.start();
   await isWritable(onePanel, 'main');
   const refused = await onePanel.patch('/api/cluster/settings', { keep_old_data: true });
-  process.kill(checkpointer.pid, 'SIGCONT');
+  checkpointer.resume();
   expect(refused.body).toEqual({
     code: 'BUSY',
     error: 'This server is busy with the resumption of main; try again when it has ended.',
@@ -99,9 +95,7 @@ test('safety.md#fail-safe: with nobody to ask it stays read-only', async () => {
 });
 
 test('safety.md#fresh: a server that received nothing while both panels heard each other does not take over', async () => {
-  const [receiver] = await other.postgres.query<{ pid: number }>('SELECT pid FROM pg_stat_wal_receiver');
-  if (receiver === undefined) throw new Error('The secondary receives nothing.');
-  await pauseProcess(receiver.pid);
+  using receiver = await pauseBackend(other.postgres, 'walreceiver');
   await addSubscriber(onePanel, 'never-arrived');
   const isStale = ({ failover }: ClusterStatus) => failover?.blockers.some(({ code }) => code === 'stale') === true;
   await waitForStatus(otherPanel, 'the secondary to know what it lacks', isStale);
@@ -114,7 +108,7 @@ test('safety.md#fresh: a server that received nothing while both panels heard ea
   );
   expect(isStale(blocked), JSON.stringify(blocked.failover?.blockers)).toBe(true);
   expect(await other.postgres.isInRecovery()).toBe(true);
-  process.kill(receiver.pid, 'SIGCONT');
+  receiver.resume();
   await one.postgres.start();
   await one.bff.start();
   await isWritable(onePanel, 'main');

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/judge';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { findPostmaster } from '@proxpanel/testbed/postmaster';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -55,22 +56,15 @@ test('a slow restart by the command of the page leaves main main, and gives it n
     (now) => now.database.restart_command !== null && now.verdict.code === 'protected',
   );
   // PostgreSQL's stop waits for this process. So the restart lasts until main has decided what it does about it.
-  const [slow] = await main.postgres.query<{ pid: number }>(
-    "SELECT pid FROM pg_stat_activity WHERE backend_type = 'background writer'",
-  );
-  if (slow === undefined) throw new Error('PostgreSQL has no background writer.');
-  process.kill(slow.pid, 'SIGSTOP');
+  using slow = await pauseBackend(main.postgres, 'background writer');
   const loggedBefore = main.bff.readLog().length;
   const pasted = paste(main, database.restart_command ?? 'false', { PGPASSWORD: 'of root' });
-  try {
-    await waitFor(() => main.bff.readLog().slice(loggedBefore), {
-      describe: 'main to decide about its PostgreSQL, which is down',
-      deadlineMs: 60_000,
-      until: (log) => /"rules":\[2[67]\b/.test(log),
-    });
-  } finally {
-    process.kill(slow.pid, 'SIGCONT');
-  }
+  await waitFor(() => main.bff.readLog().slice(loggedBefore), {
+    describe: 'main to decide about its PostgreSQL, which is down',
+    deadlineMs: 60_000,
+    until: (log) => /"rules":\[2[67]\b/.test(log),
+  });
+  slow.resume();
   const { exitCode, stderr } = await pasted;
   expect(exitCode, stderr).toBe(0);
   expect((await waitUntilSettled(pair)).main.name).toBe(main.name);

@@ -1,6 +1,7 @@
 /** Tests planned changes in which main's PostgreSQL hangs while it stops. In every case some server takes writes again. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/operations';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { changeWithHungArchiver } from './support/hung-archiver.ts';
@@ -76,23 +77,15 @@ test('safety.md#limits: a stop that does not get as far as its checkpoint is end
   );
   const { main } = await waitUntilSettled(pair);
   // A paused autovacuum launcher ignores the stop, like a process that waits for a dead disk.
-  const [launcher] = await main.postgres.query<{ pid: number }>(
-    "SELECT pid FROM pg_stat_activity WHERE backend_type = 'autovacuum launcher'",
-  );
-  process.kill(launcher?.pid ?? 0, 'SIGSTOP');
+  await pauseBackend(main.postgres, 'autovacuum launcher');
   const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
   await expectTakenBack(main, operation, /not shut down within 20 s/);
 });
 
 test('safety.md#limits: a candidate that never gets the last record says so, and main writes again', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  const [receiver] = await secondary.postgres.query<{ pid: number }>('SELECT pid FROM pg_stat_wal_receiver');
-  process.kill(receiver?.pid ?? 0, 'SIGSTOP');
-  let operation: Operation;
-  try {
-    operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
-  } finally {
-    process.kill(receiver?.pid ?? 0, 'SIGCONT');
-  }
+  using receiver = await pauseBackend(secondary.postgres, 'walreceiver');
+  const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
+  receiver.resume();
   await expectTakenBack(main, operation, /gave it up: Not all of main's WAL was replayed in time/);
 });

@@ -9,7 +9,7 @@ import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/operations';
 import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
-import { pauseProcess } from '@proxpanel/testbed/pause-process';
+import { pauseBackend, pauseUntilResumed, type Paused } from '@proxpanel/testbed/pause-backend';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -50,38 +50,11 @@ beforeAll(async () => {
 
 afterAll(() => testbed.dispose());
 
-/**
- * Pauses a process of PostgreSQL. Returns a function that lets the process go on; further calls of this function do nothing.
- */
-async function hold(pid: number): Promise<() => void> {
-  await pauseProcess(pid);
-  let held = true;
-  return () => {
-    if (!held) return;
-    held = false;
-    try {
-      process.kill(pid, 'SIGCONT');
-    } catch (error) {
-      // The process has ended, e.g. by a fence. Ignore this error: what the test waits for tells more about the reason.
-      if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
-    }
-  };
-}
-
-async function pidOf(server: TestServer, backendType: string): Promise<number> {
-  const [row] = await server.postgres.query<{ pid: number }>(
-    'SELECT pid FROM pg_stat_activity WHERE backend_type = $1',
-    [backendType],
-  );
-  if (row === undefined) throw new Error(`${server.name} has no ${backendType}`);
-  return row.pid;
-}
-
 interface Interruption {
   server: TestServer;
   phase: string;
-  /** Pauses the process that the phase needs, so that the phase lasts. Returns a function that lets the process go on. */
-  holdUp: () => Promise<() => void>;
+  /** Pauses the process that the phase needs, so that the phase lasts. */
+  holdUp: () => Promise<Paused>;
   /** Returns whether the test may kill the panel now. Without it the test waits only for the phase. */
   readyToDie?: () => boolean;
   /** Runs after the panel's death and before its next start. */
@@ -92,29 +65,25 @@ interface Interruption {
 async function interrupt({ server, phase, holdUp, readyToDie, meanwhile }: Interruption): Promise<Operation> {
   const panel = await server.panel().signIn();
   await waitForStatus(panel, 'a promotion to be possible', ({ promote: offer }) => offer.allowed);
-  const letGo = await holdUp();
-  try {
-    const reply = await askToPromote(panel, { confirm: `the ${server.name}` });
-    expect(reply.status, JSON.stringify(reply.body)).toBe(202);
-    const isThere = (operation: Operation | null) =>
-      operation?.phases.some(({ name, state }) => name === phase && state === 'running') === true;
-    await waitFor(() => readOperationFile(server), {
-      describe: `the phase ${phase}`,
-      intervalMs: 5,
-      deadlineMs: 45_000,
-      until: isThere,
-    });
-    if (readyToDie) await waitFor(readyToDie, { describe: 'the moment', intervalMs: 5 });
-    await server.bff.kill();
-    expect(readOperationFile(server)).toSatisfy(isThere);
-    letGo();
-    await meanwhile?.();
-    await server.bff.start();
-    await server.bff.waitUntilReady();
-    return await waitForEnd(panel, reply.body.operation_id);
-  } finally {
-    letGo();
-  }
+  using paused = await holdUp();
+  const reply = await askToPromote(panel, { confirm: `the ${server.name}` });
+  expect(reply.status, JSON.stringify(reply.body)).toBe(202);
+  const isThere = (operation: Operation | null) =>
+    operation?.phases.some(({ name, state }) => name === phase && state === 'running') === true;
+  await waitFor(() => readOperationFile(server), {
+    describe: `the phase ${phase}`,
+    intervalMs: 5,
+    deadlineMs: 45_000,
+    until: isThere,
+  });
+  if (readyToDie) await waitFor(readyToDie, { describe: 'the moment', intervalMs: 5 });
+  await server.bff.kill();
+  expect(readOperationFile(server)).toSatisfy(isThere);
+  paused.resume();
+  await meanwhile?.();
+  await server.bff.start();
+  await server.bff.waitUntilReady();
+  return await waitForEnd(panel, reply.body.operation_id);
 }
 
 /** Expects all that must be true after a completed promotion of the server. */
@@ -158,7 +127,7 @@ test('killed before the database was promoted: it says so, is read-only as befor
     // This client does not end when it is told to, and the candidate waits for it.
     holdUp: async () => {
       const { rows } = await client.query<{ pid: number }>('SELECT pg_backend_pid() AS pid');
-      return hold(rows[0]?.pid ?? 0);
+      return pauseUntilResumed(Number(rows[0]?.pid));
     },
   });
   await client.end();
@@ -178,7 +147,7 @@ test('killed while PostgreSQL leaves recovery: started again it finds out, and e
   const operation = await interrupt({
     server,
     phase: 'promote_database',
-    holdUp: async () => hold(await pidOf(server, 'startup')),
+    holdUp: () => pauseBackend(server.postgres, 'startup'),
     // `pg_promote` writes this file for the startup process, which the test has paused.
     readyToDie: () => existsSync(join(server.postgres.dataDirectory, 'promote')),
     // PostgreSQL leaves recovery while no panel runs, so node.json does not know of the promotion yet.
@@ -196,7 +165,7 @@ test('killed after the record was written: started again it ends what is left, a
   const operation = await interrupt({
     server,
     phase: 'checkpoint',
-    holdUp: async () => hold(await pidOf(server, 'checkpointer')),
+    holdUp: () => pauseBackend(server.postgres, 'checkpointer'),
   });
   expect(operation.state, JSON.stringify(operation)).toBe('completed');
   await expectOneMain(server, readNodeFile(server).membership?.term ?? 0);

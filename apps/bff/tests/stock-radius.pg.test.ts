@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pauseProcess } from '@proxpanel/testbed/pause-process';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { StockRadius } from '@proxpanel/testbed/stock-radius';
@@ -179,12 +179,6 @@ function endSession(on: RadiusServer, session: string, bytes: number): Promise<n
   );
 }
 
-async function pidIn(server: TestServer, view: string): Promise<number> {
-  const [row] = await server.postgres.query<{ pid: number }>(`SELECT pid FROM ${view}`);
-  if (row === undefined) throw new Error(`${view} of ${server.name} is empty.`);
-  return row.pid;
-}
-
 /** Sends a record for a subscriber of its own, and returns when main has written it, and has answered or waits for the secondary. */
 async function sendIntoPause(main: TestServer, username: string, bytes: number) {
   const used = { ...router, 'Acct-Session-Time': 60, 'Acct-Output-Octets': bytes };
@@ -208,14 +202,13 @@ test('with sync, main may die in the middle of the records: every acknowledged b
   await waitForRecords(sender);
 
   // Make the two worst moments certain. The secondary gets one record whose answer is lost, and never gets another one.
-  const receiver = await pidIn(secondary, 'pg_stat_wal_receiver');
-  await pauseProcess(receiver);
+  using receiver = await pauseBackend(secondary.postgres, 'walreceiver');
   const arrived = await sendIntoPause(main, 'arrived', 1_000);
   const allSent = 'SELECT FROM pg_stat_replication WHERE sent_lsn >= pg_current_wal_flush_lsn()';
   await waitFor(async () => (await main.postgres.query(allSent)).length > 0, { describe: 'main to send its WAL' });
-  await pauseProcess(await pidIn(main, 'pg_stat_replication'));
+  await pauseBackend(main.postgres, 'walsender');
   const stayed = await sendIntoPause(main, 'stayed', 2_000);
-  process.kill(receiver, 'SIGCONT');
+  receiver.resume();
   await waitFor(async () => (await usedBy(secondary, 'arrived')) === 1_000, { describe: 'the record that was sent' });
   await main.kill();
   expect(await usedBy(secondary, 'stayed')).toBe(0);

@@ -1,4 +1,4 @@
-import process from 'node:process';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { PostgresServer } from '@proxpanel/testbed/postgres-server';
 
 /**
@@ -9,14 +9,10 @@ export async function withCheckpointsHeld<Result>(
   postgres: PostgresServer,
   use: () => Promise<Result>,
 ): Promise<Result> {
-  const [row] = await postgres.query<{ pid: number }>(
-    `SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'`,
-  );
-  if (row === undefined) throw new Error('PostgreSQL has no checkpointer');
-  process.kill(row.pid, 'SIGSTOP');
+  const checkpointer = await pauseBackend(postgres, 'checkpointer');
   try {
     return await use();
   } finally {
-    process.kill(row.pid, 'SIGCONT');
+    checkpointer.resume();
   }
 }

@@ -110,7 +110,7 @@ test('what a killed postmaster left behind is counted, until the last one is gon
   await using server = await startPostgres();
   const control = controlOf(server);
   const postmaster = await findPostmaster(server.dataDirectory);
-  process.kill(postmaster ?? 0, 'SIGKILL');
+  process.kill(postmaster ?? NaN, 'SIGKILL');
   await waitFor(() => control.livingProcesses(), {
     describe: 'all of PostgreSQL to be gone',
     until: (count) => count === 0,

@@ -182,15 +182,15 @@ test('safety.md#guard: it survives a crash of PostgreSQL, a killed one is starte
   expect(await waitFor(() => guard.keep(nowMs() + 60_000), { describe: 'the guard to be kept' })).toBe(true);
   expect(guardsOf(server)).toMatchObject([{ pid: first?.pid }]);
 
-  process.kill(first?.pid ?? 0, 'SIGKILL');
+  process.kill(Number(first?.pid), 'SIGKILL');
   await waitFor(() => guardsOf(server).length === 0, { describe: 'the guard to be dead' });
   expect(await guard.keep(nowMs() + 60_000)).toBe(true);
   const [second] = guardsOf(server);
   expect(second?.pid).not.toBe(first?.pid);
   // One that is stopped fences nobody, and no second one may run beside it.
-  await pauseProcess(second?.pid ?? 0);
+  await pauseProcess(Number(second?.pid));
   expect(await guard.keep(nowMs() + 60_000)).toBe(false);
-  process.kill(second?.pid ?? 0, 'SIGCONT');
+  process.kill(Number(second?.pid), 'SIGCONT');
 
   await waitFor(() => guard.keep(nowMs() + 500), { describe: 'the guard to take its deadline' });
   await waitFor(() => server.isInRecovery(), { describe: 'the guard to fence', deadlineMs: 60_000 });
