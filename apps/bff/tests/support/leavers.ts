@@ -3,6 +3,7 @@ import { Socket, type NetConnectOpts } from 'node:net';
 import { Redis } from 'ioredis';
 import pg from 'pg';
 import { expect } from 'vitest';
+import { errorReplySchema } from '@proxpanel/contracts/fault';
 import { joinGrantSchema } from '@proxpanel/contracts/member-keys';
 import { sealedReplySchema, type HeartbeatBody, type Login, type Peer } from '@proxpanel/contracts/peer';
 import { serverEndpoints } from '@proxpanel/contracts/server-endpoints';
@@ -55,7 +56,9 @@ export async function expectNoVoice(copy: NodeFile, server: TestServer): Promise
   for (const peer of peers) {
     const issuer = `node:${String(peer.node_id)}`;
     const near = await ask(issuer, serverEndpoints.peerStatus, '127.0.0.1');
-    expect([403, 410], near.what).toContain(near.status);
+    // Earlier calls from the members' address may have used up its five wrong secrets. A server checks the secret first, and
+    // slows down only a wrong one. So that is a refusal too (docs/safety.md#signatures).
+    expect(errorReplySchema.parse(near.body).error, near.what).toMatch(refusalOfSecret);
     for (const endpoint of Object.values(others)) {
       const { what, status } = await ask(issuer, endpoint, foreignAddress());
       expect([403, 410], what).toContain(status);
@@ -70,6 +73,7 @@ export async function expectNoVoice(copy: NodeFile, server: TestServer): Promise
   expect(Math.max(term, rotation.term), 'nothing that it said counts').toBeLessThan(forgedTerm);
 }
 
+const refusalOfSecret = /^(cluster secret mismatch|Too many wrong cluster secrets|This server was removed)/;
 const forgedTerm = 1_000_000;
 
 function heartbeatOf({ node_id, server_id }: Peer): HeartbeatBody {
