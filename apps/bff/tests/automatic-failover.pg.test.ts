@@ -2,6 +2,8 @@
  * Tests automatic failover and the fail-safe restart on real servers: who takes over, who waits, and who comes back in which
  * role.
  */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
@@ -46,10 +48,13 @@ const isWritable = (panel: PanelClient, name: string) =>
   waitForStatus(panel, `${name} to take writes`, ({ writes }) => writes.allowed, 60_000);
 
 test('safety.md#fail-safe: a main whose PostgreSQL crashed comes up read-only and is resumed by a peer’s word', async () => {
-  await waitForStatus(onePanel, 'standby.signal to be kept', ({ writes }) => writes.allowed);
+  await isWritable(onePanel, 'main');
+  await waitFor(() => existsSync(join(one.postgres.dataDirectory, 'standby.signal')), { describe: 'standby.signal' });
   await addSubscriber(onePanel, 'before-the-crash');
   const before = readNodeFile(one).membership;
   await one.postgres.kill();
+  // Otherwise the next wait could end with a status from before the crash.
+  await waitForStatus(onePanel, 'the panel to notice the crash', ({ writes }) => !writes.allowed);
   await one.postgres.start();
   await isWritable(onePanel, 'main');
   const after = readNodeFile(one).membership;

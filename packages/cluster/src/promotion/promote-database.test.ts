@@ -166,3 +166,16 @@ test('a promotion that has ended does not watch node.json any more', async () =>
   await promoteAndSave({ ...server.context, nodeFile: { ...server.context.nodeFile, onChange } });
   expect(watchers).toBe(0);
 });
+
+test.each([
+  ['a main whose gate is shut keeps the reason', 2, 'handover'],
+  ['a secondary needs no shut gate to refuse writes', 1, null],
+] as const)('safety.md#promotion: while PostgreSQL is promoted, %s', async (_, mainNodeId, shutBy) => {
+  await using server = await aCandidate(() => Promise.reject(new Fault('HOST_FAULT', 'PostgreSQL says no.')));
+  const { context } = server;
+  await server.change({ main_node_id: mainNodeId });
+  if (shutBy !== null) context.roles.shutGate(shutBy);
+  await expect(promoteAndSave(context)).rejects.toThrow('PostgreSQL says no.');
+  server.outside.seeDatabase('writable');
+  expect(context.roles.view()).toMatchObject({ gateShutBy: shutBy, writesAllowed: false });
+});

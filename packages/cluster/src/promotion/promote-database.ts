@@ -36,8 +36,18 @@ interface Fork {
  */
 export async function promoteAndSave(context: PromotionContext): Promise<Promotion> {
   const claimed = requireMembership(context.nodeFile.get());
+  shutGateOfMain(context, claimed);
   const fork = await promoteUntilDone(context, claimed);
   return saveNewPromotion(context, fork, claimed);
+}
+
+/**
+ * If only main's PostgreSQL has restarted, the gate is still open. The panel would then take writes as soon as it sees the end of
+ * recovery, while standby.signal is missing and node.json lacks the promotion (docs/safety.md#promotion). A secondary refuses
+ * writes anyway. The code is the same as after a restart of the panel, so the panel's loop opens the gate if the promotion fails.
+ */
+function shutGateOfMain({ roles }: PromotionContext, membership: Membership): void {
+  if (configuredRole(membership) === 'main' && roles.view().gateShutBy === null) roles.shutGate('asking');
 }
 
 /**

@@ -1,9 +1,11 @@
 /** Tests whose word lets a read-only main take writes again, if there is no arbiter (docs/safety.md#terms). */
 import type { Operation } from '@proxpanel/contracts/operations';
 import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { say } from '@proxpanel/failover/say';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import { handleTerm } from '../peers/meet-term.ts';
+import { gateCodesOfTick } from '../state/gate.ts';
 import { aServerInMemory, type Member } from '../testing/server-in-memory.ts';
 import { aServerWithRows } from '../testing/rows-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -160,4 +162,35 @@ test.each([
   const confirmed = resumeRun(false).steps.confirm_main?.(main.context, {} as Operation, main.clock.timeout(10_000));
   if (mayGoOn) await expect(confirmed).resolves.toBeDefined();
   else await expect(confirmed).rejects.toMatchObject({ code: 'BLOCKED' });
+});
+
+/** Resumes a main whose PostgreSQL has crashed while its panel ran. `promote` says what pg_promote does. */
+async function resumeAfterCrash(promote: (main: Awaited<ReturnType<typeof aServerWithRows>>) => unknown) {
+  const main = await aServerWithRows({}, { promote: () => promote(main) });
+  Object.assign(main.members.get(2)?.answers ?? {}, { confirmMain: yes });
+  main.outside.seeDatabase('recovery');
+  expect(main.context.roles.view().gateShutBy).toBeNull();
+  await resumeMain(main.context, byItself);
+  await main.clock.runFor(10_000);
+  return main;
+}
+
+test('safety.md#promotion: after a crash of PostgreSQL alone, the panel takes no write until the promotion is recorded', async () => {
+  const allowedMeanwhile: boolean[] = [];
+  await using main = await resumeAfterCrash(({ context, outside }) => {
+    // PostgreSQL has left recovery, and the panel has seen that. But standby.signal is not back on the disk yet.
+    outside.database = { ...outside.database, timeline: 2 };
+    outside.seeDatabase('writable');
+    allowedMeanwhile.push(context.roles.view().writesAllowed);
+    return { timeline: 2, forkLsn: '0/3000000' };
+  });
+  expect(allowedMeanwhile).toEqual([false]);
+  expect(main.tables.promotions).toMatchObject([{ timeline: 2 }]);
+  expect(main.context.roles.view().writesAllowed).toBe(true);
+});
+
+test("safety.md#promotion: if that promotion is given up, the panel's loop may open the gate later", async () => {
+  await using main = await resumeAfterCrash(() => Promise.reject(new StepObsolete(say('It was given up.'))));
+  expect([...main.operations.values()]).toMatchObject([{ state: 'failed' }]);
+  expect(gateCodesOfTick).toContain(main.context.roles.view().gateShutBy);
 });
