@@ -8,6 +8,7 @@ import { sqlCommand } from '@proxpanel/contracts/host-commands';
 import { requireWritableMain } from './answer-preflight.ts';
 import { withDisbandedCluster } from '../state/begin-and-end.ts';
 import type { MembershipContext } from './context.ts';
+import { gateCodesOfTick } from '../state/gate.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { releaseLease } from '../lease/hold-lease.ts';
 
@@ -46,6 +47,8 @@ export async function disbandCluster(context: MembershipContext, actor: string):
     // Call this only after node.json says that the cluster is inactive. Before that, the panel's loops would restore
     // everything that this call removes.
     await endMainProtection(context);
+    // The panel's loop decides nothing for a standalone server. So it would never open a gate that it has shut.
+    context.roles.openGate(...gateCodesOfTick);
     // From now on, these times say which of the former members has gone (`lockEndedCopies`).
     context.memory.idleSlots.clear();
     const { slots } = await context.replication.positions();
