@@ -64,7 +64,11 @@ interface Interruption {
 /** Promotes the server, kills its panel during the phase, and starts the panel again. Returns how the operation ended. */
 async function interrupt({ server, phase, holdUp, readyToDie, meanwhile }: Interruption): Promise<Operation> {
   const panel = await server.panel().signIn();
-  await waitForStatus(panel, 'a promotion to be possible', ({ promote: offer }) => offer.allowed);
+  await waitForStatus(
+    panel,
+    'a promotion to be possible',
+    ({ promote: offer }) => offer.allowed && offer.mode === 'emergency',
+  );
   using paused = await holdUp();
   const reply = await askToPromote(panel, { confirm: `the ${server.name}` });
   expect(reply.status, JSON.stringify(reply.body)).toBe(202);

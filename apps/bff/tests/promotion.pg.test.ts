@@ -149,7 +149,8 @@ test('after main is lost, one click makes the secondary main, readers or not, an
   await waitForStatus(
     panel,
     'the page to offer Promote without asking for a name',
-    ({ promote: offer }) => offer.allowed && offer.confirm_name === null,
+    // Until the panel notices that main is lost, it offers a planned change, also without a name.
+    ({ promote: offer }) => offer.allowed && offer.mode === 'emergency' && offer.confirm_name === null,
   );
 
   const startedMs = performance.now();
