@@ -47,7 +47,8 @@ export async function promoteAndSave(context: PromotionContext): Promise<Promoti
  * writes anyway. The code is the same as after a restart of the panel, so the panel's loop opens the gate if the promotion fails.
  */
 function shutGateOfMain({ roles }: PromotionContext, membership: Membership): void {
-  if (configuredRole(membership) === 'main' && roles.view().gateShutBy === null) roles.shutGate('asking');
+  if (configuredRole(membership) !== 'main' || roles.view().gateShutBy !== null) return;
+  roles.shutGate('asking', say('Writes stay shut until it is certain that this server is still main.'));
 }
 
 /**
