@@ -1,7 +1,7 @@
 /** Tells the story of a seed that breaks a promise, with as few faults as possible. */
 import { leaveOut } from './leave-out.ts';
+import { replayCommand, type Options } from './read-options.ts';
 import { makeSchedule } from './schedule/make-schedule.ts';
-import type { PlotName } from './schedule/plots.ts';
 import { simulate } from './simulate.ts';
 import { createTranscript, sayConfig } from './write-transcript.ts';
 
@@ -9,7 +9,7 @@ import { createTranscript, sayConfig } from './write-transcript.ts';
  * Leaves out every fault without which a promise is still broken. This may be another promise: each shorter story is worth to be
  * read. Returns a transcript for people.
  */
-export async function tellBroken(seed: number, plot: PlotName | null): Promise<string> {
+export async function tellBroken(seed: number, { slip, plot }: Options): Promise<string> {
   const { config, faults } = makeSchedule(seed, plot);
   const isBroken = async (only: readonly number[]): Promise<boolean> =>
     (await simulate(seed, { plot, only })).violation !== null;
@@ -21,7 +21,7 @@ export async function tellBroken(seed: number, plot: PlotName | null): Promise<s
     sayConfig(config),
     ...lines,
     `BROKEN: ${violation ?? 'nothing'}`,
-    `Repeat it: pnpm sim --replay ${String(seed)} --faults ${only.join(',')}`,
+    `Repeat it: ${replayCommand(seed, only, { slip, plot })}`,
     '',
   ].join('\n');
 }

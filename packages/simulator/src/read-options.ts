@@ -1,0 +1,86 @@
+/** Reads the arguments of `pnpm sim`. */
+import { availableParallelism } from 'node:os';
+import { parseArgs } from 'node:util';
+import { PLOTS, type PlotName } from './schedule/plots.ts';
+import { SLIPS } from './slips.ts';
+
+export const USAGE = `pnpm sim --seeds 1000 [--from 1] [--cores 2] [--slip NAME] [--plot NAME]
+pnpm sim --replay SEED [--slip NAME] [--plot NAME]
+         --faults 0,2             only these faults of the schedule happen
+         --inspect                waits for a debugger, and stops before the story begins
+pnpm sim --scenarios              writes the transcripts again; read the difference before you commit it
+pnpm sim --slips [--seeds 400]    whether each slip is noticed, and after how many schedules
+pnpm sim --reach [--seeds 400]    which share of packages/cluster the schedules run
+slips: ${Object.keys(SLIPS).join(', ')}
+plots: ${Object.keys(PLOTS).join(', ')}`;
+
+const OPTIONS = {
+  seeds: { type: 'string', default: '200' },
+  from: { type: 'string', default: '1' },
+  cores: { type: 'string', default: String(availableParallelism()) },
+  replay: { type: 'string' },
+  faults: { type: 'string' },
+  inspect: { type: 'boolean', default: false },
+  slip: { type: 'string' },
+  plot: { type: 'string' },
+  slips: { type: 'boolean', default: false },
+  scenarios: { type: 'boolean', default: false },
+  reach: { type: 'boolean', default: false },
+  help: { type: 'boolean', default: false },
+} as const;
+
+export type Options = ReturnType<typeof readOptions>;
+
+/**
+ * Returns the checked options. Without `--plot`, a slip brings its own plot.
+ *
+ * @throws Error with one sentence, if an argument is wrong. A replay of another story would report "nothing broken".
+ */
+export function readOptions(args: readonly string[]) {
+  const { values } = parseArgs({ args, options: OPTIONS });
+  const { replay, faults, slip = null } = values;
+  if (replay === undefined && (faults !== undefined || values.inspect)) {
+    throw new Error('--faults and --inspect need --replay.');
+  }
+  if (slip !== null && !Object.hasOwn(SLIPS, slip)) throw new Error(`There is no slip "${slip}".`);
+  const plot = values.plot ?? SLIPS[slip ?? '']?.plot ?? null;
+  if (plot !== null && !isPlot(plot)) throw new Error(`There is no plot "${plot}".`);
+  return {
+    ...values,
+    seeds: readCount('--seeds', values.seeds),
+    from: readCount('--from', values.from),
+    cores: readCount('--cores', values.cores),
+    replay: replay === undefined ? null : readCount('--replay', replay),
+    faults: faults === undefined ? null : readFaults(faults),
+    slip,
+    plot,
+  };
+}
+
+function isPlot(name: string): name is PlotName {
+  return Object.hasOwn(PLOTS, name);
+}
+
+function readCount(option: string, text: string): number {
+  if (!/^[1-9]\d*$/.test(text)) throw new Error(`${option} needs a whole number above 0, not "${text}".`);
+  return Number(text);
+}
+
+function readFaults(text: string): number[] {
+  if (text === 'none') return [];
+  if (!/^\d+(,\d+)*$/.test(text)) throw new Error(`--faults needs numbers such as 0,2, or none, not "${text}".`);
+  return text.split(',').map(Number);
+}
+
+/** Returns the command that repeats a story. The seed alone is not enough: a slip and a plot change the story too. */
+export function replayCommand(
+  seed: number,
+  faults: readonly number[],
+  { slip, plot }: Pick<Options, 'slip' | 'plot'>,
+): string {
+  return [
+    `pnpm sim --replay ${String(seed)} --faults ${faults.length === 0 ? 'none' : faults.join(',')}`,
+    ...(slip === null ? [] : [`--slip ${slip}`]),
+    ...(plot === null ? [] : [`--plot ${plot}`]),
+  ].join(' ');
+}
