@@ -152,9 +152,9 @@ async function countChoice(world: World, choice: Promise<unknown>): Promise<void
 function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void {
   // An arbiter without data is no help either: main of a new cluster has no lease and no guard yet.
   // A main that has removed its last secondary has no lease either. An older state of the arbiter does not change that.
-  const isEmpty = arbiter?.view.term === null || servers.some((other) => isAloneAfterRemoval(other, chosen));
-  chosen.isChosenUnchecked ||= arbiter?.isUp === false || isEmpty;
-  chosen.isChosenBesideArbiter = arbiter?.isUp === true && !isEmpty;
+  const isArbiterNoHelp = arbiter?.view.term === null || servers.some((other) => isAloneAfterRemoval(other, chosen));
+  chosen.isChosenUnchecked ||= arbiter?.isUp === false || isArbiterNoHelp;
+  chosen.isChosenBesideArbiter = arbiter?.isUp === true && !isArbiterNoHelp;
   if (chosen.isChosenBesideArbiter) return;
   for (const other of servers) {
     if (arbiter?.isUp === true && other.guard.isAlive()) continue;
