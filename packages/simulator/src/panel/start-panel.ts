@@ -23,6 +23,7 @@ import { usualCommands } from '@proxpanel/contracts/host-commands';
 import type { Operation } from '@proxpanel/contracts/operations';
 import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
+import { checkRecord } from '../check-record.ts';
 import { noteNewSecrets } from '../excuse-unheard.ts';
 import { localCallMs, type Panel, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
@@ -95,6 +96,7 @@ export function createPanel(world: World, server: Server): { panel: Panel; datab
     ending: new AbortController().signal,
   };
   nodeFile.onChange(() => checkDivergence(world, server));
+  nodeFile.onChange(() => checkRecord(world, server, nodeFile.get()));
   noteNewSecrets(world, server, nodeFile);
   context.roles.onChange(({ writesAllowed }) => {
     if (writesAllowed && database.view().state === 'writable' && server.postgres.state === 'writable')
