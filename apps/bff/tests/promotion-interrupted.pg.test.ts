@@ -16,6 +16,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import {
   askToPromote,
+  beginPromotion,
   eventTypesOf,
   promote,
   readHistory,
@@ -42,8 +43,8 @@ beforeAll(async () => {
   for (const server of candidates) {
     await waitFor(() => subscribersOf(server), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
   }
-  // Each candidate's panel starts only in its own test. If it ran earlier, it would follow the main of the test before, and
-  // would rightly have diverged from the next main.
+  // Each candidate's panel starts only in its own test. Each test kills the main before it: beside a living main, the
+  // page offers no emergency.
   await Promise.all(candidates.slice(1).map((server) => server.bff.stop()));
   await main.kill();
 }, 300_000);
@@ -70,8 +71,7 @@ async function interrupt({ server, phase, holdUp, readyToDie, meanwhile }: Inter
     ({ promote: offer }) => offer.allowed && offer.mode === 'emergency',
   );
   using paused = await holdUp();
-  const reply = await askToPromote(panel, { confirm: `the ${server.name}` });
-  expect(reply.status, JSON.stringify(reply.body)).toBe(202);
+  const operationId = await beginPromotion(panel);
   const isThere = (operation: Operation | null) =>
     operation?.phases.some(({ name, state }) => name === phase && state === 'running') === true;
   await waitFor(() => readOperationFile(server), {
@@ -87,7 +87,7 @@ async function interrupt({ server, phase, holdUp, readyToDie, meanwhile }: Inter
   await meanwhile?.();
   await server.bff.start();
   await server.bff.waitUntilReady();
-  return await waitForEnd(panel, reply.body.operation_id);
+  return await waitForEnd(panel, operationId);
 }
 
 /** Expects all that must be true after a completed promotion of the server. */
@@ -145,9 +145,25 @@ test('killed before the database was promoted: it says so, is read-only as befor
   await expectOneMain(server, term);
 });
 
-test('killed while PostgreSQL leaves recovery: started again it finds out, and ends what was begun', async () => {
-  const [, server] = candidates as [TestServer, TestServer];
+test('safety.md#promotion: a late emergency for the dead main does not shut the server that has replaced it', async () => {
+  const [newMain, server] = candidates as [TestServer, TestServer];
   await server.bff.start();
+  await waitFor(() => subscribersOf(server), {
+    describe: 'the server to follow the new main',
+    until: (names) => names.includes('on-the-first'),
+  });
+  const late = { confirm: 'the second', replaces_node_id: readNodeFile(main).membership?.node_id };
+  const reply = await askToPromote(await server.panel().signIn(), late);
+  expect(reply.body).toMatchObject({
+    code: 'BLOCKED',
+    error: expect.stringMatching(/^Another server has become main/),
+  });
+  await addSubscriber(await newMain.panel().signIn(), 'after-the-refusal');
+});
+
+test('killed while PostgreSQL leaves recovery: started again it finds out, and ends what was begun', async () => {
+  const [oldMain, server] = candidates as [TestServer, TestServer];
+  await oldMain.kill();
   const operation = await interrupt({
     server,
     phase: 'promote_database',
@@ -164,7 +180,8 @@ test('killed while PostgreSQL leaves recovery: started again it finds out, and e
 });
 
 test('killed after the record was written: started again it ends what is left, and writes nothing twice', async () => {
-  const [, , server] = candidates as [TestServer, TestServer, TestServer];
+  const [, oldMain, server] = candidates as [TestServer, TestServer, TestServer];
+  await oldMain.kill();
   await server.bff.start();
   const operation = await interrupt({
     server,

@@ -50,8 +50,10 @@ function modeOf({ server, promote }: ClusterStatus, options: PromoteOptions): Pr
 
 function bodyOf({ promote }: ClusterStatus, mode: PromoteBody['mode'], options: PromoteOptions): PromoteBody {
   const { confirm, reason } = options;
-  const withoutArbiter = mode === 'emergency' && options.withoutArbiter === true;
-  return { mode, node_id: promote.node_id ?? undefined, confirm, reason, without_arbiter: withoutArbiter || undefined };
+  const body = { mode, node_id: promote.node_id ?? undefined, confirm, reason };
+  if (mode === 'switchover') return body;
+  // The admin may answer our question minutes later, when another server has become main.
+  return { ...body, replaces_node_id: promote.replaces_node_id, without_arbiter: options.withoutArbiter };
 }
 
 async function beginSwitchover(

@@ -133,6 +133,11 @@ export const promoteBodySchema = z
      * not to be promoted still runs (docs/safety.md#arbiter-away).
      */
     without_arbiter: z.boolean().optional(),
+    /**
+     * Only for an emergency: the main that the admin wants to replace, as the status named it. The server refuses if another one
+     * is main by now. Missing: the main that the server knows when the request arrives.
+     */
+    replaces_node_id: nodeIdSchema.optional(),
   })
   .strict();
 export type PromoteBody = z.infer<typeof promoteBodySchema>;

@@ -75,6 +75,8 @@ export const promoteAvailabilitySchema = availabilitySchema.extend({
    * known.
    */
   instead_node_id: nodeIdSchema.optional(),
+  /** On a secondary: the main that it would replace. A request for an emergency sends this back. */
+  replaces_node_id: nodeIdSchema.optional(),
   mode: z.enum(['switchover', 'emergency']),
   reasons: z.array(obstacleSchema),
   warnings: z.array(obstacleSchema),

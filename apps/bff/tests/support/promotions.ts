@@ -18,12 +18,17 @@ export function askToPromote(panel: PanelClient, body: object = {}): Promise<Pan
   return panel.post<Accepted>('/api/cluster/promote', { mode: 'emergency', ...body });
 }
 
-/**
- * Promotes the server, types the name that the panel asks for, and waits until the operation has ended, with or without
- * success. Which name it is can change at any moment: a busy machine may need longer than the probe waits to tell that main's
- * ports are closed, and then main may only be cut off.
- */
+/** Promotes the server, and waits until the operation has ended, with or without success. */
 export async function promote(panel: PanelClient, body: object = {}): Promise<Operation> {
+  return waitForEnd(panel, await beginPromotion(panel, body));
+}
+
+/**
+ * Asks for the promotion, types the name that the panel asks for, and returns the id of the operation. Which name it is can
+ * change at any moment: a busy machine may need longer than the probe waits to tell that main's ports are closed, and then main
+ * may only be cut off.
+ */
+export async function beginPromotion(panel: PanelClient, body: object = {}): Promise<string> {
   const ask = async () => {
     const reply = await askToPromote(panel, body);
     const asksFor = nameAskedFor(reply);
@@ -34,7 +39,7 @@ export async function promote(panel: PanelClient, body: object = {}): Promise<Op
     until: (answer) => nameAskedFor(answer) === null,
   });
   if (reply.status !== 202) throw new Error(`promote: ${String(reply.status)} ${JSON.stringify(reply.body)}`);
-  return waitForEnd(panel, reply.body.operation_id);
+  return reply.body.operation_id;
 }
 
 /** Returns the name in the refusal `Type the name of …, "DC1", to confirm …`; null for any other reply. */

@@ -20,6 +20,7 @@ import { readArbiter } from '../lease/read-arbiter.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { probeMainPort, probePeers } from '../peers/probe-peers.ts';
 import { promotionSteps } from './promotion-steps.ts';
+import { hasMainChanged, mainChanged } from './replaced-main.ts';
 
 export const AUTOMATIC_ACTOR = 'automatic failover';
 
@@ -79,6 +80,8 @@ export async function promoteSecondary(
   requireNoOperation(context);
   await lookAfresh(context);
   if (body.without_arbiter === true && context.arbiter.configured) await requireArbiterAway(context);
+  const replacedNodeId = body.replaces_node_id ?? membership.main_node_id;
+  if (hasMainChanged(requireMembership(context.nodeFile.get()), replacedNodeId)) throw mainChanged();
   refuse(context, body);
   const input = {
     kind: 'emergency_promotion',
@@ -87,7 +90,7 @@ export async function promoteSecondary(
     phases: stepNames('emergency_promotion'),
     withoutArbiter: body.without_arbiter === true,
     replaces: describeReplacedMain(context),
-    between: [membership.main_node_id, membership.node_id],
+    between: [replacedNodeId, membership.node_id],
   } as const;
   const begin = async (): Promise<Operation> => {
     const operation = await beginOperation(context, input);

@@ -2,6 +2,7 @@
  * First step of an emergency promotion. Makes the old main read-only, or makes sure that it is silent, before a second main
  * can exist.
  */
+import type { Operation } from '@proxpanel/contracts/operations';
 import type { Peer } from '@proxpanel/contracts/peer';
 import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/failover/say';
@@ -28,12 +29,15 @@ const WAL_MARGIN_MS = 1_000;
  * Makes the present main read-only if it still answers. Writes the new term to disk before it tells main.
  *
  * @throws Fault BLOCKED if main cannot end its writes, or if main's panel is silent while its WAL still arrives. Main may
- * then still take writes, so no server is promoted (docs/safety.md#two-servers-alone).
+ * then still take writes, so no server is promoted (docs/safety.md#two-servers-alone). Also if another server has become main.
  */
-export async function fenceMain(context: PromotionContext): Promise<StepResult> {
+export async function fenceMain(
+  context: PromotionContext,
+  operation: Pick<Operation, 'from_node_id'>,
+): Promise<StepResult> {
   const membership = requireMembership(context.nodeFile.get());
   const main = mainPeer(membership);
-  const term = await claimTerm(context);
+  const term = await claimTerm(context, operation);
   if (main === null || main.node_id === membership.node_id)
     return { detail: say('There is no other main.'), skipped: true };
   const self = ownPeer(context.nodeFile.get(), membership, context.own, 'main');

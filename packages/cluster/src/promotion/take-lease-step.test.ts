@@ -30,13 +30,15 @@ test.each([
     await server.restart('panel');
     clock.pass(9_000);
     calls.length = 0;
-    await expect(takeLeaseStep(server.context, way as Operation, noLimit)).rejects.toMatchObject({
+    await expect(
+      takeLeaseStep(server.context, { ...way, from_node_id: 1 } as Operation, noLimit),
+    ).rejects.toMatchObject({
       ...{ code: 'BLOCKED', message: 'This server promised main not to be promoted for another 1 s.' },
     });
     expect(calls).toEqual([]);
     expect(server.context.nodeFile.get().membership).toMatchObject({ term: 1, lease: null, arbiter_override: null });
     clock.pass(1_000);
-    const taken = takeLeaseStep(server.context, way as Operation, noLimit);
+    const taken = takeLeaseStep(server.context, { ...way, from_node_id: 1 } as Operation, noLimit);
     // Without the arbiter, this server asks it once more, and then hears that it answers.
     await (way.without_arbiter ? expect(taken).rejects.toThrow('The arbiter answers') : taken);
     expect(server.context.nodeFile.get().membership?.term).toBe(2);
@@ -45,7 +47,7 @@ test.each([
 
 test('safety.md#terms: a promotion that goes on after a restart of the panel takes no second term', async () => {
   await using server = await aServerInMemory({ node_id: 2, main_node_id: 2, term: 5 });
-  expect(await claimTerm(server.context)).toBe(5);
+  expect(await claimTerm(server.context, { from_node_id: 3 })).toBe(5);
 });
 
 /** Creates node 2. Main, node 1, has the lease at the arbiter, and this panel knows it. `deadlines` are those of the guard. */
@@ -59,8 +61,8 @@ async function aCandidate(changes: Partial<Membership> = {}, takeLease?: () => P
   return Object.assign(server, { deadlines });
 }
 
-const byAdmin = { kind: 'emergency_promotion', without_arbiter: false } as Operation;
-const planned = { kind: 'switchover', without_arbiter: false } as Operation;
+const byAdmin = { kind: 'emergency_promotion', without_arbiter: false, from_node_id: 1 } as Operation;
+const planned = { kind: 'switchover', without_arbiter: false, from_node_id: 1 } as Operation;
 
 test('safety.md#lease: an admin’s promotion gets the lease of a dead main as soon as it has ended', async () => {
   await using server = await aCandidate();
@@ -147,7 +149,7 @@ test('safety.md#terms: an admin’s promotion does not wait for the lease of a s
   await using server = await aServerInMemory({ node_id: 2, term: 2 });
   const { context, outside, clock } = server;
   outside.arbiter = arbiterWith({});
-  const operation = { kind: 'emergency_promotion', without_arbiter: false } as Operation;
+  const operation = { kind: 'emergency_promotion', without_arbiter: false, from_node_id: 1 } as Operation;
   const end = takeLeaseStep(context, operation, noLimit).catch((error: unknown) => error);
   await clock.runFor(15_000);
   await changeMembership(context, (now) => withMetTerm(now, { term: 3, mainNodeId: 3 }));

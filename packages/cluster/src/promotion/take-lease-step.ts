@@ -19,6 +19,7 @@ import type { LeaseContext } from '../lease/context.ts';
 import { changeMembership, withArbiterOverridden } from '../state/change-membership.ts';
 import { withNextTermClaimed } from '../state/who-may-write.ts';
 import { hasNewerMain } from './promote-database.ts';
+import { hasMainChanged, mainChanged } from './replaced-main.ts';
 import type { PeersContext } from '../peers/context.ts';
 
 const POLL_MS = 200;
@@ -31,7 +32,7 @@ export const takeLeaseStep: RunStep<PromotionContext> = async (context, operatio
   refuseWhilePromised(context);
   if (!context.arbiter.configured) return withoutArbiter(context, operation);
   if (operation.without_arbiter) {
-    await claimTerm(context);
+    await claimTerm(context, operation);
     await overrideArbiter(context);
     return { detail: say('An admin promotes without the arbiter.'), skipped: true };
   }
@@ -50,7 +51,7 @@ export const takeLeaseStep: RunStep<PromotionContext> = async (context, operatio
 async function withoutArbiter(context: PromotionContext, operation: Operation): Promise<StepResult> {
   // An admin's promotion has already taken its term, in the step `fence_main`.
   if (operation.kind === 'emergency_promotion') return { detail: say('There is no arbiter.'), skipped: true };
-  return { detail: say('There is no arbiter; term {term} is claimed.', { term: await claimTerm(context) }) };
+  return { detail: say('There is no arbiter; term {term} is claimed.', { term: await claimTerm(context, operation) }) };
 }
 
 function refuseWhilePromised(context: PromotionContext): void {
@@ -112,12 +113,7 @@ async function takeUntilFree(
   for (;;) {
     // The arbiter may lose its data while this server waits.
     while (forgottenLeaseMs(context) > 0) await waitBeforeRetry(context, forgottenLeaseMs(context));
-    if (hasNewerMain(requireMembership(context.nodeFile.get()), claimed)) {
-      throw new Fault(
-        'BLOCKED',
-        say('Another server has become main in the meantime, so the promotion was not continued.'),
-      );
-    }
+    if (hasNewerMain(requireMembership(context.nodeFile.get()), claimed)) throw mainChanged();
     const askedMs = bootMs(context);
     try {
       return await takeLease(context, from);
@@ -174,10 +170,14 @@ async function answers(context: LeaseContext, clusterId: string): Promise<boolea
  *
  * Used without an arbiter, and in every emergency promotion before it shuts main. In all other cases, the term comes with
  * the lease (docs/safety.md#terms).
+ *
+ * @throws Fault BLOCKED if another server has become main since the operation began.
  */
-export async function claimTerm(context: PeersContext): Promise<number> {
-  await changeMembership(context, (now) =>
-    now.main_node_id === now.node_id ? now : withNextTermClaimed(withGrant(context, now)),
-  );
+export async function claimTerm(context: PeersContext, operation: Pick<Operation, 'from_node_id'>): Promise<number> {
+  await changeMembership(context, (now) => {
+    // Check inside the change: the news of another main may be on its way to the disk.
+    if (hasMainChanged(now, operation.from_node_id)) throw mainChanged();
+    return now.main_node_id === now.node_id ? now : withNextTermClaimed(withGrant(context, now));
+  });
   return requireMembership(context.nodeFile.get()).term;
 }

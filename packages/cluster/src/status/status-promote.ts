@@ -28,9 +28,11 @@ export function readPromote(context: StatusContext): Promote {
   switch (configuredRole(membership)) {
     case 'main':
       return promoteOther(context);
-    case 'secondary':
-      if (membership !== null && mainDoesItsPart(context, membership)) return promoteSelfPlanned(context, membership);
-      return promoteSelf(context);
+    case 'secondary': {
+      const isPlanned = membership !== null && mainDoesItsPart(context, membership);
+      const offer = isPlanned ? promoteSelfPlanned(context, membership) : promoteSelf(context);
+      return { ...offer, replaces_node_id: membership?.main_node_id };
+    }
     case 'standalone':
       return {
         ...{ allowed: false, node_id: null, mode: 'emergency', confirm_name: null, loss_forecast: null, warnings: [] },

@@ -22,7 +22,7 @@ function recordOf(plan: 'switchover_main' | 'switchover_candidate', ...states: s
     const times = { started_at: BEGAN, finished_at: state === 'completed' ? ENDED : null };
     return { name, state, detail: null, ...times };
   });
-  const about = { id, kind: 'switchover', actor: 'rania', reason: null, started_at: BEGAN };
+  const about = { id, kind: 'switchover', actor: 'rania', reason: null, started_at: BEGAN, from_node_id: 1 };
   return { ...about, state: 'running', granted: false, phases } as Operation;
 }
 

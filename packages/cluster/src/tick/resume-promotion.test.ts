@@ -17,10 +17,17 @@ interface Given {
   /** The step that was running. */
   readonly step?: string;
   readonly changes?: Partial<Membership>;
+  /** The main that the operation names. null: an older panel began it. */
+  readonly replaces?: number | null;
 }
 
 /** Creates node 2, which has claimed term 2 before the restart of its panel. The other servers are away. */
-async function aCandidate({ kind = 'emergency_promotion', step = 'promote_database', changes = {} }: Given = {}) {
+async function aCandidate({
+  kind = 'emergency_promotion',
+  step = 'promote_database',
+  changes = {},
+  replaces = 1,
+}: Given = {}) {
   const server = await aServerWithRows({ node_id: 2, term: 2, ...changes });
   const { steps } = PLANS[kind];
   const reached = steps.findIndex(({ name }) => name === step);
@@ -30,7 +37,7 @@ async function aCandidate({ kind = 'emergency_promotion', step = 'promote_databa
   });
   const operation = { id: randomUUID(), kind, state: 'running', actor: 'admin', reason: null, started_at: AT, phases };
   const { context, operations, clock } = server;
-  operations.set(operation.id, operation as unknown as Operation);
+  operations.set(operation.id, { ...operation, from_node_id: replaces } as unknown as Operation);
   const resume = async (): Promise<Operation | undefined> => {
     await resumeOperations(context, [...operations.values()]);
     await clock.runFor(60_000);
@@ -69,12 +76,18 @@ test.each<[string, Partial<PeerStatusReply>, boolean, string]>([
   ['is main, and takes no writes', { database_state: 'recovery' }, true, 'completed'],
   ['takes writes, and is not main', { role: 'secondary', main_node_id: 1 }, true, 'completed'],
 ])('safety.md#terms: a promotion after a restart, if one of the others %s', async (_, said, answers, state) => {
-  await using server = await aCandidate();
+  await using server = await aCandidate({ replaces: null });
   const { context, outside, members } = server;
   const reply = { ...outside.status, node_id: 3, main_node_id: 3, term: 2, ...said };
   context.memory.probes.set(3, { lastGoodAtMs: 1, lastFailedAtMs: null, lastFailure: null, reply });
   if (answers) Object.assign(members.get(3)?.answers ?? {}, { peerStatus: () => reply });
   expect(await server.resume()).toMatchObject({ state });
+});
+
+test('safety.md#promotion: after a restart, it replaces no other main than it was meant for, even a silent one', async () => {
+  await using server = await aCandidate({ changes: { main_node_id: 3 } });
+  expect(await server.resume()).toMatchObject({ state: 'failed' });
+  expect(server.calls).not.toContain('replication.promote');
 });
 
 test('an operation that has ended since the start of the panel is left as it is', async () => {

@@ -53,6 +53,7 @@ export function bodyOf(facts: PromoteFacts, { name, reason, withoutArbiter }: Ty
   return {
     mode: facts.mode,
     ...(facts.node_id === null ? {} : { node_id: facts.node_id }),
+    ...(facts.mode === 'emergency' ? { replaces_node_id: facts.replaces_node_id } : {}),
     ...(facts.confirm_name === null ? {} : { confirm: name.trim() }),
     ...(reason.trim() === '' ? {} : { reason: reason.trim() }),
     ...(withoutArbiter ? { without_arbiter: true } : {}),
