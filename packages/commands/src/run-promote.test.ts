@@ -19,3 +19,13 @@ test('safety.md#promotion: an emergency names the main that the admin saw, and a
   await expect(runPromote(panel, terminal, { yes: true })).rejects.toBe(refusal);
   expect(requests).toEqual([{ body: { mode: 'emergency', node_id: 2, replaces_node_id: 1 } }]);
 });
+
+test('--emergency beside a living main names that main before it asks', async () => {
+  const status = wellSecondary({ promote: { ...wellSecondary().promote, mode: 'switchover', replaces_node_id: 1 } });
+  const panel = { runs: true, api: { call: () => Promise.resolve(status) } } as unknown as OpenPanel;
+  const lines: string[] = [];
+  const say = (line: string) => void lines.push(line);
+  const terminal: Terminal = { interactive: true, say, print: say, ask: () => Promise.resolve('no') };
+  await expect(runPromote(panel, terminal, { emergency: true })).rejects.toThrow('Nothing was done.');
+  expect(lines.at(-1)).toMatch(/^Warning: "DC1" is main and takes writes/);
+});

@@ -75,7 +75,7 @@ async function beginSwitchover(
 async function beginEmergency(
   panel: OpenPanel,
   terminal: Terminal,
-  { promote, server, arbiter }: ClusterStatus,
+  { promote, server, arbiter, nodes }: ClusterStatus,
   options: PromoteOptions,
 ): Promise<void> {
   if (options.withoutArbiter !== true && promote.reasons.some(({ code }) => code === 'arbiter_away')) {
@@ -84,6 +84,14 @@ async function beginEmergency(
   terminal.say(
     `Emergency promotion: "${server.display_name ?? ''}" becomes main, and the old main is shut where it answers.`,
   );
+  // The status then describes a planned change, so it has no warning of this.
+  if (promote.mode === 'switchover') {
+    const main = nodes.find((node) => node.id === promote.replaces_node_id);
+    const who = main === undefined ? 'Another server' : `"${main.display_name}"`;
+    terminal.say(
+      `Warning: ${who} is main and takes writes. An emergency shuts it, and may lose some of them. Use --switchover to lose nothing.`,
+    );
+  }
   if (promote.loss_forecast !== null) terminal.say(promote.loss_forecast.sentence);
   for (const { sentence } of promote.warnings) terminal.say(`Warning: ${sentence}`);
   if (!panel.runs && arbiter !== null) {
