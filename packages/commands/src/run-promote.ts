@@ -84,7 +84,7 @@ async function beginEmergency(
   terminal.say(
     `Emergency promotion: "${server.display_name ?? ''}" becomes main, and the old main is shut where it answers.`,
   );
-  // The status then describes a planned change, so it has no warning of this.
+  // While main takes writes, the status offers a planned change. That offer has no warnings for an emergency.
   if (promote.mode === 'switchover') {
     const main = nodes.find((node) => node.id === promote.replaces_node_id);
     const who = main === undefined ? 'Another server' : `"${main.display_name}"`;

@@ -29,7 +29,8 @@ const WAL_MARGIN_MS = 1_000;
  * Makes the present main read-only if it still answers. Writes the new term to disk before it tells main.
  *
  * @throws Fault BLOCKED if main cannot end its writes, or if main's panel is silent while its WAL still arrives. Main may
- * then still take writes, so no server is promoted (docs/safety.md#two-servers-alone). Also if another server has become main.
+ * then still take writes, so no server is promoted (docs/safety.md#two-servers-alone).
+ * @throws Fault BLOCKED if another server has become main since the operation began.
  */
 export async function fenceMain(
   context: PromotionContext,

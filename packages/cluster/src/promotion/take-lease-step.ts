@@ -175,7 +175,7 @@ async function answers(context: LeaseContext, clusterId: string): Promise<boolea
  */
 export async function claimTerm(context: PeersContext, operation: Pick<Operation, 'from_node_id'>): Promise<number> {
   await changeMembership(context, (now) => {
-    // Check inside the change: the news of another main may be on its way to the disk.
+    // Check inside the change: an earlier change that names another main may not be written yet.
     if (hasMainChanged(now, operation.from_node_id)) throw mainChanged();
     return now.main_node_id === now.node_id ? now : withNextTermClaimed(withGrant(context, now));
   });

@@ -69,14 +69,22 @@ test('safety.md#terms: a fence from the very moment of its beginning ends a prom
   expect(await server.resume()).toMatchObject({ state: 'failed' });
 });
 
-test.each<[string, Partial<PeerStatusReply>, boolean, string]>([
+test.each<[string, Partial<PeerStatusReply>, boolean, string, Given?]>([
   ['is main of this term', {}, true, 'failed'],
   ['was main of this term, and is silent now', {}, false, 'completed'],
   ['is main of an older term', { term: 1 }, true, 'completed'],
-  ['is main, and takes no writes', { database_state: 'recovery' }, true, 'completed'],
+  ['is main, and takes no writes', { database_state: 'recovery' }, true, 'failed'],
+  [
+    'is a read-only main, and the operation names no main',
+    { database_state: 'recovery' },
+    true,
+    'completed',
+    { replaces: null },
+  ],
+  ['is main of this term, and the operation names no main', {}, true, 'failed', { replaces: null }],
   ['takes writes, and is not main', { role: 'secondary', main_node_id: 1 }, true, 'completed'],
-])('safety.md#terms: a promotion after a restart, if one of the others %s', async (_, said, answers, state) => {
-  await using server = await aCandidate({ replaces: null });
+])('safety.md#terms: a promotion after a restart, if one of the others %s', async (_, said, answers, state, given) => {
+  await using server = await aCandidate(given);
   const { context, outside, members } = server;
   const reply = { ...outside.status, node_id: 3, main_node_id: 3, term: 2, ...said };
   context.memory.probes.set(3, { lastGoodAtMs: 1, lastFailedAtMs: null, lastFailure: null, reply });
