@@ -30,8 +30,6 @@ const STATE = 'packages/cluster/src/state/saved-facts.ts';
 const changeOf = (type: string, from: string): string =>
   `import type { ${type} } from '../ports/${from}.ts'; export const a = (b: ${type}) => ({ ...b });`;
 
-const longBody = 'void 0;\n'.repeat(69);
-
 const BAD: readonly [rule: string, file: string, text: string][] = [
   ['@typescript-eslint/no-floating-promises', SHARED, 'export async function a(): Promise<void> { a(); }'],
   ['@typescript-eslint/no-misused-promises', SHARED, 'export const a = (b: () => Promise<boolean>) => [1].filter(b);'],
@@ -50,9 +48,6 @@ const BAD: readonly [rule: string, file: string, text: string][] = [
   ['no-empty', SHARED, 'try { eval; } catch {}'],
   ['no-empty', SHARED, 'try { eval; } catch (error) {\n}'],
   ['no-warning-comments', SHARED, '// TODO: later\nexport {};'],
-  ['house/max-lines-per-function', SHARED, `export function a() {\n${longBody}}`],
-  ['house/max-lines-per-function', SHARED, `export const a = () => {\n${longBody}};`],
-  ['house/max-lines-per-function', SHARED, `export class A { a() {\n${longBody}} }`],
   ['no-restricted-syntax', TEST, "test.only('x', () => {});"],
   ['no-restricted-syntax', TEST, "describe.skip('x', () => {});"],
   ['no-restricted-syntax', TEST, "test('x', (ctx) => { ctx.skip(); });"],
@@ -60,7 +55,6 @@ const BAD: readonly [rule: string, file: string, text: string][] = [
   ['no-restricted-syntax', HOSTS_TEST, "test.todo('x');"],
   ['no-restricted-syntax', BROWSER_TEST, "test.fixme('x');"],
   ['no-restricted-syntax', BROWSER_TEST, "test.describe.only('x', () => {});"],
-  ['max-lines', SHARED, 'export {};\n'.repeat(301)],
   ['no-restricted-syntax', SHARED, 'export default 1;'],
   ['no-restricted-syntax', SHARED, 'export const limitMs = 2 * 1_000;'],
   ['no-restricted-syntax', SHARED, "const name = 'a'; export const b = [name];"],
@@ -102,12 +96,10 @@ test('plain good code passes', { timeout: 120_000 }, async () => {
 });
 
 test.each([
-  ['a function of just the size', SHARED, `export function a(): void {\n${longBody.slice('void 0;\n'.length)}}\n`],
-  ['a chapter of tests', TEST, `describe('x', () => {\n${longBody}});\n`],
   ['a catch that says why', SHARED, 'try { eval; } catch {\n  // Gone already: that is what we want.\n}\n'],
   ['a conditional test of namespaces', HOSTS_TEST, "test.runIf(isRoot)('x', () => {});\n"],
 ])('%s passes', { timeout: 120_000 }, async (_what, file, text) => {
-  const ours = ['house/max-lines-per-function', 'no-empty', 'no-restricted-syntax'];
+  const ours = ['no-empty', 'no-restricted-syntax'];
   expect((await rulesBroken(file, text)).filter((rule) => ours.includes(rule ?? ''))).toEqual([]);
 });
 

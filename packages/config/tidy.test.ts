@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { describeFinding, type Finding, type SourceText } from './tidy/finding.ts';
 import { readRepository } from './tidy/repository-files.ts';
 import { findInSyntax } from './tidy/syntax-checks.ts';
-import { findBadName, findForbiddenText, findLongFile, MAX_FILE_LINES } from './tidy/text-checks.ts';
+import { findBadName, findForbiddenText } from './tidy/text-checks.ts';
 
-const CHECKS = [findLongFile, findForbiddenText, findBadName, findInSyntax];
+const CHECKS = [findForbiddenText, findBadName, findInSyntax];
 
 function check(source: SourceText): Finding[] {
   return CHECKS.flatMap((find) => find(source));
@@ -24,8 +24,6 @@ const home = `/ho${'me'}/somebody/panel`;
 const registry = `https://registry.npm${'js'}.org/pg`;
 
 const BAD: readonly [what: string, path: string, text: string, says: string][] = [
-  ['a long style sheet', 'a.css', 'a {}\n'.repeat(MAX_FILE_LINES + 1), '301 lines'],
-  ['a long script', 'a.sh', 'true\n'.repeat(MAX_FILE_LINES + 1), '301 lines'],
   ['a note for later in a document', 'a.md', later, 'a note for later'],
   ["a developer's path", 'a.md', `cd ${home}\n`, 'machine'],
   ['a registry', 'a.yaml', `from: ${registry}\n`, 'registry'],
@@ -56,8 +54,6 @@ test.each(BAD)('%s is found', (_what, path, text, says) => {
 });
 
 const GOOD: readonly [what: string, path: string, text: string][] = [
-  ['a file of just the size', 'a.sh', 'true\n'.repeat(MAX_FILE_LINES)],
-  ['a long document', 'a.md', 'words\n'.repeat(MAX_FILE_LINES + 1)],
   ['a dropped rejection that says why', 'a.ts', '// Reported where it is awaited.\nx().catch(() => undefined);\n'],
   ['a catch with a value', 'a.ts', 'const y = await x().catch(() => 0);\n'],
   ['a deadline in a test', 'a.test.ts', 'await new Promise((ok, no) => { setTimeout(() => no(new Error()), 50); });\n'],

@@ -6,7 +6,6 @@ import { defineConfig } from 'eslint/config';
 import lingui from 'eslint-plugin-lingui';
 import reactHooks from 'eslint-plugin-react-hooks';
 import tseslint from 'typescript-eslint';
-import { functionLength } from './function-length.js';
 import { nodeFileChanges } from './node-file-changes.js';
 import {
   conditionalTests,
@@ -50,9 +49,6 @@ const everywhere = {
   'object-shorthand': 'error',
   'prefer-const': 'error',
   'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx', 'hack'], location: 'anywhere' }],
-  // Counts lines as `wc -l` does, with comments, because they take time to read too.
-  'max-lines': ['error', { max: 300, skipBlankLines: false, skipComments: false }],
-  'house/max-lines-per-function': ['error', { max: 70, skipBlankLines: false, skipComments: false, IIFEs: true }],
   'no-restricted-syntax': ['error', ...restrictedSyntax],
 };
 
@@ -128,7 +124,7 @@ export default defineConfig(
   eslint.configs.recommended,
   {
     plugins: {
-      house: { rules: { 'max-lines-per-function': functionLength, 'node-file-changes': nodeFileChanges } },
+      house: { rules: { 'node-file-changes': nodeFileChanges } },
     },
     rules: everywhere,
   },

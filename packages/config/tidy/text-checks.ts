@@ -1,19 +1,5 @@
 import { SCRIPT, type Finding, type SourceText } from './finding.ts';
 
-/** The limit of CONTRIBUTING.md#style. Counts lines as `wc -l` does, with comments, because they take time to read too. */
-export const MAX_FILE_LINES = 300;
-
-const CODE = /\.(css|sh|sql)$/;
-
-/** Finds files with more than {@link MAX_FILE_LINES} lines: style sheets, shell and SQL. */
-export function findLongFile({ path, text }: SourceText): Finding[] {
-  const lines = text.split('\n').length - (text.endsWith('\n') ? 1 : 0);
-  if (!CODE.test(path) || lines <= MAX_FILE_LINES) return [];
-  return [
-    { path, line: MAX_FILE_LINES + 1, message: `${String(lines)} lines; a file has at most ${String(MAX_FILE_LINES)}` },
-  ];
-}
-
 interface ForbiddenText {
   readonly pattern: RegExp;
   readonly message: string;

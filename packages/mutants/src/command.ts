@@ -13,7 +13,6 @@ import { ALL_AT_ONCE } from './all-at-once.ts';
 import { IGNORE_WORDS } from './ignore-words.ts';
 import { describeScore, describeSurvivors, judgeMutants } from './judge-mutants.ts';
 import { ROOMS } from './rooms.ts';
-import { saveScore } from './scores.ts';
 import { CONFIG_FILE } from './try-all.ts';
 
 const USAGE = `pnpm mutants [ROOM | FILE | FILE:FIRST-LAST]… [--changed]
@@ -46,9 +45,6 @@ async function main(): Promise<number> {
     const startedMs = performance.now();
     const judged = judgeMutants(await runStryker(mutate, directory));
     process.stdout.write(describeSurvivors(judged));
-    const { killed, survivors, equal } = judged;
-    const measuredAt = new Date().toISOString();
-    if (ROOMS.has(name)) saveScore(name, { killed, survived: survivors.length, equal, measured_at: measuredAt });
     scores.push(describeScore(name, judged, (performance.now() - startedMs) / 60_000));
   }
   process.stdout.write(scores.length === 0 ? 'Nothing has changed in the rooms.\n' : `\n${scores.join('\n')}\n`);
