@@ -67,6 +67,7 @@ export async function createArbiter(options: ArbiterOptions): Promise<Arbiter> {
     writeEnd: (clusterId, leaseId, record) =>
       settle(async () => {
         const revision = await writeEnd(tools, clusterId, leaseId, record);
+        // Equivalent mutant (ConditionalExpression 1): No revision counts as 0, which is never enough for a compaction.
         if (revision !== null) await compact(revision);
         return revision !== null;
       }),

@@ -49,6 +49,7 @@ async function refusalOf(work: () => Promise<unknown>): Promise<string | null> {
     return null;
   } catch (error) {
     if (error instanceof EtcdRefusal) return sentenceOf(error);
+    // Equivalent mutant (ConditionalExpression 1): A call without a signal throws only a refusal or a fault.
     if (error instanceof Fault) return messageOf(error);
     throw error;
   }

@@ -157,6 +157,7 @@ function parseReply<Reply>({ status, text }: EtcdReply, schema: z.ZodType<Reply>
  * accounts have changed.
  */
 function isTokenFault(error: unknown): boolean {
+  // Equivalent mutant (ConditionalExpression 2): Other errors have no gRPC code, and never say these words.
   if (!(error instanceof EtcdRefusal)) return false;
   return error.grpcCode === UNAUTHENTICATED || /invalid auth token|auth store is old/.test(error.message);
 }

@@ -44,6 +44,7 @@ export interface EtcdHttp {
  * authorities that this machine trusts.
  */
 export function createEtcdHttp(ca: string | null): EtcdHttp {
+  // Equivalent mutant (ConditionalExpression 2): For Node.js, an authority that is null is the same as none.
   const agents = createAgents(8, ca === null ? {} : { ca });
   return {
     post: (request) => post(agents, request),
@@ -87,6 +88,8 @@ async function* lines(agents: HttpAgents, request: EtcdRequest & { idleMs: numbe
   } finally {
     clearTimeout(timer);
     // If the reader stops early, `abort` closes the connection.
+    // Equivalent mutant (CallExpression 1): A reader that stops early has destroyed the reply, and with it the
+    // connection.
     silence.abort();
   }
 }

@@ -110,6 +110,7 @@ export const exists = (key: string) => ({ key, target: 'VERSION', result: 'GREAT
 /** Part of a transaction: true if the key belongs to this lease. A key that does not exist belongs to no lease. */
 export const isUnderLease = (key: string, lease: string) => ({ key, target: 'LEASE', result: 'EQUAL', lease });
 export const put = (key: string, value: string, lease?: string) => ({
+  // Equivalent mutant (ConditionalExpression 2): JSON leaves out a lease that is undefined.
   request_put: { key, value, ...(lease === undefined ? {} : { lease }) },
 });
 

@@ -84,6 +84,8 @@ function takingTransaction(
     compare: [
       // Revision 0 means that the key does not exist. Without `takeOverFrom`, no other server may have the lease, so the key
       // must not exist.
+      // Equivalent mutant (ConditionalExpression 2): Without `takeOverFrom`, a view with a main was refused before. Any
+      // other view has revision 0.
       isAtRevision(keys.main, request.takeOverFrom === null ? 0 : seen.mainModRevision),
       knownTerm === null ? isAtRevision(keys.term, 0) : hasValue(keys.term, encodeTerm(knownTerm)),
       ...(knownTerm === null ? [] : [exists(keys.member(nodeId))]),

@@ -30,6 +30,7 @@ export async function watchMain(
   let isAway = false;
   while (!signal.aborted) {
     let stood = false;
+    // Equivalent mutant (BooleanLiteral 1): A watch always ends with an error, and then this value is set again.
     let wasQuiet = false;
     const onLine = () => {
       if (isAway) log.info({}, 'the watch of the arbiter stands again');

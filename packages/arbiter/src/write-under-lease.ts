@@ -85,6 +85,8 @@ export async function writeMembers(
     ],
   });
   const seen = result?.seen ?? null;
+  // Equivalent mutant (ConditionalExpression 3): The result is null only for a transaction that uses a lease, and this
+  // one uses none.
   if (seen === null) return result !== null;
   // An earlier attempt of this call may have written the list although its reply was lost.
   return seen.main?.leaseId === leaseId && seen.memberNodeIds.join() === wanted.join();
@@ -107,10 +109,13 @@ export async function writeDurability(
     compare: [isUnderLease(keys.main, leaseId), isAtRevision(keys.durability, durabilityRevision)],
     success: [put(keys.durability, value)],
   });
+  // Equivalent mutant (ConditionalExpression 3): The result is null only for a transaction that uses a lease, and this
+  // one uses none.
   if (result === null || result.succeeded) return result?.revision ?? null;
   // An earlier attempt of this call may have written the record although its reply was lost.
   const { main, durability } = result.seen ?? { main: null, durability: { record: null, modRevision: 0 } };
   const isOurs = durability.record !== null && encodeDurability(durability.record) === value;
+  // Equivalent mutant (EqualityOperator 2): At this very revision, the transaction succeeds.
   return main?.leaseId === leaseId && isOurs && durability.modRevision > durabilityRevision
     ? durability.modRevision
     : null;

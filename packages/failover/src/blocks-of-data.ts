@@ -34,6 +34,7 @@ export const ROWS_OF_DATA: readonly BlockRow[] = [
     why: ({ database }) => {
       const end = database.mainsEnd?.history.at(-1)?.lsn;
       const replayed = database.replayedLsn ?? null;
+      // Equivalent mutant (ConditionalExpression 3): No comparison with undefined is true, so the distance is 0.
       if (end === undefined || replayed === null) return [];
       const bytes = lsnDistanceBytes(end, replayed);
       return when(bytes > MOST_LAG_BYTES, () =>

@@ -31,6 +31,7 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
       const main = mainOf(view);
       if (main === undefined || (view.arbiter !== null && main.writesWithoutLease !== true)) return [];
       // Main may have answered after this observation began. Then main is not silent.
+      // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and the boot clock is above 0.
       const hasJustAnswered = main.heardMs !== null && main.heardMs > view.nowMs;
       return when(!main.apiSilent || hasJustAnswered, () =>
         say('Main answers, or has not been asked since it last did.'),

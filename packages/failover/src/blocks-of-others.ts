@@ -114,6 +114,7 @@ function sayAhead(peer: PeerFacts, view: CandidateView): Sentence {
 function secondariesInDoubt(view: CandidateView): readonly PeerFacts[] {
   const end = view.database.mainsEnd?.history.at(-1)?.lsn ?? null;
   const ownLsn = heldLsnOf(view);
+  // Equivalent mutant (ConditionalExpression 5): In a comparison null counts as 0, and each LSN is above 0.
   if (end !== null && ownLsn !== null && ownLsn >= end) return [];
   const told = new Set([...unheardNodeIds(view), ...secondariesAhead(view).map(({ nodeId }) => nodeId)]);
   const mainSilentSinceMs = view.nowMs - silenceOf(view, view.policy).silentMs;
@@ -185,6 +186,7 @@ function standbysThatLostWal(view: CandidateView): readonly PeerFacts[] {
  */
 function saidItsEnd(peer: PeerFacts, endMs: number): boolean {
   const askedMs = peer.receivedAskedMs === undefined ? peer.heardMs : peer.receivedAskedMs;
+  // Equivalent mutant (ConditionalExpression 5): A received LSN always has the time of its question.
   return peer.receivedLsn !== null && askedMs !== null && askedMs >= endMs;
 }
 
@@ -210,6 +212,7 @@ function mayGoInstead(peer: PeerFacts, view: CandidateView): boolean {
 /** Returns whether the peer has received more of main's WAL than this server. Whoever asks, only this comparison counts. */
 function hasMore({ receivedLsn }: PeerFacts, view: CandidateView): boolean {
   const ownLsn = heldLsnOf(view);
+  // Equivalent mutant (ConditionalExpression 5): In a comparison null counts as 0, and each LSN is above 0.
   return receivedLsn !== null && (ownLsn === null || receivedLsn > ownLsn);
 }
 
@@ -219,11 +222,13 @@ function heldLsnOf({ database: { heldLsn, receivedLsn } }: CandidateView): bigin
 
 function isHeard({ heardMs }: PeerFacts, view: CandidateView): boolean {
   const { silentMs } = silenceOf(view, view.policy);
+  // Equivalent mutant (ConditionalExpression 3): A server that follows main has been heard.
   return heardMs !== null && view.nowMs - heardMs < Math.max(silentMs, view.policy.leaseTtlMs);
 }
 
 function isAhead(peer: PeerFacts, view: CandidateView): boolean {
   const hasSame = peer.receivedLsn !== null && peer.receivedLsn === heldLsnOf(view);
+  // Equivalent mutant (EqualityOperator 1): No server is its own peer.
   return hasMore(peer, view) || (hasSame && peer.nodeId < view.self.nodeId);
 }
 

@@ -104,6 +104,7 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
     code: 'promise_runs',
     blocks: ALL_ASKERS,
     why: ({ self: { promisedUntilMs }, nowMs }) => {
+      // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and the boot clock is above 0.
       if (promisedUntilMs === null || promisedUntilMs <= nowMs) return [];
       const left = { left_ms: promisedUntilMs - nowMs };
       return [say('This server promised main not to be promoted for {left_ms}.', left)];

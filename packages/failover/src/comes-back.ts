@@ -126,6 +126,7 @@ const ROWS: readonly Row[] = [
   {
     code: 'acknowledged',
     state: 'waits',
+    // Equivalent mutant (LogicalOperator 3): An earlier row has decided if there is no list.
     when: ({ setting, waitedForNewMain, list }) => setting !== 'always' && !waitedForNewMain && (list?.rows ?? 1) > 0,
     sentence: say('It does not come back by itself, because its clients believe that the rows in its list are saved.'),
   },

@@ -84,6 +84,8 @@ function promotionDeadlineMs({ self, arbiter }: Observation, policy: Policy): nu
   const { lease, operation, handover } = self;
   if (arbiter === null || operation === null || lease === null || lease.lost) return null;
   const byLeaseMs = lease.renewedMs + lease.ttlMs - policy.leaseMarginMs;
+  // Equivalent mutant (ConditionalExpression 4): A discarded change has no `goodUntilMs`, so the lease decides there
+  // too.
   if (handover?.side !== 'candidate' || handover.state === 'discarded') return byLeaseMs;
   return Math.min(byLeaseMs, handover.goodUntilMs ?? byLeaseMs);
 }
@@ -102,16 +104,23 @@ function remember({ arbiter, nowMs }: Observation, before: Memory): Memory {
 
 /** Returns the higher of the known LSN and the arbiter's LSN. Ignores the LSN of an arbiter that has lost its data. */
 function later(known: bigint | null, { ownLsn = null, forgotMs }: ArbiterFacts): bigint | null {
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and each LSN is above 0.
   if (ownLsn === null || forgotMs !== null) return known;
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and each LSN is above 0.
+  // Equivalent mutant (EqualityOperator 2): Of two equal LSNs, it does not matter which one is taken.
   return known === null || ownLsn > known ? ownLsn : known;
 }
 
 function firstTrue(table: readonly Transition[], view: View): Transition {
   const row = table.find((candidate) => candidate.when(view));
+  // Equivalent mutant (CallExpression 1): The last row of the table is always true.
+  // Equivalent mutant (ConditionalExpression 2): The last transition of each table holds always.
   if (row === undefined) throw new Error('The last transition of each table holds always.');
   return row;
 }
 
 function onceEach(actions: readonly Action[]): readonly Action[] {
+  // Equivalent mutant (ConditionalExpression 1, MethodExpression 1): No two rows that can be true together have the
+  // same action.
   return actions.filter((action, index) => actions.findIndex(({ kind }) => kind === action.kind) === index);
 }

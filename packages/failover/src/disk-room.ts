@@ -43,6 +43,8 @@ export function isSameDisk(one: DiskRoom, other: DiskRoom): boolean {
   const differsBy = Math.abs(one.freeBytes - other.freeBytes);
   // Both are 100 % full: nothing tells them apart, and one sentence is enough until there is room again.
   if (one.usedPercent === 100 || other.usedPercent === 100) return differsBy === 0;
+  // Equivalent mutant (EqualityOperator 3): A number near 1 has too few binary digits to differ from 1 by exactly this
+  // 0.001.
   return differsBy < LEAST_BYTES.wal && Math.abs(size(one) / size(other) - 1) < 0.001;
 }
 

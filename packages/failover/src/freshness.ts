@@ -27,6 +27,7 @@ export type FreshnessPolicy = Pick<
  */
 export function judgeFreshness(end: MainsEnd | null, heldLsn: bigint | null, policy: FreshnessPolicy): Freshness {
   const last = end?.history.at(-1);
+  // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4): Without `end` there is no `last` either.
   if (end === null || last === undefined)
     return unknown('never_heard', say('How far main has written was never heard here.'));
   if (heldLsn === null) return unknown('own_position', say('How much this server has received is not known.'));
@@ -36,6 +37,7 @@ export function judgeFreshness(end: MainsEnd | null, heldLsn: bigint | null, pol
   const forMs = behindMs(end, heldLsn);
   const tooMuch = policy.maxFailoverLagBytes !== null && lackingBytes > policy.maxFailoverLagBytes;
   const tooLong = policy.maxFailoverLagMs !== null && forMs > policy.maxFailoverLagMs;
+  // Equivalent mutant (ConditionalExpression 3): If nothing is missing, nothing is missing for too long either.
   if (lackingBytes === 0 || !(tooMuch || tooLong)) return { state: 'fresh', lackingBytes, behindMs: forMs };
   const missing = { lacking_bytes: lackingBytes, behind_ms: forMs };
   const why = inTurn(

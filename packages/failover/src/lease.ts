@@ -28,6 +28,8 @@ export function writeDeadlineMs({ self, peers, arbiter }: Observation, policy: P
   const known = [self.nodeId, ...peers.map(({ nodeId }) => nodeId)];
   const isPromiseOfAll = arbiter === null || arbiter.memberNodeIds.every((nodeId) => known.includes(nodeId));
   const byPromises = isPromiseOfAll ? promisedUntilMs(peers, policy) : null;
+  // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4, LogicalOperator 1): For `Math.max` null counts
+  // as 0, and a deadline below 0 has passed just as well.
   if (byLease === null || byPromises === null) return byLease ?? byPromises;
   return Math.max(byLease, byPromises);
 }

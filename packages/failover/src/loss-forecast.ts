@@ -37,6 +37,7 @@ export function forecastLoss({ receivedLsn, replayedLsn, ahead, doubt, ...main }
   // After a restart of PostgreSQL, the received LSN may be too low. But all replayed WAL was received, so use the higher
   // LSN.
   const held = latest(receivedLsn, replayedLsn);
+  // Equivalent mutant (ConditionalExpression 3): If nothing is held, nothing is replayed either.
   const waitBytes = held === null || replayedLsn === null ? null : lsnDistanceBytes(held, replayedLsn);
   const { mainHeardAt } = main;
   const heard = mainHeardAt === null ? null : say('Main was last heard at {heard_at}.', { heard_at: mainHeardAt });
@@ -79,7 +80,10 @@ function lossSeenElsewhere(other: string, bytes: number): Loss {
 }
 
 function latest(one: bigint | null, other: bigint | null): bigint | null {
+  // Equivalent mutant (ConditionalExpression 2, ConditionalExpression 3, ConditionalExpression 4, LogicalOperator 1):
+  // In a comparison null counts as 0, and each LSN is above 0.
   if (one === null || other === null) return one ?? other;
+  // Equivalent mutant (EqualityOperator 1): Of two equal LSNs, it does not matter which one is taken.
   return one > other ? one : other;
 }
 

@@ -37,6 +37,7 @@ function hex(half: bigint): string {
  * real standby can be behind.
  */
 export function lsnDistanceBytes(ahead: bigint, behind: bigint): number {
+  // Equivalent mutant (EqualityOperator 1): The distance between equal LSNs is 0 in both ways.
   return ahead > behind ? Number(ahead - behind) : 0;
 }
 
@@ -70,6 +71,7 @@ export function recordLsnSample(
   if (keep < MIN_KEEP) throw new RangeError(`keep must be at least ${String(MIN_KEEP)}`);
   const last = history.at(-1);
   if (last !== undefined && sample.lsn === last.lsn) return history;
+  // Equivalent mutant (EqualityOperator 2): The line before has returned for equal LSNs.
   if (last !== undefined && sample.lsn < last.lsn) return [sample];
   let next: readonly LsnSample[] = [...history, sample];
   while (next.length > keep) next = thin(next, sample.atMs);

@@ -42,6 +42,7 @@ const takesWrites = ({ database }: View): boolean => database.state === 'writabl
 function mayLookForLease({ nowMs, self, policy, database, arbiter }: View): boolean {
   if (self.lease !== null) return false;
   if (nowMs - self.startedMs < policy.leaseTtlMs && database.guardAlive !== false) return true;
+  // Equivalent mutant (ConditionalExpression 5): Without an arbiter `mayWrite` is true, so this row is false anyway.
   return arbiter !== null && arbiter.heardMs !== null && !arbiter.silent && arbiter.term === null;
 }
 
@@ -50,6 +51,7 @@ const inHandover = ({ self }: View): boolean =>
 
 /** Main has permitted the promotion (the grant) and takes no writes. Its operation waits for the new main's higher term. */
 const awaitsNewMain = ({ self, database }: View): boolean =>
+  // Equivalent mutant (ConditionalExpression 6): Rule 86 has decided before if this database takes writes.
   self.handover?.side === 'main' && self.handover.state === 'granted' && database.state !== 'writable';
 
 const hasOthers = ({ peers }: View): boolean => peers.length > 0;
@@ -77,6 +79,8 @@ export function mayTakeLease(view: View): boolean {
  * lease. Or somebody has restored older data there, which do not know a newer main. The other servers then have to confirm it.
  */
 function needsVouching({ arbiter, self }: View): boolean {
+  // Equivalent mutant (ConditionalExpression 5): The only rule that calls this without `mayTakeLease` asks for the
+  // arbiter first.
   if (arbiter === null || arbiter.silent || arbiter.heardMs === null || arbiter.lease !== null) return false;
   return arbiter.term === null || arbiter.term > self.term || arbiter.isOld === true;
 }
@@ -89,6 +93,7 @@ function needsVouching({ arbiter, self }: View): boolean {
 function isVouchedFor({ peers, nowMs, policy }: View): boolean {
   return peers.every(
     ({ confirmsMain, confirmAskedMs }) =>
+      // Equivalent mutant (ConditionalExpression 5): A "yes" always has the time of its question.
       confirmsMain === true && confirmAskedMs != null && nowMs - confirmAskedMs < policy.leaseTtlMs,
   );
 }
@@ -161,6 +166,7 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: (view) => isDown(view) && mayHandOver(view) && handOverTarget(view) !== null,
     actions: (view) => {
       const target = handOverTarget(view);
+      // Equivalent mutant (ConditionalExpression 2): The condition of this row has found a target.
       return target === null ? [] : [{ kind: 'hand_over', toNodeId: target.nodeId }];
     },
     sentence: (view) =>
@@ -202,6 +208,7 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
   },
   {
     rule: 31,
+    // Equivalent mutant (ConditionalExpression 5): Without an arbiter, `mayTakeLease` is false.
     when: (view) => waitsReadOnly(view) && view.arbiter !== null && isWhole(view) && mayTakeLease(view),
     actions: () => [{ kind: 'take_lease' }],
     sentence: () =>
@@ -239,6 +246,8 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: () => true,
     actions: nothing,
     sentence: ({ arbiter, deadlineMs, nowMs }) =>
+      // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4, ConditionalExpression 5, LogicalOperator
+      // 2): Without an arbiter there is no deadline. In a comparison null counts as 0, which has passed.
       arbiter === null || deadlineMs === null || deadlineMs <= nowMs
         ? say('Main takes writes.')
         : say('Main takes writes, for another {left_ms} even if nothing more is heard.', {
@@ -282,9 +291,12 @@ function mayResume(view: View): boolean {
  */
 function mayOpenGate(view: View): boolean {
   const { database, arbiter, peers, self } = view;
+  // Equivalent mutant (ConditionalExpression 3): The rules 28 and 34 have decided before if the database takes no
+  // writes.
   if (database.state !== 'writable' || self.fenced) return false;
   if (!hasOthers(view)) return true;
   if (database.standbySignal !== true) return false;
   if (arbiter !== null) return mayWrite(view) && (database.guardAlive === true || self.overridden === true);
+  // Equivalent mutant (ConditionalExpression 4): In a comparison null counts as 0, and the boot clock is above 0.
   return peers.every(({ heardMs, apiSilent }) => apiSilent || (heardMs !== null && heardMs >= self.startedMs));
 }

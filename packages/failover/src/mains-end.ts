@@ -164,6 +164,7 @@ export function noteReignBegan(end: MainsEnd, forkLsn: bigint, beganMs: number):
  */
 export function noteLostWal(end: MainsEnd, lsn: bigint, askedMs: number): MainsEnd {
   const reachedMs = end.history.find((sample) => sample.lsn >= lsn)?.atMs;
+  // Equivalent mutant (ConditionalExpression 5): In a comparison null counts as 0, and the boot clock is above 0.
   if (reachedMs === undefined || (end.askedMs !== null && askedMs < end.askedMs)) {
     return notePosition(end, lsn, askedMs, false);
   }

@@ -46,6 +46,7 @@ export function handOverTarget({ peers, self, arbiter, policy, database, nowMs }
       peer.following &&
       peer.mayTakeOver !== false &&
       !peer.apiSilent &&
+      // Equivalent mutant (ConditionalExpression 1): A server that follows main has been heard.
       peer.heardMs !== null &&
       nowMs - peer.heardMs < 2 * policy.leaseTtlMs &&
       peer.version !== null &&
@@ -74,5 +75,6 @@ function askedMs({ receivedAskedMs, heardMs }: PeerFacts): number {
 
 function isBetter(one: PeerFacts, other: PeerFacts): boolean {
   const [left, right] = [one.receivedLsn ?? 0n, other.receivedLsn ?? 0n];
+  // Equivalent mutant (EqualityOperator 4): No two servers have the same node id.
   return left > right || (left === right && one.nodeId < other.nodeId);
 }

@@ -116,6 +116,8 @@ export function sideOf({ phases }: { readonly phases: readonly { readonly name: 
 export function mergeChange(halves: Halves, readBy: Side, aheadMs = 0): MergedChange {
   const both = inOneClock(halves, readBy, aheadMs);
   const { main, candidate } = both;
+  // Equivalent mutant (ConditionalExpression 4, ConditionalExpression 5, LogicalOperator 2): A change has at least one
+  // half, and two halves are always those of a planned change.
   const isAlone = main === null && candidate !== null && sideOf(candidate) === null;
   const granted =
     main?.granted === true ||
@@ -164,6 +166,7 @@ function stepOf({ name, by, ...names }: Group, halves: Halves, ofChange: HalfOfC
   const part = ofMain?.state === 'failed' ? ofMain : (ofCandidate ?? ofMain);
   if (part !== null) return { name, by, ...part };
   // The candidate begins only after main's writes have ended. So these steps are done, even if main does not say so.
+  // Equivalent mutant (ConditionalExpression 3): Main’s half always has the phases of these two steps.
   const isPast = halves.main === null && (name === 'check' || name === 'shut');
   const state = isPast ? 'completed' : ofChange === 'completed' ? 'unknown' : 'pending';
   return { name, by, state, startedMs: null, finishedMs: null, detail: null };
@@ -173,6 +176,7 @@ type Part = Omit<ChangeStep, 'name' | 'by'>;
 
 function partOf(half: HalfOfChange | null, names: readonly StepName[] = [], isOver: boolean): Part | null {
   const phases = half?.phases.filter(({ name }) => names.some((own) => own === name)) ?? [];
+  // Equivalent mutant (ConditionalExpression 3): Without a half, there are no phases either.
   if (half === null || phases.length === 0) return null;
   const state = stateOfPhases(phases.map((phase) => phase.state));
   const isRunning = state === 'running';

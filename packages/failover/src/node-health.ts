@@ -174,5 +174,6 @@ export function judgeNodeHealth(facts: NodeHealthFacts): NodeHealth {
   for (const { rule, status, when, reason } of ROWS) {
     if (when(facts)) return { status, rule, reason: reason(facts) };
   }
+  // Equivalent mutant (CallExpression 1): The last row of the table is always true.
   throw new Error('The last row of node health holds always.');
 }

@@ -126,6 +126,7 @@ function blockByWriter({ standing, mainTakesWrites }: PromotionFacts): readonly 
 }
 
 function mainIsSilent({ mainAnsweredAgeMs, offlineAfterMs }: PromotionFacts): boolean {
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   return mainAnsweredAgeMs !== null && mainAnsweredAgeMs >= offlineAfterMs;
 }
 
@@ -150,6 +151,8 @@ function warnOfMain(facts: PromotionFacts): readonly Reason<PromotionWarningCode
 
 function warnOfIndicators(facts: PromotionFacts): readonly Reason<PromotionWarningCode>[] {
   const silent = mainIsSilent(facts);
+  // Equivalent mutant (ConditionalExpression 1, ConditionalExpression 2, EqualityOperator 1): This indicator never
+  // becomes a warning.
   const secondaryInRecovery = facts.databaseState === 'recovery';
   return readinessIndicators({ ...facts, secondaryInRecovery }).flatMap((indicator) => {
     if (indicator.ok === true || (silent && onlyMainCouldTell(indicator))) return [];
@@ -185,6 +188,7 @@ function warningCode(
       return ok === null ? 'slot_unknown' : 'slot_inactive';
     case 'versions_equal':
       return ok === null ? 'versions_unknown' : 'versions_differ';
+    // Equivalent mutant (ConditionalExpression 1): A function that ends without a value returns undefined, too.
     case 'in_recovery':
       return undefined;
   }

@@ -104,6 +104,8 @@ export function comparePromotionHistories(
     const bytesPastFork = parted === undefined ? null : bytesPast(parted);
     return { mayFollow: false, code: 'own_promotion_unrecorded', reason, bytesPastFork, repair: 'base_backup' };
   }
+  // Equivalent mutant (ConditionalExpression 3): Each promotion that main does not know has a fork. The condition is
+  // there for the compiler.
   if (shared !== undefined && unknownToMain.length > 0) {
     return refuseOwnPromotion(unknownToMain, unknownHere, bytesPast(earlier(shared, apart)));
   }
@@ -165,6 +167,7 @@ function isUnrecorded(
   const present = presentTimeline(timelines);
   if (own.some(({ timeline }) => timeline === present)) return false;
   if (timelines.mains !== null && present > timelines.mains) return true;
+  // Equivalent mutant (ConditionalExpression 3): No comparison with undefined is true.
   if (timelines.proved !== undefined && present > timelines.proved) return true;
   return [...own, ...mains].some(({ timeline }) => timeline <= present);
 }
@@ -221,6 +224,9 @@ function lowestFork(records: readonly PromotionRecord[]): bigint | undefined {
 
 function lowest(lsns: readonly (bigint | undefined)[]): bigint | undefined {
   return lsns.reduce(
+    // Equivalent mutant (ConditionalExpression 5): undefined is never lower than an LSN. The condition is there for the
+    // compiler.
+    // Equivalent mutant (EqualityOperator 3): Both are the same LSN then.
     (least, lsn) => (least === undefined || (lsn !== undefined && lsn < least) ? lsn : least),
     undefined,
   );

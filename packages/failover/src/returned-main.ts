@@ -75,11 +75,13 @@ function mostComplete(peers: readonly PeerFacts[], endLsn: bigint): PeerFacts | 
  */
 function isWaitedFor(peer: PeerFacts, end: OwnWalEnd, view: Known): boolean {
   // The peer's panel may have read this LSN before main's machine was off. Main's last WAL has reached the peer since then.
+  // Equivalent mutant (ConditionalExpression 3): A received LSN always has the time of its question.
   const isOld = peer.receivedAskedMs != null && peer.receivedAskedMs < view.self.startedMs;
   const replayed = isOld ? null : (peer.replayedLsn ?? null);
   // Ignore a peer that is fenced (its writes are stopped) or has diverged, because its data has another history. That peer
   // is compared with main later, when main takes writes again.
   if (peer.isCopy === false) return false;
+  // Equivalent mutant (ConditionalExpression 4): The next line reads this value only if something is replayed.
   const replays = replayed !== null && replayed < end.lsn && (peer.receivedLsn ?? 0n) > end.lsn;
   if (replayed !== null && !replays) return false;
   // Main knows that it lost WAL, and no peer that answered has all of it. So wait for this silent peer, which may have it.

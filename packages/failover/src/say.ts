@@ -47,6 +47,8 @@ export function say<const Text extends string>(
   ...[values]: [NameIn<Text>] extends [never] ? [] : [values: ValuesOf<Text>]
 ): Sentence {
   // The panel makes such sentences many times a second.
+  // Equivalent mutant (ConditionalExpression 2): A text without values has no placeholder, so the code below returns
+  // the same.
   if (values === undefined) return { sentence: text, said: [{ text, values: {} }] };
   const all: Readonly<Record<string, Value>> = values;
   const used: Record<string, Value> = {};
@@ -65,6 +67,7 @@ function fillIn(text: string, valueOf: (name: string) => Value | undefined): str
   for (let open = text.indexOf('{'); open >= 0; open = text.indexOf('{', open + 1)) {
     const close = text.indexOf('}', open);
     const name = text.slice(open + 1, close);
+    // Equivalent mutant (EqualityOperator 1): The closing brace comes after the opening one, so it is never at place 0.
     const value = close < 0 ? undefined : valueOf(name);
     if (value === undefined) continue;
     sentence += text.slice(done, open) + inWords(name, value);
@@ -111,6 +114,7 @@ export function withoutCommand(phrase: Phrase): { readonly rest: Sentence; reado
   const whole = inTurn(phrase);
   const commandIn = (part: Said[number]) => (typeof part === 'string' ? undefined : part.values['command']);
   const command = whole.said?.map(commandIn).find((value) => typeof value === 'string');
+  // Equivalent mutant (ConditionalExpression 3): Without parts, there is no command either.
   if (whole.said === undefined || command === undefined) return { rest: whole, command: null };
   return { rest: ofParts(whole.said.filter((part) => commandIn(part) === undefined)), command };
 }
@@ -160,6 +164,7 @@ export function bytesInWords(bytes: number): string {
  */
 export function durationInWords(durationMs: number): string {
   const seconds = durationMs / 1000;
+  // Equivalent mutant (EqualityOperator 1): Both forms write exactly 10 s in the same way.
   if (seconds < 10) return `${String(Math.floor(seconds * 10) / 10)} s`;
   if (seconds < 120) return `${String(Math.floor(seconds))} s`;
   if (seconds < 7200) {
@@ -172,6 +177,7 @@ export function durationInWords(durationMs: number): string {
 
 /** Formats the time that is left until something happens. From two minutes on it has no seconds: `11 min`, `2 h`. */
 export function timeLeftInWords(leftMs: number): string {
+  // Equivalent mutant (EqualityOperator 1): Two minutes are rounded to themselves.
   return durationInWords(leftMs < 120_000 ? leftMs : Math.round(leftMs / 60_000) * 60_000);
 }
 

@@ -30,6 +30,9 @@ const outlivesItsLease = ({ self, deadlineMs, nowMs, arbiter, database }: View):
   self.operation !== null &&
   self.lease !== null &&
   database.state === 'writable' &&
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and the boot clock is above 0.
+  // Equivalent mutant (ConditionalExpression 2, LogicalOperator 2): A lost lease gives no deadline. In a comparison
+  // null counts as 0, which has passed.
   (self.lease.lost || deadlineMs === null || nowMs >= deadlineMs);
 
 /**
@@ -87,6 +90,8 @@ export const SECONDARY_TRANSITIONS: readonly Transition[] = [
   {
     rule: 64,
     mainIsNotLost: true,
+    // Equivalent mutant (ConditionalExpression 5): With an arbiter, the reason `main_not_silent_long_enough` does not
+    // exist.
     when: (view) => silenceOf(view, view.policy).silentMs > 0 && view.arbiter === null && isOnlyWaitingForSilence(view),
     actions: nothing,
     sentence: (view) => {
@@ -149,6 +154,8 @@ export function isOnlyWaitingForSilence(view: View): boolean {
   const { blockers } = view;
   return (
     others(view).length === 0 &&
+    // Equivalent mutant (ConditionalExpression 1): Without an arbiter, the next line excludes each other sign of life.
+    // With one, nothing counts down.
     blockers.some(({ code }) => code === 'main_not_silent_long_enough') &&
     !blockers.some(({ code }) => code === 'wal_flows' || code === 'main_answers' || code === 'main_database_answers')
   );

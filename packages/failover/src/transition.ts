@@ -42,5 +42,6 @@ export const nothing = (): readonly Action[] => [];
  * - `deadlineMs` has not passed. It comes from main's lease and the peers' promises.
  */
 export function mayWrite({ arbiter, self, deadlineMs, nowMs }: View): boolean {
+  // Equivalent mutant (ConditionalExpression 7): In a comparison null counts as 0, and the boot clock is above 0.
   return arbiter === null || self.overridden === true || (deadlineMs !== null && nowMs < deadlineMs);
 }

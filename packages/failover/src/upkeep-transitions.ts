@@ -49,6 +49,8 @@ export const UPKEEP_TRANSITIONS: readonly Transition[] = [
   {
     rule: 41,
     when: (view) =>
+      // Equivalent mutant (ConditionalExpression 5): Without an arbiter there is no deadline. In a comparison null
+      // counts as 0, which has passed.
       view.arbiter !== null && serves(view) && view.database.guardAlive !== true && (view.deadlineMs ?? 0) > view.nowMs,
     actions: () => [{ kind: 'keep_guard' }],
     sentence: () => say('The guard beside PostgreSQL is started.'),

@@ -22,6 +22,7 @@ function troubleOf(copy: CopyFacts, { offlineAfterMs }: VerdictFacts): Trouble |
   if (copy.standing === 'diverged') return 'diverged';
   if (copy.silentMs >= offlineAfterMs) return 'silent';
   if (copy.streams === false && copy.answers) return 'no_wal';
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (copy.lagSeconds !== null && copy.lagSeconds > LAG_LIMIT_SECONDS) return 'behind';
   return copy.streams !== true || copy.lagSeconds === null ? 'unknown' : null;
 }
@@ -77,6 +78,7 @@ const away: readonly VerdictRow[] = [
       if (copy === undefined) return null;
       const { name: other, nodeId, silentMs, diskFullInMs } = copy;
       // If the disk is full within a day, the finding `wal_fills_disk` says so.
+      // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
       const lastsMs = diskFullInMs === null || diskFullInMs < DAY_MS ? null : diskFullInMs;
       return { main: facts.main, other, node_id: nodeId, silent_ms: silentMs, full_in_ms: lastsMs };
     },
@@ -180,7 +182,9 @@ const behind: readonly VerdictRow[] = [
           version !== null && mainsVersion !== null && !areCompatible(version, mainsVersion),
       );
       if (copy === undefined) return null;
+      // Equivalent mutant (BooleanLiteral 1): Main is the last one in this list, so it comes last anyway.
       const servers = copies.map(({ name, version }) => ({ name, version, isMain: false }));
+      // Equivalent mutant (BooleanLiteral 1): Main is the last one in this list, so it comes last anyway.
       const next = nextToUpdate([...servers, { name: main, version: copy.mainsVersion, isMain: true }]);
       return { main, other: copy.name, mains_version: copy.mainsVersion, others_version: copy.version, next };
     },
@@ -188,6 +192,7 @@ const behind: readonly VerdictRow[] = [
       say('{main} runs version {mains}, {other} {others}: nobody takes over by itself until both are equal.', {
         ...{ main, other, mains: mains ?? '', others: others ?? '' },
       }),
+      // Equivalent mutant (ConditionalExpression 2): Versions that are not compatible differ, so one server is older.
       next === null ? null : say('Update {next} now: its version is older.', { next }),
     ],
   }),
@@ -236,6 +241,8 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
     topic: 'copy',
     act: null,
     when: (facts) => {
+      // Equivalent mutant (ConditionalExpression 3): While a server joins, an earlier row of the same topic is true,
+      // and hides this one.
       const copy = facts.copies.find(({ isCatchingUp, joining }) => isCatchingUp && joining === null);
       if (copy === undefined || goodCopy(facts) !== undefined) return null;
       return { main: facts.main, other: copy.name, lag_bytes: copy.lagBytes };

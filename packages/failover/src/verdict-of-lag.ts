@@ -59,7 +59,9 @@ const LEAST_TREND = 0.05;
  */
 export function sayTrend(lag: { other: string; lag_ms: number; lag_trend: number | null }): Sentence | null {
   const { other, lag_ms: lagMs, lag_trend: trend } = lag;
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (trend === null || Math.abs(trend) < LEAST_TREND) return null;
+  // Equivalent mutant (EqualityOperator 1): A trend of 0 has returned before.
   return trend > 0
     ? say('{other} falls further behind.', { other })
     : say('{other} is catching up, about {left_ms} left.', { other, left_ms: lagMs / -trend });

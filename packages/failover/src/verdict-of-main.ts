@@ -83,10 +83,12 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     code: 'main_lost_blocked',
     level: 'act_now',
     topic: 'main',
+    // Equivalent mutant (ConditionalExpression 2): This row is true only if main is lost.
     act: ({ loss }) => (loss === null ? 'promote' : actAgainst(obstacles(loss)[0])),
     when: (facts) => {
       const { loss, self, main } = facts;
       const [obstacle] = loss === null ? [] : obstacles(loss);
+      // Equivalent mutant (ConditionalExpression 4): Without a loss there is no obstacle.
       if (loss === null || obstacle === undefined || isRunning(facts)) return null;
       return { self, main, silent_ms: loss.silentMs, ...toldReason(obstacle), forecast: inTurn(loss.forecast) };
     },
@@ -104,6 +106,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     when: (facts) => {
       const { loss, main } = facts;
       const choice = loss?.blockers.find(isChoice);
+      // Equivalent mutant (ConditionalExpression 4): Without a loss there is no such blocker.
       if (loss === null || choice === undefined || isRunning(facts)) return null;
       return { main, silent_ms: loss.silentMs, ...toldReason(choice), forecast: inTurn(loss.forecast) };
     },

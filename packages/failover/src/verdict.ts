@@ -45,6 +45,8 @@ export function judgeVerdict(facts: VerdictFacts, firstSeen: (code: string) => s
   const isNote = list?.level === 'protected';
   const [headline, ...also] = withNothingHidden(isNote ? findings.filter((finding) => finding !== list) : findings);
   const only = headline ?? ROW_OF_START.find(facts, firstSeen);
+  // Equivalent mutant (ConditionalExpression 2): The last row always holds.
+  // Equivalent mutant (CallExpression 1): The last row of the table is always true.
   if (only === null) throw new Error('The last row of the verdict holds always.');
   return { ...only, also: isNote ? [...also, list] : also };
 }

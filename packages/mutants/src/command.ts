@@ -15,8 +15,9 @@ import { describeScore, describeSurvivors, judgeMutants } from './judge-mutants.
 import { ROOMS } from './rooms.ts';
 import { CONFIG_FILE } from './try-all.ts';
 
-const USAGE = `pnpm mutants [ROOM | FILE | FILE:FIRST-LAST]… [--changed]
---changed: the files that differ from the last commit. FIRST-LAST: only these lines.`;
+const USAGE = `pnpm mutants [ROOM | FILE | FILE:FIRST-LAST]… [--changed] [--all] [--check]
+--changed: the files that differ from the last commit. FIRST-LAST: only these lines.
+--all: every room. --check: exit with 1 if a mutant survives or a mark is stale.`;
 
 const ROOT = join(import.meta.dirname, '../../..');
 /** The compiler refuses nearly all of these: an empty text in place of a name, or an object without its fields. */
@@ -27,12 +28,14 @@ async function main(): Promise<number> {
     allowPositionals: true,
     options: {
       changed: { type: 'boolean', default: false },
+      all: { type: 'boolean', default: false },
+      check: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
   process.chdir(ROOT);
   const files = [...positionals.filter((name) => name.includes('/')), ...(values.changed ? changedFiles() : [])];
-  const rooms = positionals.filter((name) => !name.includes('/'));
+  const rooms = values.all ? [...ROOMS.keys()] : positionals.filter((name) => !name.includes('/'));
   if (values.help || !rooms.every((room) => ROOMS.has(room))) {
     process.stdout.write(`${USAGE}\nrooms: ${[...ROOMS.keys()].join(', ')}\n`);
     return values.help ? 0 : 2;
@@ -40,15 +43,17 @@ async function main(): Promise<number> {
   const groups = rooms.map((room) => ({ name: room, mutate: [`${ROOMS.get(room) ?? ''}**/*.ts`] }));
   if (files.length > 0) groups.push({ name: 'these files', mutate: files });
   const scores: string[] = [];
+  let findings = 0;
   const directory = makeDirectory();
   for (const { name, mutate } of groups) {
     const startedMs = performance.now();
-    const judged = judgeMutants(await runStryker(mutate, directory));
+    const judged = judgeMutants(await runStryker(mutate, directory), mutate);
+    findings += judged.survivors.length + judged.staleMarks.length;
     process.stdout.write(describeSurvivors(judged));
     scores.push(describeScore(name, judged, (performance.now() - startedMs) / 60_000));
   }
   process.stdout.write(scores.length === 0 ? 'Nothing has changed in the rooms.\n' : `\n${scores.join('\n')}\n`);
-  return 0;
+  return values.check && findings > 0 ? 1 : 0;
 }
 
 /** Returns the files in the rooms that differ from the last commit. */

@@ -1,27 +1,61 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { describeScore, describeSurvivors, judgeMutants } from './judge-mutants.ts';
 
-test('a mutant that is listed as equal counts neither as killed nor as survived', () => {
-  // It replaces the first word of this file.
-  const location = { start: { line: 1, column: 1 }, end: { line: 1, column: 7 } };
-  const mutant = { fileName: import.meta.filename, location, replacement: 'export' } as const;
-  const results = (['Survived', 'Killed', 'Ignored'] as const).map((status) => ({ ...mutant, status }));
-  const judged = judgeMutants(results, []);
-  const line = "import { expect, test } from 'vitest';";
-  expect(judged).toMatchObject({ killed: 1, equal: 0, survivors: [{ lineNumber: 1, line, original: 'import' }] });
+const MARK = '// Equivalent mutant (ConditionalExpression 2): It is an example.';
+
+/** Writes the code to a file, and returns one mutant for each word in `statuses`. */
+function mutantsOf(code: string, statuses: Record<string, 'Survived' | 'Killed' | 'Ignored'>) {
+  const directory = mkdtempSync(join(tmpdir(), 'proxpanel-marks-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const fileName = join(directory, 'code.ts');
+  writeFileSync(fileName, code);
+  return Object.entries(statuses).map(([word, status], id) => {
+    const before = code.slice(0, code.indexOf(word)).split('\n');
+    const start = { line: before.length, column: (before.at(-1)?.length ?? 0) + 1 };
+    const location = { start, end: { ...start, column: start.column + word.length } };
+    return { id: String(id), fileName, location, mutatorName: 'ConditionalExpression', replacement: 'true', status };
+  });
+}
+
+test('a survivor is reported with the name that would mark it', () => {
+  const judged = judgeMutants(mutantsOf('red || green || blue', { red: 'Killed', green: 'Survived', blue: 'Ignored' }));
+  const survivor = { lineNumber: 1, original: 'green', name: 'ConditionalExpression 2' };
+  expect(judged).toMatchObject({ killed: 1, equivalent: 0, survivors: [survivor] });
   expect(describeScore('lease', judged, 1)).toContain('50.0 %');
-  const equal = { file: 'judge-mutants.test.ts', line, replacement: 'export', why: 'It is an example.' };
-  expect(judgeMutants(results, [equal])).toEqual({ killed: 1, equal: 1, survivors: [] });
-  // The entry for one part of a line does not excuse another part.
-  const equalsOf = (original: string) => judgeMutants(results, [{ ...equal, original }]).equal;
-  expect([equalsOf('import'), equalsOf('expect')]).toEqual([1, 0]);
+});
+
+test('a marked mutant counts neither as killed nor as survived, also after a rename that breaks the line', () => {
+  const expected = { killed: 1, equivalent: 1, survivors: [], staleMarks: [] };
+  expect(judgeMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Killed', green: 'Survived' }))).toEqual(expected);
+  expect(judgeMutants(mutantsOf(`\n${MARK}\nruby ||\n  jade`, { jade: 'Survived', ruby: 'Killed' }))).toEqual(expected);
+});
+
+test('a mark excuses no other mutant of its line, and is stale if its own is killed', () => {
+  const judged = judgeMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Survived', green: 'Killed' }));
+  expect(judged).toMatchObject({ equivalent: 0, survivors: [{ original: 'red' }] });
+  expect(describeSurvivors(judged)).toContain('code.ts:1: the mark "ConditionalExpression 2" names no survivor');
+});
+
+test('a mark outside the mutated lines has no effect', () => {
+  const mutants = mutantsOf(`${MARK}\nruby || jade;\nred || green`, { red: 'Killed', green: 'Survived' });
+  const judged = judgeMutants(mutants, [`${mutants[0]?.fileName}:3-3`]);
+  expect(judged).toMatchObject({ survivors: [{ original: 'green' }], staleMarks: [] });
 });
 
 test('of code that no test runs, only the lines are named', () => {
-  const survivor = { file: 'a.ts', lineNumber: 7, line: '', original: 'x'.repeat(1_000), replacement: '{}' };
+  const survivor = {
+    file: 'a.ts',
+    lineNumber: 7,
+    name: 'BlockStatement 1',
+    original: 'x'.repeat(1_000),
+    replacement: '{}',
+  };
   const unreached = [9, 8, 9].map((lineNumber) => ({ ...survivor, lineNumber, isReached: false }));
   const survivors = [...unreached, { ...survivor, isReached: true }];
-  const [place, original, ...others] = describeSurvivors({ killed: 0, equal: 0, survivors }).trim().split('\n');
-  expect([place, ...others]).toEqual(['a.ts:7', '  + {}', 'a.ts: no test runs line 8, 9']);
+  const [place, original, ...others] = describeSurvivors({ survivors, staleMarks: [] }).trim().split('\n');
+  expect([place, ...others]).toEqual(['a.ts:7 (BlockStatement 1)', '  + {}', 'a.ts: no test runs line 8, 9']);
   expect(original?.length).toBeLessThan(200);
 });

@@ -1,15 +1,15 @@
-/** Tells which mutants no test has noticed, and which of them cannot be noticed (equal-mutants.ts). */
+/** Tells which mutants no test has noticed, and which of them cannot be noticed (equivalent-marks.ts). */
 import { readFileSync } from 'node:fs';
-import { relative } from 'node:path';
+import { relative, resolve } from 'node:path';
 import type { MutantResult } from '@stryker-mutator/api/core';
-import { EQUAL_MUTANTS } from './equal-mutants.ts';
-import type { EqualMutant } from './equal/equal-mutant.ts';
+import { nameMutantsBelow, readMarks, type Mark } from './equivalent-marks.ts';
 
 interface Survivor {
   readonly file: string;
   /** The first line of the file is line 1. */
   readonly lineNumber: number;
-  readonly line: string;
+  /** What a mark directly above its line would call it. */
+  readonly name: string;
   readonly original: string;
   readonly replacement: string;
   /** False: no test runs this code. */
@@ -18,26 +18,44 @@ interface Survivor {
 
 interface Judged {
   readonly killed: number;
-  readonly equal: number;
+  readonly equivalent: number;
   readonly survivors: readonly Survivor[];
+  /** Marks whose mutant is killed or gone. */
+  readonly staleMarks: readonly (Mark & { readonly file: string })[];
 }
 
-type Result = Pick<MutantResult, 'fileName' | 'location' | 'replacement' | 'status'>;
+type Result = Pick<MutantResult, 'id' | 'fileName' | 'location' | 'mutatorName' | 'replacement' | 'status'>;
 
-/** @param equals the mutants that count neither as killed nor as survived. */
-export function judgeMutants(results: readonly Result[], equals: readonly EqualMutant[] = EQUAL_MUTANTS): Judged {
-  const withStatus = (...wanted: Result['status'][]) => results.filter(({ status }) => wanted.includes(status));
-  const alive = withStatus('Survived', 'NoCoverage').map(survivorOf);
-  const isEqual = ({ file, line, original, replacement }: Survivor): boolean =>
-    equals
-      .filter((one) => file.endsWith(one.file) && one.line === line)
-      .some((one) => one.replacement === replacement && (one.original ?? original) === original);
-  const survivors = alive.filter((survivor) => !isEqual(survivor));
-  return { killed: withStatus('Killed', 'Timeout').length, equal: alive.length - survivors.length, survivors };
+/** @param mutate what Stryker was told to mutate. With `FILE:FIRST-LAST`, only the marks in these lines count. */
+export function judgeMutants(results: readonly Result[], mutate: readonly string[] = []): Judged {
+  const alive = new Set(results.filter(({ status }) => status === 'Survived' || status === 'NoCoverage'));
+  const survivors: Survivor[] = [];
+  const staleMarks: Judged['staleMarks'][number][] = [];
+  for (const [fileName, mutants] of Map.groupBy(results, (result) => result.fileName)) {
+    const lines = readFileSync(fileName, 'utf8').split('\n');
+    const unmarked = new Set(mutants.filter((mutant) => alive.has(mutant)));
+    for (const mark of readMarks(lines).filter(({ lineNumber }) => isMutated(fileName, lineNumber, mutate))) {
+      const marked = nameMutantsBelow(mark.lineNumber, mutants).get(mark.name);
+      if (!marked || !unmarked.delete(marked)) staleMarks.push({ ...mark, file: relative(process.cwd(), fileName) });
+    }
+    for (const mutant of unmarked) survivors.push(survivorOf(mutant, mutants, lines));
+  }
+  const killed = results.filter(({ status }) => status === 'Killed' || status === 'Timeout').length;
+  return { killed, equivalent: alive.size - survivors.length, survivors, staleMarks };
 }
 
-function survivorOf({ fileName, location: { start, end }, replacement = '', status }: Result): Survivor {
-  const lines = readFileSync(fileName, 'utf8').split('\n');
+function isMutated(fileName: string, lineNumber: number, mutate: readonly string[]): boolean {
+  const ranges = mutate.flatMap((each) => {
+    const [, file, first, last] = /^(.+):(\d+)-(\d+)$/.exec(each) ?? [];
+    return file !== undefined && resolve(file) === fileName ? [{ first: Number(first), last: Number(last) }] : [];
+  });
+  return ranges.length === 0 || ranges.some(({ first, last }) => first <= lineNumber && lineNumber < last);
+}
+
+function survivorOf(mutant: Result, ofFile: readonly Result[], lines: readonly string[]): Survivor {
+  const { fileName, replacement = '', status } = mutant;
+  const { start, end } = mutant.location;
+  const [name = ''] = [...nameMutantsBelow(start.line - 1, ofFile)].find(([, each]) => each === mutant) ?? [];
   // The first line is line 1, and the first column is column 1.
   const mutated = lines.slice(start.line - 1, end.line);
   mutated[mutated.length - 1] = mutated.at(-1)?.slice(0, end.column - 1) ?? '';
@@ -45,7 +63,7 @@ function survivorOf({ fileName, location: { start, end }, replacement = '', stat
   return {
     file: relative(process.cwd(), fileName),
     lineNumber: start.line,
-    line: lines[start.line - 1]?.trim() ?? '',
+    name,
     original: oneLine(mutated.join('\n')),
     replacement: oneLine(replacement),
     isReached: status === 'Survived',
@@ -63,17 +81,20 @@ const LONGEST_CODE = 160;
  * Describes the survivors. If no test reaches some code, all its mutants survive. So for such code, this only names the
  * lines.
  */
-export function describeSurvivors({ survivors }: Judged): string {
+export function describeSurvivors({ survivors, staleMarks }: Pick<Judged, 'survivors' | 'staleMarks'>): string {
   const rows = survivors
     .filter(({ isReached }) => isReached)
-    .map(({ file, lineNumber, original, replacement }) => {
-      return `${file}:${String(lineNumber)}\n  - ${shorten(original)}\n  + ${shorten(replacement)}\n`;
+    .map(({ file, lineNumber, name, original, replacement }) => {
+      return `${file}:${String(lineNumber)} (${name})\n  - ${shorten(original)}\n  + ${shorten(replacement)}\n`;
     });
   const unreached = Object.entries(Object.groupBy(survivors, ({ file }) => file)).flatMap(([file, those = []]) => {
     const lines = new Set(those.filter(({ isReached }) => !isReached).map(({ lineNumber }) => lineNumber));
     return lines.size === 0 ? [] : [`${file}: no test runs line ${[...lines].sort((a, b) => a - b).join(', ')}\n`];
   });
-  return `\n${rows.join('')}${unreached.join('')}`;
+  const stale = staleMarks.map(
+    ({ file, lineNumber, name }) => `${file}:${lineNumber}: the mark "${name}" names no survivor\n`,
+  );
+  return `\n${[...rows, ...unreached, ...stale].join('')}`;
 }
 
 function shorten(code: string): string {
@@ -81,8 +102,8 @@ function shorten(code: string): string {
 }
 
 /** Returns one sentence: how many of the mutants that can be noticed were noticed. */
-export function describeScore(name: string, { killed, equal, survivors }: Judged, minutes: number): string {
+export function describeScore(name: string, { killed, equivalent, survivors }: Judged, minutes: number): string {
   const percent = (100 * killed) / Math.max(1, killed + survivors.length);
-  const counts = `${String(killed)} killed, ${String(survivors.length)} survived, ${String(equal)} equal`;
+  const counts = `${String(killed)} killed, ${String(survivors.length)} survived, ${String(equivalent)} equivalent`;
   return `${name}: ${percent.toFixed(1)} % (${counts}), ${minutes.toFixed(1)} min`;
 }

@@ -44,12 +44,18 @@ function parseUrl(text: string, typed: string): URL {
     // The parser's own message does not help an admin: it names neither the wrong part nor a solution.
     throw invalid(`"${shown(typed)}" is not a host, host:port or http(s) URL.`);
   }
+  // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4, ConditionalExpression 5, LogicalOperator 2): A
+  // URL has a user name or a password only if its text has an "@".
   if (url.username !== '' || url.password !== '' || text.includes('@')) {
     throw invalid('The address must not contain a user name or a password.');
   }
+  // Equivalent mutant (ConditionalExpression 8, ConditionalExpression 9): A URL has a query or a fragment only if its
+  // text has a "?" or a "#".
+  // Equivalent mutant (ConditionalExpression 7): The path of a URL with http is never empty.
   if ((url.pathname !== '/' && url.pathname !== '') || url.search !== '' || url.hash !== '' || /[?#]/.test(text)) {
     throw invalid('The address must end after the host and port: leave the path away.');
   }
+  // Equivalent mutant (ConditionalExpression 3): An IPv4 address has the form of a host name too.
   const isAddress = isIP(url.hostname) !== 0 || url.hostname.startsWith('[');
   if (!isAddress && !/^[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?(\.[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?)*\.?$/i.test(url.hostname)) {
     throw invalid(`"${shown(typed)}" is not a host, host:port or http(s) URL.`);

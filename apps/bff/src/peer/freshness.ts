@@ -86,6 +86,7 @@ async function admit(state: State, claims: ClusterTokenClaims, proof: Proof): Pr
   }
   const bootNow = state.clock.bootSeconds();
   remember(state, `${claims.iss} ${claims.jti}`, bootNow, proof);
+  // Equivalent mutant (ConditionalExpression 3): No nonce is kept under the key undefined.
   if (claims.nonce !== undefined && spendNonce(state, claims.nonce, claims.iss, bootNow)) return;
   const now = state.clock.nowMs() / 1000;
   const doubt = doubtAbout(state, claims, now);
@@ -101,6 +102,7 @@ async function admit(state: State, claims: ClusterTokenClaims, proof: Proof): Pr
 function doubtAbout(state: State, { iss, iat }: ClusterTokenClaims, now: number): string | null {
   const apart = iat - now;
   if (Math.abs(apart) > MAX_SKEW_SECONDS) {
+    // Equivalent mutant (EqualityOperator 1): The difference is more than 60 s here, so it is not 0.
     const direction = apart < 0 ? 'behind' : 'ahead of';
     return `The two clocks differ by ${durationInWords(Math.abs(apart) * 1_000)}: the caller's is ${direction} this server's.`;
   }
@@ -140,6 +142,8 @@ function makeNonce(state: State, issuer: string, bootNow: number): string {
   const nonce = randomBytes(24).toString('base64url');
   if (state.nonces.size >= MAX_NONCES) {
     const oldest = state.nonces.keys().next();
+    // Equivalent mutant (ConditionalExpression 1): A map with 1000 entries has a first one. The condition is there for
+    // the compiler.
     if (!oldest.done) state.nonces.delete(oldest.value);
   }
   state.nonces.set(nonce, { issuer, until: bootNow + NONCE_LIFETIME_SECONDS });

@@ -22,6 +22,8 @@ export function createOutsideView({ dnsServers, timeoutMs = 1_500 }: Options = {
       clearTimeout(deadline);
       const addresses = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
       if (addresses.length > 0) return { addresses, fault: null };
+      // Equivalent mutant (ConditionalExpression 1): An answer that was not rejected has no reason, and `codeOf` then
+      // returns the empty text.
       const codes = answers.map((answer) => (answer.status === 'rejected' ? codeOf(answer.reason) : ''));
       return {
         addresses,
@@ -31,11 +33,14 @@ export function createOutsideView({ dnsServers, timeoutMs = 1_500 }: Options = {
     certificateAt(host, port, name) {
       const { promise, resolve } = Promise.withResolvers<Awaited<ReturnType<OutsideViewPort['certificateAt']>>>();
       // Accept every certificate: this connection sends no data, and the admin must also learn of a bad certificate.
+      // Equivalent mutant (ConditionalExpression 2): For Node.js, a name that is null is the same as none.
       const socket = connect({ host, port, rejectUnauthorized: false, ...(name === null ? {} : { servername: name }) });
       const deadline = setTimeout(() => socket.destroy(), timeoutMs * 2);
       socket.once('secureConnect', () => {
         const certificate = socket.getPeerX509Certificate();
         resolve(
+          // Equivalent mutant (ConditionalExpression 2): With the ciphers of Node.js, each server shows a certificate.
+          // The condition is there for the compiler.
           certificate === undefined
             ? null
             : {
@@ -60,5 +65,7 @@ export function createOutsideView({ dnsServers, timeoutMs = 1_500 }: Options = {
 const UNKNOWN: ReadonlySet<string> = new Set(['ENOTFOUND', 'ENODATA']);
 
 function codeOf(error: unknown): string {
+  // Equivalent mutant (ConditionalExpression 1, LogicalOperator 1): The resolver always fails with an error that has a
+  // code.
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }

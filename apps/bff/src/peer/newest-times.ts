@@ -52,6 +52,7 @@ export function createNewestTimes(parts: {
   let timer: NodeJS.Timeout | null = null;
 
   async function write(): Promise<void> {
+    // Equivalent mutant (ConditionalExpression 1): `clearTimeout` does nothing with null.
     if (timer) clearTimeout(timer);
     timer = null;
     if (pending.size === 0) return;

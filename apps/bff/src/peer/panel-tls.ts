@@ -188,5 +188,7 @@ function sayWhy(error: unknown): Sentence {
 }
 
 function codeOf(error: unknown): string {
+  // Equivalent mutant (ConditionalExpression 1, LogicalOperator 1): A socket always fails with an error. A missing code
+  // becomes "undefined", which means nothing either.
   return error instanceof Error && 'code' in error ? String(error.code) : '';
 }

@@ -76,6 +76,7 @@ async function call<Name extends PeerEndpointName>(
   body: PeerBodyOf<Name>,
   options: PeerCallOptions,
 ): Promise<PeerReply<Name>> {
+  // Equivalent mutant (ConditionalExpression 2): JSON has no text for undefined, so the result is undefined too.
   const text = body === undefined ? undefined : JSON.stringify(body);
   const deadline = parts.clock.steadyMs() + options.timeoutMs;
   const { params = {}, query = {} } = options;
@@ -166,6 +167,7 @@ function readReply<Name extends PeerEndpointName>(
   { reply, signed }: Exchange,
 ): PeerReply<Name> {
   if (!signed) throw unsignedFault(target, reply);
+  // Equivalent mutant (ConditionalExpression 1, EqualityOperator 1): Below status 400, `errorOf` returns null too.
   const refusal = reply.status >= 300 ? errorOf(reply) : null;
   if (refusal) throw faultOf(refusal, reply);
   const body = endpoints[name].reply.safeParse(parseJson(reply.body));

@@ -22,11 +22,13 @@ export function createPortProbes(clock: ClockPort, options: { readonly timeoutMs
 }
 
 function dial(host: string, port: number, timeoutMs: number): DialledAddress {
+  // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
   const bare = host.replace(/^\[|\]$/g, '');
   return { host: bare, address: bare.includes(':') ? `[${bare}]:${port}` : `${bare}:${port}`, timeoutMs };
 }
 
 async function knockPostgres(clock: ClockPort, dialled: DialledAddress, port: number) {
+  // Equivalent mutant (ConditionalExpression 1): The event "data" always brings at least one byte.
   const { answer, roundTripMs } = await knock(clock, dialled, port, SSL_REQUEST, (received) => received.length >= 1);
   const letter = answer.toString('latin1', 0, 1);
   // PostgreSQL answers with exactly one byte, S or N. Another program may also begin its answer with an S, but then more

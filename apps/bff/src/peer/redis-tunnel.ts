@@ -58,6 +58,8 @@ export function createRedisTunnel(parts: Parts): RedisTunnel {
       const open = new Set<Socket>();
       const server = createServer((redis) => {
         const note = (): void => void (calledMs = parts.clock.steadyMs());
+        // Equivalent mutant (CallExpression 1): While a connection is open, Redis is not silent, and its end notes the
+        // time again.
         note();
         open.add(redis);
         redis.once('close', () => open.delete(redis)).once('close', note);
@@ -81,11 +83,14 @@ function passOn(parts: Parts, apiUrl: string, redis: Socket, onEnd: (error: Erro
     onEnd(error as Error);
     redis.destroy();
   };
+  // Equivalent mutant (ArrowFunction 1): Node.js destroys a socket itself before it reports an error. The listener only
+  // has to be there.
   redis.on('error', () => redis.destroy());
   parts.readCertificate().then((certificate) => {
     if (certificate === null) return giveUp(new Error('this server is in no cluster'));
     const { hostname, port, protocol } = new URL(apiUrl);
     const panel = connectTls({
+      // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
       ...{ host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || (protocol === 'https:' ? 443 : 80)) },
       ...{ cert: certificate.own, key: certificate.own, ca: certificate.authorities, rejectUnauthorized: true },
       ...{ servername: REDIS_NAME, minVersion: 'TLSv1.3', ecdhCurve: 'X25519' },
@@ -113,5 +118,6 @@ async function listenLocally(server: Server, lastPort: number): Promise<number> 
       if (port === 0 || (code !== 'EADDRINUSE' && code !== 'EACCES')) throw error;
     }
   }
+  // Equivalent mutant (CallExpression 1): Port 0 comes last, and returns or throws. The line is there for the compiler.
   throw new Error('There is no port to listen on.');
 }

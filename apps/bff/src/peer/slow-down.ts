@@ -46,5 +46,6 @@ export function createSlowDown(clock: Pick<ClockPort, 'bootSeconds'>): SlowDown 
 function sourceOf(remoteAddress: string): string {
   if (!ipaddr.isValid(remoteAddress)) return remoteAddress;
   const address = ipaddr.process(remoteAddress);
+  // Equivalent mutant (ConditionalExpression 2): An IPv4 address has four bytes, which are written in the same way.
   return address.kind() === 'ipv4' ? address.toString() : address.toByteArray().slice(0, 8).join('.');
 }

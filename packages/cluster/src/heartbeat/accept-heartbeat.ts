@@ -34,6 +34,8 @@ export async function acceptHeartbeat(
     throw new Fault('NODE_UNKNOWN', 'The heartbeat names a node that this cluster does not know.');
   }
   if (caller.usedPreviousSecret) return fetchedRotation(context, membership, peer);
+  // Equivalent mutant (ConditionalExpression 1, EqualityOperator 1): A term that is not higher changes nothing, unless
+  // its own main names it.
   if (body.term > membership.term) {
     const met = { term: body.term, mainNodeId: null, saidBy: `"${peer.display_name}"` };
     await meetClaimedTerm(context, peer.node_id, met);
@@ -132,6 +134,8 @@ async function replyTo(
  */
 async function fetchedRotation(context: HeartbeatContext, membership: Membership, peer: Peer): Promise<HeartbeatReply> {
   const grant = currentRotationGrant(context.nodeFile.get());
+  // Equivalent mutant (ConditionalExpression 3): Only a server without a membership has no grant, and it was refused
+  // before.
   if (grant === null || peer.public_key === undefined) {
     throw new Fault(
       'SECRET_MISMATCH',

@@ -30,6 +30,7 @@ export function noteBeat(context: Pick<HeartbeatContext, 'clock' | 'memory'>, no
  * contains only the tag.
  */
 export function tagOfPeers(memory: Pick<HeartbeatMemory, 'ownTag'>, peers: readonly Peer[]): string {
+  // Equivalent mutant (ConditionalExpression 2): The same tag is computed again, which only costs time.
   if (memory.ownTag?.peers === peers) return memory.ownTag.tag;
   const tag = createHash('sha256').update(JSON.stringify(peers)).digest('base64url');
   memory.ownTag = { peers, tag };

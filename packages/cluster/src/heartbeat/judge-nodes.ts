@@ -51,6 +51,7 @@ function listeningMs(context: HeartbeatContext, { promotions, node_id: nodeId }:
  */
 export async function judgeNodes(context: HeartbeatContext): Promise<void> {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') return;
   if (context.database.view().state !== 'writable') return;
   const rows = await context.rows.listNodes();
@@ -129,6 +130,7 @@ async function sharePeers(context: HeartbeatContext, rows: readonly ClusterNodeR
  */
 export async function writeOwnRow(context: HeartbeatContext): Promise<void> {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') return;
   if (context.database.view().state !== 'writable') return;
   const { resources } = context.memory;

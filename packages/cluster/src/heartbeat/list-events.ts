@@ -34,6 +34,8 @@ export async function listEvents(context: EventsContext, query: ListEventsQuery)
   const hasMore = events.length > shown.length || (page?.next_before ?? null) !== null;
   return {
     events: shown.map(withSaid),
+    // Equivalent mutant (ConditionalExpression 3): If there are more events, this page is not empty. The condition is
+    // there for the compiler.
     next_before: hasMore && last !== undefined ? cursorOf(last) : null,
     complete: page !== null,
   };

@@ -128,12 +128,15 @@ async function applyReply(
     await takeRotationOfReply(context, membership.main_node_id, reply.rotation);
     return;
   }
+  // Equivalent mutant (ConditionalExpression 1): `noteMainsReport` ignores each server that is not main.
   if (reply.main_node_id === membership.main_node_id) {
     noteMainsReport(context, positionReportOf({ ...reply, node_id: reply.main_node_id }, calledMs));
   }
   context.memory.cloneOfThisServer = reply.clone;
   await mergeHoldAndFailover(context, reply);
   await removeTakenEvents(context, reply.journal_taken);
+  // Equivalent mutant (ConditionalExpression 1, EqualityOperator 1): A term that is not higher changes nothing, unless
+  // its own main names it.
   if (reply.term > membership.term) {
     await handleTerm(context, {
       term: reply.term,

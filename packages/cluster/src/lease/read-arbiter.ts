@@ -106,6 +106,7 @@ async function ensureMembersListed(context: LeaseContext, membership: Membership
   if (lease === null || lease.lost) return;
   const wanted = memberIds(membership, leavingNodeId);
   const listed = [...view.memberNodeIds].sort((a, b) => a - b);
+  // Equivalent mutant (ConditionalExpression 2): The last line of this function compares the two lists again.
   if (wanted.join() === listed.join()) return;
   const isNew = wanted.some((nodeId) => !listed.includes(nodeId));
   const removed = isNew ? await removedByRows(context) : [];

@@ -137,6 +137,7 @@ export function endPhaseAndBeginNext(
 ): PendingRecord {
   const passed = withPhase(context, operation, ended.name, ended.state, ended.detail);
   const name = next(passed);
+  // Equivalent mutant (ConditionalExpression 2): No step has the name null, so nothing is changed.
   const begun = name === null ? passed : withPhase(context, passed, name, 'running', null);
   return saveInBackground(context, begun);
 }
@@ -157,6 +158,7 @@ function withPhase(
   detail: Phrase | null,
 ): Operation {
   const at = new Date(context.clock.nowMs()).toISOString();
+  // Equivalent mutant (ConditionalExpression 4): Nobody sets a step back to `pending`.
   const ended = state !== 'running' && state !== 'pending';
   const phases = operation.phases.map((phase): Phase => {
     if (phase.name !== name) return phase;

@@ -80,6 +80,7 @@ function memberSeen(context: SeeingContext, membership: Membership, nodeId: numb
   return {
     node_id: nodeId,
     heard_ms: heardMs === null ? null : Math.max(0, bootMs(context) - heardMs),
+    // Equivalent mutant (ConditionalExpression 5): In a comparison null counts as 0, and the boot clock is above 0.
     answers: heardMs !== null && (failedMs === null || failedMs < heardMs),
     rtt_ms: context.memory.probes.get(nodeId)?.roundTripMs ?? null,
     wal: walFlows(context, membership, nodeId),

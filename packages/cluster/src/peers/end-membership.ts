@@ -30,6 +30,8 @@ export function readEnd({
   database,
 }: Pick<PeersContext, 'nodeFile' | 'database'>): NodeFile['ended_membership'] {
   const { ended_membership: ended } = nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): Null is read as an empty sentence. It has no command, so the next
+  // check returns it too.
   if (ended === null || database.view().state !== 'writable') return ended;
   const [headline, rest] = headlineAndRest(ended);
   if (withoutCommand(rest).command === null) return ended;
@@ -100,6 +102,7 @@ const FENCE_LIMIT_MS = 60_000;
 export async function leaveIfCopied(context: PeersContext, told: Fault | null = null): Promise<boolean> {
   const { membership } = context.nodeFile.get();
   const self = membership?.is_active === true ? peerById(membership, membership.node_id) : null;
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the second condition is true too.
   if (membership === null || self === null) return false;
   let refusal = told;
   try {

@@ -34,6 +34,7 @@ export async function memberListIsCurrent({ clock, memory }: Parts, signal: Abor
 
 /** Makes a call from another server wait until the list of members is current, for 15 s at most. */
 export async function holdUntilListIsNew(context: Parts): Promise<void> {
+  // Equivalent mutant (ConditionalExpression 1): With a current list, the wait ends at once.
   if (context.memory.isListOld) await memberListIsCurrent(context, context.clock.timeout(HOLDS_CALLS_FOR_MS));
 }
 

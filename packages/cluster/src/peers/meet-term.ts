@@ -99,6 +99,7 @@ const ASK_LIMIT_MS = 3_000;
  */
 export async function meetClaimedTerm(context: PeersContext, senderId: number, met: NamedTerm): Promise<boolean> {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 4): Without a membership, the configured role is standalone.
   if (membership !== null && configuredRole(membership) === 'main' && met.term > membership.term) {
     const present = await presentTermOf(context, membership, senderId);
     if (present !== null && present < met.term) return false;
@@ -110,6 +111,7 @@ export async function meetClaimedTerm(context: PeersContext, senderId: number, m
 /** Returns null if the sender does not answer. */
 async function presentTermOf(context: PeersContext, membership: Membership, senderId: number): Promise<number | null> {
   const sender = peerById(membership, senderId);
+  // Equivalent mutant (ConditionalExpression 2): The question to nobody then fails, and the claim is believed too.
   if (sender === null) return null;
   try {
     const target = targetOf(membership, sender);
@@ -128,6 +130,7 @@ async function presentTermOf(context: PeersContext, membership: Membership, send
  */
 export async function meetEqualTerm(context: PeersContext, otherNodeId?: number): Promise<void> {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') return;
   const twin = otherNodeId ?? twinOf(context, membership);
   if (twin === null || !isShutBy(context, membership, twin)) return;
@@ -270,6 +273,7 @@ function splitBrainDetails(
   other: { readonly nodeId: number | null; readonly term: number },
 ): Record<string, unknown> {
   const { positions, mainsPromotions, probes } = context.memory;
+  // Equivalent mutant (ConditionalExpression 2): No probe is kept under the key null.
   const reply = other.nodeId === null ? null : (probes.get(other.nodeId)?.reply ?? null);
   const announced = mainsPromotions?.nodeId === other.nodeId ? mainsPromotions.promotions : null;
   const theirs = announced ?? reply?.promotions ?? null;

@@ -122,6 +122,8 @@ export async function probePeer(
 async function saveMainsVersion(context: ObservingContext, nodeId: number, version: string): Promise<void> {
   const change = (now: Membership): Membership => withMainsVersion(now, nodeId, version);
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 2, ConditionalExpression 4): `changeMembership` writes nothing either if
+  // there is no membership, or if it stays the same.
   if (membership === null || change(membership) === membership) return;
   await changeMembership(context, change);
 }
@@ -133,6 +135,7 @@ async function saveMainsVersion(context: ObservingContext, nodeId: number, versi
 export async function probeMainPort(context: PeersContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   const main = membership === null ? null : mainPeer(membership);
+  // Equivalent mutant (ConditionalExpression 4): Without a membership, the second condition is true too.
   if (membership === null || main === null || main.node_id === membership.node_id) return;
   const contact = contactWith(context, main.node_id);
   const askedMs = bootMs(context);
@@ -146,6 +149,7 @@ export async function probeMainPort(context: PeersContext): Promise<void> {
     return;
   }
   const source = standbySourceOf(membership);
+  // Equivalent mutant (ConditionalExpression 2): Only a server that knows another main comes here, and it has a source.
   context.memory.upstreamInRecovery = source === null ? null : await context.replication.upstreamInRecovery(source);
 }
 

@@ -37,7 +37,9 @@ export function withCopyCheck(auth: PeerAuthPort, context: PeersContext): PeerAu
  */
 async function findOriginal(context: PeersContext, { nodeId, startId }: VerifiedPeer): Promise<Peer | null> {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 4): No member has the number null.
   const member = membership === null || nodeId === null ? null : peerById(membership, nodeId);
+  // Equivalent mutant (ConditionalExpression 4): Without a membership, the second condition is true too.
   if (membership === null || member === null || startId === null) return null;
   if (nodeId === membership.node_id) return startId === context.own.startId ? null : member;
   const probe = context.memory.probes.get(member.node_id);

@@ -36,9 +36,12 @@ export async function helpStuckFollower(context: PeersContext, nodeId: number, s
   const mayStream = said.standing === 'following' && said.database_state === 'recovery';
   const isOurs = configuredRole(membership) === 'main' && context.database.view().state === 'writable';
   const seen = memory.stuckFollowers.get(nodeId);
+  // Equivalent mutant (ConditionalExpression 5): Without a membership, the configured role is standalone.
   if (membership === null || !isOurs || !mayStream || said.receiver_streaming !== false) {
     // Keep the entry, because it says after which promotion main has ended the segment. Otherwise, main would end a segment
     // each time this member stops and starts.
+    // Equivalent mutant (ConditionalExpression 1): An entry without a promotion and with an infinite time means the
+    // same as none.
     if (seen !== undefined) memory.stuckFollowers.set(nodeId, { ...seen, sinceMs: Infinity });
     return;
   }

@@ -72,6 +72,8 @@ function refusalsOfPeers(context: PromotionContext, membership: Membership): Rea
       );
       return [{ code: 'newer_main', ...why }];
     }
+    // Equivalent mutant (ConditionalExpression 5): A main whose database takes writes always has the effective role
+    // main.
     if (role === 'main' && effective === 'main' && state === 'writable') {
       const why = say(
         '"{name}" is main of the same term and takes writes: stop its panel and PostgreSQL first, or have this server repaired.',
@@ -110,6 +112,8 @@ export async function claimMain(
     refuse([{ code: 'denied', sentence }]);
   }
   const { operation } = context.memory;
+  // Equivalent mutant (ConditionalExpression 3): Only an operation that runs can wait for a candidate. The condition is
+  // there for the compiler.
   if (operation !== null && giveUpWaiting(context, `${actor} says that this is the only main.`)) {
     // Without an arbiter, the change of main makes this server take writes again. With one, it needs the lease first.
     if (!context.arbiter.configured) return operation;
@@ -189,6 +193,7 @@ async function takeLeaseIfThere(
   choose: (now: Membership) => Membership,
 ): Promise<boolean> {
   const { arbiter } = context;
+  // Equivalent mutant (BooleanLiteral 2): Without an arbiter, there is no lease to give back.
   if (!arbiter.configured) return false;
   await readArbiter(context, context.clock.timeout(PROBE_LIMIT_MS));
   if (hasLease(context)) return false;

@@ -105,6 +105,8 @@ async function mayStillWrite(context: PromotionContext, before: Membership, aske
 /** A read-only PostgreSQL sends WAL too. For example, an old main that has left the cluster. */
 async function isSenderReadOnly({ memory, replication }: PromotionContext, before: Membership): Promise<boolean> {
   const main = standbySourceOf(before);
+  // Equivalent mutant (ConditionalExpression 2): Only a server that knows another main comes here, and it has a source.
+  // Equivalent mutant (BooleanLiteral 1): Only a server that knows another main comes here, so this line never returns.
   if (main === null) return false;
   const answer = await replication.upstreamInRecovery(main);
   if (answer !== null) return answer;

@@ -80,6 +80,7 @@ const confirmMain: RunStep<PromotionContext> = async (context) => {
   }
   if (context.arbiter.configured) {
     const deadlineMs = context.memory.decision?.deadlineMs ?? null;
+    // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and the boot clock is above 0.
     if (deadlineMs === null || deadlineMs <= bootMs(context)) {
       throw new Fault('LEASE_HELD', say('The lease does not last long enough any more.'));
     }

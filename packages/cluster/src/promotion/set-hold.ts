@@ -80,6 +80,8 @@ async function spreadHold(context: PromotionContext, said: Omit<Hold, 'set_at'>)
   });
   const membership = requireMembership(file);
   const { hold } = membership;
+  // Equivalent mutant (CallExpression 1, ConditionalExpression 2): `withHold` always writes a hold. The line is there
+  // for the compiler.
   if (hold === null) throw new Error('The hold that was just written is gone.');
   await Promise.all(
     otherPeers(membership).map(async (peer) => {

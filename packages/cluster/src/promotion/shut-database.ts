@@ -48,6 +48,7 @@ export function judgeStop({ archiver, senders }: StopHindrances): Judgement {
  * refusal if the archiver hangs or has much to do: PostgreSQL would wait for it and not end.
  */
 function judgeArchiver({ waiting, oldestMs, lastSuccessMs, lastFailureMs }: ArchiverFacts): Judgement {
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (oldestMs === null || oldestMs <= ARCHIVED_WITHIN_MS) return none;
   const state = inTurn(
     say(
@@ -80,6 +81,7 @@ function judgeSender({ name, address, state, sinceMs, behindBytes }: SenderFacts
     const why = say('A stop would break it off: wait until it has ended.');
     return [{ code: 'BACKUP_RUNS', ...inTurn(who, why) }];
   }
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (behindBytes === null || behindBytes <= MOST_LAG_BYTES) return [];
   const values = { name, behind_bytes: behindBytes };
   const who =

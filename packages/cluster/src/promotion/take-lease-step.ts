@@ -44,6 +44,8 @@ export const takeLeaseStep: RunStep<PromotionContext> = async (context, operatio
   const waits = operation.kind === 'emergency_promotion';
   const term = waits ? await takeUntilFree(context, from, signal) : await takeAsChecked(context, from, operation);
   const { lease } = context.memory;
+  // Equivalent mutant (ConditionalExpression 1): The lease was taken directly before. The condition is there for the
+  // compiler.
   if (lease !== null) await extendGuardDeadline(context, lease.renewedMs + lease.ttlMs - leaseMarginMs(lease.ttlMs));
   return { detail: say("The lease of term {term} is this server's.", { term }) };
 };
@@ -68,6 +70,8 @@ function refuseWhilePromised(context: PromotionContext): void {
  */
 function unseenLeaseMs(context: PromotionContext): number {
   const { nowMs, arbiter, memory, policy } = candidateView(context, requireMembership(context.nodeFile.get()));
+  // Equivalent mutant (ConditionalExpression 2): Without an arbiter, the step has ended before. The line is there for
+  // the compiler.
   if (arbiter === null) return 0;
   // After a restart of the panel, this step may run before the panel has looked for a lease. Then the wait begins now.
   const leaseAbsentMs = memory.leaseAbsentMs ?? (arbiter.lease === null ? nowMs : null);
@@ -77,6 +81,8 @@ function unseenLeaseMs(context: PromotionContext): number {
 /** Returns for how long another main may still take writes by a lease that the arbiter has forgotten (docs/safety.md#lease). */
 export function forgottenLeaseMs(context: PromotionContext): number {
   const { nowMs, arbiter, memory, policy } = candidateView(context, requireMembership(context.nodeFile.get()));
+  // Equivalent mutant (ConditionalExpression 2): Only a server with an arbiter calls this. The condition is there for
+  // the compiler.
   return arbiter === null ? 0 : absenceWaitMs(nowMs, arbiter, { ...memory, leaseAbsentMs: null }, policy);
 }
 

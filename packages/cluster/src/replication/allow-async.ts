@@ -24,6 +24,7 @@ export const PROMISE_MS = 300_000;
 export function judgeAllowAsync(context: ReplicationContext): Reason[] {
   const { membership } = context.nodeFile.get();
   const { positions, synchronous } = context.memory;
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') {
     return [{ code: 'not_main', ...say('This is done on the main server.') }];
   }

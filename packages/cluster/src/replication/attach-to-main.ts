@@ -215,6 +215,8 @@ async function attach(context: ReplicationContext, asked: Membership, history: R
   const { before, after } = await changeMembership(context, (now) =>
     mayBeAsked(context, now) && isUnchanged() ? withAttachment(now, asked, line) : now,
   );
+  // Equivalent mutant (ConditionalExpression 3): Without a membership afterwards, there was none before. So the second
+  // condition is true.
   const source = after === null || after === before ? null : standbySourceOf(after);
   if (source === null) return 'not_yet';
   await markSlotsOfFormerReign(context);

@@ -164,6 +164,7 @@ function followers(context: ReplicationContext, membership: Membership): number[
       const { heardMs, failedMs } = contactWith(context, nodeId);
       // A reply alone does not show that the member is still alive. So compare the times of its last contact and its last
       // failure.
+      // Equivalent mutant (ConditionalExpression 5): In a comparison null counts as 0, and the boot clock is above 0.
       const isHeard = heardMs !== null && (failedMs === null || failedMs < heardMs);
       const streams = positions !== null && senderOf(positions, nodeId)?.state === 'streaming';
       return isHeard && streams && reply?.standing === 'following' && reply.receiver_streaming;

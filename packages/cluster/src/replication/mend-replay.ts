@@ -54,6 +54,7 @@ export async function mendReplay(context: ReplicationContext): Promise<void> {
 /** Returns false for a server that waits for its repair, or takes part in a change of main. */
 function mayBeMended(context: ReplicationContext): boolean {
   const { membership, join_script: script } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'secondary') return false;
   if (membership.divergence !== null || isOpenHandover(membership.handover)) return false;
   return script === null || script.finished;
@@ -116,6 +117,8 @@ export async function finishReplay(context: ReplicationContext, signal = context
     }
     // Main may still write. So wait only for the WAL that this server had received at the first look.
     target ??= receiveLsn;
+    // Equivalent mutant (ConditionalExpression 6): In a comparison null counts as 0, and an LSN that was received is
+    // above 0.
     if (target === null || (replayLsn !== null && replayLsn >= target) || context.clock.steadyMs() > deadlineMs) return;
     await waitBeforeRetry({ clock: context.clock, ending: signal }, POLL_MS);
   }
@@ -164,6 +167,7 @@ async function restartStandby(context: ReplicationContext): Promise<void> {
 async function startAfterInterruption(context: ReplicationContext): Promise<void> {
   if (context.nodeFile.get().restarting_postgres_since == null) return;
   const { state, refused } = await context.database.look();
+  // Equivalent mutant (ConditionalExpression 3): Only a database that is down refuses connections.
   if (state === 'down' && refused) return startStandby(context);
   if (state !== 'down') await markRestart(context, null);
 }

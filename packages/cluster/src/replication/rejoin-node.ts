@@ -160,6 +160,7 @@ export async function completeRejoin(context: ReplicationContext): Promise<void>
       "This server's data do not hold main's promotion (yet), so it is not taken for main's replica.",
     );
   }
+  // Equivalent mutant (BooleanLiteral 1): node.json always calls the change, which sets it.
   let isFirst = false;
   await context.nodeFile.update((file) => {
     isFirst = file.membership !== null && needsRepair(file.membership);

@@ -167,6 +167,8 @@ async function compareWithMain(context: SwitchoverContext): Promise<Reason[]> {
   const file = context.nodeFile.get();
   const membership = requireMembership(file);
   const main = mainPeer(membership);
+  // Equivalent mutant (ConditionalExpression 2): Without main in its list, the candidate does not know main’s version,
+  // and has refused before.
   if (main === null) return [{ code: 'no_main', ...say('The candidate knows no main.') }];
   const target = {
     apiUrl: main.api_url,

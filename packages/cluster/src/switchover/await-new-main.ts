@@ -134,7 +134,11 @@ async function regainLease(
 ): Promise<boolean> {
   await readArbiter(context, context.clock.timeout(LOOK_LIMIT_MS));
   const { view, silent, seenEnd } = context.memory.arbiter;
+  // Equivalent mutant (ConditionalExpression 3): A read that has brought no view marks the arbiter as silent. The
+  // condition is there for the compiler.
   if (view === null || silent) return false;
+  // Equivalent mutant (ConditionalExpression 1): In a comparison null counts as 0. No term is lower, so nothing is
+  // written.
   if (discardedTerm !== null) await ensureTermAtLeast(context, discardedTerm);
   // The arbiter has lost its data. So the panel's loop must find out again whether this server is still main.
   if (view.term === null) return discardedTerm !== null;
@@ -150,6 +154,8 @@ async function regainLease(
   // term, so ask all other servers whether this server is still main.
   const isUnused = !isOwn && !isGiven && discardedTerm !== null && holder === null && (await isVouchedFor(context));
   if (!isOwn && !isGiven && !isUnused) {
+    // Equivalent mutant (ConditionalExpression 4, EqualityOperator 2): On main, `handleTerm` does nothing with a term
+    // that is not higher.
     if (discardedTerm === null && view.term > membership.term) {
       const mainNodeId = holder?.nodeId ?? candidateNodeId;
       await handleTerm(context, { term: view.term, mainNodeId, saidBy: say('the arbiter'), speakerIsMain: true });
@@ -178,6 +184,8 @@ async function isVouchedFor(context: SwitchoverContext): Promise<boolean> {
 function mustWait(context: SwitchoverContext): boolean {
   const membership = requireMembership(context.nodeFile.get());
   const { nowMs, arbiter } = observeForDecision(context, membership);
+  // Equivalent mutant (BooleanLiteral 1, ConditionalExpression 2): Only a server with an arbiter calls this. The line
+  // is there for the compiler.
   if (arbiter === null) return false;
   return absenceWaitMs(nowMs, arbiter, context.memory.decisionMemory, policyOf(context, membership)) > 0;
 }

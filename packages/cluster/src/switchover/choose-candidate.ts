@@ -31,6 +31,7 @@ export interface SwitchoverJudgement {
  */
 export function judgeSwitchover(context: SwitchoverContext, nodeId?: number): SwitchoverJudgement {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') {
     return refuse('not_main', say('A planned change is begun by the main server.'));
   }
@@ -99,6 +100,7 @@ function reasonsAgainst(context: SwitchoverContext, candidate: Peer): Reason[] {
   const sender = positions === null ? null : senderOf(positions, candidate.node_id);
   if (sender?.state !== 'streaming') add('not_streaming', say('No WAL flows to "{name}".', { name }));
   const { bytes } = lagSeenByMain(context, positions, candidate.node_id);
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (bytes !== null && bytes > MOST_LAG_BYTES) {
     add('lag', say('"{name}" is {bytes} behind; wait until it has caught up.', { name, bytes }));
   }
@@ -123,6 +125,7 @@ function warningsOf(context: SwitchoverContext, candidate: Peer): Reason[] {
     warnings.push({ code: 'versions_differ', ...why });
   }
   const { seconds } = lagSeenByMain(context, context.memory.positions, candidate.node_id);
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (seconds !== null && seconds > WARN_LAG_SECONDS) {
     const why = say('"{name}" is {seconds} s behind: writes are shut until it has caught up.', {
       name,

@@ -11,6 +11,7 @@ export interface SwitchoverMemory {
   handOverFailedMs: BootMs;
 }
 
+// Equivalent mutant (BlockStatement 1): The time since an undefined moment is NaN, which is not below the pause either.
 export function createSwitchoverMemory(): SwitchoverMemory {
   return { handOverFailedMs: -Infinity };
 }

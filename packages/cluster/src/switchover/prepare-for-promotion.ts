@@ -85,6 +85,7 @@ export async function giveUpCandidacy(
 async function tellMain(context: SwitchoverContext, operationId: string, reason: string): Promise<void> {
   const { membership } = context.nodeFile.get();
   const main = membership === null ? null : mainPeer(membership);
+  // Equivalent mutant (ConditionalExpression 4): Without a membership, there is no main either.
   if (membership === null || main === null || configuredRole(membership) === 'main') return;
   // Somebody has promoted this PostgreSQL by hand. Main must not take writes again before this panel has shut it.
   if ((await context.database.look()).state === 'writable') return;

@@ -59,6 +59,7 @@ export async function resumeMainsHalf(context: SwitchoverContext, operation: Ope
     return;
   }
   const candidateNodeId = handover?.candidate_node_id ?? membership.main_node_id;
+  // Equivalent mutant (LogicalOperator 1): Only the step `shut_gate` reads this way, and it never runs after a restart.
   const way = handover?.way ?? 'demote';
   const run = operation.kind === 'hand_over' ? handOverRun(candidateNodeId) : switchoverRun({ candidateNodeId, way });
   if (handover?.state === 'granted' || configuredRole(membership) === 'secondary') {
@@ -79,6 +80,7 @@ export async function resumeMainsHalf(context: SwitchoverContext, operation: Ope
 export async function resumeCandidatesHalf(context: SwitchoverContext, operation: Operation): Promise<void> {
   const handover = handoverOf(context, 'candidate', operation.id);
   const { state } = await context.database.look();
+  // Equivalent mutant (BooleanLiteral 1): Without a last LSN, nobody reads this field.
   const run = candidateRun({ lastLsn: null, lastIsCheckpoint: false });
   const isMain = configuredRole(context.nodeFile.get().membership) === 'main';
   if (isMain || (state === 'writable' && handover?.state === 'granted')) {
@@ -108,13 +110,16 @@ export async function settleAbandonedHandover(context: SwitchoverContext): Promi
   const { state } = context.database.view();
   const operation = handover === null ? null : await context.operationFiles.read(handover.operation_id);
   const isLeft = isOpenHandover(handover) && operation?.state !== 'running';
+  // Equivalent mutant (ConditionalExpression 4): `endHandover` changes only a handover of main.
   if (isLeft && handover.side === 'main' && handover.state !== 'granted') {
     await endHandover(context, handover.operation_id);
   }
+  // Equivalent mutant (ConditionalExpression 4): `discardHandover` changes only a handover of a candidate.
   if (isLeft && handover.side === 'candidate' && state === 'recovery') {
     await discardHandover(context, handover.operation_id);
   }
   const isSecondary = configuredRole(context.nodeFile.get().membership) === 'secondary';
+  // Equivalent mutant (ConditionalExpression 4): `undoPreparation` checks the state of the database too.
   if (isSecondary && state === 'recovery' && context.lock.running() === null) await undoPreparation(context, '');
 }
 

@@ -40,6 +40,8 @@ export async function checkSwitchover(
   await Promise.all([context.database.look(), probePeers(context, context.clock.timeout(PROBE_LIMIT_MS))]);
   await observeReplication(context);
   const judgement = judgeSwitchover(context, request.nodeId);
+  // Equivalent mutant (ConditionalExpression 3): Without a candidate, there is always a blocker. The code is there for
+  // the compiler.
   if (judgement.candidate === null || judgement.blockers.length > 0) {
     return { judgement, shutdown: null, candidateReasons: null, blockers: judgement.blockers };
   }
@@ -92,6 +94,8 @@ export async function switchOver(context: SwitchoverContext, body: PromoteBody, 
   const [blocker] = blockers;
   const { candidate } = judgement;
   if (blocker !== undefined) throw new Fault('BLOCKED', blocker.sentence, { reasons: [...blockers] });
+  // Equivalent mutant (CallExpression 1, ConditionalExpression 2): Without a candidate, there is always a blocker. The
+  // code is there for the compiler.
   if (candidate === null) throw new Fault('BLOCKED', 'There is no other server that could become main.');
   if (judgement.warnings.length > 0 && body.confirm !== candidate.display_name) {
     const sentence = `Type the name of the candidate, "${candidate.display_name}", to promote it although a check warns.`;

@@ -127,6 +127,7 @@ async function mayWrite(context: SwitchoverContext): Promise<boolean> {
   await readArbiter(context, context.clock.timeout(PROBE_LIMIT_MS));
   const membership = requireMembership(context.nodeFile.get());
   const deadlineMs = writeDeadlineMs(observeForDecision(context, membership), policyOf(context, membership));
+  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and the boot clock is above 0.
   if (deadlineMs === null || deadlineMs <= bootMs(context)) return false;
   await extendGuardDeadline(context, deadlineMs);
   return true;

@@ -73,6 +73,7 @@ export async function assertCluster(context: TickContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (context.lock.running() !== null) return;
   if (membership === null) return endReplication(context);
+  // Equivalent mutant (ConditionalExpression 3): `enforceFence` does nothing without a fence.
   if (membership.is_active && membership.fence !== null) await enforceFence(context);
   const facts = factsOf(context, membership);
   const rows = SERVER_UPKEEP.filter((row) => row.when(facts));

@@ -56,6 +56,7 @@ function isDue(context: TickContext, kind: ActionKind): boolean {
   const changesDurability = kind === 'degrade_durability' || kind === 'restore_durability';
   if (changesDurability && context.memory.durabilityTurn !== null) return false;
   const pauseMs = operationPausesMs[kind];
+  // Equivalent mutant (ConditionalExpression 2): No time is less than `undefined`, so the action is due.
   if (pauseMs === undefined) return true;
   const { actionsBegunMs } = context.memory;
   const nowMs = context.clock.steadyMs();
@@ -157,6 +158,7 @@ async function fence(context: TickContext, cause: FenceCause, why: Sentence, rul
   context.roles.shutGate('lease');
   // Record before the fence that this secondary took writes. If the panel died after the fence, no other trace of these
   // writes would be left.
+  // Equivalent mutant (ConditionalExpression 1): `withDoubt` changes nothing on a server that is not a secondary.
   if (configuredRole(membership) === 'secondary') await markTookWrites(context);
   await fenceDatabase(context);
   await context.database.look();
@@ -192,6 +194,8 @@ async function meetNewerMain(context: TickContext, membership: Membership): Prom
       saidBy: say('node {node_id}', { node_id: saidBy.node_id }),
       speakerIsMain: saidBy.main_node_id === saidBy.node_id,
     });
+    // Equivalent mutant (ConditionalExpression 4, EqualityOperator 2): `handleTerm` ignores a lease whose term is not
+    // higher.
   } else if (lease !== null && lease.term > membership.term) {
     await handleTerm(context, { term: lease.term, mainNodeId: lease.nodeId, saidBy: say('the arbiter') });
   }

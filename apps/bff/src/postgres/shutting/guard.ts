@@ -138,6 +138,7 @@ async function readState(database: Pick<Session, 'query'>): Promise<GuardRow> {
  * guard fences nobody.
  */
 function isAlive({ guard, stat }: GuardRow): boolean {
+  // Equivalent mutant (ConditionalExpression 3): Without the guard’s file, the query also gives no state of a process.
   if (guard === null || stat === null) return false;
   // The command's name is in brackets and may contain spaces. The state is field 3, the start time field 22.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');

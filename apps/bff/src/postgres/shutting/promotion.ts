@@ -93,6 +93,7 @@ export async function restoreAfterPromotion(pool: DatabasePool, synchronousNodeI
     if (saved !== null) await writeDelays(session, saved);
     const hasOtherNames = await writeSynchronousNodes(session, synchronousNodeIds);
     if (saved !== null || hasOtherNames) await reloadConfiguration(session);
+    // Equivalent mutant (ConditionalExpression 1): `rm -f` does nothing if the file is not there.
     if (saved !== null) await runOnServer(session, `rm -f ${SAVED_FILE}`);
   });
 }
@@ -203,5 +204,6 @@ async function readSaved(session: Session): Promise<SavedDelays | null> {
   const [row] = await session.query<{ text: string | null }>(
     `SELECT pg_read_file('${SAVED_FILE}', 0, 10000, true) AS text`,
   );
+  // Equivalent mutant (ConditionalExpression 2): JSON.parse makes null of null.
   return row?.text == null ? null : (JSON.parse(row.text) as SavedDelays);
 }

@@ -63,6 +63,8 @@ export async function addLostRow(
 async function apply(work: Work, withNewKey: boolean): Promise<Done> {
   const { list, table, row } = work;
   if (row.old !== null) requireWholeRow(list, table, row.table, row.old);
+  // Equivalent mutant (ConditionalExpression 3): A row that was created always has its values. The condition is there
+  // for the compiler.
   if (row.old !== null && row.act === 'created') return create(work, row.old, withNewKey);
   const key = keyOf(table, row.main ?? row.old);
   if (key === null)

@@ -50,6 +50,7 @@ function partingPromotion(context: ReplicationContext, other: Peer) {
 export function findParting(context: ReplicationContext): Parting | null {
   const { membership } = context.nodeFile.get();
   const fork = membership === null ? null : findFork(context, membership);
+  // Equivalent mutant (ConditionalExpression 3): Without a membership, there is no fork either.
   if (membership === null || fork === null) return null;
   const { lsn, other, divergedNodeId } = fork;
   const promotion = partingPromotion(context, other);

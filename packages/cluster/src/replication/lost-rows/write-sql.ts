@@ -36,6 +36,7 @@ export async function* asSql(
 function statementFor(table: LostTable, row: LostRow): string {
   const statement = sqlOf(table, row);
   const isComment = row.is_changed_on_main || row.act === 'deleted' || COUNTED_TABLES.has(table.name);
+  // Equivalent mutant (Regex 1): It may match nothing, so it always matches at the beginning.
   return isComment || statement.startsWith('--') ? inComment(statement.replace(/^(-- )?/, '-- ')) : statement;
 }
 
