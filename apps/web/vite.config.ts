@@ -53,7 +53,8 @@ const firstPaint: Plugin = {
       return {
         html: html.replace('<script type="module"', '<script type="module" blocking="render"'),
         tags: files.map((file) => ({
-          ...{ tag: 'link', injectTo: 'head' },
+          tag: 'link',
+          injectTo: 'head',
           attrs: { rel: 'modulepreload', crossorigin: true, href: `/${file}` },
         })),
       };
@@ -71,7 +72,10 @@ export default defineConfig({
   ],
   // The names of assets contain a hash, so browsers may keep them for ever. index.html contains the present names.
   build: {
-    ...{ outDir: 'dist', emptyOutDir: true, target: 'es2022', assetsInlineLimit: 0 },
+    outDir: 'dist',
+    emptyOutDir: true,
+    target: 'es2022',
+    assetsInlineLimit: 0,
     // A call of zod only makes a schema. So the build can leave out each schema that no page uses.
     rolldownOptions: {
       treeshake: { manualPureFunctions: ['z'] },

@@ -98,7 +98,11 @@ async function joinByScript(main: TestServer, secondary: TestServer, clusterSecr
   const phases: string[] = [];
   let streamingAfter = NaN;
   const child = execa('bash', [script], {
-    ...{ cwd: secondary.directory, extendEnv: false, env: plainEnvironment, timeout: limitMs, stdin: 'ignore' },
+    cwd: secondary.directory,
+    extendEnv: false,
+    env: plainEnvironment,
+    timeout: limitMs,
+    stdin: 'ignore',
   } as const);
   for await (const line of child) {
     const after = (performance.now() - started) / 1_000;

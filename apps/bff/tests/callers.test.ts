@@ -30,7 +30,8 @@ const secret = newSecret();
 const removedSecret = newSecret();
 const keys = { member: makeServerKeys(), removed: makeServerKeys() };
 const membership = membershipOf({
-  ...{ secret, peers: [peerOf(1), peerOf(2, { public_key: keys.member.public_key })] },
+  secret,
+  peers: [peerOf(1), peerOf(2, { public_key: keys.member.public_key })],
   removed_nodes: [{ node_id: 3, secret: removedSecret, until: new Date(Date.now() + 3_600_000).toISOString() }],
 });
 
@@ -83,7 +84,10 @@ const signedBy =
       ? { clusterId: membership.cluster_id, nodeId: changes.nodeId ?? membership.node_id }
       : null;
     const { token } = await signRequest({
-      ...{ jti: randomUUID(), secret: withSecret, issuer, nowMs: Date.now() },
+      jti: randomUUID(),
+      secret: withSecret,
+      issuer,
+      nowMs: Date.now(),
       audience: audienceOf(target, method, changes.path ?? path),
       body: changes.body ?? body,
     });

@@ -23,7 +23,8 @@ async function loseMainWithRow(cluster: HaCluster, old: HaNode, other: HaNode): 
   const address = ['-h', postgres.socketDirectory, '-p', String(postgres.port), '-U', 'postgres', '-d', 'proxpanel'];
   await postgres.runProgram('psql', ['-Xq', ...address, '-c', `INSERT INTO subscribers (username) VALUES ('${ROW}')`]);
   await waitFor(() => cluster.writable(), {
-    ...{ describe: 'the other server to be the only main', deadlineMs: 60_000 },
+    describe: 'the other server to be the only main',
+    deadlineMs: 60_000,
     until: (nodes) => nodes.length === 1 && nodes[0] === other,
   });
   await cluster.testbed.healHost(old.server);
@@ -48,7 +49,8 @@ test('with async, an old main waits for an admin; with "always", it comes back a
     await waitForStatus(old.panel, 'the old main to follow', ({ divergence }) => divergence === null, 120_000);
     await addSubscriber(other.panel, 'after-the-return');
     await waitFor(() => subscribersOf(old.server), {
-      ...{ describe: 'the next row', until: (names) => names.includes('after-the-return') },
+      describe: 'the next row',
+      until: (names) => names.includes('after-the-return'),
     });
     expect(await subscribersOf(old.server)).not.toContain(ROW);
 
@@ -65,11 +67,14 @@ test('with async, an old main waits for an admin; with "always", it comes back a
     );
     const { dataDirectory } = old.server.postgres;
     const kept = await waitFor(() => readdir(dirname(dataDirectory)), {
-      ...{ describe: 'the old data', until: (names) => names.some((name) => name.includes('.before-rejoin-')) },
+      describe: 'the old data',
+      until: (names) => names.some((name) => name.includes('.before-rejoin-')),
     });
     const rest = kept.find((name) => name.startsWith(`${basename(dataDirectory)}.before-rejoin-`)) ?? 'none';
     await waitFor(() => readdir(join(dirname(dataDirectory), rest)), {
-      ...{ describe: 'only the WAL to be left', deadlineMs: 60_000, until: (names) => names.join() === 'pg_wal' },
+      describe: 'only the WAL to be left',
+      deadlineMs: 60_000,
+      until: (names) => names.join() === 'pg_wal',
     });
   });
 }, 600_000);

@@ -37,7 +37,8 @@ test.each([
     await write('script', relocate(script, directory));
     const environment = {
       PATH: `${directory}/bin:/usr/bin:/bin`,
-      ...{ BASH_ENV: join(directory, 'stop-once'), STOP_AT: place },
+      BASH_ENV: join(directory, 'stop-once'),
+      STOP_AT: place,
     };
     const { exitCode } = await run(['timeout', '15', 'bash', join(directory, 'script')], { environment });
     expect(exitCode).not.toBe(124);

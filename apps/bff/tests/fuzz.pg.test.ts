@@ -58,7 +58,10 @@ async function asMember({ name, method, path, body }: FuzzRequest): Promise<Reco
   const isStranger = name === 'join' || name === 'preflight';
   const target = { clusterId: member.cluster_id, nodeId: membershipIn(readNodeFile(main)).node_id };
   const { token } = await signRequest({
-    ...{ jti: randomUUID(), secret, nowMs: Date.now(), body: body ?? '' },
+    jti: randomUUID(),
+    secret,
+    nowMs: Date.now(),
+    body: body ?? '',
     issuer: isStranger ? `server:${randomUUID()}` : `node:${String(member.node_id)}`,
     audience: audienceOf(isStranger ? null : target, method, path.split('?', 1)[0] ?? ''),
   });

@@ -70,7 +70,8 @@ const sql = async (server: DockerHost, statement: string) => {
 
 const waitUntilItFollows = (server: DockerHost) =>
   waitFor(() => sql(server, 'SELECT status FROM pg_stat_wal_receiver'), {
-    ...{ describe: `${server.host.name} to follow`, until: (status: string) => status === 'streaming' },
+    describe: `${server.host.name} to follow`,
+    until: (status: string) => status === 'streaming',
   });
 
 /** Runs a program in the panel's container. Returns its output, even if it fails. */
@@ -85,7 +86,8 @@ const panelOf = ({ host }: DockerHost) => new PanelClient(`http://${host.managem
 
 const waitUntilItTakesWrites = (server: DockerHost) =>
   waitFor(async () => (await panelOf(server).get('/read-write')).status, {
-    ...{ describe: `${server.host.name} to take writes`, until: (status: number) => status === 200 },
+    describe: `${server.host.name} to take writes`,
+    until: (status: number) => status === 200,
   });
 
 /** With `async`, an old main follows by itself only if the new main has all its WAL (docs/safety.md#standings). */

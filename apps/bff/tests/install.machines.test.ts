@@ -75,7 +75,8 @@ const statusOf = async (machine: SystemdMachine) => {
 
 const waitUntilItFollows = (machine: SystemdMachine) =>
   waitFor(() => sql(machine, 'SELECT status FROM pg_stat_wal_receiver'), {
-    ...{ describe: `${machine.host.name} to follow`, until: (status: string) => status === 'streaming' },
+    describe: `${machine.host.name} to follow`,
+    until: (status: string) => status === 'streaming',
   });
 
 test('two commands on each server end with "streaming"; the line for the other server can be seen again', async () => {
@@ -120,7 +121,8 @@ const mainPidOf = async (unit: string) =>
 /** Waits for a process that is not `before`, and returns its id. */
 const waitForNewPid = (unit: string, before: string) =>
   waitFor(() => mainPidOf(unit), {
-    ...{ describe: `a new process of ${unit}`, until: (pid: string) => pid !== '0' && pid !== before },
+    describe: `a new process of ${unit}`,
+    until: (pid: string) => pid !== '0' && pid !== before,
     deadlineMs: SETUP_LIMIT_MS,
   });
 
@@ -149,7 +151,8 @@ test('safety.md#guard: its unit outlives PostgreSQL; without a panel it is start
     ]);
   const waitUntilItGuards = (pid: string) =>
     waitFor(() => main.check(['cat', `${directory}/proxpanel.guard`]), {
-      ...{ describe: 'the guard to work', until: (text: string) => text.startsWith(`${pid} `) },
+      describe: 'the guard to work',
+      until: (text: string) => text.startsWith(`${pid} `),
     });
   await setDeadline(600);
   expect(await askAgent(main, 'proxpanel', 'guard', '15', 'main')).toMatchObject({ exitCode: 0 });
@@ -203,7 +206,8 @@ test('a planned change between two versions works after a warning; the old main 
   const readPassword = String.raw`sed -n 's|^REDIS_URL=redis://default:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env`;
   const info = ['bash', '-c', `REDISCLI_AUTH=$(${readPassword}) redis-cli info replication`];
   await waitFor(() => main.check(info), {
-    ...{ describe: "main's old Redis to follow", until: (text: string) => text.includes('master_link_status:up') },
+    describe: "main's old Redis to follow",
+    until: (text: string) => text.includes('master_link_status:up'),
   });
 });
 

@@ -87,7 +87,9 @@ test('network.md: the two servers reach each other through the firewall, and str
   await main.check(['systemctl', 'restart', 'proxpanel']);
   for (const machine of [main, secondary]) {
     await waitFor(() => faultsOf(machine), {
-      ...{ describe: `no fault on ${machine.host.name}`, until: (faults) => faults.length === 0, deadlineMs: 90_000 },
+      describe: `no fault on ${machine.host.name}`,
+      until: (faults) => faults.length === 0,
+      deadlineMs: 90_000,
     });
   }
 });
@@ -108,7 +110,9 @@ test('arbiter.md: logins and a certificate from the beginning', async () => {
   }
   const panel = await panelOf(main).signIn();
   await waitFor(async () => JSON.stringify((await panel.get('/api/cluster/status')).body), {
-    ...{ describe: 'a lease', until: (body) => body.includes('protected_arbiter'), deadlineMs: 90_000 },
+    describe: 'a lease',
+    until: (body) => body.includes('protected_arbiter'),
+    deadlineMs: 90_000,
   });
   // safety.md#guard: the panel uses the unit.
   expect((await main.check(['systemctl', 'is-active', 'proxpanel-guard@15-main'])).trim()).toBe('active');

@@ -15,8 +15,11 @@ async function mislead(member: Member, gone: Member, firstSecret: string): Promi
   const receiver = member.file().member_keys.public_key;
   const sealed = await gone.context.seal.seal('rotation', keys, receiver, { ...id, from: values, to: values });
   const target = {
-    ...{ apiUrl: `http://node-${String(member.id)}`, nodeId: member.id, clusterId: membership?.cluster_id ?? '' },
-    ...{ issuer: `node:${String(gone.id)}`, secret: firstSecret },
+    apiUrl: `http://node-${String(member.id)}`,
+    nodeId: member.id,
+    clusterId: membership?.cluster_id ?? '',
+    issuer: `node:${String(gone.id)}`,
+    secret: firstSecret,
   };
   await gone.context.peers.call('takeRotation', target, { by_node_id: gone.id, sealed }, { timeoutMs: 1_000 });
 }

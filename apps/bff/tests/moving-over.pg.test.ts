@@ -68,11 +68,14 @@ function makeOldNodeFile(server: TestServer): void {
   if (membership === null) throw new Error('this server has joined no cluster');
   const old = {
     ...without(file, 'member_keys', 'former_keys'),
-    ...{ cluster_database: superuser, panel_database: panel },
-    ...{ session_signing_key: 'signs-the-sessions-of-all-servers', old_session_signing_keys: [] },
+    cluster_database: superuser,
+    panel_database: panel,
+    session_signing_key: 'signs-the-sessions-of-all-servers',
+    old_session_signing_keys: [],
     membership: {
       ...without(membership, 'earlier_secrets', 'next_secret', 'rotation', 'redis_users', 'logins_of'),
-      ...{ replication, redis_replication: redis },
+      replication,
+      redis_replication: redis,
       peers: membership.peers.map((peer) => without(peer, 'public_key')),
     },
   };

@@ -32,7 +32,8 @@ test(`PostgreSQL ${newest}: join, write, planned change, and take-over from a ma
   expect((await waitUntilSettled(pair)).main).toBe(other);
   await addSubscriber(panelOf(pair, other), 'before-the-loss');
   await waitFor(() => subscribersOf(one), {
-    ...{ describe: 'the row on the secondary', until: (names: string[]) => names.includes('before-the-loss') },
+    describe: 'the row on the secondary',
+    until: (names: string[]) => names.includes('before-the-loss'),
   });
   await other.kill();
   await waitForStatus(panelOf(pair, one), 'the secondary to take over', ({ writes }) => writes.allowed, 60_000);

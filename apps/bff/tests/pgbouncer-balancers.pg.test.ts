@@ -33,7 +33,9 @@ afterAll(() => pair.testbed[Symbol.asyncDispose]());
 async function moreRows({ acknowledged }: Rows): Promise<void> {
   const before = acknowledged.length;
   await waitFor(() => acknowledged.length - before, {
-    ...{ describe: 'rows through PgBouncer', deadlineMs: 60_000, until: (count) => count >= 20 },
+    describe: 'rows through PgBouncer',
+    deadlineMs: 60_000,
+    until: (count) => count >= 20,
   });
 }
 

@@ -51,7 +51,9 @@ test('by hand: the PostgreSQL of POSTGRES_CONTROL, and the panel of docs/install
     hostCommands({ installed_by: 'hand', postgres_control: control, postgres_port: port });
   expect(byHand(debianCluster)).toMatchObject({ restart_postgres: 'pg_ctlcluster 15 main restart' });
   expect(byHand('docker:db')).toMatchObject({
-    ...{ in_panel: '', psql: 'docker exec db psql -U postgres', restart_postgres: 'docker restart -t 300 db' },
+    in_panel: '',
+    psql: 'docker exec db psql -U postgres',
+    restart_postgres: 'docker restart -t 300 db',
     restart_redis: null,
   });
   const owner = `env -C / runuser -u "$(stat -c %U '/my data')" --`;

@@ -47,7 +47,10 @@ beforeAll(async () => {
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
   service = await panel.expectOk(
     panel.post<Service>('/api/services', {
-      ...{ name: 'Home 20', download_kbps: 20_000, upload_kbps: 5_000, pool: 'pool-1' },
+      name: 'Home 20',
+      download_kbps: 20_000,
+      upload_kbps: 5_000,
+      pool: 'pool-1',
     }),
   );
   for (const name of ['anna', 'bert', 'away']) await addSubscriber(name, `${name}-password`);

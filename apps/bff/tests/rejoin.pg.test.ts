@@ -75,7 +75,8 @@ const countsOf = (list: LostRowList | undefined) =>
 
 test('failover.md#rows-of-the-old-main: both servers keep a list of them', async () => {
   const [list] = await waitFor(() => listsOf(oldPanel), {
-    ...{ describe: 'the list', until: (lists) => lists.length > 0 },
+    describe: 'the list',
+    until: (lists) => lists.length > 0,
   });
   expect(list).toMatchObject({ node_name: 'DC1 Primary', gaps: [] });
   expect(countsOf(list)).toEqual(['invoices 1 0 0', 'nas_devices 0 2 1', 'subscribers 1 0 0', 'users 2 0 0']);
@@ -202,7 +203,8 @@ test('the list outlives the repair, and its SQL runs on main', async () => {
   expect(sql.body).toMatch(/^-- INSERT INTO public\.subscribers .*'only-on-the-old-main'/m);
   await main.postgres.query(sql.body.replace(/^-- (INSERT.*VALUES \()'\d+', '[\w-]+'/m, "$1'4711', 'by-the-file'"));
   await waitFor(() => subscribersOf(old), {
-    ...{ describe: 'the row on both servers', until: (names) => names.includes('by-the-file') },
+    describe: 'the row on both servers',
+    until: (names) => names.includes('by-the-file'),
   });
   const csv = await oldPanel.get<string>(`/api/cluster/lost-rows/${String(list?.id)}/rows.csv`);
   expect(csv.body).toContain('only-on-the-old-main');

@@ -43,7 +43,8 @@ async function waitForNames(server: TestServer, names: readonly string[]): Promi
     return status.server.display_name === own ? status.nodes.map((node) => node.display_name) : [];
   };
   await waitFor(read, {
-    ...{ describe: `${server.name} to know the names ${names.join()}`, intervalMs: 100 },
+    describe: `${server.name} to know the names ${names.join()}`,
+    intervalMs: 100,
     until: (known) => known.join() === names.join(),
   });
 }
@@ -53,7 +54,8 @@ test('both servers are renamed while WAL streams and commits wait for the standb
   const panel = panelOf(pair, main);
   await panel.expectOk(panel.patch('/api/cluster/settings', { durability: 'sync' }));
   const before = await waitFor(() => replicationOn(main), {
-    ...{ describe: 'commits to wait for the standby', intervalMs: 100 },
+    describe: 'commits to wait for the standby',
+    intervalMs: 100,
     until: (row) => JSON.stringify(row).includes('"sync_state":"quorum"'),
   });
   const writers = startClients(pair);

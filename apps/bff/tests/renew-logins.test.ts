@@ -19,7 +19,10 @@ test('a server that main refuses for long keeps the login that its own copy know
   await nodeFile.update((file) => ({ ...file, ...database }));
   let seconds = 1_000;
   const context = {
-    ...{ nodeFile, memory: createClusterMemory(), log: recordingLog(), own: { version: '1.0.0' } },
+    nodeFile,
+    memory: createClusterMemory(),
+    log: recordingLog(),
+    own: { version: '1.0.0' },
     clock: testClock({ bootSeconds: () => seconds }),
     database: { view: () => ({ state: 'recovery' }) },
     peers: { call: () => Promise.resolve({ body: { sealed: 'sealed', by: 'main' } }) },

@@ -11,7 +11,8 @@ test('safety.md#reports: a report outlives a clean-up on main, replay goes on, a
     const [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
     await joinServers(main, secondary);
     await waitFor(() => settingOf(secondary, 'hot_standby_feedback'), {
-      ...{ describe: 'the panel to protect reports', deadlineMs: 60_000 },
+      describe: 'the panel to protect reports',
+      deadlineMs: 60_000,
       until: (value) => value === 'on',
     });
     const slot = 'SELECT FROM pg_replication_slots WHERE xmin IS NOT NULL';

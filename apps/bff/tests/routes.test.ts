@@ -14,8 +14,11 @@ test('express has a route for each row of the endpoint table, and no other route
   await using directory = await temporaryDirectory();
   const environment = readEnvironment({
     // There is no server at these addresses. The panel makes its routes before the database answers.
-    ...{ DATABASE_URL: 'postgres://postgres:x@127.0.0.1:1/postgres', REDIS_URL: 'redis://:x@127.0.0.1:1' },
-    ...{ STATE_DIR: join(directory.path, 'state'), UPLOADS_DIR: directory.path, NODE_ADDRESS: '127.0.0.1' },
+    DATABASE_URL: 'postgres://postgres:x@127.0.0.1:1/postgres',
+    REDIS_URL: 'redis://:x@127.0.0.1:1',
+    STATE_DIR: join(directory.path, 'state'),
+    UPLOADS_DIR: directory.path,
+    NODE_ADDRESS: '127.0.0.1',
   });
   const context = await createContext(environment, createLogger('fatal'));
   await context.close();

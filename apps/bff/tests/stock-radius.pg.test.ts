@@ -71,7 +71,8 @@ async function signIn({ server, port }: RadiusServer, username: string, password
 /** Sends the record again until it is acknowledged, as a router does. FreeRADIUS waits 30 s after a connection has failed. */
 const account = (on: RadiusServer, packet: string): Promise<number> =>
   waitFor(() => on.account([packet], secretPath, 3), {
-    ...{ describe: `the FreeRADIUS of ${on.server.name} to acknowledge a record`, deadlineMs: 150_000 },
+    describe: `the FreeRADIUS of ${on.server.name} to acknowledge a record`,
+    deadlineMs: 150_000,
     until: (count) => count === 1,
   });
 
@@ -152,7 +153,8 @@ function startRouter(session: string, sendMore?: (number: number) => Promise<unk
 async function waitForRecords(sender: Router): Promise<void> {
   const before = sender.sent;
   await waitFor(() => sender.sent, {
-    ...{ describe: 'FreeRADIUS to acknowledge new records', deadlineMs: 120_000 },
+    describe: 'FreeRADIUS to acknowledge new records',
+    deadlineMs: 120_000,
     until: (sent) => sent >= before + 3,
   });
 }

@@ -129,8 +129,15 @@ test('safety.md#grant: "discarded" is for ever: a take-over that arrives later i
   const late = await sendSigned(
     secondary.panel(),
     callOf('other', '/api/cluster/prepare', {
-      ...{ operation_id: id, term: membership?.term, candidate_node_id: membership?.node_id, kind: 'switchover' },
-      ...{ stage: 'take_over', actor: 'late', reason: null, last_lsn: '0/1', last_is_checkpoint: false },
+      operation_id: id,
+      term: membership?.term,
+      candidate_node_id: membership?.node_id,
+      kind: 'switchover',
+      stage: 'take_over',
+      actor: 'late',
+      reason: null,
+      last_lsn: '0/1',
+      last_is_checkpoint: false,
     }),
   );
   expect(late.body).toMatchObject({ ready: false });

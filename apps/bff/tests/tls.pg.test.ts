@@ -102,8 +102,12 @@ async function standbysOf(server: TestServer): Promise<string> {
 async function signIn(ssl: boolean): Promise<string> {
   const { replication } = membershipIn(readNodeFile(other));
   const client = new pg.Client({
-    ...{ host: '127.0.0.1', port: main.ports.postgres, database: 'postgres', connectionTimeoutMillis: 5_000 },
-    ...{ ...replication, ssl: ssl ? { rejectUnauthorized: false } : false },
+    host: '127.0.0.1',
+    port: main.ports.postgres,
+    database: 'postgres',
+    connectionTimeoutMillis: 5_000,
+    ...replication,
+    ssl: ssl ? { rejectUnauthorized: false } : false,
   });
   client.on('error', () => undefined);
   try {
@@ -155,7 +159,9 @@ test('a join refuses a stranger in one sentence, and works with main itself', as
   const join = () =>
     panelOf(third).expectOk(
       panelOf(third).post<{ script_path: string; slot_name: string }>('/api/cluster/setup-secondary', {
-        ...{ main_address: main.url, cluster_secret: secret, display_name: 'Third' },
+        main_address: main.url,
+        cluster_secret: secret,
+        display_name: 'Third',
       }),
     );
   relay.isStranger = true;

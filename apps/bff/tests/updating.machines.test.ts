@@ -91,15 +91,15 @@ async function withoutWrites(what: string, work: () => Promise<void>): Promise<n
     workspace,
     config: {
       targets: [main, secondary].map(({ host }) => ({ name: host.name, host: host.address, port: 5432 })),
-      ...{
-        clients: 4,
-        perSecond: 80,
-        prefix: what,
-        connectTimeoutMs: 1_000,
-        statementTimeoutMs: 2_000,
-        retryPauseMs: 25,
-      },
-      ...{ user: 'writer', database: 'proxpanel', table: 'written' },
+      clients: 4,
+      perSecond: 80,
+      prefix: what,
+      connectTimeoutMs: 1_000,
+      statementTimeoutMs: 2_000,
+      retryPauseMs: 25,
+      user: 'writer',
+      database: 'proxpanel',
+      table: 'written',
     },
   });
   await whileWriting([writers], work);

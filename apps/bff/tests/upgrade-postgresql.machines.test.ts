@@ -90,8 +90,15 @@ async function upgradeMain(prefix: string): Promise<string> {
     workspace,
     config: {
       targets: [{ name: 'main', host: main.host.address, port: 5432 }],
-      ...{ clients: 2, perSecond: 40, prefix, connectTimeoutMs: 1_000, statementTimeoutMs: 2_000, retryPauseMs: 25 },
-      ...{ user: 'writer', database: 'proxpanel', table: 'written' },
+      clients: 2,
+      perSecond: 40,
+      prefix,
+      connectTimeoutMs: 1_000,
+      statementTimeoutMs: 2_000,
+      retryPauseMs: 25,
+      user: 'writer',
+      database: 'proxpanel',
+      table: 'written',
     },
   });
   let said = '';
@@ -141,11 +148,13 @@ test('from PostgreSQL 15 to 17 and back, and to 17 again with the second server;
   await follow(main, commands.dropOld);
   await sql(main, "INSERT INTO written VALUES ('last')");
   await waitFor(() => sql(secondary, "SELECT id FROM written WHERE id = 'last'"), {
-    ...{ describe: 'the row on the second server', until: (id: string) => id === 'last' },
+    describe: 'the row on the second server',
+    until: (id: string) => id === 'last',
   });
   expect(await majorOf(secondary)).toBe('17');
   await secondary.check(['proxpanel-cluster', 'promote', '--switchover', '--yes'], { timeoutMs: LIMIT_MS });
   await waitFor(() => sql(main, 'SELECT status FROM pg_stat_wal_receiver'), {
-    ...{ describe: 'the old main to follow', until: (status: string) => status === 'streaming' },
+    describe: 'the old main to follow',
+    until: (status: string) => status === 'streaming',
   });
 });

@@ -24,7 +24,13 @@ function leaseOf(result: LeaseResult): string {
 const nobody = { username: null, password: null, caPath: null };
 const own = { clock: testClock({ bootSeconds: () => 7 }), log: recordingLog(), timeoutMs: 20_000 };
 const request = {
-  ...{ clusterId: ID, nodeId: 1, ttlMs: 10_000, ownTerm: 0, foundMembers: [1], takeOverFrom: null, decidedOn: null },
+  clusterId: ID,
+  nodeId: 1,
+  ttlMs: 10_000,
+  ownTerm: 0,
+  foundMembers: [1],
+  takeOverFrom: null,
+  decidedOn: null,
 };
 
 test('main takes the lease, renews it, writes with it and ends it', async () => {

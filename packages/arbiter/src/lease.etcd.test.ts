@@ -70,7 +70,13 @@ test('a lease that is renewed stays, one that is not ends, and then another serv
 test('safety.md#position: a position or a list of members that arrives late does not replace a newer one', async () => {
   const { leaseId } = await take(arbiter, 1);
   const end: EndRecord = {
-    ...{ nodeId: 1, timeline: 3, lsn: 1n, lsnAgeMs: 0, databaseState: 'writable', renewal: 7, acknowledged: [] },
+    nodeId: 1,
+    timeline: 3,
+    lsn: 1n,
+    lsnAgeMs: 0,
+    databaseState: 'writable',
+    renewal: 7,
+    acknowledged: [],
   };
   const overtakenBy = (newer: () => Promise<boolean>): typeof tools => {
     const call: typeof tools.client.call = async (path, ...rest) => {

@@ -15,7 +15,11 @@ test('the first to take the lease founds the cluster, and the next one gets a hi
   const first = await take(1, { ownTerm: 6 });
   expect(first).toMatchObject({ term: 7, ttlMs: 10_000, startedMs: 5_000 });
   expect(await read()).toMatchObject({
-    ...{ arbiterId: '77', term: 7, memberNodeIds: [1, 2], durability: { record: null, modRevision: 0 }, end: null },
+    arbiterId: '77',
+    term: 7,
+    memberNodeIds: [1, 2],
+    durability: { record: null, modRevision: 0 },
+    end: null,
     main: { nodeId: 1, term: 7, ttlMs: 9_500, grantedTtlMs: 9_500, leaseId: first.leaseId },
   });
   expect(await takeLease(tools, request(2))).toMatchObject({

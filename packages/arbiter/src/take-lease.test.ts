@@ -8,7 +8,12 @@ import { takeLease } from './take-lease.ts';
 import { renewLease, replaceLease } from './write-under-lease.ts';
 
 const request = {
-  ...{ clusterId: 'c', nodeId: 1, ttlMs: 10_000, ownTerm: 1, foundMembers: [1, 2], takeOverFrom: null },
+  clusterId: 'c',
+  nodeId: 1,
+  ttlMs: 10_000,
+  ownTerm: 1,
+  foundMembers: [1, 2],
+  takeOverFrom: null,
   decidedOn: null,
 };
 

@@ -7,7 +7,12 @@ import { forgetCluster, writeDurability, writeEnd, writeMembers } from './write-
 
 const sync: DurabilityRecord = { state: 'sync', nodeIds: [2], since: '2026-01-01T00:00:00.000Z' };
 const end: EndRecord = {
-  ...{ nodeId: 1, timeline: 3, lsn: 0x1_2000_0000n, lsnAgeMs: 1_500, databaseState: 'writable', renewal: 7 },
+  nodeId: 1,
+  timeline: 3,
+  lsn: 0x1_2000_0000n,
+  lsnAgeMs: 1_500,
+  databaseState: 'writable',
+  renewal: 7,
   acknowledged: [{ nodeId: 2, lsn: 0x1_1000_0000n }],
 };
 

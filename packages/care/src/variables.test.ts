@@ -29,7 +29,9 @@ test('a restored server keeps its own logins, and gets the key of the backup', (
   const backup =
     '# ours\nDATABASE_URL=old\nPANEL_ENCRYPTION_KEY=old\nLOG_LEVEL=debug\nARBITER_CA_PATH=/a\nTLS_KEY_PATH=/b\nPORT=443\n';
   expect(parseEnv(mergeVariablesFiles(own, backup))).toEqual({
-    ...{ DATABASE_URL: 'own', PANEL_ENCRYPTION_KEY: 'old', LOG_LEVEL: 'debug' },
+    DATABASE_URL: 'own',
+    PANEL_ENCRYPTION_KEY: 'old',
+    LOG_LEVEL: 'debug',
   });
   expect(mergeVariablesFiles('', backup)).toBe('DATABASE_URL=old\nPANEL_ENCRYPTION_KEY=old\nLOG_LEVEL=debug\n');
   expect(mergeVariablesFiles(own, '')).toBe(own);

@@ -194,8 +194,11 @@ export const rehearseReplySchema = z.object({
   ok: z.boolean(),
   checks: z.array(
     z.object({
-      ...{ name: z.string(), ok: z.boolean(), warning: z.boolean() },
-      ...{ detail: z.string(), detail_said: saidSchema.optional() },
+      name: z.string(),
+      ok: z.boolean(),
+      warning: z.boolean(),
+      detail: z.string(),
+      detail_said: saidSchema.optional(),
     }),
   ),
   /** Estimated pause for writes, from the size of the database and the WAL since the last checkpoint. null: not known. */

@@ -15,8 +15,12 @@ const facts: AfterFailoverFacts = {
   routers: null,
 };
 const router: RouterFacts = {
-  ...{ id: 3, name: 'Tower 3', command: '/radius set …' },
-  ...{ countedFrom: AT, hasAsked: true, isCertainlyHere: true },
+  id: 3,
+  name: 'Tower 3',
+  command: '/radius set …',
+  countedFrom: AT,
+  hasAsked: true,
+  isCertainlyHere: true,
 };
 
 /** Returns `kind: code`, with a `+` if the line is done. */

@@ -260,7 +260,8 @@ function judgeRouters({ routers, address }: AfterFailoverFacts): FoundLine[] {
 function judgeRouter({ id, name, command, countedFrom, hasAsked, isCertainlyHere }: RouterFacts): FoundLine {
   const found = (code: string, sentence: Sentence, isDone = false): FoundLine => ({
     ...line(sentence, { kind: 'router', name, code, isDone, isByHand: true, command }),
-    ...{ key: `router:${String(id)}`, params: { counted_from: countedFrom } },
+    key: `router:${String(id)}`,
+    params: { counted_from: countedFrom },
   });
   if (!hasAsked) return found('not_heard', say('No accounting of this router has come since the failover.'));
   if (isCertainlyHere) return found('asks_here', say('Its accounting comes to this server.'), true);

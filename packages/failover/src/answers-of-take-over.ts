@@ -75,9 +75,17 @@ const NOW: Readonly<Record<string, Telling>> = {
       whoDecides: [say('{other}, if it runs', values), consequenceOf(finding)],
     };
   },
-  ...{ switching: changing, switching_granted: changing, taking_over: changing, resuming: changing },
-  ...{ no_candidate_diverged: nobody, nobody_can_take_over: nobody, copy_down: nobody },
-  ...{ cloning: nobody, script_waits: nobody, restart_needed: nobody, main_without_second: nobody },
+  switching: changing,
+  switching_granted: changing,
+  taking_over: changing,
+  resuming: changing,
+  no_candidate_diverged: nobody,
+  nobody_can_take_over: nobody,
+  copy_down: nobody,
+  cloning: nobody,
+  script_waits: nobody,
+  restart_needed: nobody,
+  main_without_second: nobody,
 };
 
 /** Codes of the findings that name the server which could take over. */
@@ -95,7 +103,8 @@ function takeOverOf({ facts, findings }: Judged): Both & Pick<Reply, 'code' | 'p
   const [blocker] = takeOver.blockers;
   if (blocker !== undefined && !isStarting) {
     return {
-      ...{ code: 'by_hand', params: { blocker: blocker.code } },
+      code: 'by_hand',
+      params: { blocker: blocker.code },
       ...byHand(blocker),
     };
   }
@@ -111,7 +120,8 @@ function takeOverOf({ facts, findings }: Judged): Both & Pick<Reply, 'code' | 'p
       ? say('{main} must be silent on every path for this long before it counts as lost.', { main })
       : say("{main}'s lease lasts this long after its last renewal.", { main });
   return {
-    ...{ code: 'by_itself', params },
+    code: 'by_itself',
+    params,
     withoutWrites: [say('About {after_ms}', { after_ms: takeOver.afterMs }), why],
     whoDecides: [say('{other}, by itself', { other }), say('You can promote it earlier, or hold automatic failover.')],
   };

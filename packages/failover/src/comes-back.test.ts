@@ -10,15 +10,17 @@ import {
 
 /** Main was killed under writes, with `sync`: nobody believes that its last rows are saved. */
 const usual: ComeBackFacts = {
-  ...{ setting: 'on', hasArbiter: true, hasControl: true, code: 'past_fork', bytesPastFork: 5_600 },
-  ...{
-    waitedForNewMain: true,
-    list: { rows: 2, spanMs: 0, isComplete: true },
-    failedRepairs: 0,
-    mainHasLease: true,
-    isBegunByAdmin: false,
-    isHeld: false,
-  },
+  setting: 'on',
+  hasArbiter: true,
+  hasControl: true,
+  code: 'past_fork',
+  bytesPastFork: 5_600,
+  waitedForNewMain: true,
+  list: { rows: 2, spanMs: 0, isComplete: true },
+  failedRepairs: 0,
+  mainHasLease: true,
+  isBegunByAdmin: false,
+  isHeld: false,
 };
 
 const listOf = (rows: number, spanMs: number) => ({ rows, spanMs, isComplete: true });

@@ -31,7 +31,9 @@ test.each<readonly [what: string, changes: Partial<DiskRoom>, urgency: ReturnTyp
 
 test('two directories are on one disk if size and room are the same, measured a moment apart', () => {
   const of = (sizeBytes: number, freeBytes: number): DiskRoom => ({
-    ...{ name: 'data', lastsMs: null, freeBytes },
+    name: 'data',
+    lastsMs: null,
+    freeBytes,
     usedPercent: 100 * (1 - freeBytes / sizeBytes),
   });
   const disk = of(500e9, 100e9);

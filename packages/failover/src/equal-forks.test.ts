@@ -4,7 +4,9 @@ import { comparePromotionHistories, type PromotionRecord } from './promotion-his
 
 const forks = [1, 2, 3].map((timeline) => ({ timeline, leftAtLsn: BigInt(timeline) * 1_000n }));
 const recordOf = (promotionId: string, timeline: number): PromotionRecord => ({
-  ...{ promotionId, timeline, forkLsn: BigInt(timeline - 1) * 1_000n },
+  promotionId,
+  timeline,
+  forkLsn: BigInt(timeline - 1) * 1_000n,
 });
 
 /** Both servers are on timeline 4, with the same forks. This server's WAL ends at 5 000. */

@@ -3,8 +3,10 @@ import { judgeFreshness, type FreshnessPolicy } from './freshness.ts';
 import { notePosition, unknownEnd, type MainsEnd } from './mains-end.ts';
 
 const policy: FreshnessPolicy = {
-  ...{ maxFailoverLagBytes: 1_000, maxFailoverLagMs: 30_000 },
-  ...{ unheardWritesMs: 35_000, maxAbsenceMs: 900_000 },
+  maxFailoverLagBytes: 1_000,
+  maxFailoverLagMs: 30_000,
+  unheardWritesMs: 35_000,
+  maxAbsenceMs: 900_000,
 };
 const end: MainsEnd = notePosition(notePosition(unknownEnd('main'), 5_000n, 0), 10_000n, 60_000);
 

@@ -128,7 +128,9 @@ const IN_RECOVERY: readonly Situation[] = [
   [
     'a higher term was given, and a server that was asked has not answered',
     {
-      ...{ self: noLease, arbiter: { ...noLease, term: 6 }, memory: seen },
+      self: noLease,
+      arbiter: { ...noLease, term: 6 },
+      memory: seen,
       peer: { confirmsMain: null, confirmAskedMs: NOW_MS - 100 },
     },
     [32],
@@ -137,7 +139,9 @@ const IN_RECOVERY: readonly Situation[] = [
   [
     'a higher term was given, and nobody knows when the others confirmed this main',
     {
-      ...{ self: noLease, arbiter: { ...noLease, term: 6 }, memory: seen },
+      self: noLease,
+      arbiter: { ...noLease, term: 6 },
+      memory: seen,
       peer: { confirmsMain: true, confirmAskedMs: null },
     },
     [32],

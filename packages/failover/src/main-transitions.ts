@@ -246,8 +246,8 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: () => true,
     actions: nothing,
     sentence: ({ arbiter, deadlineMs, nowMs }) =>
-      // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4, ConditionalExpression 5, LogicalOperator
-      // 2): Without an arbiter there is no deadline. In a comparison null counts as 0, which has passed.
+      // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4, ConditionalExpression 5, LogicalOperator 2):
+      // Without an arbiter there is no deadline. In a comparison null counts as 0, which has passed.
       arbiter === null || deadlineMs === null || deadlineMs <= nowMs
         ? say('Main takes writes.')
         : say('Main takes writes, for another {left_ms} even if nothing more is heard.', {

@@ -11,7 +11,10 @@ type Times = Readonly<Record<string, readonly [from: number, to: number | null]>
 function half(plan: Parameters<typeof stepNames>[0], times: Times, changes: Partial<HalfOfChange> = {}): HalfOfChange {
   const begun = Object.values(times).map(([from]) => from);
   return {
-    ...{ kind: 'switchover', state: 'running', granted: false, finishedMs: null },
+    kind: 'switchover',
+    state: 'running',
+    granted: false,
+    finishedMs: null,
     startedMs: at(Math.min(...begun)),
     phases: stepNames(plan).map((name) => {
       const [from, to] = times[name] ?? [null, null];
@@ -79,7 +82,8 @@ function byClockAhead(record: HalfOfChange, ms: number): HalfOfChange {
   const moved = (timeMs: number | null) => (timeMs === null ? null : timeMs + ms);
   const phases = record.phases.map((phase) => ({
     ...phase,
-    ...{ startedMs: moved(phase.startedMs), finishedMs: moved(phase.finishedMs) },
+    startedMs: moved(phase.startedMs),
+    finishedMs: moved(phase.finishedMs),
   }));
   return { ...record, phases, startedMs: record.startedMs + ms, finishedMs: moved(record.finishedMs) };
 }

@@ -127,7 +127,9 @@ export function mergeChange(halves: Halves, readBy: Side, aheadMs = 0): MergedCh
   const steps = groupsOf(both, isAlone).map((group) => stepOf(group, both, state));
   const ends = [main, candidate].flatMap((half) => half?.finishedMs ?? []);
   return {
-    ...{ state, granted, steps },
+    state,
+    granted,
+    steps,
     startedMs: (main ?? candidate)?.startedMs ?? null,
     finishedMs: state === 'running' || ends.length === 0 ? null : Math.max(...ends),
     ...(isAlone ? neverShut : writesOf(both)),

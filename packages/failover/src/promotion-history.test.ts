@@ -104,7 +104,9 @@ test('a node with a promotion of its own never follows', () => {
 });
 
 const on = (own: number, mains: number | null): CurrentTimelines => ({
-  ...{ own, mains, mainsForks: [] },
+  own,
+  mains,
+  mainsForks: [],
   ownHistory: { timeline: own, forks: [] },
 });
 
@@ -200,7 +202,9 @@ test('safety.md#promotions: two unrecorded promotions at one LSN look alike, so 
   expect(comparePromotionHistories([], [mains], 900n, { ...timelines, proved: 2 })).toEqual({ mayFollow: true });
   // It began after this server was last compared with its main.
   expect(comparePromotionHistories([], [mains], 900n, { ...timelines, proved: 1 })).toMatchObject({
-    ...{ mayFollow: false, code: 'own_promotion_unrecorded', repair: 'base_backup' },
+    mayFollow: false,
+    code: 'own_promotion_unrecorded',
+    repair: 'base_backup',
   });
 });
 

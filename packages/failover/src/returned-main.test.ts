@@ -14,7 +14,8 @@ function returned({ self, database, peer, ...changes }: Changes = {}): Decision 
     arbiter: null,
     self: { lease: null, startedMs: NOW_MS - 2_000, machineRestarted: true, keptEndLsn: MAINS_END, ...self },
     database: {
-      ...{ state: 'recovery', sinceMs: NOW_MS - 3_000 },
+      state: 'recovery',
+      sinceMs: NOW_MS - 3_000,
       endOfWal: { lsn: MAINS_END, atMs: NOW_MS - 1_000 },
       ...database,
     },
@@ -55,7 +56,9 @@ test('an LSN that a server read before main was off counts for nothing: main’s
 test('with sync, a silent standby may hold an acknowledged write alone: main that lost WAL waits for it', () => {
   const lease = { renewedMs: NOW_MS - 500, ttlMs: 10_000, lost: false };
   const given = (nodeIds: number[], peer: Changes['peer'] = more): Changes => ({
-    ...{ peer, otherPeer: silent, arbiter: { durability: { state: 'sync', nodeIds } } },
+    peer,
+    otherPeer: silent,
+    arbiter: { durability: { state: 'sync', nodeIds } },
     self: { lease, startedMs: NOW_MS - 3_600_000 },
     database: { sinceMs: NOW_MS - 3_600_000, endOfWal: { lsn: MAINS_END, atMs: NOW_MS - 3_600_000 } },
   });
@@ -136,8 +139,10 @@ test('of several that hold the same, the first one takes over, and no later one 
 test('there is nothing to compare with: no other server, or no measured end of WAL', () => {
   const decision = (changes: Changes) =>
     asMain({
-      ...{ arbiter: null, peer: { ...more, confirmsMain: true } },
-      ...{ self: { machineRestarted: true }, database: { state: 'recovery' } },
+      arbiter: null,
+      peer: { ...more, confirmsMain: true },
+      self: { machineRestarted: true },
+      database: { state: 'recovery' },
       ...changes,
     });
   expect(decision({}).rules[0]).toBe(30);

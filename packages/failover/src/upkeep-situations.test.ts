@@ -86,12 +86,15 @@ describe('safety.md#durability', () => {
   const recorded = (state: 'sync' | 'async', nodeIds: readonly number[]) => ({ durability: { state, nodeIds } });
   const waitsFor = (nodeIds: readonly number[], stalledForMs: number | null = null) => ({
     synchronous: {
-      ...{ nodeIds, caughtUpNodeIds: nodeIds },
+      nodeIds,
+      caughtUpNodeIds: nodeIds,
       stalledSinceMs: stalledForMs === null ? null : NOW_MS - stalledForMs,
     },
   });
   const sync = (changes: Changes): Changes => ({
-    ...{ policy: { durability: 'sync' }, arbiter: recorded('sync', [2]), database: waitsFor([2]) },
+    policy: { durability: 'sync' },
+    arbiter: recorded('sync', [2]),
+    database: waitsFor([2]),
     ...changes,
   });
   const degrade: readonly ActionKind[] = ['degrade_durability'];

@@ -59,7 +59,10 @@ test.each([
   (code, changes, first) => {
     const verdict = judge(secondaryFacts({ ...standing({ ...changes, isMainRemoved: true }), mainTakesWrites: null }));
     expect(verdict).toMatchObject({
-      ...{ code, level: 'act_now', act: { code: 'leave' }, params: { main_removed: 1 } },
+      code,
+      level: 'act_now',
+      act: { code: 'leave' },
+      params: { main_removed: 1 },
       sentence: 'Tripoli DC2 cannot follow the new main, because it had removed that server from the cluster.',
       consequence: `${first}Tripoli DC2 stays read-only. Leave the cluster here, remove Tripoli DC2 on the new main, and join again.`,
     });

@@ -138,7 +138,13 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
       // With an arbiter, the old main shut its writes before its lease had ended.
       const mayWrite = awaitedNodeId !== null && arbiter === null ? 1 : 0;
       return {
-        ...{ promotion_id: promotionId, to, from, at, without_writes_ms: withoutWritesMs, left, total },
+        promotion_id: promotionId,
+        to,
+        from,
+        at,
+        without_writes_ms: withoutWritesMs,
+        left,
+        total,
         old_main_may_write: mayWrite,
         is_copied: awaitedNodeId === null && goodCopy(facts) !== undefined ? 1 : 0,
       };

@@ -190,7 +190,10 @@ const behind: readonly VerdictRow[] = [
     },
     words: ({ main, other, mains_version: mains, others_version: others, next }) => [
       say('{main} runs version {mains}, {other} {others}: nobody takes over by itself until both are equal.', {
-        ...{ main, other, mains: mains ?? '', others: others ?? '' },
+        main,
+        other,
+        mains: mains ?? '',
+        others: others ?? '',
       }),
       // Equivalent mutant (ConditionalExpression 2): Versions that are not compatible differ, so one server is older.
       next === null ? null : say('Update {next} now: its version is older.', { next }),

@@ -246,7 +246,10 @@ function cutOff({ role, mainsDatabase, arbiter, self, copies, takeOver, lateAfte
   const [last] = members.toSorted((one, other) => one.silentMs - other.silentMs);
   if (last === undefined || last.silentMs < lateAfterMs) return null;
   return {
-    ...{ self, other: last.name, node_id: last.nodeId, takes_over_at: last.takesOverAt },
+    self,
+    other: last.name,
+    node_id: last.nodeId,
+    takes_over_at: last.takesOverAt,
     is_past: last.silentMs > takeOver.afterMs ? 1 : 0,
   };
 }

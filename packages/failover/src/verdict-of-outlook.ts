@@ -34,7 +34,9 @@ function outlookOf(facts: VerdictFacts, code: Outlook) {
   const holds = durability === 'sync' ? 'protected_sync' : arbiter === null ? 'protected' : 'protected_arbiter';
   if (holds !== code) return null;
   return {
-    ...{ main, other: copy.name, after_ms: takeOver.afterMs },
+    main,
+    other: copy.name,
+    after_ms: takeOver.afterMs,
     // The lag of now would change with each poll. Round up to 0.1 s: the sentence says "at most", and has no shorter time.
     worst_lag_ms: Math.ceil((copy.worstLagSeconds ?? copy.lagSeconds ?? 0) * 10) * 100,
     // If main's panel hangs and its guard does not run, main takes writes even after its lease has ended.

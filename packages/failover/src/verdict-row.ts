@@ -104,7 +104,9 @@ export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictR
       const isSolvedByCommand = command !== null && (wanted === null || wanted === 'promote');
       const next = isSolvedByCommand ? 'copy_command' : wanted;
       return {
-        ...{ code, params: { ...withoutSentences(params), ...(isSolvedByCommand ? { command } : {}) }, since },
+        code,
+        params: { ...withoutSentences(params), ...(isSolvedByCommand ? { command } : {}) },
+        since,
         ...sentence.rest,
         ...inFields('consequence', consequence.rest),
         level: isUrgent?.(params) === true ? 'act_now' : isNote?.(params) === true ? 'protected' : level,

@@ -31,7 +31,8 @@ test('the most urgent finding is the headline, and what else holds follows it', 
 test('an old main that comes back by itself needs nobody', () => {
   const copies = [copyFacts({ standing: 'diverged', streams: false, comesBack: true })];
   expect(judge(mainFacts({ copies }))).toMatchObject({
-    ...{ code: 'cloning', level: 'changing' },
+    code: 'cloning',
+    level: 'changing',
     sentence:
       'Tripoli DC2 comes back by itself, and will follow Beirut DC1 again. The rows that only Tripoli DC2 has are kept in a list first.',
   });

@@ -50,8 +50,16 @@ async function vitestRun(
   const { createVitest } = (await import(pathToFileURL(path).href)) as typeof VitestNode;
   return async (files) => {
     const vitest = await createVitest('test', {
-      ...{ root, config, provide, runner: join(import.meta.dirname, 'run-with-mutants.ts') },
-      ...{ pool: 'forks', maxWorkers: 1, isolate: false, watch: false, reporters: [{}], onConsoleLog: () => false },
+      root,
+      config,
+      provide,
+      runner: join(import.meta.dirname, 'run-with-mutants.ts'),
+      pool: 'forks',
+      maxWorkers: 1,
+      isolate: false,
+      watch: false,
+      reporters: [{}],
+      onConsoleLog: () => false,
     });
     await vitest.start(files);
     await vitest.close();

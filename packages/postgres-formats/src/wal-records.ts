@@ -56,7 +56,9 @@ function rowOf(
   record: { readonly kind: 'row'; readonly xid: number; readonly lsn: string },
 ): WalRecord | null {
   const pages = [...rest.matchAll(PAGE)].map(([, , database, file, page]) => ({
-    ...{ database: Number(database), file: Number(file), page: Number(page) },
+    database: Number(database),
+    file: Number(file),
+    page: Number(page),
   }));
   const [first, second = first] = pages;
   if (first === undefined || second === undefined) return null;
@@ -100,7 +102,10 @@ function endOf(act: string, tx: number, lsn: string, rest: string): WalRecord | 
   const inner = /; subxacts:([\d ]+)/.exec(rest)?.[1]?.trim().split(' ').map(Number) ?? [];
   const time = /(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d\.\d{3})\d* UTC/.exec(rest);
   return {
-    ...{ kind: 'end', lsn, committed: kind === 'COMMIT', xids: [xid, ...inner] },
+    kind: 'end',
+    lsn,
+    committed: kind === 'COMMIT',
+    xids: [xid, ...inner],
     at: time === null ? null : new Date(`${time[1] ?? ''}T${time[2] ?? ''}Z`),
     // Files of temporary tables have other names, such as base/5/t3_16400.
     removedFiles: [...(/; rels:([^;]*)/.exec(rest)?.[1] ?? '').matchAll(/\/(\d+)(?= |$)/g)].map(([, file]) =>

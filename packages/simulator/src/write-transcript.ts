@@ -44,18 +44,16 @@ function configOf({ nodes, hasArbiter, settings }: Scenario): WorldConfig {
     offline_after_ms: 30_000,
   };
   return {
-    ...{
-      nodes,
-      hasArbiter,
-      leaseTtlMs: 10_000,
-      canStart: false,
-      isSupervised: false,
-      isAdminCareful: false,
-      isNew: true,
-      runsScripts: false,
-      wakesLateMs: 0,
-      isCalm: true,
-    },
+    nodes,
+    hasArbiter,
+    leaseTtlMs: 10_000,
+    canStart: false,
+    isSupervised: false,
+    isAdminCareful: false,
+    isNew: true,
+    runsScripts: false,
+    wakesLateMs: 0,
+    isCalm: true,
     settings: { ...defaultClusterSettings, ...own, ...settings },
   };
 }

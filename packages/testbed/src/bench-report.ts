@@ -38,7 +38,13 @@ export function report({ what, unit, samples, floor, goal, isMet }: BenchRow): v
   const ratio = floor === undefined ? NaN : median / medianOf(floor.samples);
   const figures: Figures = { median, min: Math.min(...samples), max: Math.max(...samples), ratio };
   const row = {
-    ...{ what, unit, median, min: figures.min, max: figures.max, goal, ok: isMet(figures) },
+    what,
+    unit,
+    median,
+    min: figures.min,
+    max: figures.max,
+    goal,
+    ok: isMet(figures),
     ...(floor === undefined ? {} : { floor: { what: floor.what, median: medianOf(floor.samples) }, ratio }),
   };
   process.stdout.write(`${JSON.stringify(row)}\n`);

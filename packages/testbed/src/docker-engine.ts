@@ -69,7 +69,10 @@ export async function startDockerEngine(workspace: Workspace): Promise<DockerEng
   // Containers use the network of this machine. The storage driver `vfs` needs no mounts.
   const options = ['--bridge=none', '--iptables=false', '--storage-driver=vfs'];
   const daemon = await startDaemon(['dockerd', '--host', socket, ...files, ...options], {
-    ...{ name: 'docker engine', workspace, cwd: home, environment: plainEnvironment },
+    name: 'docker engine',
+    workspace,
+    cwd: home,
+    environment: plainEnvironment,
     logPath: join(home, 'dockerd.log'),
   });
   const engine = new DockerEngine(home, daemon, workspace);

@@ -47,7 +47,10 @@ async function startEngine(
   // On a real server, these files are in /run, which is empty after a power cut. Their process ids may belong to other programs.
   for (const old of ['docker.pid', 'exec']) await rm(join(directory, old), { recursive: true, force: true });
   const daemon = await startDaemon([...enter, ...engineCommand(directory, data ?? `${directory}/data`)], {
-    ...{ name: `docker engine ${name}`, workspace, cwd: directory, environment: plainEnvironment },
+    name: `docker engine ${name}`,
+    workspace,
+    cwd: directory,
+    environment: plainEnvironment,
     logPath: join(directory, 'dockerd.log'),
   });
   const asks = async () => (await run(['docker', 'version'], { environment: environmentOf(directory) })).exitCode === 0;

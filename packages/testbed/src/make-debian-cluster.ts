@@ -52,7 +52,11 @@ export async function makeDebianCluster(options: DebianClusterOptions): Promise<
   await writeFile(hba, `local all postgres trust\n${await readFile(hba, 'utf8')}`);
   const dataDirectory = debianDataDirectory(cluster);
   return {
-    ...{ name: options.name, port, superuserPassword: options.superuserPassword, socketDirectory, dataDirectory },
+    name: options.name,
+    port,
+    superuserPassword: options.superuserPassword,
+    socketDirectory,
+    dataDirectory,
     version: DEBIAN_VERSION,
     binDirectory: options.binDirectory,
     directory: dirname(socketDirectory),

@@ -93,7 +93,10 @@ export async function bootMachine(workspace: Workspace, host: Host): Promise<Sys
   const network = `--network-namespace-path=/run/netns/${host.namespace}`;
   const options = ['--register=no', '--keep-unit', '--console=read-only', network];
   const daemon = await startDaemon(['sh', '-c', IN_OWN_GROUP, host.namespace, ...command, ...options], {
-    ...{ name: `machine ${host.name}`, workspace, cwd: workspace.directory, environment: plainEnvironment },
+    name: `machine ${host.name}`,
+    workspace,
+    cwd: workspace.directory,
+    environment: plainEnvironment,
     logPath: `${directory}.log`,
   });
   const machine = new SystemdMachine(host, directory, daemon);

@@ -87,7 +87,10 @@ async function proveItBites(): Promise<void> {
     if (!isProof) say('VOID: without its bounds the panel renews too. These floods are too weak to prove anything.');
     report({
       what: 'two of them without the bounds: renewals missed, and fences',
-      ...{ unit: 'renewals', samples: missed, goal: 'over 0, else void', isMet: () => isProof },
+      unit: 'renewals',
+      samples: missed,
+      goal: 'over 0, else void',
+      isMet: () => isProof,
     });
   } finally {
     await rm(join(bffDirectory, directory), { recursive: true, force: true });

@@ -75,7 +75,11 @@ export async function withTls(testbed: Testbed, running: RunningMain): Promise<R
   const lastRenewal = (await readRenewal(running)) ?? 0;
   const url = main.url.replace('http:', 'https:');
   const panel = new BffProcess({
-    ...{ name: 'main', workspace: testbed.workspace, directory: main.directory, url, mainPath },
+    name: 'main',
+    workspace: testbed.workspace,
+    directory: main.directory,
+    url,
+    mainPath,
     environment: { ...main.bff.environment, ...tls },
   });
   await panel.start();

@@ -101,7 +101,9 @@ export async function watchMain(watched: Watched, work: () => Promise<void>): Pr
     renewalsMissed: gaps.reduce((sum, gap) => sum + Math.max(0, Math.floor(gap / dueMs) - 1), 0),
     longestGapMs: Math.max(0, ...gaps),
     fences,
-    ...{ health, primary, signIn: signIns },
+    health,
+    primary,
+    signIn: signIns,
     heartbeatsRefused: watched.isHttps ? 0 : heartbeatsRefused(watched) - refusedBefore,
     logKilobytes: (watched.panel.readLog().length - logBefore) / 1_024,
     memoryMegabytes: peakMegabytes(watched.panel),
@@ -192,8 +194,13 @@ async function call(
   cookie = '',
 ): Promise<Reply> {
   const options = {
-    ...{ host: '127.0.0.1', port: main.ports.bff, method, path, agent: false },
-    ...{ signal: AbortSignal.timeout(GIVE_UP_MS), headers: { 'content-type': 'application/json', cookie } },
+    host: '127.0.0.1',
+    port: main.ports.bff,
+    method,
+    path,
+    agent: false,
+    signal: AbortSignal.timeout(GIVE_UP_MS),
+    headers: { 'content-type': 'application/json', cookie },
   };
   const request = isHttps ? httpsRequest({ ...options, rejectUnauthorized: false }) : httpRequest(options);
   // One that is given up while its reply is read says so there, and here once more.

@@ -61,7 +61,10 @@ await withTestbed({}, async (testbed) => {
   const status = await panel.expectOk(panel.get<ClusterStatus>('/api/cluster/status'));
   const [row] = await main.postgres.query<{ num: string }>("SELECT current_setting('server_version_num') AS num");
   const cluster: Cluster = {
-    ...{ main, secret: clusterSecret, mainNodeId: nodeId, version: status.server.version },
+    main,
+    secret: clusterSecret,
+    mainNodeId: nodeId,
+    version: status.server.version,
     clusterId: status.cluster?.cluster_id ?? '',
     term: status.cluster?.term ?? 0,
     postgresVersionNum: Number(row?.num),
@@ -84,10 +87,15 @@ async function joinUntil(cluster: Cluster, senders: Sender[], count: number): Pr
   while (senders.length < count) {
     const serverId = randomUUID();
     const body: JoinBody = {
-      ...{ server_id: serverId, display_name: `Secondary ${String(senders.length + 1)}`, address: '127.0.0.1' },
+      server_id: serverId,
+      display_name: `Secondary ${String(senders.length + 1)}`,
+      address: '127.0.0.1',
       // Nobody listens there.
-      ...{ api_url: 'http://127.0.0.1:9', postgres_port: 5_432, redis_port: 6_379 },
-      ...{ version: cluster.version, postgres_version_num: cluster.postgresVersionNum },
+      api_url: 'http://127.0.0.1:9',
+      postgres_port: 5_432,
+      redis_port: 6_379,
+      version: cluster.version,
+      postgres_version_num: cluster.postgresVersionNum,
     };
     const path = '/api/cluster/join';
     await send(cluster, path, { issuer: `server:${serverId}`, audience: audienceOf(null, 'POST', path), body });
@@ -109,7 +117,9 @@ async function send(
   const { token } = await signRequest({ jti: randomUUID(), secret, issuer, audience, body: text, nowMs: Date.now() });
   const started = performance.now();
   const reply = await request(main.url + path, {
-    ...{ method: 'POST', body: text, dispatcher: agent },
+    method: 'POST',
+    body: text,
+    dispatcher: agent,
     headers: { 'content-type': 'application/json', [TOKEN_HEADER]: token },
   });
   const answer = await reply.body.text();
@@ -122,11 +132,26 @@ async function sendHeartbeat(cluster: Cluster, sender: Sender) {
   const { serverId, nodeId } = sender;
   const { clusterId, mainNodeId, version, term } = cluster;
   const body: HeartbeatBody = {
-    ...{ node_id: nodeId, server_id: serverId, term, version, hold: null, last_failover: null, journal: [] },
-    ...{ standing: 'following', database_state: 'recovery', receiver_streaming: true },
-    ...{ receive_lsn: '0/3000000', replay_lsn: '0/3000000' },
-    ...{ cpu_percent: 10, memory_percent: 20, disk_percent: 30, subscriber_count: 1_000_000 },
-    ...{ replication_lag_seconds: 0, replication_lag_bytes: 0, cloning: false, peers_tag: sender.peersTag },
+    node_id: nodeId,
+    server_id: serverId,
+    term,
+    version,
+    hold: null,
+    last_failover: null,
+    journal: [],
+    standing: 'following',
+    database_state: 'recovery',
+    receiver_streaming: true,
+    receive_lsn: '0/3000000',
+    replay_lsn: '0/3000000',
+    cpu_percent: 10,
+    memory_percent: 20,
+    disk_percent: 30,
+    subscriber_count: 1_000_000,
+    replication_lag_seconds: 0,
+    replication_lag_bytes: 0,
+    cloning: false,
+    peers_tag: sender.peersTag,
   };
   const path = '/api/cluster/heartbeat';
   const audience = audienceOf({ clusterId, nodeId: mainNodeId }, 'POST', path);
@@ -179,7 +204,8 @@ async function readStatuses({ main, agent }: Cluster, token: string) {
     await pause(statusPauseMs);
     const started = performance.now();
     const reply = await request(`${main.url}/api/cluster/status`, {
-      ...{ dispatcher: agent, headers: { authorization: `Bearer ${token}` } },
+      dispatcher: agent,
+      headers: { authorization: `Bearer ${token}` },
     });
     statusBytes = Buffer.byteLength(await reply.body.text());
     statusMs.push(performance.now() - started);

@@ -117,7 +117,9 @@ async function measureFloor(server: TestServer, token: string): Promise<number[]
 /** Each with the number of his subscribers: a count of a million, were it counted. */
 async function measureResellers(server: TestServer, token: string, floor: number[]) {
   report({
-    ...{ what: 'admin: list of resellers, p50', unit: 'ms', samples: await repeat(server, token, '/api/resellers') },
+    what: 'admin: list of resellers, p50',
+    unit: 'ms',
+    samples: await repeat(server, token, '/api/resellers'),
     floor: { what: 'one by id', samples: floor },
     goal: `under ${String(goalMs)} ms`,
     isMet: ({ median }) => median < goalMs,
@@ -140,7 +142,9 @@ async function measureList(server: TestServer, token: string, what: string, filt
   const p99 = percentile(samples, 0.99);
   say(`${what}: p50 ${percentile(samples, 0.5).toFixed(1)}, p99 ${p99.toFixed(1)} ms; slowest: ${slowest.order}`);
   report({
-    ...{ what: `${what}, p50`, unit: 'ms', samples },
+    what: `${what}, p50`,
+    unit: 'ms',
+    samples,
     floor: { what: 'one by id', samples: floor },
     goal: `under ${String(goalMs)} ms`,
     isMet: ({ median }) => median < goalMs,
@@ -151,7 +155,9 @@ async function measureList(server: TestServer, token: string, what: string, filt
 
 function reportP99(what: string, samples: number[], floor?: number[]) {
   report({
-    ...{ what: `${what}, p99`, unit: 'ms', samples: [percentile(samples, 0.99)] },
+    what: `${what}, p99`,
+    unit: 'ms',
+    samples: [percentile(samples, 0.99)],
     ...(floor && { floor: { what: 'one by id', samples: [percentile(floor, 0.99)] } }),
     goal: `under ${String(goalMs)} ms`,
     isMet: ({ median }) => median < goalMs,

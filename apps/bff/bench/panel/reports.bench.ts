@@ -166,7 +166,9 @@ async function promote(main: PostgresServer, secondary: PostgresServer): Promise
     WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()`);
   await secondary.query('SELECT pg_promote(false)');
   await waitFor(() => secondary.query<{ is: boolean }>('SELECT pg_is_in_recovery() AS is'), {
-    ...{ describe: 'the secondary to take writes', deadlineMs: promotionLimitMs, intervalMs: 10 },
+    describe: 'the secondary to take writes',
+    deadlineMs: promotionLimitMs,
+    intervalMs: 10,
     until: ([row]) => row?.is === false,
   });
   return performance.now() - started;

@@ -82,7 +82,10 @@ async function measureCopy(mainRedis: RedisServer, otherRedis: RedisServer, pane
   const shown = { unit: 'ms', goal: '' };
   report({ ...shown, what: 'first copy of a Redis with 300 MB, by TLS', samples: [copyMs], isMet: () => true });
   report({
-    ...{ what: 'longest wait of the panels meanwhile', unit: 'ms', samples: [longestMs], goal: 'under 250 ms' },
+    what: 'longest wait of the panels meanwhile',
+    unit: 'ms',
+    samples: [longestMs],
+    goal: 'under 250 ms',
     isMet: ({ median }) => median < 250,
   });
 }
@@ -95,8 +98,11 @@ const [mainRedis, otherRedis] = [
 const { server, url } = await startMain(mainRedis.url());
 const inClear = await measureCalls(url, 'off');
 report({
-  ...{ what: 'a call on a new connection by TLS, processor of both panels', unit: 'ms', goal: 'under 5 ms' },
-  ...{ samples: await measureCalls(url, 'on'), floor: { what: 'without TLS', samples: inClear } },
+  what: 'a call on a new connection by TLS, processor of both panels',
+  unit: 'ms',
+  goal: 'under 5 ms',
+  samples: await measureCalls(url, 'on'),
+  floor: { what: 'without TLS', samples: inClear },
   isMet: ({ median }) => median < 5,
 });
 await measureCopy(mainRedis, otherRedis, url);

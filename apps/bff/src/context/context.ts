@@ -111,7 +111,9 @@ export async function createContext(environment: Environment, log: Logger): Prom
   const panel = await createPanel({
     environment,
     log,
-    ...{ clock, random, nodeFile },
+    clock,
+    random,
+    nodeFile,
     connections: outside.connections,
     pictures: outside.uploads,
     takesWrites: () => cluster.roles.view().writesAllowed,
@@ -121,7 +123,8 @@ export async function createContext(environment: Environment, log: Logger): Prom
   });
   return {
     app: createRoutes(environment, log, outside, cluster, panel),
-    ...{ cluster, members: outside.members },
+    cluster,
+    members: outside.members,
     services: createServices(environment, log, outside, cluster, panel),
     async close() {
       ending.abort(new Error('The panel ends.'));
@@ -148,7 +151,9 @@ async function openAdapters(environment: Environment, log: Logger) {
   const panelTls = createPanelTls({ nodeFile, clock, log });
   const redis = createRedisAdapter({ url: environment.redisUrl, tunnel: panelTls.tunnel, nodeFile, random, log });
   const own = describeOwnServer(environment, {
-    ...{ database, nodeFile, log },
+    database,
+    nodeFile,
+    log,
     startId: random.uuid(),
     startedMs: Math.round(clock.bootSeconds() * 1_000),
   });
@@ -194,7 +199,14 @@ async function openAdapters(environment: Environment, log: Logger) {
     ...(await openLostRowPorts(connections, stateDir, log)),
   };
   return {
-    ...{ own, arbiter, uploads, ports, connections, database, redis, peerHttp },
+    own,
+    arbiter,
+    uploads,
+    ports,
+    connections,
+    database,
+    redis,
+    peerHttp,
     members: { readCertificate: panelTls.readCertificate, answerReplica: createReplicaAnswer(environment.redisUrl) },
     peerAuth: createPeerAuth({ nodeFile, clock, log, onNextSecret }),
   };
@@ -210,7 +222,9 @@ function createRoutes(
   const roleView = () => balancerView(cluster);
   const forward = createForwardToMain({ http: outside.peerHttp });
   const { app, register, registeredNames } = createApp({
-    ...{ log, random, clock: cluster.clock },
+    log,
+    random,
+    clock: cluster.clock,
     sessions: panel.sessions,
     browsers: panel.browsers,
     peerAuth: withCopyCheck(withCurrentMemberList(outside.peerAuth, cluster), cluster),

@@ -55,7 +55,8 @@ export function networkFault(error: unknown, dialled: DialledAddress): Fault {
 export function timeoutFault(dialled: DialledAddress, cause?: unknown): Fault {
   const { address, timeoutMs: limitMs } = dialled;
   const why = say('{address} did not answer within {limit_ms}: it hangs, or a firewall drops the packets.', {
-    ...{ address, limit_ms: limitMs },
+    address,
+    limit_ms: limitMs,
   });
   return new Fault('MAIN_TIMEOUT', why, { cause });
 }

@@ -114,7 +114,9 @@ export function createPanelTls({ clock, nodeFile, log }: Parts): PanelTls {
   };
 
   return {
-    ...{ readCertificate, tunnel, send },
+    readCertificate,
+    tunnel,
+    send,
     whyInClear(apiUrl) {
       const { origin, protocol } = new URL(apiUrl);
       return protocol === 'https:' || readSetting() === 'off' ? null : (failures.get(origin)?.why ?? null);
@@ -134,7 +136,8 @@ function createMemberAgents({ own, authorities }: PanelCertificate): HttpAgents 
   return createAgents(16, {
     // Otherwise, each connection would read the certificates again.
     secureContext: createSecureContext({ cert: own, key: own, ca: authorities, minVersion: 'TLSv1.3' }),
-    ...{ rejectUnauthorized: true, servername: MEMBERS_NAME },
+    rejectUnauthorized: true,
+    servername: MEMBERS_NAME,
     // The authority signs only for members, and their addresses may change.
     checkServerIdentity: () => undefined,
     // The first message of the handshake then fits into one packet.
@@ -173,7 +176,8 @@ function watchHandshake(limitMs: number) {
 
 function refuseToSend(url: URL, why: Sentence, cause: unknown): Fault {
   const sentence = say('{url} cannot be called by TLS ({why}), and a session must not cross the network in clear.', {
-    ...{ url: url.origin, why },
+    url: url.origin,
+    why,
   });
   return new Fault('MAIN_UNREACHABLE', sentence, { cause });
 }

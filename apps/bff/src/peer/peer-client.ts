@@ -198,7 +198,8 @@ function unsignedFault(target: PeerTarget, reply: HttpReply): Fault {
   return new Fault(
     'BAD_REPLY',
     say("{url} answers {code} without the cluster's signature: its secret may be another one.", {
-      ...{ url: target.apiUrl, code: said.code },
+      url: target.apiUrl,
+      code: said.code,
     }),
   );
 }

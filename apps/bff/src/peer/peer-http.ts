@@ -125,7 +125,11 @@ function begin({ agents, tls }: Parts, url: URL, request: HttpRequest, signal: A
   const withoutIt = () => sendHttp(url, chosen, sent, limitConnecting);
   if (tls === null || toMember === undefined) return withoutIt();
   return tls.send({
-    ...{ url, sent, timeoutMs, withoutIt, watch: limitConnecting },
+    url,
+    sent,
+    timeoutMs,
+    withoutIt,
+    watch: limitConnecting,
     isPersonal: toMember === 'personal',
   });
 }

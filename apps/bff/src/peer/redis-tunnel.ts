@@ -91,9 +91,15 @@ function passOn(parts: Parts, apiUrl: string, redis: Socket, onEnd: (error: Erro
     const { hostname, port, protocol } = new URL(apiUrl);
     const panel = connectTls({
       // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
-      ...{ host: hostname.replace(/^\[(.*)\]$/, '$1'), port: Number(port || (protocol === 'https:' ? 443 : 80)) },
-      ...{ cert: certificate.own, key: certificate.own, ca: certificate.authorities, rejectUnauthorized: true },
-      ...{ servername: REDIS_NAME, minVersion: 'TLSv1.3', ecdhCurve: 'X25519' },
+      host: hostname.replace(/^\[(.*)\]$/, '$1'),
+      port: Number(port || (protocol === 'https:' ? 443 : 80)),
+      cert: certificate.own,
+      key: certificate.own,
+      ca: certificate.authorities,
+      rejectUnauthorized: true,
+      servername: REDIS_NAME,
+      minVersion: 'TLSv1.3',
+      ecdhCurve: 'X25519',
       // The authority signs only for members, and their addresses may change.
       checkServerIdentity: () => undefined,
     });

@@ -111,7 +111,9 @@ test('a Redis that does not reach its panel follows main directly, and the page 
   onTestFinished(() => void port.close());
   const tunnel = {
     portTowards: () => Promise.resolve((port.address() as AddressInfo).port),
-    ...{ silentForMs: () => 60_000, fault: () => null, close: () => undefined },
+    silentForMs: () => 60_000,
+    fault: () => null,
+    close: () => undefined,
   };
   await using other = await openAdapter(otherRedis, secondary, tunnel);
   await main.adapter.ensureReplicationUsers();

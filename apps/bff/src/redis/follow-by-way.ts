@@ -25,7 +25,9 @@ interface Way {
 
 export function createWay(tunnel: RedisTunnel): Way {
   return {
-    ...{ tunnel, used: null, isOutOfReach: false },
+    tunnel,
+    used: null,
+    isOutOfReach: false,
     named(info) {
       const isUsed = this.used !== null && info.source?.host === LOCAL && info.source.port === this.used.port;
       return isUsed && this.used !== null ? { ...info, source: this.used.source } : info;

@@ -87,7 +87,11 @@ export function startFollowingWriters({ panels, clients, prefix }: FollowingOpti
   };
   const running = Promise.all(Array.from({ length: clients }, (_, client) => run(client)));
   return {
-    ...{ acknowledged, refused, answers, violations, byServer },
+    acknowledged,
+    refused,
+    answers,
+    violations,
+    byServer,
     async stop() {
       stopped = true;
       await running;

@@ -80,9 +80,21 @@ function heartbeatOf({ node_id, server_id }: Peer): HeartbeatBody {
   const nothing = { cpu_percent: null, memory_percent: null, disk_percent: null, subscriber_count: null };
   const position = { receiver_streaming: null, receive_lsn: null, replay_lsn: null };
   return {
-    ...{ node_id, server_id, term: forgedTerm, version: '1.0.0', database_state: 'recovery', cloning: false },
-    ...{ ...nothing, ...position, replication_lag_seconds: null, replication_lag_bytes: null, hold: null },
-    ...{ last_failover: null, journal: [], standing: 'following', peers_tag: null },
+    node_id,
+    server_id,
+    term: forgedTerm,
+    version: '1.0.0',
+    database_state: 'recovery',
+    cloning: false,
+    ...nothing,
+    ...position,
+    replication_lag_seconds: null,
+    replication_lag_bytes: null,
+    hold: null,
+    last_failover: null,
+    journal: [],
+    standing: 'following',
+    peers_tag: null,
   };
 }
 
@@ -136,8 +148,16 @@ function socketFrom(localAddress: string): Socket {
 async function signInToRedis(server: TestServer, { user, password }: Login): Promise<string> {
   const { host, port } = server.redis;
   const client = new Redis({
-    ...{ host, port, username: user, password, lazyConnect: true, enableReadyCheck: false, disableClientInfo: true },
-    ...{ protocol: 2, maxRetriesPerRequest: 0, retryStrategy: () => null },
+    host,
+    port,
+    username: user,
+    password,
+    lazyConnect: true,
+    enableReadyCheck: false,
+    disableClientInfo: true,
+    protocol: 2,
+    maxRetriesPerRequest: 0,
+    retryStrategy: () => null,
   });
   const refusals: string[] = [];
   client.on('error', (error: Error) => refusals.push(error.message));
@@ -178,8 +198,14 @@ export async function joinOnPaper(main: TestServer, secret: string): Promise<Nod
     "SELECT version, current_setting('server_version_num')::int AS postgres_version_num FROM cluster_nodes LIMIT 1",
   );
   const body = {
-    ...{ server_id: serverId, public_key: keys.public_key, display_name: 'On paper', address: '127.0.0.1' },
-    ...{ api_url: 'http://127.0.0.1:1', postgres_port: 1, redis_port: 1, ...versions },
+    server_id: serverId,
+    public_key: keys.public_key,
+    display_name: 'On paper',
+    address: '127.0.0.1',
+    api_url: 'http://127.0.0.1:1',
+    postgres_port: 1,
+    redis_port: 1,
+    ...versions,
   };
   const { path } = serverEndpoints.join;
   const reply = await sendSigned(main.panel(), { secret, issuer: `server:${serverId}`, target: null, path, body });
@@ -188,7 +214,11 @@ export async function joinOnPaper(main: TestServer, secret: string): Promise<Nod
   const { cluster_database, panel_database, ...credentials } = grant.credentials;
   const { node_id, peers } = grant;
   return {
-    ...{ ...file, server_id: serverId, member_keys: keys, cluster_database, panel_database },
+    ...file,
+    server_id: serverId,
+    member_keys: keys,
+    cluster_database,
+    panel_database,
     membership: { ...membershipIn(file), ...credentials, node_id, peers },
   };
 }

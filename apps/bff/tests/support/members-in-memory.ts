@@ -98,8 +98,10 @@ export async function makeMembers(count: number) {
   const rows: Rows = {
     nodes: ids.map((id) => ({ ...peerOf(id), id, removed_at: null, slot_name: null }) as unknown as ClusterNodeRow),
     members: ids.map((id) => ({
-      ...{ node_id: id, public_key: keys[id - 1]?.public_key ?? null },
-      ...{ redis_users: { [`proxpanel_replica_${String(id)}_a`]: 'x' }, is_settled: true },
+      node_id: id,
+      public_key: keys[id - 1]?.public_key ?? null,
+      redis_users: { [`proxpanel_replica_${String(id)}_a`]: 'x' },
+      is_settled: true,
     })),
     rotation: null,
     locked: [],
@@ -117,7 +119,9 @@ export async function makeMembers(count: number) {
   };
   return ids.map((id) => {
     const membership = membershipOf({
-      ...{ cluster_id: clusterId, node_id: id, role: id === 1 ? 'main' : 'secondary', peers },
+      cluster_id: clusterId,
+      node_id: id,
+      peers,
       secret,
     });
     const nodeFile = memoryNodeFile({ membership, member_keys: keys[id - 1] ?? makeServerKeys() });
@@ -162,7 +166,10 @@ async function refusalOf(asked: {
   const { file, id, other, as, client } = asked;
   const { secret, next_secret: nextSecret, cluster_id: clusterId } = requireMembership(file);
   const target = {
-    ...{ apiUrl: urlOf(other), nodeId: other, clusterId, issuer: as.issuer ?? `node:${String(id)}` },
+    apiUrl: urlOf(other),
+    nodeId: other,
+    clusterId,
+    issuer: as.issuer ?? `node:${String(id)}`,
     ...(as.secret === undefined ? { secret, nextSecret } : { secret: as.secret }),
   };
   try {
@@ -202,15 +209,13 @@ function makeMember(parts: {
   const onNextSecret = (): Promise<void> => switchSecret({ nodeFile });
   const client = createPeerClient({ http, clock, random: testRandom, log, startId: 'this start', onNextSecret });
   const context = {
-    ...{
-      log,
-      clock,
-      random: testRandom,
-      ending: new AbortController().signal,
-      seal: createSeal(),
-      memory: createClusterMemory(),
-      lock: createOperationLock(),
-    },
+    log,
+    clock,
+    random: testRandom,
+    ending: new AbortController().signal,
+    seal: createSeal(),
+    memory: createClusterMemory(),
+    lock: createOperationLock(),
     nodeFile: dying(nodeFile, machine),
     rows: dying(rowsOf(store, isMain), machine),
     peers: dying(client, machine),
@@ -227,7 +232,10 @@ function makeMember(parts: {
   const answer = answerWith(context, auth, url);
   servers.set(url, answer);
   return {
-    ...{ id, context, machine, store },
+    id,
+    context,
+    machine,
+    store,
     membership: () => requireMembership(nodeFile.get()),
     file: () => nodeFile.get(),
     refusalBy: (other: { readonly id: number }, as: Partial<{ issuer: string; secret: string }> = {}) =>

@@ -35,7 +35,8 @@ export async function beginPromotion(panel: PanelClient, body: object = {}): Pro
     return asksFor === null ? reply : askToPromote(panel, { ...body, confirm: asksFor });
   };
   const reply = await waitFor(ask, {
-    ...{ describe: 'the panel to ask for no other name', intervalMs: 200 },
+    describe: 'the panel to ask for no other name',
+    intervalMs: 200,
     until: (answer) => nameAskedFor(answer) === null,
   });
   if (reply.status !== 202) throw new Error(`promote: ${String(reply.status)} ${JSON.stringify(reply.body)}`);

@@ -88,8 +88,15 @@ export function startClients({ testbed, one, other }: Pair): Writers {
     workspace: testbed.workspace,
     config: {
       targets: [one, other].map(({ name, address, ports }) => ({ name, host: address, port: ports.postgres })),
-      ...{ clients: 2, perSecond: 80, prefix: `w${String(started)}`, connectTimeoutMs: 1_000 },
-      ...{ statementTimeoutMs: 5_000, retryPauseMs: 100, user: writerRole, database: 'proxpanel', table },
+      clients: 2,
+      perSecond: 80,
+      prefix: `w${String(started)}`,
+      connectTimeoutMs: 1_000,
+      statementTimeoutMs: 5_000,
+      retryPauseMs: 100,
+      user: writerRole,
+      database: 'proxpanel',
+      table,
     },
   });
 }
@@ -113,7 +120,9 @@ export async function waitUntilSettled(
 ): Promise<{ main: TestServer; secondary: TestServer }> {
   const faults = (): Promise<string[]> => findFaults(pair).catch((error: unknown) => [String(error)]);
   await waitFor(faults, {
-    ...{ describe: 'one main, and the other server streaming from it', deadlineMs, intervalMs: 100 },
+    describe: 'one main, and the other server streaming from it',
+    deadlineMs,
+    intervalMs: 100,
     until: (found) => found.length === 0,
   });
   const oneIsMain = !(await pair.one.postgres.isInRecovery());

@@ -38,7 +38,9 @@ export async function startKeepalived(servers: readonly TestServer[]): Promise<V
   const line = new RegExp(`^\\[(\\S+)\\] (Deleted )?.* inet ${address.replaceAll('.', '\\.')}/`, 'gm');
   const changesOn = (server: TestServer): AddressChange[] =>
     [...readFileSync(fileOf(server, 'addresses'), 'utf8').matchAll(line)].map(([, at, deleted]) => ({
-      ...{ server: server.name, hasIt: deleted === undefined, atMs: Date.parse(`${at ?? ''}Z`) },
+      server: server.name,
+      hasIt: deleted === undefined,
+      atMs: Date.parse(`${at ?? ''}Z`),
     }));
   return {
     url: `http://${address}`,

@@ -276,7 +276,8 @@ test('a silent main is not shown with the term of the server that takes over fro
   const lost = mainNode({ is_self: false, status: 'offline', takes_writes: null });
   statusIs(() =>
     secondaryStatus({
-      ...{ poll_after_ms: 500, operation },
+      poll_after_ms: 500,
+      operation,
       ...(operation === null ? {} : { nodes: [lost, secondaryNode({ is_self: true })], paths: [] }),
     }),
   );

@@ -114,7 +114,10 @@ test('an admin adds a row to main, with a new number only after a second questio
 });
 
 const ofOther = lostRowList({
-  ...{ id: '55555555-5555-4555-8555-555555555555', node_id: 2, node_name: 'DC2 Secondary', bytes: 2_000 },
+  id: '55555555-5555-4555-8555-555555555555',
+  node_id: 2,
+  node_name: 'DC2 Secondary',
+  bytes: 2_000,
   gaps: [{ code: 'too_long', sentence: 'It covers only the beginning.' }],
 });
 

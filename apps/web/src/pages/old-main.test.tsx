@@ -83,7 +83,8 @@ test('a secondary whose database somebody promoted is not said to be shut', asyn
 test('a fenced server that may not claim to be main is not offered to', async () => {
   statusIs(() =>
     divergedStatus({
-      ...{ divergence: null, verdict: verdict({ code: 'fenced', level: 'at_risk', act: null }) },
+      divergence: null,
+      verdict: verdict({ code: 'fenced', level: 'at_risk', act: null }),
       nodes: [
         mainNode({ is_main: false, role: 'secondary', status: 'fenced', status_reason: 'It waits for WAL.' }),
         secondaryNode({ is_main: true, role: 'main' }),

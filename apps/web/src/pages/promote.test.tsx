@@ -135,7 +135,9 @@ test('if another secondary has more, the drawer says so and leads to it, and the
     secondaryStatus({
       nodes: [...base.nodes, secondaryNode({ id: 3, display_name: 'DC3 Secondary', api_url: 'http://10.0.0.3' })],
       promote: {
-        ...{ ...base.promote, instead_node_id: 3, confirm_name: 'DC2 Secondary' },
+        ...base.promote,
+        instead_node_id: 3,
+        confirm_name: 'DC2 Secondary',
         warnings: [{ code: 'other_is_ahead', sentence }],
       },
       verdict: verdict({ code: 'main_lost_by_hand', level: 'act_now', act: { code: 'promote' } }),

@@ -27,7 +27,9 @@ test('the chart of six hours ends now: what is not known since the last point is
   statusIs(() => mainStatus());
   const point = { cpu_percent: 2, memory_percent: 20, disk_percent: 30, replication_lag_bytes: 0 };
   const points = [90, 65, 40].map((minutes) => ({
-    ...{ ...point, at: agoIso(minutes * 60_000), replication_lag_seconds: 0.2 },
+    ...point,
+    at: agoIso(minutes * 60_000),
+    replication_lag_seconds: 0.2,
   }));
   server.use(http.get('/api/cluster/nodes/:id/metrics', () => HttpResponse.json({ node_id: 2, points })));
   openPanel('/settings/cluster/servers/2');
@@ -91,7 +93,8 @@ test.each([
     const statusWith = (main: StatusNode['status'], told: string) =>
       secondaryStatus({
         nodes: [mainNode({ is_self: false, status: main }), secondaryNode({ is_self: true, wal })],
-        ...{ verdict: verdict({ code: told, level: 'act_now' }), poll_after_ms: 500 },
+        verdict: verdict({ code: told, level: 'act_now' }),
+        poll_after_ms: 500,
       });
     let status = statusWith('unreachable', 'no_wal');
     statusIs(() => status);

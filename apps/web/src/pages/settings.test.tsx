@@ -214,7 +214,8 @@ test('the admin may let an old main keep all its old data', async () => {
 test('with an arbiter, an old main still waits if its panel may not stop PostgreSQL', async () => {
   const status = mainStatus();
   statusIs(() => ({
-    ...{ ...status, arbiter: arbiterAnswers() },
+    ...status,
+    arbiter: arbiterAnswers(),
     server: { ...status.server, may_repair_itself: false },
   }));
   openPanel('/settings/cluster/protection');

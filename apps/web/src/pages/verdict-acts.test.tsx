@@ -157,7 +157,8 @@ test('where no WAL arrives, the page of that server has the likely causes, each 
   const noWal = verdict({ code: 'no_wal', level: 'at_risk', act: { code: 'look_at_server' }, params: { node_id: 2 } });
   // The two servers are installed in different ways.
   const commands = {
-    ...{ ...usualCommands, in_postgres: 'docker exec -it proxpanel-db ' },
+    ...usualCommands,
+    in_postgres: 'docker exec -it proxpanel-db ',
     postgres_log: 'docker logs --tail 30 proxpanel-db',
   };
   let status = mainStatus({ verdict: noWal, nodes: [mainNode(), secondaryNode({ wal, commands })] });

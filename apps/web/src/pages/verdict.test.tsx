@@ -34,7 +34,10 @@ function losingMain(changes: Partial<ClusterStatus> = {}): ClusterStatus {
   const since = new Date(Date.now() - 41_000).toISOString();
   return secondaryStatus({
     verdict: verdict({
-      ...{ code: 'main_lost_counting', level: 'act_now', since, params: { takes_over_at: takesOverAt } },
+      code: 'main_lost_counting',
+      level: 'act_now',
+      since,
+      params: { takes_over_at: takesOverAt },
       sentence: 'DC1 Primary has been silent for 41 s. DC2 Secondary takes over by itself at 03:14:04.',
       consequence: 'You need not do anything.',
     }),

@@ -7,36 +7,38 @@ const OTHER = 'DC2 Secondary';
 /** The answers in a healthy cluster without an arbiter. */
 export const healthyAnswers: Answer[] = [
   {
-    ...{ question: 'data_lost', code: 'async', params: { main: MAIN, other: OTHER, lag_seconds: 0 } },
+    question: 'data_lost',
+    code: 'async',
+    params: { main: MAIN, other: OTHER, lag_seconds: 0 },
     answer: 'Yes, the newest writes',
     reason: `${MAIN} saves a write before a second server has it. ${OTHER} lacks nothing now.`,
   },
   {
-    ...{ question: 'two_writers', code: 'cut_link', params: {} },
+    question: 'two_writers',
+    code: 'cut_link',
+    params: {},
     answer: 'Yes, if the link between them is cut',
     reason:
       'Without an arbiter, a cut link looks like a dead server. When the link is back, one of the two shuts its writes, and both keep their rows.',
   },
   {
-    ...{
-      question: 'without_writes',
-      code: 'by_itself',
-      params: { main: MAIN, other: OTHER, after_ms: 120_000, has_arbiter: 0 },
-    },
+    question: 'without_writes',
+    code: 'by_itself',
+    params: { main: MAIN, other: OTHER, after_ms: 120_000, has_arbiter: 0 },
     answer: 'About 2 min',
     reason: `${MAIN} must be silent on every path for this long before it counts as lost.`,
   },
   {
-    ...{
-      question: 'who_decides',
-      code: 'by_itself',
-      params: { main: MAIN, other: OTHER, after_ms: 120_000, has_arbiter: 0 },
-    },
+    question: 'who_decides',
+    code: 'by_itself',
+    params: { main: MAIN, other: OTHER, after_ms: 120_000, has_arbiter: 0 },
     answer: `${OTHER}, by itself`,
     reason: 'You can promote it earlier, or hold automatic failover.',
   },
   {
-    ...{ question: 'not_covered', code: 'mistakes', params: { has_arbiter: 0, is_sync: 0 } },
+    question: 'not_covered',
+    code: 'mistakes',
+    params: { has_arbiter: 0, is_sync: 0 },
     answer: 'Mistakes, and files beside the database',
     reason: 'What is deleted on one server is deleted on all: keep backups.',
   },
@@ -47,7 +49,9 @@ export const answersWhileLost: Answer[] = healthyAnswers.map((answer) => {
   switch (answer.question) {
     case 'data_lost':
       return {
-        ...{ ...answer, code: 'main_lost', answer: `Perhaps what ${MAIN} wrote last` },
+        ...answer,
+        code: 'main_lost',
+        answer: `Perhaps what ${MAIN} wrote last`,
         reason: 'This server has everything that main had written up to 03:12:04.',
       };
     case 'without_writes':

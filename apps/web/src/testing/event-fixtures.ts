@@ -17,7 +17,12 @@ export function event(
   count += 1;
   return {
     id: `00000000-0000-4000-8000-${String(count).padStart(12, '0')}`,
-    ...{ at: agoIso(agoMs, nowMs), node_id: 1, actor: 'system', severity: 'info', rule: null, details: {} },
+    at: agoIso(agoMs, nowMs),
+    node_id: 1,
+    actor: 'system',
+    severity: 'info',
+    rule: null,
+    details: {},
     ...changes,
   };
 }

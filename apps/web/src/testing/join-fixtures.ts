@@ -9,7 +9,9 @@ export function mainAloneStatus(changes: Partial<ClusterStatus> = {}): ClusterSt
   return {
     ...base,
     verdict: verdict({
-      ...{ code: 'main_without_second', level: 'unprotected', act: { code: 'show_join' } },
+      code: 'main_without_second',
+      level: 'unprotected',
+      act: { code: 'show_join' },
       sentence: 'DC1 Primary has no second server: if it is lost, everything since the last backup is lost too.',
       consequence: 'A second one can join it and hold a live copy.',
     }),
@@ -18,7 +20,10 @@ export function mainAloneStatus(changes: Partial<ClusterStatus> = {}): ClusterSt
       pending_restart: ['wal_log_hints'],
       restart_command: 'pg_ctlcluster 15 main restart',
     },
-    ...{ nodes: [mainNode()], paths: [], indicators: [], parity: [] },
+    nodes: [mainNode()],
+    paths: [],
+    indicators: [],
+    parity: [],
     reachable: { postgres: true, redis: true },
     ...changes,
   };
@@ -28,8 +33,12 @@ export function mainAloneStatus(changes: Partial<ClusterStatus> = {}): ClusterSt
 export function cloningStatus(changes: Partial<ClusterStatus> = {}): ClusterStatus {
   const base = secondaryStatus();
   const clone = {
-    ...{ phase: 'streaming database files', streamed_bytes: 412e6, total_bytes: 1_003e6, percent: 41.1 },
-    ...{ bytes_per_s: 18e6, left_s: 40 },
+    phase: 'streaming database files',
+    streamed_bytes: 412e6,
+    total_bytes: 1_003e6,
+    percent: 41.1,
+    bytes_per_s: 18e6,
+    left_s: 40,
   };
   const nowMs = Date.now();
   const at = (secondsAgo: number) => agoIso(secondsAgo * 1_000, nowMs);
@@ -37,7 +46,10 @@ export function cloningStatus(changes: Partial<ClusterStatus> = {}): ClusterStat
     ...base,
     poll_after_ms: 1_000,
     verdict: verdict({
-      ...{ code: 'cloning', level: 'changing', act: null, since: at(26) },
+      code: 'cloning',
+      level: 'changing',
+      act: null,
+      since: at(26),
       sentence: 'Copying DC1 Primary’s database to DC2 Secondary: 41 %.',
       consequence: 'DC1 Primary goes on. It is not protected until this ends.',
     }),
@@ -68,7 +80,8 @@ export function cloningStatus(changes: Partial<ClusterStatus> = {}): ClusterStat
       download_command: 'curl -fsS -o /tmp/setup_replica.sh -b session http://10.0.0.2/api/cluster/setup_replica.sh',
       credential_expires_at: new Date(Date.now() + 12 * 60_000).toISOString(),
       old_database_note: 'The old database is kept in /var/lib/postgresql/15/main.before-join-20261122T1900.',
-      ...{ database_bytes: 1_003e6, runs: 'by_hand' },
+      database_bytes: 1_003e6,
+      runs: 'by_hand',
       phases: [
         { phase: 'preflight', state: 'completed', detail: 'PostgreSQL 15.14, 84 GB free', at: at(25.8) },
         { phase: 'credential', state: 'completed', detail: '', at: at(25.2) },
@@ -94,7 +107,9 @@ export function joiningStatus(
   const join = base.join === null ? null : { ...base.join, ...changes };
   const nodes = join?.finished === true ? secondaryStatus().nodes : base.nodes;
   const waits = verdict({
-    ...{ code: 'script_waits', level: 'changing', act: { code: 'copy_command' } },
+    code: 'script_waits',
+    level: 'changing',
+    act: { code: 'copy_command' },
     sentence: 'One step left: run the script on DC2 Secondary.',
     consequence: 'It copies the database of DC1 Primary.',
   });
@@ -113,7 +128,10 @@ export function failedPhases(): Join['phases'] {
   const nowMs = Date.now();
   return [
     ...(['preflight', 'credential', 'stop', 'move_aside'] as const).map((phase, index) => ({
-      ...{ phase, state: 'completed' as const, detail: '', at: agoIso(90_000 - index * 1_300, nowMs) },
+      phase,
+      state: 'completed' as const,
+      detail: '',
+      at: agoIso(90_000 - index * 1_300, nowMs),
     })),
     { phase: 'base_backup', state: 'failed', detail, at: agoIso(8_000, nowMs) },
     { phase: 'rolled_back', state: 'completed', detail: 'The old database is back.', at: agoIso(5_000, nowMs) },

@@ -36,7 +36,10 @@ export function changeOf(steps: 'two servers' | 'one server', present: ChangeSte
     writes_shut_at: steps === 'two servers' && isPast('shut') ? agoIso(210) : null,
     writes_shut_ms: steps === 'two servers' && isPast('record') ? 320 : null,
     steps: all.map(([name, by, tookMs], index) => ({
-      ...{ name, by, expected_ms: tookMs, detail: null },
+      name,
+      by,
+      expected_ms: tookMs,
+      detail: null,
       state: index < at ? 'completed' : index === at ? 'running' : 'pending',
       started_at: index <= at ? agoIso(doneMs) : null,
       took_ms: index < at ? tookMs : null,
@@ -68,7 +71,10 @@ export function promotion(changes: Partial<ShownOperation> = {}): ShownOperation
 /** A planned change from node 1 to node 2. */
 export function switchover(present: ChangeStepName | null, changes: Partial<ShownOperation> = {}): ShownOperation {
   return promotion({
-    ...{ kind: 'switchover', actor: 'rania', reason: 'UPS work', change: changeOf('two servers', present) },
+    kind: 'switchover',
+    actor: 'rania',
+    reason: 'UPS work',
+    change: changeOf('two servers', present),
     ...(present === null ? { state: 'completed', finished_at: agoIso(60_000) } : {}),
     ...changes,
   });

@@ -14,7 +14,10 @@ export function divergedStatus(changes: Partial<ClusterStatus> = {}): ClusterSta
   return {
     ...base,
     verdict: verdict({
-      ...{ code: 'diverged_here', level: 'act_now', since: agoIso(600_000), act: { code: 'compare' } },
+      code: 'diverged_here',
+      level: 'act_now',
+      since: agoIso(600_000),
+      act: { code: 'compare' },
       sentence: 'DC1 Primary holds 4.2 MB of writes that DC2 Secondary does not have.',
       consequence: 'It stays read-only, and nothing is thrown away.',
     }),
@@ -35,14 +38,23 @@ export function divergedStatus(changes: Partial<ClusterStatus> = {}): ClusterSta
 export function splitStatus(changes: Partial<ClusterStatus> = {}): ClusterStatus {
   const base = mainStatus();
   const resumed: ClusterStatus['events'][number] = {
-    ...{ id: '33333333-3333-4333-8333-333333333333', at: agoIso(900_000), node_id: 1, actor: 'rania' },
-    ...{ type: 'main_resumed', severity: 'info', rule: null, details: {} },
+    id: '33333333-3333-4333-8333-333333333333',
+    at: agoIso(900_000),
+    node_id: 1,
+    actor: 'rania',
+    type: 'main_resumed',
+    severity: 'info',
+    rule: null,
+    details: {},
     message: '"DC1 Primary" is main as before (term 1); its database was promoted again.',
   };
   return {
     ...base,
     verdict: verdict({
-      ...{ code: 'split_brain', level: 'act_now', since: agoIso(60_000), act: { code: 'compare' } },
+      code: 'split_brain',
+      level: 'act_now',
+      since: agoIso(60_000),
+      act: { code: 'compare' },
       sentence: 'DC1 Primary and DC2 Secondary have both been main. Writes are shut on both until you choose.',
       consequence: 'The rows of both are kept.',
     }),
@@ -68,17 +80,26 @@ export function lostRowList(changes: Partial<LostRowList> = {}): LostRowList {
   const { fork_lsn: fork, own_last_lsn: end } = divergence();
   const column = { is_key: false, is_counted: false, is_generated: false };
   return {
-    ...{ id: '44444444-4444-4444-8444-444444444444', node_id: 1, node_name: 'DC1 Primary' },
-    ...{ fork_lsn: fork ?? '0/1', last_lsn: end, made_at: agoIso(300_000), gaps: [] },
+    id: '44444444-4444-4444-8444-444444444444',
+    node_id: 1,
+    node_name: 'DC1 Primary',
+    fork_lsn: fork ?? '0/1',
+    last_lsn: end,
+    made_at: agoIso(300_000),
+    gaps: [],
     tables: [
       {
-        ...{ name: 'subscribers', sql_name: 'public.subscribers' },
+        name: 'subscribers',
+        sql_name: 'public.subscribers',
         columns: [
           { ...column, name: 'id', is_key: true, is_counted: true },
           { ...column, name: 'username' },
           { ...column, name: 'password_sealed' },
         ],
-        ...{ created: 1, changed: 1, deleted: 0, newest_at: agoIso(600_000) },
+        created: 1,
+        changed: 1,
+        deleted: 0,
+        newest_at: agoIso(600_000),
       },
     ],
     ...changes,

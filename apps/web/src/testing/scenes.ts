@@ -25,16 +25,28 @@ function pathsThat(state: ClusterPath['state'], main: boolean | null, secondary:
 
 const planned: ClusterStatus['promote'] = {
   ...allowed,
-  ...{ node_id: 2, mode: 'switchover', warnings: [], confirm_name: null, loss_forecast: null },
+  node_id: 2,
+  mode: 'switchover',
+  warnings: [],
+  confirm_name: null,
+  loss_forecast: null,
 };
 
 const rehearsal: ClusterStatus['rehearsal'] = {
-  ...{ at: agoIso(12 * 86_400_000), by: 'rania', ok: true, gap_ms: 320, total_ms: 410 },
+  at: agoIso(12 * 86_400_000),
+  by: 'rania',
+  ok: true,
+  gap_ms: 320,
+  total_ms: 410,
 };
 
 /** An emergency in which everything warns: the drawer is as long as it can be. */
 const warned: ClusterStatus['promote'] = {
-  ...{ allowed: true, reasons: [], node_id: 2, mode: 'emergency', confirm_name: 'DC1 Primary' },
+  allowed: true,
+  reasons: [],
+  node_id: 2,
+  mode: 'emergency',
+  confirm_name: 'DC1 Primary',
   warnings: [
     {
       code: 'main_silent',
@@ -44,7 +56,9 @@ const warned: ClusterStatus['promote'] = {
     { code: 'loss_expected', sentence: '184 kB that main had written are missing here and would be lost.' },
   ],
   loss_forecast: {
-    ...{ loss_bytes: 184_000, wait_bytes: 0, known_at: agoIso(41_000) },
+    loss_bytes: 184_000,
+    wait_bytes: 0,
+    known_at: agoIso(41_000),
     sentence: `184 kB that main had written up to ${agoIso(41_000)} are missing here and would be lost.`,
   },
 };
@@ -61,9 +75,10 @@ function takenBack(): ShownOperation {
     step.name === 'grant' ? { ...step, state: 'failed' as const, detail, took_ms: 4_700 } : step,
   );
   return switchover('grant', {
-    ...{ state: 'rolled_back', finished_at: agoIso(60_000) },
+    state: 'rolled_back',
+    finished_at: agoIso(60_000),
     outcome: `${detail} This server is main as before. Nobody could write for 5.1 s.`,
-    change: { ...change, ...{ state: 'rolled_back', writes_shut_ms: 5_100, took_ms: 6_900 }, steps },
+    change: { ...change, state: 'rolled_back', writes_shut_ms: 5_100, took_ms: 6_900, steps },
   });
 }
 
@@ -71,7 +86,9 @@ function lostMain(changes: Partial<ClusterStatus> = {}): ClusterStatus {
   const lost = { is_self: false, status: 'offline', takes_writes: null, last_seen_at: agoIso(41_000) } as const;
   return secondaryStatus({
     verdict: verdict({
-      ...{ code: 'main_lost_counting', level: 'act_now', since: agoIso(41_000) },
+      code: 'main_lost_counting',
+      level: 'act_now',
+      since: agoIso(41_000),
       params: { takes_over_at: agoIso(-79_000) },
       sentence: 'DC1 Primary has been silent for 41 s. DC2 Secondary takes over by itself at 03:14:04.',
       consequence:
@@ -95,17 +112,24 @@ export function tookOver(changes: Partial<ClusterStatus> = {}): ClusterStatus {
   const lost = { is_self: false, role: 'secondary', status: 'offline', last_seen_at: agoIso(482_000) } as const;
   return mainStatus({
     verdict: verdict({
-      ...{ code: 'took_over', level: 'at_risk', since: agoIso(360_000), act: { code: 'go_on_with_list' } },
+      code: 'took_over',
+      level: 'at_risk',
+      since: agoIso(360_000),
+      act: { code: 'go_on_with_list' },
       params: { promotion_id: PROMOTION_ID },
       sentence: `DC2 Secondary took over from DC1 Primary at ${agoIso(360_000)}; nobody could write for up to 2 min 2 s. 4 of 9 things are left.`,
       consequence: 'If only the link to DC1 Primary is cut, it may still take writes: make sure that it is off.',
       also: [
         verdict({
-          ...{ code: 'failover_unseen', level: 'at_risk', act: { code: 'acknowledge_failover' } },
+          code: 'failover_unseen',
+          level: 'at_risk',
+          act: { code: 'acknowledge_failover' },
           sentence: 'A second failover within the hour waits until you acknowledge the first.',
         }),
         verdict({
-          ...{ code: 'nobody_can_take_over', level: 'at_risk', act: { code: 'look_at_server' } },
+          code: 'nobody_can_take_over',
+          level: 'at_risk',
+          act: { code: 'look_at_server' },
           sentence: 'Nobody can take over: DC1 Primary has been silent for 8 min 2 s.',
         }),
       ],
@@ -147,7 +171,9 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
   'main-lost-blocked': () =>
     lostMain({
       verdict: verdict({
-        ...{ code: 'main_lost_blocked', level: 'act_now', since: agoIso(200_000) },
+        code: 'main_lost_blocked',
+        level: 'act_now',
+        since: agoIso(200_000),
         sentence: 'DC1 Primary has been silent for 3 min and DC2 Secondary does not take over: the versions differ.',
       }),
       failover: failoverReady({
@@ -157,7 +183,10 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
   'one-way': () =>
     mainStatus({
       verdict: verdict({
-        ...{ code: 'no_wal', level: 'at_risk', since: agoIso(90_000), act: { code: 'look_at_server' } },
+        code: 'no_wal',
+        level: 'at_risk',
+        since: agoIso(90_000),
+        act: { code: 'look_at_server' },
         params: { node_id: 2 },
         sentence: 'DC2 Secondary has received nothing for 1 min 30 s, so how far it is behind is unknown.',
         consequence: 'If DC1 Primary is lost now, nobody takes over by itself.',
@@ -171,7 +200,10 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
   changing: () =>
     mainStatus({
       verdict: verdict({
-        ...{ code: 'switching', level: 'changing', act: null, since: agoIso(2_000) },
+        code: 'switching',
+        level: 'changing',
+        act: null,
+        since: agoIso(2_000),
         sentence: 'DC2 Secondary is becoming main. Writes wait, and so far have waited 0.2 s.',
         consequence: 'Nothing is lost. If a step fails now, all is taken back and DC1 Primary stays main.',
       }),
@@ -181,7 +213,9 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
   'taken-back': () =>
     mainStatus({
       verdict: verdict({
-        ...{ code: 'change_taken_back', level: 'at_risk', since: agoIso(60_000) },
+        code: 'change_taken_back',
+        level: 'at_risk',
+        since: agoIso(60_000),
         sentence: 'The last change of main was taken back.',
         consequence: 'DC2 Secondary did not ask for the grant in time. Nobody could write for 5 s.',
       }),
@@ -191,7 +225,10 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
   'taking-over': () =>
     lostMain({
       verdict: verdict({
-        ...{ code: 'taking_over', level: 'changing', act: null, since: agoIso(2_000) },
+        code: 'taking_over',
+        level: 'changing',
+        act: null,
+        since: agoIso(2_000),
         sentence: 'DC2 Secondary is taking over as main.',
         consequence: 'The report says what was missing.',
       }),

@@ -40,7 +40,11 @@ const promoteRefused: ClusterStatus['promote'] = {
 
 export function verdict(changes: Partial<Verdict> = {}): Verdict {
   return {
-    ...{ code: 'protected', level: 'protected', since: agoIso(34 * 86_400_000), params: {}, also: [] },
+    code: 'protected',
+    level: 'protected',
+    since: agoIso(34 * 86_400_000),
+    params: {},
+    also: [],
     sentence: 'If DC1 Primary is lost now, DC2 Secondary takes over in about 2 min.',
     consequence: 'Automatic failover is armed. DC2 Secondary has all that DC1 Primary wrote.',
     act: { code: 'promote' },
@@ -53,7 +57,9 @@ export function standaloneStatus(changes: Partial<ClusterStatus> = {}): ClusterS
     as_of: new Date().toISOString(),
     poll_after_ms: 5_000,
     verdict: verdict({
-      ...{ code: 'standalone', level: 'unprotected', act: { code: 'set_up' } },
+      code: 'standalone',
+      level: 'unprotected',
+      act: { code: 'set_up' },
       sentence: 'This server stands alone.',
       consequence: 'A second one can hold a live copy and take over.',
     }),

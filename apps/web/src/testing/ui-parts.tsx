@@ -180,7 +180,9 @@ function Lists() {
         label="Steps"
         steps={(['completed', 'running', 'failed', 'skipped', 'pending'] as const).map((state) => ({
           ...step,
-          ...{ key: state, name: `A step that is ${state}`, state },
+          key: state,
+          name: `A step that is ${state}`,
+          state,
         }))}
       />
     </Card>

@@ -107,8 +107,10 @@ export function TimeChart({
 function axesOf(axes: TimeChartProps['axes'], colour: (name: string) => () => string, font: string): UPlot.Axis[] {
   if (axes === undefined) return [{ show: false }, { show: false }];
   const look: UPlot.Axis = {
-    ...{ stroke: colour('--muted'), font: `11px ${font}` },
-    ...{ grid: { stroke: colour('--line'), width: 1 }, ticks: { show: false } },
+    stroke: colour('--muted'),
+    font: `11px ${font}`,
+    grid: { stroke: colour('--line'), width: 1 },
+    ticks: { show: false },
   };
   return [
     // The library writes times in English only.

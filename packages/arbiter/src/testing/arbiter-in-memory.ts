@@ -17,15 +17,13 @@ export function anArbiter() {
   const tools = { client, bootMs: () => 5_000, unsettled: new Set<string>() };
   const read = () => readCluster(client, ID);
   const request = (nodeId: number, changes: Partial<LeaseRequest> = {}): LeaseRequest => ({
-    ...{
-      clusterId: ID,
-      nodeId,
-      ttlMs: 9_500,
-      decidedOn: null,
-      ownTerm: 0,
-      foundMembers: [1, 2, 2],
-      takeOverFrom: null,
-    },
+    clusterId: ID,
+    nodeId,
+    ttlMs: 9_500,
+    decidedOn: null,
+    ownTerm: 0,
+    foundMembers: [1, 2, 2],
+    takeOverFrom: null,
     ...changes,
   });
   const take = async (nodeId: number, changes: Partial<LeaseRequest> = {}) => {

@@ -69,7 +69,9 @@ function keysInMemory(state: { readonly revision: number }) {
     );
   const read = (range: Range) => ({
     kvs: inRange(range).map(([key, { value, lease, revision }]) => ({
-      ...{ key: Buffer.from(key).toString('base64'), value, mod_revision: String(revision) },
+      key: Buffer.from(key).toString('base64'),
+      value,
+      mod_revision: String(revision),
       ...(lease === '0' ? {} : { lease }),
     })),
   });
@@ -101,9 +103,15 @@ function keysInMemory(state: { readonly revision: number }) {
 export function etcdInMemory() {
   const nothing = (_path: string, _url: string): void | Promise<void> => undefined;
   const state = {
-    ...{ revision: 1, compactedAt: 0, clusterId: '77', calls: [] as string[] },
+    revision: 1,
+    compactedAt: 0,
+    clusterId: '77',
+    calls: [] as string[],
     /** The login token that etcd accepts; null: it asks for no login. */
-    ...{ token: null as string | null, password: 'right', before: nothing, after: nothing },
+    token: null as string | null,
+    password: 'right',
+    before: nothing,
+    after: nothing,
   };
   const { read, put, carryOut, isTrue, ...kept } = keysInMemory(state);
   const etcd = Object.assign(state, kept);

@@ -20,7 +20,9 @@ export function restoredNodeFile(old: NodeFile, serverId: string, nowMs: number)
   const told = say('This server was restored from a backup. It is in no cluster.');
   return {
     ...firstFile(serverId),
-    ...{ cluster_database, panel_database, former_logins },
+    cluster_database,
+    panel_database,
+    former_logins,
     ended_membership: { at: new Date(nowMs).toISOString(), ...told },
   };
 }

@@ -11,11 +11,17 @@ export interface Finding {
 export const ok = (topic: string, sentence: string): Finding => ({ topic, state: 'ok', sentence, fix: null });
 
 export const warning = (topic: string, sentence: string, fix: string | null): Finding => ({
-  ...{ topic, state: 'warning', sentence, fix },
+  topic,
+  state: 'warning',
+  sentence,
+  fix,
 });
 
 export const fault = (topic: string, sentence: string, fix: string | null): Finding => ({
-  ...{ topic, state: 'fault', sentence, fix },
+  topic,
+  state: 'fault',
+  sentence,
+  fix,
 });
 
 const words = { ok: 'ok', warning: 'WARNING', fault: 'FAULT' } as const;

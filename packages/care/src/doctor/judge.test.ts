@@ -8,11 +8,21 @@ import { parseUnits, type HostFacts } from './look-at-host.ts';
 
 const disk = { usedPercent: 40, freeBytes: 50_000_000_000 };
 const database: DatabaseFacts = {
-  ...{ inRecovery: false, dataDisk: disk, walDisk: disk, hbaErrors: [], foreignCollations: [], oldData: [] },
+  inRecovery: false,
+  dataDisk: disk,
+  walDisk: disk,
+  hbaErrors: [],
+  foreignCollations: [],
+  oldData: [],
   slots: [{ name: 'replica_2', active: true, lost: false, keptBytes: 0 }],
 };
 const host: HostFacts = {
-  ...{ stateDisk: disk, openFiles: [], clockIsSet: true, control: 'pg_ctlcluster', runScripts: true, container: null },
+  stateDisk: disk,
+  openFiles: [],
+  clockIsSet: true,
+  control: 'pg_ctlcluster',
+  runScripts: true,
+  container: null,
   units: [{ name: 'proxpanel.service', startsAtBoot: true, runs: true, restarts: true, stopSeconds: 150 }],
 };
 const badOf = (findings: ReturnType<typeof judgeHost>) => findings.filter(({ state }) => state !== 'ok');

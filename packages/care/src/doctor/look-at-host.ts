@@ -69,7 +69,10 @@ export async function lookAtHost(places: HostPlaces, { ask, diskUsage }: HostQue
       : null,
   ]);
   return {
-    ...{ stateDisk, openFiles, runScripts, control: control?.kind ?? null },
+    stateDisk,
+    openFiles,
+    runScripts,
+    control: control?.kind ?? null,
     clockIsSet: clock === null ? null : clock.trim() === 'yes',
     units: parseUnits(units ?? ''),
     container: control?.kind === 'docker' && container !== null ? parseContainer(control.container, container) : null,

@@ -22,7 +22,11 @@ test('no secret of node.json or of the environment is in the archive, wherever i
   const everything = `${secrets.join(' ')} First start: sign in as admin with the password Xy12345`;
   const files = supportFiles({
     findings: [fault('cluster', everything, everything)],
-    ...{ status: null, variables, nodeFile, log: `${secrets.join('\n')}\n${everything}`, system: everything },
+    status: null,
+    variables,
+    nodeFile,
+    log: `${secrets.join('\n')}\n${everything}`,
+    system: everything,
   });
   const all = [...files.values()].map((bytes) => Buffer.from(bytes).toString()).join('\n');
   for (const secret of secrets) expect(all).not.toContain(secret);

@@ -17,7 +17,11 @@ const ago = (ms: number) => new Date(NOW_MS - ms).toISOString();
 
 const failover = (changes: Partial<ClusterEvent> = {}) =>
   ({
-    ...{ id: 'e', at: ago(2_000), type: 'failover_completed', node_id: 2, actor: 'automatic failover' },
+    id: 'e',
+    at: ago(2_000),
+    type: 'failover_completed',
+    node_id: 2,
+    actor: 'automatic failover',
     details: { promotion_id: PROMOTION, operation_id: OPERATION },
     ...changes,
   }) as ClusterEvent;
@@ -33,7 +37,11 @@ function aNewMain(event: ClusterEvent | null = failover()) {
   };
   const { context: seen, pass } = seenByMain();
   const membership = membershipOf({
-    ...{ node_id: 2, main_node_id: 2, display_name: 'Node 2', promotions: [promotion], term: 2 },
+    node_id: 2,
+    main_node_id: 2,
+    display_name: 'Node 2',
+    promotions: [promotion],
+    term: 2,
     peers: [peerOf(1, { address: '10.0.0.1' }), peerOf(2, { address: '10.0.0.2' })],
   });
   const world = {
@@ -59,7 +67,10 @@ function aNewMain(event: ClusterEvent | null = failover()) {
     transaction: (work: (inside: unknown) => Promise<unknown>) => work(rows),
   };
   const operation = {
-    ...{ id: OPERATION, kind: 'automatic_failover', reason: 'Main is lost.', started_at: ago(4_000) },
+    id: OPERATION,
+    kind: 'automatic_failover',
+    reason: 'Main is lost.',
+    started_at: ago(4_000),
     from_node_id: 1,
     replaces: { heard_at: ago(124_000), lost_bytes: 0, lost_known_at: ago(124_000) },
   };
@@ -97,18 +108,23 @@ test('a new main makes the list once, with what it knew of the old one, and tick
   const { context, world, lines } = aNewMain();
   await updateChecklist(context);
   expect(world.lists.get(PROMOTION)?.takeover).toMatchObject({
-    ...{
-      from_name: 'Node 1',
-      to_name: 'Node 2',
-      heard_at: ago(124_000),
-      decided_at: ago(4_000),
-      writing_at: ago(2_000),
-    },
-    ...{ lost_bytes: 0, kind: 'automatic_failover', reason: 'Main is lost.' },
+    from_name: 'Node 1',
+    to_name: 'Node 2',
+    heard_at: ago(124_000),
+    decided_at: ago(4_000),
+    writing_at: ago(2_000),
+    lost_bytes: 0,
+    kind: 'automatic_failover',
+    reason: 'Main is lost.',
   });
   expect(lines()).toEqual({
-    ...{ writes: 'done, accepted', redis: 'done, main', dns: 'open, no_name', router: 'open, none_known' },
-    ...{ old_main: 'open, silent', backup: 'open, by_hand', tell: 'open, by_hand' },
+    writes: 'done, accepted',
+    redis: 'done, main',
+    dns: 'open, no_name',
+    router: 'open, none_known',
+    old_main: 'open, silent',
+    backup: 'open, by_hand',
+    tell: 'open, by_hand',
   });
   const { saves } = world;
   await updateChecklist(context);

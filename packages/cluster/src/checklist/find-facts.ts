@@ -44,7 +44,12 @@ export async function findFacts(
   const redis = await context.redis.look();
   const oldMain = findOldMain(context, membership, list);
   return {
-    ...{ address, name, certificate, routers, oldMain, backup },
+    address,
+    name,
+    certificate,
+    routers,
+    oldMain,
+    backup,
     backupCommand: panelCommand(context.own.commands, 'backup-done --tool pg_dump'),
     // Main wrote the checklist to its database at `opened_at`. This proves that the database took writes at that time.
     writes: { allowed, sentence, said, tookWriteAt: withoutMs(list.opened_at) },

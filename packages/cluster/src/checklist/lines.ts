@@ -49,7 +49,9 @@ function merged({ isDone, isByHand, ...line }: FoundLine, kept: ChecklistLine | 
   if (kept !== undefined && isEnded(kept, now.nodeId)) return kept;
   const { params, ...told } = line;
   return {
-    ...{ ...told, params: { ...params }, by_hand: isByHand },
+    ...told,
+    params: { ...params },
+    by_hand: isByHand,
     state: isDone ? 'done' : 'open',
     settled: isDone ? { at: now.at, by: null, node_id: now.nodeId, reason: null } : null,
   };

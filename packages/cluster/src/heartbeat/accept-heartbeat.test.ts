@@ -24,8 +24,16 @@ async function aMain() {
   const rows = { patchNode: note('row'), appendEvents: note('events') };
   Object.assign(context, { seal: { seal }, rows, redis: { pushMetric: note('metric') } });
   const body = {
-    ...{ node_id: 2, server_id: second.server_id, term: 9, journal: [], hold: null, last_failover: null },
-    ...{ was_main: true, cloning: false, standing: 'following', peers_tag: null },
+    node_id: 2,
+    server_id: second.server_id,
+    term: 9,
+    journal: [],
+    hold: null,
+    last_failover: null,
+    was_main: true,
+    cloning: false,
+    standing: 'following',
+    peers_tag: null,
   } as unknown as HeartbeatBody;
   const caller = { nodeId: 2, usedPreviousSecret: false, secret: 'now' } as VerifiedPeer;
   const hear = (change: object, from: Partial<VerifiedPeer> = {}) =>
@@ -69,8 +77,15 @@ test('main keeps what a secondary reports, and answers with all that it must kno
   const reply = await hear({ ...well, ...figures, version: '2.0.0', place, journal: [event] });
   const { membership } = context.nodeFile.get();
   expect(reply).toMatchObject({
-    ...{ term: 1, main_node_id: 1, is_active: true, database_state: 'writable', timeline: 1, rotation: null },
-    ...{ journal_taken: ['one'], peers: membership?.peers, clone: null },
+    term: 1,
+    main_node_id: 1,
+    is_active: true,
+    database_state: 'writable',
+    timeline: 1,
+    rotation: null,
+    journal_taken: ['one'],
+    peers: membership?.peers,
+    clone: null,
   });
   const at = '2026-01-01T00:00:00.010Z';
   expect(written).toMatchObject([

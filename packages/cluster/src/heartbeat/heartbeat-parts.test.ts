@@ -18,9 +18,15 @@ import type { Membership } from '../ports/node-file.ts';
 import type { ClusterRowsPort } from '../ports/ports.ts';
 
 const peer = (nodeId: number, status: Peer['status'] = 'online'): Peer => ({
-  ...{ node_id: nodeId, server_id: `00000000-0000-4000-8000-00000000000${String(nodeId)}`, status },
-  ...{ display_name: `Node ${String(nodeId)}`, role: 'secondary', address: '10.0.0.1', api_url: 'http://10.0.0.1' },
-  ...{ postgres_port: 5_432, redis_port: 6_379 },
+  node_id: nodeId,
+  server_id: `00000000-0000-4000-8000-00000000000${String(nodeId)}`,
+  status,
+  display_name: `Node ${String(nodeId)}`,
+  role: 'secondary',
+  address: '10.0.0.1',
+  api_url: 'http://10.0.0.1',
+  postgres_port: 5_432,
+  redis_port: 6_379,
 });
 
 test('any change of any member is another tag, and the same list made anew is the same', () => {

@@ -12,17 +12,27 @@ const timeOf = (agoMs: number) => new Date(NOW_MS - agoMs).toISOString();
 
 function rowOf(nodeId: number, changes: Partial<ClusterNodeRow> = {}): ClusterNodeRow {
   return {
-    ...{
-      id: nodeId,
-      display_name: `Node ${String(nodeId)}`,
-      role: nodeId === 1 ? 'main' : 'secondary',
-      status: 'online',
-    },
-    ...{ server_id: `a3f0c1de-0000-4000-8000-00000000000${String(nodeId)}`, address: '10.0.0.1', slot_name: null },
-    ...{ api_url: 'http://10.0.0.1', postgres_port: 5_432, redis_port: 6_379, version: '1.0.0' },
-    ...{ last_heartbeat_at: timeOf(1_000), cpu_percent: null, memory_percent: null, disk_percent: null },
-    ...{ subscriber_count: null, replication_lag_seconds: null, replication_lag_bytes: null },
-    ...{ joined_at: timeOf(9_000_000), removed_at: null, ...changes },
+    id: nodeId,
+    display_name: `Node ${String(nodeId)}`,
+    role: nodeId === 1 ? 'main' : 'secondary',
+    status: 'online',
+    server_id: `a3f0c1de-0000-4000-8000-00000000000${String(nodeId)}`,
+    address: '10.0.0.1',
+    slot_name: null,
+    api_url: 'http://10.0.0.1',
+    postgres_port: 5_432,
+    redis_port: 6_379,
+    version: '1.0.0',
+    last_heartbeat_at: timeOf(1_000),
+    cpu_percent: null,
+    memory_percent: null,
+    disk_percent: null,
+    subscriber_count: null,
+    replication_lag_seconds: null,
+    replication_lag_bytes: null,
+    joined_at: timeOf(9_000_000),
+    removed_at: null,
+    ...changes,
   };
 }
 
@@ -83,7 +93,11 @@ test('a node that answers no probe is unreachable', () => {
 test('a new main gives its secondaries time for their first heartbeat, and so does a panel that has just started', () => {
   const silent = rowOf(2, { last_heartbeat_at: timeOf(day) });
   const promotionOf = (nodeId: number) => ({
-    ...{ promotion_id: 'a3f0c1de-0000-4000-8000-000000000001', term: 1, timeline: 2, fork_lsn: '0/1', node_id: nodeId },
+    promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
+    term: 1,
+    timeline: 2,
+    fork_lsn: '0/1',
+    node_id: nodeId,
     at: timeOf(1_000),
   });
   const statusWith = (changes: Partial<Membership>, startedMs = 0) => {
@@ -186,7 +200,11 @@ test('main writes its own row and its figures', async () => {
   await writeOwnRow(context);
   const measured = { cpu_percent: 1, memory_percent: 2, disk_percent: 3 };
   expect(table.rows[0]).toMatchObject({
-    ...{ ...measured, subscriber_count: 4, version: '2.0.0', address: '10.0.0.9', postgres_port: 5_433 },
+    ...measured,
+    subscriber_count: 4,
+    version: '2.0.0',
+    address: '10.0.0.9',
+    postgres_port: 5_433,
     last_heartbeat_at: timeOf(0),
   });
   expect(table.metrics).toMatchObject([[1, { ...measured, at: timeOf(0), replication_lag_bytes: null }]]);

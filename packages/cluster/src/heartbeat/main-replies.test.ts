@@ -32,7 +32,17 @@ async function aSecondary(changes: Partial<Membership> = {}, config: () => objec
   const change = (next: Partial<Pick<Membership, 'main_node_id' | 'term'>>) =>
     context.nodeFile.update((now) => withMembership(now, (known) => ({ ...known, ...next })));
   return {
-    ...{ server, context, memory: context.memory, log, sent, main, answer, refuse, file, change, waitsFor },
+    server,
+    context,
+    memory: context.memory,
+    log,
+    sent,
+    main,
+    answer,
+    refuse,
+    file,
+    change,
+    waitsFor,
     beat: (signal: AbortSignal = context.ending) => sendHeartbeat(context, signal),
   };
 }
@@ -51,7 +61,11 @@ test('a secondary tells how far it is, and keeps what main has answered', async 
   const before = server.outside.wallMs;
   await sendHeartbeat({ ...context, nodeFile: { ...context.nodeFile, get } }, context.ending);
   expect(sent[1]).toMatchObject({
-    ...{ node_id: 2, receiver_streaming: true, receive_lsn: '0/3000000', replay_lsn: '0/2000000', cloning: true },
+    node_id: 2,
+    receiver_streaming: true,
+    receive_lsn: '0/3000000',
+    replay_lsn: '0/2000000',
+    cloning: true,
   });
   expect(memory).toMatchObject({
     mainAnswered: true,

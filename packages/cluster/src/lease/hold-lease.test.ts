@@ -19,7 +19,9 @@ import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { testClock, testRandom } from '../testing/test-clock.ts';
 
 const hold = {
-  ...{ until: '2026-01-01T00:10:00.000Z', actor: 'admin', reason: 'an update' },
+  until: '2026-01-01T00:10:00.000Z',
+  actor: 'admin',
+  reason: 'an update',
   set_at: '2026-01-01T00:00:00.000Z',
 };
 

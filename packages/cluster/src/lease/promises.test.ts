@@ -100,8 +100,12 @@ test('safety.md#arbiter-away: a candidacy that begins while main asks is seen, a
   await using secondary = await aSecondary();
   const { nodeFile } = secondary.context;
   const handover = {
-    ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 2 },
-    ...({ side: 'candidate', state: 'asked', good_until: { boot_id: 'this-boot', boot_ms: 110_000 } } as const),
+    operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+    candidate_node_id: 2,
+    term: 2,
+    side: 'candidate' as const,
+    state: 'asked' as const,
+    good_until: { boot_id: 'this-boot', boot_ms: 110_000 },
   };
   const begun = nodeFile.update((file) => withMembership(file, (now) => ({ ...now, handover })));
   expect((await acceptPromise(secondary.context, ask, 1)).promised).toBe(false);

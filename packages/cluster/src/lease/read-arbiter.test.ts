@@ -34,7 +34,11 @@ async function aServerWithArbiter(changes: Partial<Membership> = {}) {
   const { context, outside, clock } = server;
   outside.arbiter = arbiterWith({}, { memberNodeIds: [3, 1, 2] });
   return {
-    ...{ server, context, outside, written, memory: context.memory.arbiter },
+    server,
+    context,
+    outside,
+    written,
+    memory: context.memory.arbiter,
     look: () => readArbiter(context, clock.timeout(3_000)),
     goAway: (away: boolean) => (isAway = away),
     events: () => context.nodeFile.get().journal.map(({ type }) => type),

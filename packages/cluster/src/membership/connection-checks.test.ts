@@ -30,11 +30,13 @@ test('a round trip over 50 ms passes with a warning', () => {
 test('another panel version passes with a warning if it is compatible, and else fails', () => {
   expect(checkPanelVersion('1.2.0', '1.2.0')).toMatchObject({ ok: true, warning: false });
   expect(checkPanelVersion('1.2.0', '1.3.0')).toMatchObject({
-    ...{ ok: true, warning: true },
+    ok: true,
+    warning: true,
     detail: 'Main runs panel version 1.3.0, this server 1.2.0. They can work together.',
   });
   expect(checkPanelVersion('1.2.0', '2.0.0')).toMatchObject({
-    ...{ ok: false, detail: 'Main runs panel version 2.0.0, this server 1.2.0.' },
+    ok: false,
+    detail: 'Main runs panel version 2.0.0, this server 1.2.0.',
   });
 });
 

@@ -23,16 +23,18 @@ test('safety.md#leavers: a new cluster closes the doors of the one before, and t
     insertNode: () => Promise.resolve({ id: 3 }),
     listMembers: () => Promise.resolve([]),
     readConfig: () => Promise.resolve(null),
-    ...{
-      writeConfig: note('config'),
-      appendEvents: note('events'),
-      saveMember: note('member'),
-      openLogins: note('open'),
-    },
+    writeConfig: note('config'),
+    appendEvents: note('events'),
+    saveMember: note('member'),
+    openLogins: note('open'),
   };
   const view = { state: 'writable', isSuperuser: true };
   const context = {
-    ...{ nodeFile, log: recordingLog(), clock: testClock(), random: testRandom, lock: createOperationLock() },
+    nodeFile,
+    log: recordingLog(),
+    clock: testClock(),
+    random: testRandom,
+    lock: createOperationLock(),
     memory: createClusterMemory(),
     own: {
       hostName: 'beirut-dc1',
@@ -50,7 +52,8 @@ test('safety.md#leavers: a new cluster closes the doors of the one before, and t
       applyMainSettings: () => Promise.resolve([]),
       ensureReplicatorRole: () => Promise.resolve(),
       listensBeyondLoopback: () => Promise.resolve(true),
-      ...{ dropSlot: note('drop'), endSessionsOf: note('end') },
+      dropSlot: note('drop'),
+      endSessionsOf: note('end'),
     },
     redis: { ensureReplicationUsers: () => Promise.resolve(), listensBeyondLoopback: () => Promise.resolve(true) },
   } as unknown as ClusterContext;

@@ -8,8 +8,11 @@ import { testClock } from '../testing/test-clock.ts';
 import { testConnection, testStepByStep } from './test-connection.ts';
 
 const limits = {
-  ...{ max_connections: 100, max_worker_processes: 8, max_wal_senders: 10 },
-  ...{ max_prepared_transactions: 0, max_locks_per_transaction: 64 },
+  max_connections: 100,
+  max_worker_processes: 8,
+  max_wal_senders: 10,
+  max_prepared_transactions: 0,
+  max_locks_per_transaction: 64,
 };
 const input = { main_address: 'main', cluster_secret: 'a'.repeat(64) };
 
@@ -36,21 +39,28 @@ async function aServerThatMayJoin({
 }: Outside = {}) {
   const { file } = await temporaryNodeFile();
   const preflight = {
-    ...{ server_id: 'main', display_name: 'Beirut DC1', version: '1.0.0', postgres_version_num: versionNum },
-    ...{ server_time: new Date(NOW_MS).toISOString(), address: '10.0.0.1', postgres_port: 5432, redis_port: 6379 },
-    ...{ database_bytes: 1_000, subscriber_count: 42, limits, text_order: { c: 'glibc 2.36' } },
+    server_id: 'main',
+    display_name: 'Beirut DC1',
+    version: '1.0.0',
+    postgres_version_num: versionNum,
+    server_time: new Date(NOW_MS).toISOString(),
+    address: '10.0.0.1',
+    postgres_port: 5432,
+    redis_port: 6379,
+    database_bytes: 1_000,
+    subscriber_count: 42,
+    limits,
+    text_order: { c: 'glibc 2.36' },
     tablespace_homes: ['/mnt/fast', '/mnt/slow'],
   } as unknown as PreflightReply;
   const asked: string[] = [];
   const view = { state: 'writable', versionNum, dataDirectory: '/data' };
   const found = { apiUrl: 'http://main', roundTripMs: 2, version: '1.0.0', role: 'main' };
   const context = {
-    ...{
-      nodeFile: file,
-      log: recordingLog(),
-      clock: testClock({ nowMs: () => NOW_MS }),
-      memory: createClusterMemory(),
-    },
+    nodeFile: file,
+    log: recordingLog(),
+    clock: testClock({ nowMs: () => NOW_MS }),
+    memory: createClusterMemory(),
     own: { version: '1.0.0', allowedPostgres, postgresControl: { kind: 'pg_ctl', dataDirectory: '/data' } },
     database: { look: () => Promise.resolve(view), view: () => view },
     host: { diskUsage: () => Promise.resolve({ freeBytes: 1e9, usedPercent: 1 }) },
@@ -143,7 +153,8 @@ test('a server with another C library may join, and is warned that its indexes a
   };
   expect(await versionCheck('glibc 2.36')).toMatchObject({ ok: true, warning: false });
   expect(await versionCheck('musl')).toMatchObject({
-    ...{ ok: true, warning: true },
+    ok: true,
+    warning: true,
     detail: 'Main sorts text with glibc 2.36, this server with musl.',
   });
 });

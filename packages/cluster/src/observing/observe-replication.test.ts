@@ -7,8 +7,14 @@ import type { CloneSample } from './context.ts';
 
 function clone(streamed: number, total: number | null = 1_000): WalPositions['clones'][number] {
   return {
-    ...{ applicationName: 'pg_basebackup', clientAddress: '10.0.0.2', phase: 'streaming database files' },
-    ...{ streamed_bytes: streamed, total_bytes: total, percent: null, bytes_per_s: null, left_s: null },
+    applicationName: 'pg_basebackup',
+    clientAddress: '10.0.0.2',
+    phase: 'streaming database files',
+    streamed_bytes: streamed,
+    total_bytes: total,
+    percent: null,
+    bytes_per_s: null,
+    left_s: null,
   };
 }
 

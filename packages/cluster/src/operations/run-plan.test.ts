@@ -23,7 +23,10 @@ async function aServerThatEnds() {
   const ending = new AbortController();
   const saved: Operation[] = [];
   const context = {
-    ...{ log: recordingLog(), clock: testClock(), random: testRandom, memory: createClusterMemory() },
+    log: recordingLog(),
+    clock: testClock(),
+    random: testRandom,
+    memory: createClusterMemory(),
     ending: ending.signal,
     operationFiles: { save: (operation: Operation) => Promise.resolve(void saved.push(operation)) },
   } as unknown as ClusterContext;
@@ -34,8 +37,10 @@ async function aServerThatEnds() {
     return Promise.reject(new Error('The connection was closed.'));
   };
   const run = {
-    ...{ plan: PLANS.switchover_main, steps: { check: failAtEnd, withdraw: failAtEnd } },
-    ...{ outcome: () => 'Done.', onFailed: () => Promise.reject(new Error('It did not fail.')) },
+    plan: PLANS.switchover_main,
+    steps: { check: failAtEnd, withdraw: failAtEnd },
+    outcome: () => 'Done.',
+    onFailed: () => Promise.reject(new Error('It did not fail.')),
   };
   return { context, operation, run, saved };
 }
@@ -70,7 +75,9 @@ async function aRun(kind: PlanKind, other: StepTable<ClusterContext> = {}) {
   );
   const failures: string[] = [];
   const run: PlanRun<ClusterContext> = {
-    ...{ plan: PLANS[kind], steps, outcome: () => 'Done.' },
+    plan: PLANS[kind],
+    steps,
+    outcome: () => 'Done.',
     onFailed: async (_context, { state }, { step }) => void failures.push(`${state} at ${step}`),
   };
   const { context } = server;

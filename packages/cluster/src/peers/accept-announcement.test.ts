@@ -8,19 +8,21 @@ import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { acceptAnnouncement } from './accept-announcement.ts';
 
 const promotion = {
-  ...{ promotion_id: 'a3f0c1de-0000-4000-8000-000000000002', term: 2, timeline: 2, fork_lsn: '0/4000000' },
-  ...{ node_id: 2, at: '2026-01-01T00:00:00.000Z' },
+  promotion_id: 'a3f0c1de-0000-4000-8000-000000000002',
+  term: 2,
+  timeline: 2,
+  fork_lsn: '0/4000000',
+  node_id: 2,
+  at: '2026-01-01T00:00:00.000Z',
 };
 const candidate = peerOf(2, { address: '10.0.0.2', role: 'main' });
 const promoted: AnnounceBody = {
-  ...{
-    term: 2,
-    main: candidate,
-    promotion_id: promotion.promotion_id,
-    promotions: [promotion],
-    timeline: 2,
-    forks: [],
-  },
+  term: 2,
+  main: candidate,
+  promotion_id: promotion.promotion_id,
+  promotions: [promotion],
+  timeline: 2,
+  forks: [],
 };
 const claimed: AnnounceBody = { ...promoted, promotion_id: null, promotions: [], timeline: null };
 
@@ -33,7 +35,10 @@ async function aServer(changes: Partial<Membership>, follow: () => Promise<void>
   const answers = members.get(2)?.answers ?? {};
   answers['peerStatus'] = () => ({ term: 2 });
   return {
-    ...{ server, context, follows: () => follows, membership: () => context.nodeFile.get().membership },
+    server,
+    context,
+    follows: () => follows,
+    membership: () => context.nodeFile.get().membership,
     hear: (body: AnnounceBody) => acceptAnnouncement(context, body, 2),
   };
 }
@@ -84,8 +89,13 @@ test('safety.md#terms: the fence that a heartbeat has begun ends before the answ
 
 test('a main that gives its role away says nothing of its writes while its PostgreSQL is down', async () => {
   const handover = {
-    ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1, own_timeline: 1 },
-    ...({ side: 'main', state: 'granted', way: 'stop' } as const),
+    operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+    candidate_node_id: 2,
+    term: 1,
+    own_timeline: 1,
+    side: 'main' as const,
+    state: 'granted' as const,
+    way: 'stop' as const,
     good_until: { boot_id: 'this-boot', boot_ms: 112_000 },
   };
   const { server, hear } = await aServer({ handover });

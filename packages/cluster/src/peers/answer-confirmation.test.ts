@@ -7,8 +7,12 @@ import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { answerConfirmation } from './answer-confirmation.ts';
 
 const promotion = {
-  ...{ promotion_id: 'a3f0c1de-0000-4000-8000-000000000002', term: 2, timeline: 2, fork_lsn: '0/1000000' },
-  ...{ node_id: 3, at: '2026-01-01T00:00:00.000Z' },
+  promotion_id: 'a3f0c1de-0000-4000-8000-000000000002',
+  term: 2,
+  timeline: 2,
+  fork_lsn: '0/1000000',
+  node_id: 3,
+  at: '2026-01-01T00:00:00.000Z',
 };
 
 interface Case {

@@ -24,9 +24,20 @@ test('a secondary tells how far it has received and replayed, and how old these 
   const askedMs = outside.bootMs - 300;
   context.memory.positions = { ...outside.positions, receiveLsn: 0x3000000n, replayLsn: 0x2000000n, askedMs };
   expect(answerPeerStatus(context)).toMatchObject({
-    ...{ node_id: 2, role: 'secondary', effective_role: 'secondary', term: 4, main_node_id: 1, gate_open: true },
-    ...{ database_state: 'recovery', receive_lsn: '0/3000000', replay_lsn: '0/2000000', receive_lsn_age_ms: 300 },
-    ...{ receiver_streaming: true, standing: 'following', was_main: false, at: '2026-01-01T00:00:00.000Z' },
+    node_id: 2,
+    role: 'secondary',
+    effective_role: 'secondary',
+    term: 4,
+    main_node_id: 1,
+    gate_open: true,
+    database_state: 'recovery',
+    receive_lsn: '0/3000000',
+    replay_lsn: '0/2000000',
+    receive_lsn_age_ms: 300,
+    receiver_streaming: true,
+    standing: 'following',
+    was_main: false,
+    at: '2026-01-01T00:00:00.000Z',
   });
   context.roles.shutGate('fence');
   expect(answerPeerStatus(context).gate_open).toBe(false);

@@ -69,8 +69,13 @@ test('safety.md#histories: a machine that sleeps before its fence still lets Pos
 /** Creates a main that has given node 2 the grant. Its database has ended its writes. */
 async function aMainThatHandsOver() {
   const handover = {
-    ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1, own_timeline: 1 },
-    ...({ side: 'main', state: 'granted', way: 'stop' } as const),
+    operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+    candidate_node_id: 2,
+    term: 1,
+    own_timeline: 1,
+    side: 'main' as const,
+    state: 'granted' as const,
+    way: 'stop' as const,
     good_until: { boot_id: 'this-boot', boot_ms: 112_000 },
   };
   const main = await aServerInMemory({ handover });

@@ -20,7 +20,11 @@ async function aLateServer(aheadMs = 0) {
   const mainsTime = (agoMs: number) => new Date(outside.wallMs + aheadMs - agoMs).toISOString();
   const promotionOf = (timeline: number, fork_lsn: string, agoMs: number) => ({
     promotion_id: `a3f0c1de-0000-4000-8000-00000000000${String(timeline)}`,
-    ...{ term: timeline, timeline, fork_lsn, node_id: 2, at: mainsTime(agoMs) },
+    term: timeline,
+    timeline,
+    fork_lsn,
+    node_id: 2,
+    at: mainsTime(agoMs),
   });
   const earlier = [promotionOf(0, '0/100', 900_000), promotionOf(1, '0/1000000', 800_000)];
   const last = promotionOf(2, '0/4000000', 15_000);

@@ -10,8 +10,12 @@ import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { mainTakesWrites, probeMainPort, probePeers } from './probe-peers.ts';
 
 const promotion = {
-  ...{ promotion_id: 'a3f0c1de-0000-4000-8000-000000000001', term: 1, timeline: 1, fork_lsn: '0/1000000' },
-  ...{ node_id: 1, at: '2026-01-01T00:00:00Z' },
+  promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
+  term: 1,
+  timeline: 1,
+  fork_lsn: '0/1000000',
+  node_id: 1,
+  at: '2026-01-01T00:00:00Z',
 };
 
 /** Creates node 3, a secondary. `answer` sets what a member answers. `hush` makes a member silent. */
@@ -120,7 +124,9 @@ test('a member that falls silent keeps its last answer, with the reason of the s
   const askedMs = server.outside.bootMs;
   expect(await probe()).toBe(false);
   expect(context.memory.probes.get(2)).toMatchObject({
-    ...{ lastGoodAtMs: goodAtMs, lastFailedAtMs: server.outside.wallMs, reply: { receive_lsn: '0/1000000' } },
+    lastGoodAtMs: goodAtMs,
+    lastFailedAtMs: server.outside.wallMs,
+    reply: { receive_lsn: '0/1000000' },
     lastFailure: { sentence: 'It does not answer.' },
   });
   expect(contactWith(context, 2).failedMs).toBe(askedMs);

@@ -22,7 +22,11 @@ async function aServer(changes: Partial<Membership> = {}) {
     context.memory.probes.set(nodeId, { lastGoodAtMs: 1, lastFailedAtMs, lastFailure: null, reply });
   };
   return {
-    ...{ server, context, outside, calls, hear },
+    server,
+    context,
+    outside,
+    calls,
+    hear,
     membership: () => context.nodeFile.get().membership,
     gate: () => context.roles.view().gateShutBy,
     events: () => context.nodeFile.get().journal,
@@ -82,8 +86,13 @@ test('main asks nobody about a claim of its own term, and believes a stranger’
 });
 
 const handover = {
-  ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1, own_timeline: 1 },
-  ...({ side: 'main', way: 'stop', good_until: { boot_id: 'this-boot', boot_ms: 112_000 } } as const),
+  operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+  candidate_node_id: 2,
+  term: 1,
+  own_timeline: 1,
+  side: 'main' as const,
+  way: 'stop' as const,
+  good_until: { boot_id: 'this-boot', boot_ms: 112_000 },
 };
 
 test.each([
@@ -130,8 +139,12 @@ test('safety.md#terms: a secondary changes its main within a term only when the 
 });
 
 const promotionOf = (nodeId: number, timeline: number) => ({
-  ...{ promotion_id: `a3f0c1de-0000-4000-8000-00000000000${String(nodeId)}`, term: 1, timeline, node_id: nodeId },
-  ...{ fork_lsn: `0/${String(timeline)}000000`, at: '2026-01-01T00:00:00.000Z' },
+  promotion_id: `a3f0c1de-0000-4000-8000-00000000000${String(nodeId)}`,
+  term: 1,
+  timeline,
+  node_id: nodeId,
+  fork_lsn: `0/${String(timeline)}000000`,
+  at: '2026-01-01T00:00:00.000Z',
 });
 
 test('safety.md#terms: two mains of one term are told once, by name, with the newest that is known of both', async () => {
@@ -147,9 +160,16 @@ test('safety.md#terms: two mains of one term are told once, by name, with the ne
   expect(events().map(({ type }) => type)).toEqual(['split_brain_detected', 'main_fenced']);
   expect(events()[0]?.message).toContain('"DC1 Primary" and "Node 2"');
   expect(events()[0]?.details).toMatchObject({
-    ...{ own_term: 1, own_timeline: 1, own_promotion_ids: [own.promotion_id], own_last_lsn: '0/5000000' },
-    ...{ met_term: 1, other_node_id: 2, other_timeline: 3, other_promotion_ids: [announced.promotion_id] },
-    ...{ other_fork_lsn: '0/3000000', other_last_lsn: '0/4000000' },
+    own_term: 1,
+    own_timeline: 1,
+    own_promotion_ids: [own.promotion_id],
+    own_last_lsn: '0/5000000',
+    met_term: 1,
+    other_node_id: 2,
+    other_timeline: 3,
+    other_promotion_ids: [announced.promotion_id],
+    other_fork_lsn: '0/3000000',
+    other_last_lsn: '0/4000000',
   });
 });
 

@@ -58,16 +58,20 @@ test('safety.md#grant: a change that was given up sets no deadline for a later p
 test('safety.md#standings: a server that was compared and has diverged is no longer unproved', () => {
   const unproved = { since: cause.at, reason: 'It took writes.', took_writes: true };
   const divergence = {
-    ...{ at: cause.at, code: 'past_fork', reason: 'It holds other rows.', repair: 'rewind' },
-    ...{
-      own_term: 1,
-      own_timeline: 1,
-      own_last_lsn: '0/2',
-      own_promotion_ids: [],
-      fork_lsn: '0/1',
-      bytes_past_fork: 1,
-    },
-    ...{ main_node_id: 1, main_term: 3, main_promotion_ids: [], rows_since_fork: [] },
+    at: cause.at,
+    code: 'past_fork',
+    reason: 'It holds other rows.',
+    repair: 'rewind',
+    own_term: 1,
+    own_timeline: 1,
+    own_last_lsn: '0/2',
+    own_promotion_ids: [],
+    fork_lsn: '0/1',
+    bytes_past_fork: 1,
+    main_node_id: 1,
+    main_term: 3,
+    main_promotion_ids: [],
+    rows_since_fork: [],
   };
   expect(read({ ...written({}), unproved })).toMatchObject({ divergence: null, unproved });
   expect(read({ ...written({}), unproved, divergence })).toMatchObject({ divergence, unproved: null });

@@ -51,8 +51,11 @@ export type MainsHandover = z.infer<typeof mainsHandoverSchema>;
 
 /** Only older versions of the panel read these fields, and they accept no handover without them. */
 const fieldsOfOlderVersions = {
-  ...{ way: null, own_timeline: null, good_until: null },
-  ...{ last_lsn: null, last_is_checkpoint: false },
+  way: null,
+  own_timeline: null,
+  good_until: null,
+  last_lsn: null,
+  last_is_checkpoint: false,
 };
 
 export function writtenHandover(handover: Handover): z.input<typeof handoverSchema> {

@@ -29,8 +29,15 @@ test('the operation has the admin’s own reason, and what is given up of a disk
   const { claim, context, outside } = main;
   context.memory.endOfWal = { lsn: 0x3000000n, atMs: outside.bootMs };
   const peerStatus = () => ({
-    ...{ ...outside.status, node_id: 2, role: 'secondary', effective_role: 'secondary', database_state: 'recovery' },
-    ...{ write_lsn: null, receive_lsn: '0/30F4240', receive_lsn_age_ms: 0, replay_lsn: '0/30F4240' },
+    ...outside.status,
+    node_id: 2,
+    role: 'secondary',
+    effective_role: 'secondary',
+    database_state: 'recovery',
+    write_lsn: null,
+    receive_lsn: '0/30F4240',
+    receive_lsn_age_ms: 0,
+    replay_lsn: '0/30F4240',
   });
   Object.assign(main.members.get(2)?.answers ?? {}, { peerStatus, confirmMain: () => ({ still_main: true }) });
   const { reason } = await claim('The others are gone');

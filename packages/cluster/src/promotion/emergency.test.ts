@@ -27,7 +27,8 @@ test('the name that the admin has to type is main’s if main may be alive, and 
   const silent = () => Promise.reject(new Fault('MAIN_TIMEOUT', 'No answer.'));
   Object.assign(cutOff.context, { portProbes: { postgresAnswers: silent } });
   await expect(promote(cutOff, { confirm: 'Tripoli' })).rejects.toMatchObject({
-    ...{ code: 'CONFIRMATION_NEEDED', message: 'Type the name of main, "Node 1", to confirm that it is off.' },
+    code: 'CONFIRMATION_NEEDED',
+    message: 'Type the name of main, "Node 1", to confirm that it is off.',
     details: { field: 'confirm', reasons: [{ code: 'main_silent' }] },
   });
   await expect(promote(cutOff, { confirm: 'Node 1' })).resolves.toMatchObject({ kind: 'emergency_promotion' });

@@ -46,7 +46,10 @@ test('safety.md#promotion: a secondary takes over by itself: lease, slots, promo
   const [promotion] = tables.promotions;
   expect(context.nodeFile.get()).toMatchObject({
     membership: {
-      ...{ main_node_id: 2, term: 2, promotions: [promotion], lease: { term: 2 } },
+      main_node_id: 2,
+      term: 2,
+      promotions: [promotion],
+      lease: { term: 2 },
       // A second failover waits until an admin has seen this one.
       last_failover: { at: promotion?.at, term: 2, acknowledged: false },
     },
@@ -61,7 +64,9 @@ test('safety.md#promotion: a secondary takes over by itself: lease, slots, promo
   const [ended] = operations.values();
   expect(ended).toMatchObject({ state: 'completed', outcome: '"Tripoli" is the main server.', from_node_id: 1 });
   expect(ended?.replaces).toEqual({
-    ...{ heard_at: '2026-01-01T00:00:00Z', lost_bytes: 0, lost_known_at: '2026-01-01T00:00:00Z' },
+    heard_at: '2026-01-01T00:00:00Z',
+    lost_bytes: 0,
+    lost_known_at: '2026-01-01T00:00:00Z',
   });
   expect(ended?.phases.map(({ state }) => state)).toEqual(Array(8).fill('completed'));
   expect(ended?.phases.at(-1)?.detail).toMatch(/^"Node 1" was not reached .* "Node 3" knows\.$/);
@@ -138,8 +143,10 @@ test('a promotion that fails gives the lease back, and says at which step it fai
   expect(failed?.outcome).toBe('It failed: PostgreSQL was killed. This server is read-only as before.');
   expect([outside.arbiter?.main, context.nodeFile.get().membership?.lease]).toEqual([null, null]);
   expect(context.nodeFile.get().journal.at(-1)).toMatchObject({
-    ...{ type: 'failover_blocked', actor: 'automatic failover', severity: 'critical' },
-    ...{ message: 'The promotion of "Tripoli" failed: PostgreSQL was killed.' },
+    type: 'failover_blocked',
+    actor: 'automatic failover',
+    severity: 'critical',
+    message: 'The promotion of "Tripoli" failed: PostgreSQL was killed.',
     details: { operation_id: failed?.id, step: 'prepare_candidate' },
   });
   expect(context.lock.running()).toBeNull();

@@ -97,7 +97,8 @@ test('the forecast says what never arrived, and what is here and not replayed ye
   expect(judgeOwnPromotion(context)).toMatchObject({
     forecast: { lossBytes: 0x1000, waitBytes: 0x1000, knownAt: '2026-01-01T00:00:00Z' },
     warnings: [{ code: 'other_is_ahead' }, { code: 'loss_expected' }],
-    ...{ insteadNodeId: 3, confirmName: 'Tripoli' },
+    insteadNodeId: 3,
+    confirmName: 'Tripoli',
   });
 });
 

@@ -100,8 +100,12 @@ test('docs/safety.md#replay: a promotion ends if the replay cannot end, and is t
 });
 
 const earlier = (timeline: number) => ({
-  ...{ promotion_id: `0000000${String(timeline)}-0000-4000-8000-000000000000`, term: 1, timeline, node_id: 1 },
-  ...{ fork_lsn: '0/1000000', at: '2026-01-01T00:00:00.000Z' },
+  promotion_id: `0000000${String(timeline)}-0000-4000-8000-000000000000`,
+  term: 1,
+  timeline,
+  node_id: 1,
+  fork_lsn: '0/1000000',
+  at: '2026-01-01T00:00:00.000Z',
 });
 const forks = [1, 2, 3].map((timeline) => ({ timeline, left_at_lsn: `0/${String(timeline)}000000` }));
 

@@ -37,8 +37,15 @@ async function afterMainsDeath({
   const { context, outside, pass } = secondary;
   let mainLives = true;
   const other = {
-    ...{ ...outside.status, node_id: 3, role: 'secondary', effective_role: 'secondary', database_state: 'recovery' },
-    ...{ write_lsn: null, receive_lsn: receivedByOther, replay_lsn: receivedByOther, blocks: WELL },
+    ...outside.status,
+    node_id: 3,
+    role: 'secondary',
+    effective_role: 'secondary',
+    database_state: 'recovery',
+    write_lsn: null,
+    receive_lsn: receivedByOther,
+    replay_lsn: receivedByOther,
+    blocks: WELL,
   };
   Object.assign(context.own, { startedMs: 0 });
   Object.assign(context.database, { look: () => Promise.resolve(outside.database) });

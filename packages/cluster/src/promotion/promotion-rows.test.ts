@@ -12,13 +12,20 @@ import { promotionSteps } from './promotion-steps.ts';
 import { completePromotion, recordPromotion } from './record-promotion.ts';
 
 const promotionOf = (nodeId: number, term: number, timeline: number) => ({
-  ...{ promotion_id: `0000000${String(timeline)}-0000-4000-8000-000000000000`, term, timeline, node_id: nodeId },
-  ...{ fork_lsn: '0/3000000', at: `2026-01-01T00:00:0${String(timeline)}.000Z` },
+  promotion_id: `0000000${String(timeline)}-0000-4000-8000-000000000000`,
+  term,
+  timeline,
+  node_id: nodeId,
+  fork_lsn: '0/3000000',
+  at: `2026-01-01T00:00:0${String(timeline)}.000Z`,
 });
 const own = promotionOf(2, 2, 2);
 
 const cause = {
-  ...{ id: 'a3f0c1de-0000-4000-8000-000000000009', kind: 'switchover', actor: 'rania', reason: 'New disks.' },
+  id: 'a3f0c1de-0000-4000-8000-000000000009',
+  kind: 'switchover',
+  actor: 'rania',
+  reason: 'New disks.',
   started_at: '2026-01-01T00:00:00.000Z',
   phases: [{ name: 'prepare_candidate', detail: 'Slots are ready.' }],
 } as Operation;
@@ -40,7 +47,11 @@ test('a promotion that is recorded twice has one row and one pair of events', as
   expect(main.tables.promotions).toEqual([own]);
   const base = { severity: 'info', node_id: 2, actor: 'rania' };
   const details = {
-    ...{ operation_id: cause.id, promotion_id: own.promotion_id, term: 2, timeline: 2, fork_lsn: own.fork_lsn },
+    operation_id: cause.id,
+    promotion_id: own.promotion_id,
+    term: 2,
+    timeline: 2,
+    fork_lsn: own.fork_lsn,
     reason: 'New disks.',
   };
   expect(main.tables.events).toMatchObject([
@@ -54,7 +65,9 @@ test('only the check says what was missing: no other step’s result is told as 
   await using main = await aNewMain();
   await completePromotion(main.context, own, { ...cause, kind: 'hand_over' });
   expect(main.tables.events.at(-1)).toMatchObject({
-    ...{ type: 'failover_completed', severity: 'warning', message: '"Tripoli" became the main server.' },
+    type: 'failover_completed',
+    severity: 'warning',
+    message: '"Tripoli" became the main server.',
   });
 });
 

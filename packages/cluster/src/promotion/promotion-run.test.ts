@@ -8,7 +8,9 @@ import { promotionRun } from './fail-over.ts';
 import { takeLeaseStep } from './take-lease-step.ts';
 
 const operation = {
-  ...{ id: 'a3f0c1de-0000-4000-8000-000000000009', kind: 'emergency_promotion', actor: 'admin' },
+  id: 'a3f0c1de-0000-4000-8000-000000000009',
+  kind: 'emergency_promotion',
+  actor: 'admin',
   without_arbiter: false,
 } as Operation;
 const failed = { step: 'promote_database', reason: { sentence: 'It hangs.' }, pause: null };

@@ -16,7 +16,10 @@ import { testClock, testRandom } from '../testing/test-clock.ts';
 function promotionOf(nodeId: number, term: number): Promotion {
   return {
     promotion_id: `0000000${String(term)}-0000-4000-8000-000000000000`,
-    ...{ term, timeline: term + 1, fork_lsn: `0/${String(term)}000000`, node_id: nodeId },
+    term,
+    timeline: term + 1,
+    fork_lsn: `0/${String(term)}000000`,
+    node_id: nodeId,
     at: `2026-01-01T00:00:0${String(term)}.000Z`,
   };
 }
@@ -32,8 +35,11 @@ const forks = [ownPromotion].map(({ timeline, fork_lsn: lsn }) => ({ timeline: t
 async function startedAgain(listPromotions: () => Promise<Promotion[]>) {
   const temporary = await temporaryNodeFile(
     membershipOf({
-      ...{ node_id: 2, main_node_id: 2, term: 3 },
-      ...{ peers: [peerOf(1), peerOf(2)], promotions: [ownPromotion] },
+      node_id: 2,
+      main_node_id: 2,
+      term: 3,
+      peers: [peerOf(1), peerOf(2)],
+      promotions: [ownPromotion],
     }),
   );
   const told: AnnounceBody[] = [];
@@ -72,7 +78,7 @@ test.each([
  */
 async function onAnUnseenTimeline(meanwhile: object) {
   const temporary = await temporaryNodeFile(
-    membershipOf({ ...{ node_id: 2, main_node_id: 2, term: 3 }, promotions: [ownPromotion] }),
+    membershipOf({ node_id: 2, main_node_id: 2, term: 3, promotions: [ownPromotion] }),
   );
   const timelineHistory = async () => {
     await temporary.file.update((file) => ({

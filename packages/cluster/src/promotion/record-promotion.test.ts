@@ -13,12 +13,21 @@ import { promoteAndSave } from './promote-database.ts';
 import { completePromotion, recordPromotion } from './record-promotion.ts';
 
 const operation = {
-  ...{ id: 'a3f0c1de-0000-4000-8000-000000000009', kind: 'emergency_promotion', actor: 'admin', reason: null },
-  ...{ started_at: '2026-01-01T00:00:00.000Z', from_node_id: 1, to_node_id: 2 },
+  id: 'a3f0c1de-0000-4000-8000-000000000009',
+  kind: 'emergency_promotion',
+  actor: 'admin',
+  reason: null,
+  started_at: '2026-01-01T00:00:00.000Z',
+  from_node_id: 1,
+  to_node_id: 2,
 } as Operation;
 
 const promotionOf = (timeline: number) => ({
-  ...{ promotion_id: 'a3f0c1de-0000-4000-8000-000000000001', term: 2, timeline, fork_lsn: '0/3000000', node_id: 2 },
+  promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
+  term: 2,
+  timeline,
+  fork_lsn: '0/3000000',
+  node_id: 2,
   at: '2026-01-01T00:00:00.000Z',
 });
 
@@ -32,8 +41,11 @@ async function aCandidate(
   const steps: string[] = [];
   const config: { row: Partial<ClusterConfigRow> | null } = { row: null };
   const rows = {
-    ...{ listPromotions: async () => [], readConfig: async () => null, listNodes: async () => [] },
-    ...{ insertPromotion: async () => undefined, appendEvents: async () => undefined },
+    listPromotions: async () => [],
+    readConfig: async () => null,
+    listNodes: async () => [],
+    insertPromotion: async () => undefined,
+    appendEvents: async () => undefined,
     patchConfig: async ({ term }: { term: number }) => void steps.push(`record term ${String(term)}`),
   };
   const step = (name: string) => () =>
@@ -43,7 +55,8 @@ async function aCandidate(
     {
       rows: {
         transaction: (work: (given: typeof rows) => unknown) => work(rows),
-        ...{ appendEvents: () => undefined, readConfig: () => config.row },
+        appendEvents: () => undefined,
+        readConfig: () => config.row,
       },
       arbiter: { writeDurability: () => 6 },
       replication: {

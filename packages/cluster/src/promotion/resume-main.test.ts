@@ -46,7 +46,11 @@ test('safety.md#terms: one "yes" is enough if the other one is silent, and nobod
 test('safety.md#terms: main tells which promotions it knows, because a member denies a main that lacks one', async () => {
   const promotion = {
     promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
-    ...{ term: 1, timeline: 2, fork_lsn: '0/3000000', node_id: 1, at: '2026-01-01T00:00:00.000Z' },
+    term: 1,
+    timeline: 2,
+    fork_lsn: '0/3000000',
+    node_id: 1,
+    at: '2026-01-01T00:00:00.000Z',
   };
   await using main = await aServerInMemory({ promotions: [promotion] });
   const asked: unknown[] = [];
@@ -107,7 +111,10 @@ test('safety.md#fail-safe: a main that another server confirms takes writes agai
   const { id } = await resumeMain(context, byItself);
   await clock.runFor(10_000);
   expect(operations.get(id)).toMatchObject({
-    ...{ kind: 'resume_main', state: 'completed', actor: 'system', reason: byItself.reason },
+    kind: 'resume_main',
+    state: 'completed',
+    actor: 'system',
+    reason: byItself.reason,
     outcome: 'This server takes writes again.',
   });
   expect(context.roles.view().writesAllowed).toBe(true);

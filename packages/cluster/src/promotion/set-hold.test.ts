@@ -18,7 +18,10 @@ async function aMain(changes: Parameters<typeof aServerInMemory>[0] = {}) {
   const inMs = (ms: number) => new Date(outside.wallMs + ms).toISOString();
   return {
     ...main,
-    ...{ context, told, inMs, hold: () => context.nodeFile.get().membership?.hold },
+    context,
+    told,
+    inMs,
+    hold: () => context.nodeFile.get().membership?.hold,
     events: () => context.nodeFile.get().journal,
   };
 }
@@ -69,8 +72,10 @@ test('a hold that was set on another server counts here, unless a newer one is k
   await using main = await aMain();
   const { context } = main;
   const setIn = (year: number): Hold => ({
-    ...{ set_at: `${String(year)}-01-01T00:00:00.000Z`, until: '2030-01-01T00:00:00.000Z' },
-    ...{ actor: 'omar', reason: `Set in ${String(year)}.` },
+    set_at: `${String(year)}-01-01T00:00:00.000Z`,
+    until: '2030-01-01T00:00:00.000Z',
+    actor: 'omar',
+    reason: `Set in ${String(year)}.`,
   });
   await acceptHold(context, setIn(2026));
   await acceptHold(context, setIn(2025));

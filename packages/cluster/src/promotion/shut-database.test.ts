@@ -35,7 +35,8 @@ async function startShutting(control: Partial<PostgresControlPort>, way: 'stop' 
   };
   const log = recordingLog();
   const context = {
-    ...{ log, clock: testClock() },
+    log,
+    clock: testClock(),
     memory: createClusterMemory(),
     nodeFile: temporary.file,
     own: { stopLimitMs: 30 },
@@ -53,12 +54,20 @@ async function startShutting(control: Partial<PostgresControlPort>, way: 'stop' 
     },
   } as unknown as ClusterContext;
   await beginHandover(context, {
-    ...{ operation_id: id, side: 'main', candidate_node_id: 2, term: 1, state: 'shutting', way },
-    ...{ own_timeline: 3, good_until: null },
+    operation_id: id,
+    side: 'main',
+    candidate_node_id: 2,
+    term: 1,
+    state: 'shutting',
+    way,
+    own_timeline: 3,
+    good_until: null,
   });
   context.memory.handover.shut = { operationId: id, atBootMs: 0, ...atGate };
   return {
-    ...{ context, calls, log },
+    context,
+    calls,
+    log,
     shut: () => shutDatabase(context, operation, AbortSignal.timeout(60_000)),
     [Symbol.asyncDispose]: () => temporary[Symbol.asyncDispose](),
   };

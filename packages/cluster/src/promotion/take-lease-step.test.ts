@@ -33,7 +33,8 @@ test.each([
     await expect(
       takeLeaseStep(server.context, { ...way, from_node_id: 1 } as Operation, noLimit),
     ).rejects.toMatchObject({
-      ...{ code: 'BLOCKED', message: 'This server promised main not to be promoted for another 1 s.' },
+      code: 'BLOCKED',
+      message: 'This server promised main not to be promoted for another 1 s.',
     });
     expect(calls).toEqual([]);
     expect(server.context.nodeFile.get().membership).toMatchObject({ term: 1, lease: null, arbiter_override: null });

@@ -201,8 +201,12 @@ test('safety.md#following-main: a server that has become a candidate since its c
   const { context, calls, follow } = secondary;
   const { receivedHistory } = context.replication;
   const handover = {
-    ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 3 },
-    ...({ side: 'candidate', state: 'asked', good_until: { boot_id: 'boot', boot_ms: 20_000 } } as const),
+    operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+    candidate_node_id: 2,
+    term: 3,
+    side: 'candidate' as const,
+    state: 'asked' as const,
+    good_until: { boot_id: 'boot', boot_ms: 20_000 },
   };
   context.replication.receivedHistory = async () => {
     await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, handover })));

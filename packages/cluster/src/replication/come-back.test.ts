@@ -105,7 +105,8 @@ test('a server that was just repaired waits for the last rows of main, and copie
   await context.nodeFile.update((file) => ({
     ...file,
     join_script: file.join_script && {
-      ...{ ...file.join_script, finished: true },
+      ...file.join_script,
+      finished: true,
       phases: [{ phase: 'done', state: 'completed', detail: '', at }],
     },
   }));

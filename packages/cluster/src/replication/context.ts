@@ -36,8 +36,16 @@ export interface ReplicationMemory {
 
 export function createReplicationMemory(): ReplicationMemory {
   return {
-    ...{ following: null, idleSlots: new Map(), unreadSlots: new Map(), slotDrop: null, replayMendedMs: -Infinity },
-    ...{ keepingRows: null, durabilityTurn: null, listingRows: null, comesBack: null, comesBackLogged: null },
+    following: null,
+    idleSlots: new Map(),
+    unreadSlots: new Map(),
+    slotDrop: null,
+    replayMendedMs: -Infinity,
+    keepingRows: null,
+    durabilityTurn: null,
+    listingRows: null,
+    comesBack: null,
+    comesBackLogged: null,
   };
 }
 

@@ -9,7 +9,11 @@ import { copyMainsPromotions } from './attach-to-main.ts';
 
 const promotionOf = (number: number): Promotion => ({
   promotion_id: `a3f0c1de-0000-4000-8000-00000000000${String(number)}`,
-  ...{ term: number, timeline: number, fork_lsn: '0/3000000', node_id: 1, at: '2026-01-01T00:00:00.000Z' },
+  term: number,
+  timeline: number,
+  fork_lsn: '0/3000000',
+  node_id: 1,
+  at: '2026-01-01T00:00:00.000Z',
 });
 const [first, second, own] = [promotionOf(2), promotionOf(3), promotionOf(4)];
 const attached = { node_id: 2, term: 3, attached: { main_node_id: 1, term: 3 }, promotions: [own] };

@@ -45,8 +45,12 @@ test('safety.md#slots: a secondary drops its unused slots after two minutes, and
 });
 
 const handover = {
-  ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1 },
-  ...{ side: 'candidate' as const, state: 'asked' as const, good_until: { boot_id: 'this-boot', boot_ms: 0 } },
+  operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+  candidate_node_id: 2,
+  term: 1,
+  side: 'candidate' as const,
+  state: 'asked' as const,
+  good_until: { boot_id: 'this-boot', boot_ms: 0 },
 };
 
 test.each([

@@ -19,7 +19,10 @@ test('safety.md#following-main: a former main that holds nothing of its own foll
   context.memory.standingFaults.set('fence', 'Its writes could not be stopped.');
   expect(await former.follow()).toBe('attached');
   expect(former.membership()).toMatchObject({
-    ...{ fence: null, divergence: null, attached: { main_node_id: 1, term: 2 }, slot_name: 'replica_2' },
+    fence: null,
+    divergence: null,
+    attached: { main_node_id: 1, term: 2 },
+    slot_name: 'replica_2',
     proved_line: { timeline: 1, fork: null },
   });
   expect(world.sources).toMatchObject([{ host: '127.0.0.1', port: 5432, nodeId: 2, slotName: 'replica_2' }]);
@@ -55,9 +58,17 @@ test('safety.md#standings: a former main that wrote after the promotion has dive
   former.mainAnswers();
   expect(await former.follow()).toBe('diverged');
   const said = {
-    ...{ code: 'past_fork', repair: 'rewind', own_term: 1, own_timeline: 1, own_last_lsn: '0/3001600' },
-    ...{ own_promotion_ids: [], main_node_id: 1, main_term: 2, main_promotion_ids: [second.promotion_id] },
-    ...{ fork_lsn: '0/3000000', bytes_past_fork: 5_632 },
+    code: 'past_fork',
+    repair: 'rewind',
+    own_term: 1,
+    own_timeline: 1,
+    own_last_lsn: '0/3001600',
+    own_promotion_ids: [],
+    main_node_id: 1,
+    main_term: 2,
+    main_promotion_ids: [second.promotion_id],
+    fork_lsn: '0/3000000',
+    bytes_past_fork: 5_632,
   };
   const written = { table: AT, rows: 3 };
   expect(former.membership()).toMatchObject({
@@ -193,8 +204,11 @@ test('safety.md#promotions: a timeline whose row has arrived is compared at once
 const script = rejoinScriptOf();
 const begun = { ...script, phases: [{ phase: 'copy' as const, state: 'running' as const, detail: '', at: AT }] };
 const handover = {
-  ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 2 },
-  ...{ side: 'candidate' as const, good_until: { boot_id: 'this-boot', boot_ms: 200_000 } },
+  operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+  candidate_node_id: 2,
+  term: 2,
+  side: 'candidate' as const,
+  good_until: { boot_id: 'this-boot', boot_ms: 200_000 },
 };
 
 test.each<[string, { membership?: Partial<Membership>; script?: JoinScript }, boolean]>([

@@ -21,16 +21,20 @@ const stopped: ReplayFacts = {
 const runs: ReplayFacts = { state: 'runs', lowerSettings: [] };
 
 const divergence: Membership['divergence'] = {
-  ...{ at: '2026-01-01T00:00:00.000Z', code: 'wrote', reason: 'It wrote.', repair: 'rewind' },
-  ...{ own_term: 1, own_timeline: 1, own_last_lsn: '0/2', own_promotion_ids: [] },
-  ...{
-    main_node_id: 1,
-    main_term: 1,
-    main_promotion_ids: [],
-    fork_lsn: '0/1',
-    bytes_past_fork: 1,
-    rows_since_fork: [],
-  },
+  at: '2026-01-01T00:00:00.000Z',
+  code: 'wrote',
+  reason: 'It wrote.',
+  repair: 'rewind',
+  own_term: 1,
+  own_timeline: 1,
+  own_last_lsn: '0/2',
+  own_promotion_ids: [],
+  main_node_id: 1,
+  main_term: 1,
+  main_promotion_ids: [],
+  fork_lsn: '0/1',
+  bytes_past_fork: 1,
+  rows_since_fork: [],
 };
 
 interface Changes {
@@ -106,7 +110,9 @@ async function secondaryWith(changes: Changes = {}) {
   } as unknown as ClusterContext;
   context.memory.positions = await context.replication.positions();
   return {
-    ...{ context, acts, server },
+    context,
+    acts,
+    server,
     pass: (ms: number) => void (seconds += ms / 1_000),
     isMarked: () => temporary.file.get().restarting_postgres_since != null,
     [Symbol.asyncDispose]: () => temporary[Symbol.asyncDispose](),

@@ -7,7 +7,11 @@ import { completeRejoin, judgeRejoin } from './rejoin-node.ts';
 
 const promotion: Promotion = {
   promotion_id: 'a3f0c1de-0000-4000-8000-000000000002',
-  ...{ term: 2, timeline: 2, fork_lsn: '0/3000000', node_id: 1, at: '2026-01-01T00:00:00.000Z' },
+  term: 2,
+  timeline: 2,
+  fork_lsn: '0/3000000',
+  node_id: 1,
+  at: '2026-01-01T00:00:00.000Z',
 };
 const fence = { kind: 'superseded', at: promotion.at, reason: 'Superseded.', term: 2 } as const;
 

@@ -104,7 +104,8 @@ test.each([
   async (spanMs, code) => {
     await using old = await anOldMain();
     const rowOf = (table: string, afterMs: number | null) => ({
-      ...{ ...foundRow, table },
+      ...foundRow,
+      table,
       at: afterMs === null ? null : new Date(Date.parse(AT) + afterMs).toISOString(),
     });
     // The newest row comes first. The time of some commits is not known.

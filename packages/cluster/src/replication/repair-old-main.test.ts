@@ -139,7 +139,8 @@ test('safety.md#rejoin: the repair counts as ended once WAL arrives from main, a
   expect(context.memory.comesBack).toBeNull();
   expect(context.nodeFile.get().journal).toMatchObject([
     {
-      ...{ type: 'rejoin_completed', node_id: 2 },
+      type: 'rejoin_completed',
+      node_id: 2,
       message: '"DC1 Primary" follows "Node 1" again; what only it held is in its old data directory.',
       details: { bytes_past_fork: 5_632, fork_lsn: '0/3000000' },
     },

@@ -8,7 +8,9 @@ import { refuseWhileScriptRuns, startScript } from './join-script.ts';
 test('while the panel runs a script, no new one may be made: its tokens would cut the reports off', async () => {
   const ended = Promise.withResolvers<number>();
   const context = {
-    ...{ log: recordingLog(), clock: testClock(), memory: createStateMemory() },
+    log: recordingLog(),
+    clock: testClock(),
+    memory: createStateMemory(),
     host: { runScript: () => ended.promise },
   } as unknown as ScriptsContext;
   refuseWhileScriptRuns(context);

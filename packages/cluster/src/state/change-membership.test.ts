@@ -90,7 +90,9 @@ const peers = [peerOf(1), peerOf(2)];
 test('a lease that is taken ends the permission to write without one', () => {
   const alone = membershipOf({ term: 3, arbiter_override: { term: 3 } });
   expect(withLeaseTaken(alone, lease)).toMatchObject({
-    ...{ term: 4, taken_term: 4, arbiter_override: null },
+    term: 4,
+    taken_term: 4,
+    arbiter_override: null,
     lease: { lease_id: '7', term: 4 },
   });
 });
@@ -113,8 +115,12 @@ test('a claim is undone only while it is the newest term, and nobody was promote
 
 test('a promoted server is main, and nothing speaks against its data any more', () => {
   const first: Promotion = {
-    ...{ promotion_id: 'aaaaaaaa-0000-4000-8000-000000000001', term: 3, timeline: 2, at },
-    ...{ fork_lsn: '0/3000000', node_id: 1 },
+    promotion_id: 'aaaaaaaa-0000-4000-8000-000000000001',
+    term: 3,
+    timeline: 2,
+    at,
+    fork_lsn: '0/3000000',
+    node_id: 1,
   };
   const second = { ...first, promotion_id: 'aaaaaaaa-0000-4000-8000-000000000002', term: 4, timeline: 3, node_id: 2 };
   const unproved = { since: at, reason: 'It took writes.', took_writes: true };

@@ -114,7 +114,8 @@ interface TakenLease {
 }
 
 const leaseInFile = ({ leaseId, term, arbiterId }: TakenLease): Membership['lease'] => ({
-  ...{ lease_id: leaseId, term },
+  lease_id: leaseId,
+  term,
   ...(arbiterId === undefined ? {} : { arbiter_id: arbiterId }),
 });
 

@@ -10,12 +10,10 @@ import { makeEvent, ONLY_IN_DATABASE, recordEvent } from './record-event.ts';
 test('an event that the database refuses goes to the journal, unless an older panel does not know its type', async () => {
   await using temporary = await temporaryNodeFile();
   const context = {
-    ...{
-      nodeFile: temporary.file,
-      log: recordingLog(),
-      clock: testClock(),
-      random: { uuid: () => crypto.randomUUID() },
-    },
+    nodeFile: temporary.file,
+    log: recordingLog(),
+    clock: testClock(),
+    random: { uuid: () => crypto.randomUUID() },
     database: { view: () => ({ state: 'writable' }) },
     rows: { appendEvents: () => Promise.reject(new Fault('DATABASE_DOWN', 'It has just stopped.')) },
   } as unknown as ClusterContext;

@@ -76,7 +76,9 @@ export function withRotationReceived(file: NodeFile, grant: RotationGrant, nowMs
     membership: {
       ...remaining,
       rotation: {
-        ...{ term, number, leaver_node_id: leaver },
+        term,
+        number,
+        leaver_node_id: leaver,
         ...(giver === 'main' ? {} : { mains_last: newestRotationFrom(membership, 'main') }),
       },
       renewal: leaver === null ? 'due' : remaining.renewal,

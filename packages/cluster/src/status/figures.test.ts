@@ -69,8 +69,12 @@ test('main says how much WAL it keeps for a secondary, and how long the disk wou
   memory.resources = { ...memory.resources, diskFreeBytes: 3_000_000_000 };
   expect(readFigures(main.context).kept_wal).toEqual([
     {
-      ...{ node_id: 2, slot_name: 'replica_2', kept_bytes: 100_000_000, limit_bytes: null },
-      ...{ free_bytes: 3_000_000_000, disk_lasts_ms: 1_800_000 },
+      node_id: 2,
+      slot_name: 'replica_2',
+      kept_bytes: 100_000_000,
+      limit_bytes: null,
+      free_bytes: 3_000_000_000,
+      disk_lasts_ms: 1_800_000,
     },
   ]);
   recordFigures(main.context);
@@ -83,7 +87,9 @@ test('main says how much WAL it keeps for a secondary, and how long the disk wou
 test('the verdict knows from the figures whether a secondary catches up, and its worst lag', () => {
   const main = seenByMain();
   const at = (seconds: number, ms: number) => ({
-    ...{ at: new Date(NOW_MS + ms).toISOString(), wal_bytes_per_s: null, secondaries: [copyBehind(seconds)] },
+    at: new Date(NOW_MS + ms).toISOString(),
+    wal_bytes_per_s: null,
+    secondaries: [copyBehind(seconds)],
   });
   main.context.memory.figures.points = [
     at(90, 0),

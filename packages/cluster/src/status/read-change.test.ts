@@ -15,8 +15,18 @@ function partOf(plan: PlanKind, state: Operation['state'], changes: Partial<Oper
   const ended = state === 'running' ? null : at;
   const phase = { state: 'completed', started_at: at, finished_at: at, detail: null } as const;
   return {
-    ...{ id, kind: 'switchover', state, actor: 'rania', reason: 'UPS', started_at: at, finished_at: ended },
-    ...{ outcome: null, granted: false, without_arbiter: false, from_node_id: 1, to_node_id: 2 },
+    id,
+    kind: 'switchover',
+    state,
+    actor: 'rania',
+    reason: 'UPS',
+    started_at: at,
+    finished_at: ended,
+    outcome: null,
+    granted: false,
+    without_arbiter: false,
+    from_node_id: 1,
+    to_node_id: 2,
     phases: stepNames(plan).map((name) => ({ ...phase, name })),
     ...changes,
   };
@@ -29,7 +39,9 @@ function serverOf(nodeId: 1 | 2, own: readonly Operation[], told: () => Operatio
   let asked = 0;
   const membership = membershipOf({ node_id: nodeId, main_node_id: 1, peers: [peerOf(1), peerOf(2)] });
   const context = {
-    ...{ memory, clock: testClock({ nowMs: () => Date.parse(at) }), ending: new AbortController().signal },
+    memory,
+    clock: testClock({ nowMs: () => Date.parse(at) }),
+    ending: new AbortController().signal,
     nodeFile: { get: () => ({ membership }) },
     operationFiles: {
       read: (wanted: string) => Promise.resolve(own.find((operation) => operation.id === wanted) ?? null),

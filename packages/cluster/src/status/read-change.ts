@@ -114,10 +114,16 @@ export function mergedChange(context: StatusContext, operation: Operation): Merg
 function halfOf(operation: Operation, isSilent = false): HalfOfChange {
   const { kind, state, granted, started_at: startedAt, finished_at: finishedAt, phases } = operation;
   return {
-    ...{ kind, state, granted, isSilent, startedMs: Date.parse(startedAt), finishedMs: msOf(finishedAt) },
+    kind,
+    state,
+    granted,
+    isSilent,
+    startedMs: Date.parse(startedAt),
+    finishedMs: msOf(finishedAt),
     phases: phases.map(({ started_at: from, finished_at: to, ...phase }) => ({
       ...phase,
-      ...{ startedMs: msOf(from), finishedMs: msOf(to) },
+      startedMs: msOf(from),
+      finishedMs: msOf(to),
     })),
   };
 }

@@ -231,7 +231,8 @@ function sayOfVersions(nodes: readonly StatusNode[], tell: Tell): void {
   const versions = new Set(nodes.map((node) => node.version).filter((version) => version !== 'unknown'));
   const next = nextToUpdate(
     nodes.map(({ display_name: name, version, is_main: isMain }) => ({
-      ...{ name, isMain },
+      name,
+      isMain,
       version: version === 'unknown' ? null : version,
     })),
   );

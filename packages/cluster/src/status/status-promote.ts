@@ -35,7 +35,12 @@ export function readPromote(context: StatusContext): Promote {
     }
     case 'standalone':
       return {
-        ...{ allowed: false, node_id: null, mode: 'emergency', confirm_name: null, loss_forecast: null, warnings: [] },
+        allowed: false,
+        node_id: null,
+        mode: 'emergency',
+        confirm_name: null,
+        loss_forecast: null,
+        warnings: [],
         reasons: [{ code: 'not_secondary', ...say('This server belongs to no cluster.') }],
       };
   }

@@ -36,13 +36,18 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
   const isLost = silentMs >= membership.settings.offline_after_ms;
   const isCopying = clone !== null || (!isLost && memory.heartbeats.get(peer.node_id)?.cloning === true);
   return {
-    ...{ nodeId: peer.node_id, name: peer.display_name, answers, streams },
+    nodeId: peer.node_id,
+    name: peer.display_name,
+    answers,
+    streams,
     silentMs: streams === true ? 0 : silentMs,
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
     standing: standingOfPeer(context, peer),
     comesBack: !isLost && streams !== true && memory.heartbeats.get(peer.node_id)?.comesBack === true,
     isCatchingUp: sender?.state === 'catchup',
-    ...{ lagSeconds: lag.seconds, lagBytes: lag.bytes, notArrivedSeconds: lag.notArrivedSeconds },
+    lagSeconds: lag.seconds,
+    lagBytes: lag.bytes,
+    notArrivedSeconds: lag.notArrivedSeconds,
     ...lastHour(context, peer.node_id),
     version: memory.probes.get(peer.node_id)?.reply?.version ?? null,
     mainsVersion: own.version,
@@ -87,13 +92,18 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
   const lag = ownLag(context, memory.positions);
   const waits = script !== null && !script.finished;
   return {
-    ...{ nodeId: membership.node_id, name: membership.display_name, answers, silentMs: 0 },
+    nodeId: membership.node_id,
+    name: membership.display_name,
+    answers,
+    silentMs: 0,
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
     standing: 'following',
     comesBack: isComingBack(context),
     streams: memory.positions === null ? null : receiverStreams(memory.positions),
     isCatchingUp: false,
-    ...{ lagSeconds: lag.seconds, lagBytes: lag.bytes, notArrivedSeconds: lag.notArrivedSeconds },
+    lagSeconds: lag.seconds,
+    lagBytes: lag.bytes,
+    notArrivedSeconds: lag.notArrivedSeconds,
     ...lastHour(context, membership.node_id),
     version: own.version,
     mainsVersion:

@@ -84,24 +84,28 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
 
 function alone(self: string): VerdictFacts {
   return {
-    ...{ role: 'standalone', self, main: self, isStarting: false, databaseState: 'writable', mainsDatabase: null },
-    ...{
-      decision: '',
-      operation: null,
-      checklist: null,
-      rehearsal: null,
-      loss: null,
-      copies: [],
-      arbiter: null,
-      restart: null,
-      ended: null,
-    },
+    role: 'standalone',
+    self,
+    main: self,
+    isStarting: false,
+    databaseState: 'writable',
+    mainsDatabase: null,
+    decision: '',
+    operation: null,
+    checklist: null,
+    rehearsal: null,
+    loss: null,
+    copies: [],
+    arbiter: null,
+    restart: null,
+    ended: null,
     standing: withoutFaults,
     mainTakesWrites: null,
     takeOver: { blockers: [], afterMs: 0, isOn: false, hold: null, isFlapping: false },
     durability: 'async',
     redis: { isDown: false, alert: null },
-    ...{ lateAfterMs: 0, offlineAfterMs: 0 },
+    lateAfterMs: 0,
+    offlineAfterMs: 0,
   };
 }
 
@@ -116,8 +120,12 @@ function mainsDatabaseAsHeard({ memory }: StatusContext, membership: Membership)
 }
 
 const withoutFaults: StandingFacts = {
-  ...{ divergence: null, fence: null, unproved: null },
-  ...{ promotedOutside: false, isMainRemoved: false, fenceFault: null },
+  divergence: null,
+  fence: null,
+  unproved: null,
+  promotedOutside: false,
+  isMainRemoved: false,
+  fenceFault: null,
 };
 
 function standingFacts(context: StatusContext, membership: Membership, isRepaired: boolean): StandingFacts {
@@ -170,13 +178,11 @@ function operationFacts(context: StatusContext, membership: Membership): Operati
   const change = mergedChange(context, operation);
   const shutMs = change?.writesShutMs ?? null;
   return {
-    ...{
-      kind,
-      state,
-      outcome: outcome === null ? null : { sentence: outcome, said },
-      startedAt,
-      granted: change?.granted ?? operation.granted,
-    },
+    kind,
+    state,
+    outcome: outcome === null ? null : { sentence: outcome, said },
+    startedAt,
+    granted: change?.granted ?? operation.granted,
     candidate: toNodeId === null ? null : nameOf(membership, toNodeId),
     waitedMs: shutMs === null ? null : Math.max(0, (change?.writesOpenMs ?? nowMs) - shutMs),
     endedAgoMs: finishedAt === null ? null : nowMs - Date.parse(finishedAt),
@@ -195,7 +201,10 @@ function checklistFacts({ memory }: StatusContext): ChecklistFacts | null {
   // that, it counts like any other secondary.
   const isAwaited = oldMain !== undefined && oldMain.state !== 'done' && heardMs < Date.parse(at);
   return {
-    ...{ promotionId, to: takeover.to_name, from: takeover.from_name, at: `${at.slice(0, 19)}Z` },
+    promotionId,
+    to: takeover.to_name,
+    from: takeover.from_name,
+    at: `${at.slice(0, 19)}Z`,
     withoutWritesMs: heardAt === null ? null : Math.max(0, Date.parse(at) - Date.parse(heardAt)),
     left: lines.filter(({ state }) => state === 'open').length,
     total: lines.length,

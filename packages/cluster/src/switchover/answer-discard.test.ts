@@ -15,7 +15,8 @@ import { candidateRun } from './switchover-candidate.ts';
 
 const id = 'a3f0c1de-0000-4000-8000-000000000009';
 const promoting = {
-  ...{ id, state: 'running' },
+  id,
+  state: 'running',
   phases: [{ name: 'promote_database', state: 'running', detail: null }],
 } as unknown as Operation;
 const discarded = { discarded: true, promoted: false };
@@ -24,8 +25,12 @@ const neither = { discarded: false, promoted: false };
 /** Creates node 2, to which main has given the grant a moment ago. */
 async function aCandidate() {
   const handover = {
-    ...{ operation_id: id, candidate_node_id: 2, term: 1, good_until: { boot_id: 'this-boot', boot_ms: 110_000 } },
-    ...({ side: 'candidate', state: 'granted' } as const),
+    operation_id: id,
+    candidate_node_id: 2,
+    term: 1,
+    good_until: { boot_id: 'this-boot', boot_ms: 110_000 },
+    side: 'candidate' as const,
+    state: 'granted' as const,
   };
   const server = await aServerInMemory({ node_id: 2, handover }, { replication: { restoreDelays: () => undefined } });
   const { context, clock } = server;
@@ -97,8 +102,14 @@ test.each([
 
 test('safety.md#grant: main believes only its candidate that it gives up', async () => {
   const handover = {
-    ...{ operation_id: id, candidate_node_id: 2, term: 1, own_timeline: 1, good_until: null },
-    ...({ side: 'main', state: 'granted', way: 'stop' } as const),
+    operation_id: id,
+    candidate_node_id: 2,
+    term: 1,
+    own_timeline: 1,
+    good_until: null,
+    side: 'main' as const,
+    state: 'granted' as const,
+    way: 'stop' as const,
   };
   await using main = await aServerInMemory({ handover });
   const { context } = main;

@@ -8,8 +8,14 @@ import { takeBackSteps } from './take-back-steps.ts';
 
 const id = 'a3f0c1de-0000-4000-8000-000000000009';
 const shutting = {
-  ...{ operation_id: id, candidate_node_id: 2, term: 1, own_timeline: 1, good_until: null },
-  ...({ side: 'main', state: 'shutting', way: 'stop' } as const),
+  operation_id: id,
+  candidate_node_id: 2,
+  term: 1,
+  own_timeline: 1,
+  good_until: null,
+  side: 'main' as const,
+  state: 'shutting' as const,
+  way: 'stop' as const,
 };
 const question = { operation_id: id, candidate_node_id: 2, term: 1, received_lsn: '0/3000028' };
 

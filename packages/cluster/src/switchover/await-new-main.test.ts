@@ -21,8 +21,13 @@ const discarded = { ...nothingYet, discarded: true };
  */
 async function aMainThatWaits(answer: object | null, holder?: ArbiterView['main'], term = holder?.term ?? 1) {
   const handover = {
-    ...{ operation_id: operation.id, candidate_node_id: 2, term: 1, own_timeline: 1 },
-    ...({ side: 'main', state: 'granted', way: 'stop' } as const),
+    operation_id: operation.id,
+    candidate_node_id: 2,
+    term: 1,
+    own_timeline: 1,
+    side: 'main' as const,
+    state: 'granted' as const,
+    way: 'stop' as const,
     good_until: { boot_id: 'this-boot', boot_ms: 112_000 },
   };
   const main = await aServerInMemory({ handover });
@@ -47,7 +52,11 @@ async function aMainThatWaits(answer: object | null, holder?: ArbiterView['main'
 }
 
 const leaseOf = (nodeId: number, term: number) => ({
-  ...{ nodeId, term, ttlMs: 10_000, grantedTtlMs: 10_000, leaseId: 'found' },
+  nodeId,
+  term,
+  ttlMs: 10_000,
+  grantedTtlMs: 10_000,
+  leaseId: 'found',
 });
 
 test.each([

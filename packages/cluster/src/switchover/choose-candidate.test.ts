@@ -78,8 +78,14 @@ test('an admin who would stop writes for more than 5 s is told before', () => {
 
 type Seen = ReturnType<typeof seenByMain>['context'];
 const handover = {
-  ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1, own_timeline: 1 },
-  ...({ side: 'main', state: 'shutting', way: 'stop', good_until: null } as const),
+  operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+  candidate_node_id: 2,
+  term: 1,
+  own_timeline: 1,
+  side: 'main' as const,
+  state: 'shutting' as const,
+  way: 'stop' as const,
+  good_until: null,
 };
 
 test.each<[string, string[], (context: Seen) => unknown]>([

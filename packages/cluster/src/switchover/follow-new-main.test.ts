@@ -57,9 +57,20 @@ test('safety.md#following-main: an old main that has rows of its own does not fo
   const { two, main, follow } = await anOldMain();
   await using _ = two;
   const divergence = {
-    ...{ at: '2026-01-01T00:00:00.000Z', code: 'other_rows', reason: 'It has other rows.', repair: 'rewind' },
-    ...{ own_term: 1, own_timeline: 1, own_last_lsn: '0/4000000', own_promotion_ids: [], rows_since_fork: [] },
-    ...{ main_node_id: 2, main_term: 2, main_promotion_ids: [], fork_lsn: '0/3000028', bytes_past_fork: 1 },
+    at: '2026-01-01T00:00:00.000Z',
+    code: 'other_rows',
+    reason: 'It has other rows.',
+    repair: 'rewind',
+    own_term: 1,
+    own_timeline: 1,
+    own_last_lsn: '0/4000000',
+    own_promotion_ids: [],
+    rows_since_fork: [],
+    main_node_id: 2,
+    main_term: 2,
+    main_promotion_ids: [],
+    fork_lsn: '0/3000028',
+    bytes_past_fork: 1,
   };
   await changeMembership(main.context, (now) => ({ ...now, divergence }) as typeof now);
   await expect(follow()).rejects.toMatchObject({ code: 'BLOCKED' });

@@ -63,8 +63,14 @@ test('safety.md#database-down: a main whose PostgreSQL is dead makes its seconda
   await main.clock.runFor(10_000);
   const { id, ...ended } = lastOperation(main) ?? {};
   expect(ended).toMatchObject({
-    ...{ kind: 'hand_over', state: 'completed', actor: 'automatic failover', reason: 'Its disk is gone.' },
-    ...{ outcome: '"Node 2" is the main server.', granted: true, from_node_id: 1, to_node_id: 2 },
+    kind: 'hand_over',
+    state: 'completed',
+    actor: 'automatic failover',
+    reason: 'Its disk is gone.',
+    outcome: '"Node 2" is the main server.',
+    granted: true,
+    from_node_id: 1,
+    to_node_id: 2,
   });
   const taken = { id, kind: 'automatic_failover', state: 'completed', from_node_id: 1, to_node_id: 2 };
   expect(lastOperation(second)).toMatchObject({ ...taken, replaces: { heard_at: null } });

@@ -8,9 +8,14 @@ import { acceptPrepare } from './accept-prepare.ts';
 import { answerDiscard } from './answer-discard.ts';
 
 const order = {
-  ...{ operation_id: 'a3f0c1de-0000-4000-8000-000000000009', candidate_node_id: 2, term: 1 },
+  operation_id: 'a3f0c1de-0000-4000-8000-000000000009',
+  candidate_node_id: 2,
+  term: 1,
   kind: 'switchover',
-  ...{ actor: 'rania', reason: null, last_lsn: null, last_is_checkpoint: false },
+  actor: 'rania',
+  reason: null,
+  last_lsn: null,
+  last_is_checkpoint: false,
 } as const;
 const limits = { max_connections: 100, max_worker_processes: 8, max_wal_senders: 10 };
 

@@ -18,8 +18,12 @@ const failed = { step: 'reach_end', reason: { sentence: 'Its replay is paused.' 
 async function aCandidate(hear: (news: object) => unknown) {
   const until = { boot_id: 'this-boot', boot_ms: 110_000 };
   const handover = {
-    ...{ operation_id: id, candidate_node_id: 2, term: 1, good_until: until },
-    ...({ side: 'candidate', state: 'granted' } as const),
+    operation_id: id,
+    candidate_node_id: 2,
+    term: 1,
+    good_until: until,
+    side: 'candidate' as const,
+    state: 'granted' as const,
   };
   const restored: string[] = [];
   const replication = { restoreDelays: () => void restored.push('delays') };

@@ -16,8 +16,11 @@ const operation = { id: 'a3f0c1de-0000-4000-8000-000000000009' } as Operation;
 /** Creates node 2, to which main has just given the grant for 10 s. Its pg_promote takes `promotesMs`. */
 async function aCandidate(promotesMs: number, replication: OtherAnswers['replication'] = {}) {
   const handover = {
-    ...{ operation_id: operation.id, candidate_node_id: 2, term: 1 },
-    ...({ side: 'candidate', state: 'granted' } as const),
+    operation_id: operation.id,
+    candidate_node_id: 2,
+    term: 1,
+    side: 'candidate' as const,
+    state: 'granted' as const,
     good_until: { boot_id: 'this-boot', boot_ms: 110_000 },
   };
   const server = await aServerInMemory({ node_id: 2, handover }, { replication });

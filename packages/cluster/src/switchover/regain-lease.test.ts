@@ -37,15 +37,25 @@ const noLease = (term: number | null): Shown => ({ main: null, term });
  */
 async function aMainThatWaits(shown: Shown | null, answer: object | null, goodUntil = GRANT) {
   const handover = {
-    ...{ operation_id: operation.id, candidate_node_id: 2, term: 5, own_timeline: 1, good_until: goodUntil },
-    ...({ side: 'main', state: 'granted', way: 'stop' } as const),
+    operation_id: operation.id,
+    candidate_node_id: 2,
+    term: 5,
+    own_timeline: 1,
+    good_until: goodUntil,
+    side: 'main' as const,
+    state: 'granted' as const,
+    way: 'stop' as const,
   };
   const main = await aServerInMemory({ term: 5, handover });
   const { outside, members, clock, context } = main;
   if (shown !== null) outside.arbiter = arbiterWith({}, shown);
   const statusOf = (nodeId: number) => ({
-    ...{ ...outside.status, node_id: nodeId, term: 5, write_lsn: null },
-    ...{ role: 'secondary', effective_role: 'secondary' },
+    ...outside.status,
+    node_id: nodeId,
+    term: 5,
+    write_lsn: null,
+    role: 'secondary',
+    effective_role: 'secondary',
   });
   for (const nodeId of [2, 3]) {
     Object.assign(members.get(nodeId)?.answers ?? {}, {

@@ -19,7 +19,8 @@ function operationOf(state: Operation['state'], phases: readonly string[]): Oper
     outcome: null,
     granted: true,
     without_arbiter: false,
-    ...{ from_node_id: 1, to_node_id: 2 },
+    from_node_id: 1,
+    to_node_id: 2,
     phases: phases.map((name) => ({ name, state: 'completed', started_at: at, finished_at: at, detail: null })),
   };
 }

@@ -8,8 +8,13 @@ import { settleAbandonedHandover } from './resume-switchover.ts';
 
 const id = 'a3f0c1de-0000-4000-8000-000000000009';
 const mains = {
-  ...{ operation_id: id, candidate_node_id: 2, term: 1, own_timeline: 1, good_until: null },
-  ...({ side: 'main', way: 'stop' } as const),
+  operation_id: id,
+  candidate_node_id: 2,
+  term: 1,
+  own_timeline: 1,
+  good_until: null,
+  side: 'main' as const,
+  way: 'stop' as const,
 };
 const until = { boot_id: 'this-boot', boot_ms: 900_000 };
 const candidates = { operation_id: id, candidate_node_id: 2, term: 1, side: 'candidate', good_until: until } as const;

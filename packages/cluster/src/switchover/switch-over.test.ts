@@ -38,7 +38,8 @@ test('safety.md#preflight: all reasons of PostgreSQL and of the candidate are to
     prepare: () => ({ ready: false, reasons: ['Its disk is full.'] }),
   });
   await expect(switchOver(main.context, wish, 'rania')).rejects.toMatchObject({
-    ...{ code: 'BLOCKED', message: 'A transaction is prepared.' },
+    code: 'BLOCKED',
+    message: 'A transaction is prepared.',
     details: { reasons: [...refusals, { code: 'candidate_not_ready', sentence: 'Its disk is full.' }] },
   });
   expect(second.calls).toEqual([]);

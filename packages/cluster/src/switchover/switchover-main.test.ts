@@ -26,7 +26,8 @@ async function aShutMain(prepare: () => unknown = () => ({ ready: true, reasons:
   context.memory.handover.end = { operationId: id, lastLsn: '0/3000000', isCheckpoint: true };
   Object.assign(members.get(2) ?? {}, { answers: { prepare } });
   return {
-    ...{ main, begun },
+    main,
+    begun,
     grant: () => answerGrant(context, question, 2),
     run: (name: 'hand_over' | 'await_grant') => steps[name]?.(context, operation, clock.timeout(10_000)),
     [Symbol.asyncDispose]: () => main[Symbol.asyncDispose](),

@@ -15,8 +15,14 @@ const operation = { id: 'a3f0c1de-0000-4000-8000-000000000009', started_at: '202
 /** Creates a main that has taken a planned change back. It shut its writes a moment ago. There is no arbiter. */
 async function aShutMain() {
   const handover = {
-    ...{ operation_id: operation.id, candidate_node_id: 2, term: 1, own_timeline: 1, good_until: null },
-    ...({ side: 'main', state: 'rolled_back', way: 'stop' } as const),
+    operation_id: operation.id,
+    candidate_node_id: 2,
+    term: 1,
+    own_timeline: 1,
+    good_until: null,
+    side: 'main' as const,
+    state: 'rolled_back' as const,
+    way: 'stop' as const,
   };
   const server = await aServerInMemory({ handover });
   const { context, outside, members, calls } = server;

@@ -12,7 +12,8 @@ import { testClock, testRandom } from '../testing/test-clock.ts';
 const id = 'aaaaaaaa-0000-4000-8000-000000000000';
 const phase = { name: 'shut_gate', state: 'completed', detail: null, finished_at: null } as const;
 const operation = {
-  ...{ id, started_at: '2026-01-01T00:00:00.000Z' },
+  id,
+  started_at: '2026-01-01T00:00:00.000Z',
   phases: [{ ...phase, started_at: '2026-01-01T00:00:10.000Z' }],
 } as unknown as Operation;
 
@@ -67,7 +68,9 @@ test('the candidate tells what its half failed at, and nothing where it never be
   const failed = { ...phase, name: 'reach_end', state: 'failed', detail: 'Replay is paused.' };
   let known: object | null = { id, state: 'failed', phases: [phase, failed] };
   const context = {
-    ...{ log: recordingLog(), memory: createClusterMemory(), nodeFile: temporary.file },
+    log: recordingLog(),
+    memory: createClusterMemory(),
+    nodeFile: temporary.file,
     clock: testClock({ bootSeconds: () => 1, bootId: () => 'boot', nowMs: () => 0 }),
     random: testRandom,
     database: { look: () => Promise.resolve({ state: 'recovery' }), view: () => ({ state: 'recovery' }) },
@@ -86,7 +89,9 @@ test('safety.md#grant: a new main whose PostgreSQL crashed and came up read-only
   const membership = membershipOf({ node_id: 2, main_node_id: 2, peers: [peerOf(1), peerOf(2)] });
   await using temporary = await temporaryNodeFile(membership);
   const context = {
-    ...{ log: recordingLog(), memory: createClusterMemory(), nodeFile: temporary.file },
+    log: recordingLog(),
+    memory: createClusterMemory(),
+    nodeFile: temporary.file,
     clock: testClock({ bootSeconds: () => 1, bootId: () => 'boot', nowMs: () => 0 }),
     database: { look: () => Promise.resolve({ state: 'recovery' }), view: () => ({ state: 'recovery' }) },
     operationFiles: { read: () => Promise.resolve({ id, state: 'completed', phases: [] }) },

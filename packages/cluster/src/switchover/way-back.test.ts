@@ -9,7 +9,10 @@ import { takeBackSteps } from './take-back-steps.ts';
 type Choices = NonNullable<Parameters<typeof twoServersInMemory>[0]>;
 
 const operation = {
-  ...{ id: 'a3f0c1de-0000-4000-8000-000000000009', kind: 'switchover', actor: 'rania', reason: null },
+  id: 'a3f0c1de-0000-4000-8000-000000000009',
+  kind: 'switchover',
+  actor: 'rania',
+  reason: null,
   started_at: '2026-01-01T00:00:00.000Z',
 } as Operation;
 
@@ -18,8 +21,15 @@ async function aStoppedMain(handover: Partial<MainsHandover> = {}, choices: Choi
   const two = await twoServersInMemory(choices);
   const { main } = two;
   const state = {
-    ...{ operation_id: operation.id, candidate_node_id: 2, term: 1, own_timeline: 1, good_until: null },
-    ...({ side: 'main', state: 'rolled_back', way: 'stop', ...handover } as const),
+    operation_id: operation.id,
+    candidate_node_id: 2,
+    term: 1,
+    own_timeline: 1,
+    good_until: null,
+    side: 'main' as const,
+    state: 'rolled_back' as const,
+    way: 'stop' as const,
+    ...handover,
   };
   await changeMembership(main.context, (now) => ({ ...now, handover: state }));
   main.context.roles.shutGate('handover');
@@ -112,8 +122,12 @@ test('a main that was replaced while its PostgreSQL was stopped for a change sta
 });
 
 const promotion = {
-  ...{ promotion_id: 'a3f0c1de-0000-4000-8000-000000000001', term: 1, timeline: 1, fork_lsn: '0/2000000' },
-  ...{ node_id: 1, at: '2026-01-01T00:00:00.000Z' },
+  promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
+  term: 1,
+  timeline: 1,
+  fork_lsn: '0/2000000',
+  node_id: 1,
+  at: '2026-01-01T00:00:00.000Z',
 };
 
 test.each([

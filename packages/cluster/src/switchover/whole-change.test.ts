@@ -83,7 +83,11 @@ test('safety.md#grant: with an arbiter, the candidate gets the lease directly fr
   const { main, second } = two;
   main.outside.arbiter = arbiterWith({});
   main.context.memory.lease = {
-    ...{ leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: main.outside.bootMs, lost: false },
+    leaseId: '7',
+    term: 1,
+    ttlMs: 10_000,
+    renewedMs: main.outside.bootMs,
+    lost: false,
   };
   await switchOver(main.context, wish, 'rania');
   await main.clock.runFor(10_000);

@@ -13,7 +13,12 @@ import { aServerInMemory } from './server-in-memory.ts';
 
 export const promotionOf = (term: number, fork_lsn: string, changes: Partial<Promotion> = {}): Promotion => ({
   promotion_id: `a3f0c1de-0000-4000-8000-00000000000${String(term)}`,
-  ...{ term, timeline: term, fork_lsn, node_id: 1, at: AT, ...changes },
+  term,
+  timeline: term,
+  fork_lsn,
+  node_id: 1,
+  at: AT,
+  ...changes,
 });
 export const second = promotionOf(2, '0/3000000');
 export const third = promotionOf(3, '0/4000000');
@@ -79,7 +84,10 @@ export async function aFollower(given: Given) {
   };
   rememberMainsPromotions(context, { ...said, nodeId: 1, askedMs: 0 });
   return {
-    ...{ server, context, world, calls },
+    server,
+    context,
+    world,
+    calls,
     follow: (signal = context.ending) => attachToMain(context, signal),
     membership: () => context.nodeFile.get().membership,
     events: () => context.nodeFile.get().journal,

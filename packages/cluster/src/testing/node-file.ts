@@ -105,8 +105,14 @@ export function peerOf(nodeId: number, changes: Partial<Peer> = {}): Peer {
 /** Returns rejoin.sh, which nobody has started yet. */
 export function rejoinScriptOf(changes: Partial<JoinScript> = {}): JoinScript {
   return {
-    ...{ credential_expires_at: '2026-01-01T00:00:00.000Z', credential_sha256: null, phase_token_sha256: '' },
-    ...{ database_bytes: 0, main_address: '127.0.0.1', script_path: '/scripts/rejoin.sh', finished: false, phases: [] },
+    credential_expires_at: '2026-01-01T00:00:00.000Z',
+    credential_sha256: null,
+    phase_token_sha256: '',
+    database_bytes: 0,
+    main_address: '127.0.0.1',
+    script_path: '/scripts/rejoin.sh',
+    finished: false,
+    phases: [],
     ...changes,
   };
 }

@@ -16,22 +16,48 @@ import { aServerInMemory } from './server-in-memory.ts';
 export const AT = '2026-01-01T00:00:00.000Z';
 export const promotion: Promotion = {
   promotion_id: 'a3f0c1de-0000-4000-8000-000000000002',
-  ...{ term: 2, timeline: 2, fork_lsn: '0/3000000', node_id: 1, at: AT },
+  term: 2,
+  timeline: 2,
+  fork_lsn: '0/3000000',
+  node_id: 1,
+  at: AT,
 };
 export const divergence: Divergence = {
-  ...{ at: AT, code: 'past_fork', reason: 'It went on.', repair: 'rewind', own_term: 1, own_timeline: 1 },
-  ...{ own_last_lsn: '0/3001600', own_promotion_ids: [], main_node_id: 1, main_term: 2 },
-  ...{ main_promotion_ids: [promotion.promotion_id], fork_lsn: '0/3000000', bytes_past_fork: 5_632 },
+  at: AT,
+  code: 'past_fork',
+  reason: 'It went on.',
+  repair: 'rewind',
+  own_term: 1,
+  own_timeline: 1,
+  own_last_lsn: '0/3001600',
+  own_promotion_ids: [],
+  main_node_id: 1,
+  main_term: 2,
+  main_promotion_ids: [promotion.promotion_id],
+  fork_lsn: '0/3000000',
+  bytes_past_fork: 5_632,
   rows_since_fork: [],
 };
 export const supersededFence = { kind: 'superseded', at: AT, reason: 'Superseded.', term: 2 } as const;
 export const foundRow: FoundRow = {
-  ...{ table: 'subscribers', act: 'created', at: null, by: null, old: { username: 'anna' } },
-  ...{ place: null, may_be_new: false },
+  table: 'subscribers',
+  act: 'created',
+  at: null,
+  by: null,
+  old: { username: 'anna' },
+  place: null,
+  may_be_new: false,
 };
 const nothingMissing: MissingRows = {
-  ...{ vanished: 0, removedTables: 0, structure: 0, elsewhere: 0, leftOut: 0, shortened: 0 },
-  ...{ mayBeginEarlier: false, isStartRemoved: false, unreadable: null },
+  vanished: 0,
+  removedTables: 0,
+  structure: 0,
+  elsewhere: 0,
+  leftOut: 0,
+  shortened: 0,
+  mayBeginEarlier: false,
+  isStartRemoved: false,
+  unreadable: null,
 };
 
 /** What the test decides, and what it can look at afterwards. */
@@ -54,7 +80,11 @@ function createWorld() {
 /** Creates node 2. Its commits waited for node 1. */
 export async function anOldMain(changes: Partial<Membership> = {}) {
   const server = await aServerInMemory({
-    ...{ node_id: 2, term: 2, divergence, unproved: null, fence: supersededFence },
+    node_id: 2,
+    term: 2,
+    divergence,
+    unproved: null,
+    fence: supersededFence,
     settings: defaultClusterSettings,
     durability: { state: 'sync', node_ids: [1], since: AT },
     ...changes,
@@ -67,7 +97,10 @@ export async function anOldMain(changes: Partial<Membership> = {}) {
   const world = createWorld();
   Object.assign(context, portsOf(world), {
     own: {
-      ...{ ...context.own, runScripts: true, scriptDirectory: '/scripts', localApiUrl: 'http://127.0.0.1' },
+      ...context.own,
+      runScripts: true,
+      scriptDirectory: '/scripts',
+      localApiUrl: 'http://127.0.0.1',
       postgresControl: { kind: 'pg_ctl', dataDirectory: '/data' },
     },
   });

@@ -30,10 +30,19 @@ export function senderOfNode(nodeId: number, changes: Partial<WalSender> = {}): 
 
 export function mainsPositions(changes: Partial<WalPositions> = {}): WalPositions {
   return {
-    ...{ inRecovery: false, currentLsn: 1_000n, receiveLsn: null, replayLsn: null, replay: null, receiver: null },
+    inRecovery: false,
+    currentLsn: 1_000n,
+    receiveLsn: null,
+    replayLsn: null,
+    replay: null,
+    receiver: null,
     senders: [senderOfNode(2)],
     slots: [{ name: 'replica_2', active: true, restartLsn: 1_000n }],
-    ...{ clones: [], atMs: NOW_MS, askedMs: BOOT_MS, walSegmentBytes: 16_777_216, slotLimitBytes: null },
+    clones: [],
+    atMs: NOW_MS,
+    askedMs: BOOT_MS,
+    walSegmentBytes: 16_777_216,
+    slotLimitBytes: null,
     ...changes,
   };
 }
@@ -57,7 +66,7 @@ export function seenByMain(
     positions: mainsPositions({ senders }),
     lsnHistory: [{ lsn: 1_000n, atMs: BOOT_MS - 100_000 }],
     synchronous: { nodeIds: [], caughtUpNodeIds: [], waitingBackends: 0, currentLsn: 1_000n },
-    decision: { ...{ actions: [], rules: [39], blockers: [], countdownMs: null, deadlineMs: null }, sentence: 'Main.' },
+    decision: { actions: [], rules: [39], blockers: [], countdownMs: null, deadlineMs: null, sentence: 'Main.' },
     decisionMemory: emptyMemory,
   });
   let passedMs = 0;
@@ -68,7 +77,11 @@ export function seenByMain(
   });
   let file = { membership, ended_membership: null, join_script: null, address: null };
   const context = {
-    ...{ clock, memory, random: testRandom, arbiter: { configured: false }, lock: { running: () => null } },
+    clock,
+    memory,
+    random: testRandom,
+    arbiter: { configured: false },
+    lock: { running: () => null },
     own: {
       version: '1.0.0',
       commands: usualCommands,

@@ -48,7 +48,10 @@ export async function aServerInMemory(changes: Partial<Membership> = {}, other: 
   const disk = await aSecondaryInMemory({ node_id: 1, peers: [peerOf(1), peerOf(2), peerOf(3)], ...changes });
   const { outside } = disk;
   const world = {
-    ...{ disk, outside, other, clock: movingClock(outside) },
+    disk,
+    outside,
+    other,
+    clock: movingClock(outside),
     /** What the panel asked for, in this order. A write of node.json is added when it has ended. */
     calls: [] as string[],
     /** How long a call takes, ms, by its name in `calls`. Infinity: it never ends. */
@@ -108,9 +111,18 @@ async function startPanel(world: World) {
     return callMember(clock, members.get(nodeId ?? 0) ?? memberOf(), name, body, options);
   };
   const context = {
-    ...{ ...disk.context, log: recordingLog(), clock, ending: ending.signal, memory: createClusterMemory() },
-    ...{ nodeFile, database, lock: createOperationLock(), roles: createRoleState(database, nodeFile) },
-    ...{ own: { ...disk.context.own, startedMs: outside.bootMs }, peers: { call }, ...portsOf(world, ask) },
+    ...disk.context,
+    log: recordingLog(),
+    clock,
+    ending: ending.signal,
+    memory: createClusterMemory(),
+    nodeFile,
+    database,
+    lock: createOperationLock(),
+    roles: createRoleState(database, nodeFile),
+    own: { ...disk.context.own, startedMs: outside.bootMs },
+    peers: { call },
+    ...portsOf(world, ask),
   } as unknown as ClusterContext;
   return { context, end: () => ending.abort(new Error('The panel ends.')) };
 }

@@ -137,8 +137,13 @@ function enterRecovery({ outside }: Server): void {
 
 function follow({ outside }: Server): void {
   const receiver = {
-    ...{ status: 'streaming', latestEndLsn: END_LSN, lastMessageAgeMs: 0, senderHost: '127.0.0.1', senderPort: 5432 },
-    ...{ timeline: 1, timeoutMs: 10_000 },
+    status: 'streaming',
+    latestEndLsn: END_LSN,
+    lastMessageAgeMs: 0,
+    senderHost: '127.0.0.1',
+    senderPort: 5432,
+    timeline: 1,
+    timeoutMs: 10_000,
   };
   const reached = { inRecovery: true, currentLsn: null, receiveLsn: END_LSN, replayLsn: END_LSN };
   const replay = { state: 'runs', lowerSettings: [] } as const;
@@ -157,10 +162,18 @@ function portsOf(copied: CopiedRows, self: () => Server, other: Answers = {}): O
   };
   const nothing = () => undefined;
   const replication = {
-    ...{ checkpoint: nothing, createSlot: nothing, writeHbaBlock: nothing, prepareCandidate: nothing },
-    ...{ restoreDelays: nothing, restoreAfterPromotion: nothing, clearStandbySource: nothing },
+    checkpoint: nothing,
+    createSlot: nothing,
+    writeHbaBlock: nothing,
+    prepareCandidate: nothing,
+    restoreDelays: nothing,
+    restoreAfterPromotion: nothing,
+    clearStandbySource: nothing,
     checkForShutdown: () => ({
-      ...{ refusals: [], warnings: [], databaseBytes: 0, walSinceCheckpointBytes: 0 },
+      refusals: [],
+      warnings: [],
+      databaseBytes: 0,
+      walSinceCheckpointBytes: 0,
       hindrances: { archiver: null, senders: [] },
     }),
     limits: () => LIMITS,
@@ -206,7 +219,8 @@ function equip(server: Server, kind: 'pg_ctl' | null): void {
     },
     redis: {
       view: () => ({ state: 'main', linkUp: true, alert: null }),
-      ...{ follow: async () => undefined, stopFollowing: async () => undefined },
+      follow: async () => undefined,
+      stopFollowing: async () => undefined,
       ensureReplicationUsers: async () => undefined,
     },
     uploads: { listWhole: async () => [] },

@@ -8,7 +8,11 @@ import { testClock, testRandom } from './test-clock.ts';
 
 export const newPromotion: Promotion = {
   promotion_id: '00000000-0000-4000-8000-000000000003',
-  ...{ term: 3, timeline: 4, fork_lsn: '0/3000000', node_id: 1, at: '2026-01-01T00:00:00.000Z' },
+  term: 3,
+  timeline: 4,
+  fork_lsn: '0/3000000',
+  node_id: 1,
+  at: '2026-01-01T00:00:00.000Z',
 };
 
 interface Given {
@@ -30,7 +34,10 @@ const noRows = { listPromotions: () => Promise.resolve([]) };
 export async function aSecondary({ rows = noRows, peers = {}, membership = {}, timeline = 4 }: Given) {
   const temporary = await temporaryNodeFile(
     membershipOf({
-      ...{ node_id: 2, main_node_id: 1, term: 3, peers: [peerOf(1), peerOf(2)] },
+      node_id: 2,
+      main_node_id: 1,
+      term: 3,
+      peers: [peerOf(1), peerOf(2)],
       ...membership,
     }),
   );

@@ -42,7 +42,12 @@ async function aServer(
   const why = { sentence: 'Writes are shut.' };
   const action: Action = { kind: 'fence', cause: 'lease', why };
   const decision: Decision = {
-    ...{ actions: [action], memory: emptyMemory, rules: [59], blockers: [], countdownMs: null, deadlineMs: null },
+    actions: [action],
+    memory: emptyMemory,
+    rules: [59],
+    blockers: [],
+    countdownMs: null,
+    deadlineMs: null,
     ...why,
   };
   performDecision(context, decision);

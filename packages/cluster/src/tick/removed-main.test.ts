@@ -21,8 +21,13 @@ test.each([
   Object.assign(members.get(3)?.answers ?? {}, { confirmMain: third });
   outside.seeDatabase(state);
   performDecision(context, {
-    ...{ actions: [{ kind: 'ask_confirmation' }], memory: emptyMemory, rules: [32], blockers: [] },
-    ...{ countdownMs: null, deadlineMs: null, sentence: 'It asks.' },
+    actions: [{ kind: 'ask_confirmation' }],
+    memory: emptyMemory,
+    rules: [32],
+    blockers: [],
+    countdownMs: null,
+    deadlineMs: null,
+    sentence: 'It asks.',
   });
   await waitForStartedActions(context);
   expect(calls).toContain('confirmMain 3');

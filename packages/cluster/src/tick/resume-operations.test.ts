@@ -21,11 +21,24 @@ function cutOffPromotion(): Operation {
   const reached = steps.findIndex(({ name }) => name === 'checkpoint');
   const stateAt = (place: number) => (place < reached ? 'completed' : place === reached ? 'running' : 'pending');
   return {
-    ...{ id: randomUUID(), kind: 'emergency_promotion', state: 'running', actor: 'admin', reason: null },
-    ...{ started_at: begunAt, finished_at: null, outcome: null, granted: false, without_arbiter: false },
-    ...{ from_node_id: 2, to_node_id: 1 },
+    id: randomUUID(),
+    kind: 'emergency_promotion',
+    state: 'running',
+    actor: 'admin',
+    reason: null,
+    started_at: begunAt,
+    finished_at: null,
+    outcome: null,
+    granted: false,
+    without_arbiter: false,
+    from_node_id: 2,
+    to_node_id: 1,
     phases: steps.map(({ name }, place) => ({
-      ...{ name, state: stateAt(place), started_at: begunAt, finished_at: begunAt, detail: null },
+      name,
+      state: stateAt(place),
+      started_at: begunAt,
+      finished_at: begunAt,
+      detail: null,
     })),
   } as unknown as Operation;
 }
@@ -38,9 +51,15 @@ async function aRestartedServer(changes: Partial<Membership>, operation: Operati
   const files = new Map([[operation.id, operation]]);
   const calls: string[] = [];
   const context = {
-    ...{ log: recordingLog(), clock: testClock({ nowMs: () => 1_000 }), random: testRandom, database },
-    ...{ memory: createClusterMemory(), nodeFile: temporary.file, lock: createOperationLock() },
-    ...{ arbiter: { configured: false }, ending: new AbortController().signal },
+    log: recordingLog(),
+    clock: testClock({ nowMs: () => 1_000 }),
+    random: testRandom,
+    database,
+    memory: createClusterMemory(),
+    nodeFile: temporary.file,
+    lock: createOperationLock(),
+    arbiter: { configured: false },
+    ending: new AbortController().signal,
     own: { apiUrl: 'http://127.0.0.1', address: '127.0.0.1', walTimeoutMs: 1, version: '1.0.0' },
     roles: createRoleState(database as never, temporary.file),
     operationFiles: {
@@ -84,10 +103,26 @@ test.each([
 test('safety.md#terms: a promotion does not go on if another server has become main in the meantime', async () => {
   const operation = cutOffPromotion();
   const status = {
-    ...{ node_id: 2, role: 'main', effective_role: 'main', term: 3, main_node_id: 2, database_state: 'writable' },
-    ...{ timeline: 3, promotions: [], promotions_whole: false, forks: [], receive_lsn: null, replay_lsn: null },
-    ...{ write_lsn: null, write_lsn_age_ms: 0, end_after_restart: null, hold: null, last_failover: null },
-    ...{ standing: 'following', version: '1.0.0', at: begunAt },
+    node_id: 2,
+    role: 'main',
+    effective_role: 'main',
+    term: 3,
+    main_node_id: 2,
+    database_state: 'writable',
+    timeline: 3,
+    promotions: [],
+    promotions_whole: false,
+    forks: [],
+    receive_lsn: null,
+    replay_lsn: null,
+    write_lsn: null,
+    write_lsn_age_ms: 0,
+    end_after_restart: null,
+    hold: null,
+    last_failover: null,
+    standing: 'following',
+    version: '1.0.0',
+    at: begunAt,
   };
   await using server = await aRestartedServer({ term: 2, main_node_id: 2 }, operation, status);
   await resumeOperations(server.context, [operation]);

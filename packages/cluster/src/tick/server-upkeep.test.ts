@@ -77,7 +77,12 @@ test('main does not warn of its own source from before its promotion', async () 
 });
 
 const promotionOf = (nodeId: number, timeline: number) => ({
-  ...{ promotion_id: randomUUID(), node_id: nodeId, term: timeline, timeline, fork_lsn: '0/3000000', at: AT },
+  promotion_id: randomUUID(),
+  node_id: nodeId,
+  term: timeline,
+  timeline,
+  fork_lsn: '0/3000000',
+  at: AT,
 });
 
 test.each([

@@ -51,8 +51,13 @@ test.each([true, false])(
 );
 
 const handover = {
-  ...{ operation_id: '00000000-0000-4000-8000-000000000001', candidate_node_id: 2, term: 1 },
-  ...{ side: 'main', state: 'rolled_back', way: 'demote', good_until: { boot_id: 'this-boot', boot_ms: 1 } },
+  operation_id: '00000000-0000-4000-8000-000000000001',
+  candidate_node_id: 2,
+  term: 1,
+  side: 'main',
+  state: 'rolled_back',
+  way: 'demote',
+  good_until: { boot_id: 'this-boot', boot_ms: 1 },
 } as Membership['handover'];
 
 test.each([

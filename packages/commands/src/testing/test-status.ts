@@ -47,7 +47,12 @@ export function wellMain(changes: Partial<ClusterStatus> = {}): ClusterStatus {
     as_of: AT,
     poll_after_ms: 5_000,
     verdict: {
-      ...{ code: 'protected', level: 'protected', since: AT, params: {}, act: { code: 'promote' }, also: [] },
+      code: 'protected',
+      level: 'protected',
+      since: AT,
+      params: {},
+      act: { code: 'promote' },
+      also: [],
       sentence: 'If DC1 is lost now, DC2 takes over in about 2 min.',
       consequence: 'Automatic failover is armed.',
     },

@@ -92,7 +92,12 @@ export function operationFacts(changes: Partial<OperationFacts> = {}): Operation
 export function checklistFacts(changes: Partial<ChecklistFacts> = {}): ChecklistFacts {
   return {
     promotionId: '1c9d7f10-0b1a-4e2f-9f3a-5d6e7f809101',
-    ...{ to: 'Tripoli DC2', from: 'Beirut DC1', at: AT, withoutWritesMs: 122_000, left: 5, total: 9 },
+    to: 'Tripoli DC2',
+    from: 'Beirut DC1',
+    at: AT,
+    withoutWritesMs: 122_000,
+    left: 5,
+    total: 9,
     awaitedNodeId: null,
     ...changes,
   };

@@ -28,9 +28,15 @@ export function createDatabaseWatch(
     const state = isSeen ? (isSuspended ? 'down' : postgres.state) : 'starting';
     const isUp = state === 'writable' || state === 'recovery';
     return {
-      ...{ state, refused: state === 'down', ...sentences[state], lookedAtMs: machine.wallMs() },
-      ...{ versionNum: isUp ? 150_000 : null, versionText: isUp ? '15' : null, isSuperuser: isUp ? true : null },
-      ...{ systemIdentifier: isUp ? SYSTEM_ID : null, dataDirectory: null },
+      state,
+      refused: state === 'down',
+      ...sentences[state],
+      lookedAtMs: machine.wallMs(),
+      versionNum: isUp ? 150_000 : null,
+      versionText: isUp ? '15' : null,
+      isSuperuser: isUp ? true : null,
+      systemIdentifier: isUp ? SYSTEM_ID : null,
+      dataDirectory: null,
       timeline: isUp ? postgres.end.timeline.number : null,
     };
   };

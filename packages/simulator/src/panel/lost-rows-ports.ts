@@ -12,8 +12,15 @@ import { requireUp } from './replication-port.ts';
 
 const TABLES = Object.entries(COLUMNS).map(([name, columns]) => ({ name, sql_name: name, columns: [...columns] }));
 const NOTHING_MISSING: MissingRows = {
-  ...{ vanished: 0, removedTables: 0, structure: 0, elsewhere: 0, leftOut: 0, shortened: 0 },
-  ...{ mayBeginEarlier: false, isStartRemoved: false, unreadable: null },
+  vanished: 0,
+  removedTables: 0,
+  structure: 0,
+  elsewhere: 0,
+  leftOut: 0,
+  shortened: 0,
+  mayBeginEarlier: false,
+  isStartRemoved: false,
+  unreadable: null,
 };
 /** Each of these is a reason why a row is not found. */
 const GAPS: readonly Partial<MissingRows>[] = [

@@ -178,7 +178,10 @@ function checkForShutdown({ time }: World, { archiverHangsSinceMs: sinceMs, back
   const backup = { name: 'pg_basebackup', address: null, state: 'backup', sinceMs: 0, behindBytes: null };
   const senders = time.nowMs < backupEndsMs ? [backup] : [];
   return {
-    ...{ refusals: [], warnings: [], databaseBytes: 1e9, walSinceCheckpointBytes: 0 },
+    refusals: [],
+    warnings: [],
+    databaseBytes: 1e9,
+    walSinceCheckpointBytes: 0,
     hindrances: { archiver: { ...waits, lastSuccessMs: null, lastFailureMs: null }, senders },
   };
 }

@@ -77,7 +77,11 @@ export function createPanel(world: World, server: Server): { panel: Panel; datab
   const write = (file: object): Promise<void> => writeHere(() => void (disk.nodeFile = JSON.stringify(file)));
   const nodeFile = shareNodeFile({ log, write }, freeze(nodeFileSchema.parse(JSON.parse(disk.nodeFile))));
   const context: ClusterContext = {
-    ...{ log, clock, random, nodeFile, database },
+    log,
+    clock,
+    random,
+    nodeFile,
+    database,
     ...createQuietPorts(world, server, process, () => runRejoinScript(world, server, process)),
     ...createLostRowsPorts(world, server, process, writeHere),
     operationFiles: createOperationFiles(world, server, process),
@@ -214,24 +218,32 @@ function springAtCall(world: World, server: Server, isSent: boolean): void {
 function describeOwnServer({ config }: World, server: Server, startId: string): OwnServer {
   const { address } = server;
   return {
-    ...{ hostName: server.name, address, apiUrl: `http://${address}`, localApiUrl: 'http://127.0.0.1' },
-    ...{ postgresPort: 5432, redisPort: 6379, databaseName: 'proxpanel', isDatabaseHere: () => true },
+    hostName: server.name,
+    address,
+    apiUrl: `http://${address}`,
+    localApiUrl: 'http://127.0.0.1',
+    postgresPort: 5432,
+    redisPort: 6379,
+    databaseName: 'proxpanel',
+    isDatabaseHere: () => true,
     get version() {
       return server.version;
     },
-    ...{
-      postgresControl: config.isSupervised ? { kind: 'supervised' } : { kind: 'pg_ctl', dataDirectory: '/data' },
-      runScripts: config.runsScripts,
-      allowedPostgres: null,
-      certificatePath: null,
-    },
+    postgresControl: config.isSupervised ? { kind: 'supervised' } : { kind: 'pg_ctl', dataDirectory: '/data' },
+    runScripts: config.runsScripts,
+    allowedPostgres: null,
+    certificatePath: null,
     installation: { installed_by: 'hand', postgres_control: null, postgres_port: 5432 },
     commands: usualCommands,
     environmentProofs: () => ({}),
-    ...{ scriptDirectory: '/scripts', stateDirectory: '/state' },
+    scriptDirectory: '/scripts',
+    stateDirectory: '/state',
     initialSettings: config.settings,
     leaseTtlMs: config.leaseTtlMs,
-    ...{ arbiterHosts: [], arbiterGap: null, startId, startedMs: server.machine.bootMs() },
+    arbiterHosts: [],
+    arbiterGap: null,
+    startId,
+    startedMs: server.machine.bootMs(),
     walTimeoutMs: walTimeoutMs(config),
     stopLimitMs: STOP_LIMIT_MS,
   };

@@ -91,7 +91,10 @@ function makeMore(random: Random, { config, faults, peaceMs }: Schedule): Planne
     });
   };
   const atCall = (node: number): Fault => ({
-    ...{ kind: 'at_call', node, calls: random.between(1, random.chance(0.5) ? 20 : 300), isSent: random.chance(0.5) },
+    kind: 'at_call',
+    node,
+    calls: random.between(1, random.chance(0.5) ? 20 : 300),
+    isSent: random.chance(0.5),
     then: random.pick(trapsOf(config)),
     forMs: random.between(50, 15_000),
   });
@@ -162,8 +165,12 @@ function makeConfig(random: Random): WorldConfig {
     isCalm: false,
     settings: {
       ...defaultClusterSettings,
-      ...{ heartbeat_interval_ms: 2_000, probe_interval_ms: 1_000, late_after_ms: 6_000, offline_after_ms: 12_000 },
-      ...{ failover_after_ms: 6_000, db_down_after_ms: 1_000 },
+      heartbeat_interval_ms: 2_000,
+      probe_interval_ms: 1_000,
+      late_after_ms: 6_000,
+      offline_after_ms: 12_000,
+      failover_after_ms: 6_000,
+      db_down_after_ms: 1_000,
       auto_failover: hasArbiter || random.chance(0.5),
       durability: random.chance(0.5) ? 'sync' : 'async',
       max_failover_lag_bytes: random.chance(0.2) ? defaultClusterSettings.max_failover_lag_bytes : 'no_limit',

@@ -34,7 +34,10 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
   const peers = ids.map((id) => peerOf(id, files[id - 1]));
   const first = createFirstRecord(tablesOf(peers, config));
   const world: World = {
-    ...{ config, time, random, trace },
+    config,
+    time,
+    random,
+    trace,
     network: createNetwork(time, random, config.isCalm),
     arbiter: config.hasArbiter ? new Arbiter(time) : null,
     servers: ids.map((id): Server => {
@@ -43,16 +46,14 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
       const file = { ...(files[id - 1] ?? firstFile('')), membership };
       return createServer({ config, time, random, trace }, { id, drift, file, first });
     }),
-    ...{
-      strike: () => undefined,
-      disturbedMs: 0,
-      protectedRecord: null,
-      restartWrites: new Set(),
-      forgivenRecord: null,
-      choices: 0,
-      promisesEndMs: 0,
-      violation: null,
-    },
+    strike: () => undefined,
+    disturbedMs: 0,
+    protectedRecord: null,
+    restartWrites: new Set(),
+    forgivenRecord: null,
+    choices: 0,
+    promisesEndMs: 0,
+    violation: null,
     isLossAllowed: config.settings.durability === 'async' || !config.hasArbiter,
   };
   for (const server of world.servers) {
@@ -83,7 +84,12 @@ export function createServer(
   postgres.source = file.membership === null ? null : standbySourceOf(file.membership);
   for (let other = 2; id === 1 && other <= config.nodes; other += 1) postgres.slots.add(slotNameOf(other));
   return {
-    ...{ id, name, address: addressOf(id), machine, postgres, version: '1.0.0' },
+    id,
+    name,
+    address: addressOf(id),
+    machine,
+    postgres,
+    version: '1.0.0',
     redis: { state: 'up', follows: id === 1 ? null : addressOf(1), hasUsers: id === 1 },
     guard: createGuard(machine, postgres, random, onFence),
     disk: {
@@ -94,20 +100,26 @@ export function createServer(
       lostRows: new Map(),
       script: '',
     },
-    ...{ isBroken: false, panel: null, receivesNothing: false, trap: null, callTrap: null, isDiverged: false },
-    ...{
-      disturbedMs: 0,
-      gotSecretMs: -Infinity,
-      signalRemovedMs: -Infinity,
-      sourceSetMs: -Infinity,
-      diskHangsUntilMs: 0,
-      isDiskFull: false,
-      excusedUntilMs: 0,
-      isPromotedByHand: false,
-      saidToBeOff: null,
-      promotedInTerm: null,
-    },
-    ...{ askedToPromote: null, isChosen: false, isChosenUnchecked: false, isChosenBesideArbiter: false },
+    isBroken: false,
+    panel: null,
+    receivesNothing: false,
+    trap: null,
+    callTrap: null,
+    isDiverged: false,
+    disturbedMs: 0,
+    gotSecretMs: -Infinity,
+    signalRemovedMs: -Infinity,
+    sourceSetMs: -Infinity,
+    diskHangsUntilMs: 0,
+    isDiskFull: false,
+    excusedUntilMs: 0,
+    isPromotedByHand: false,
+    saidToBeOff: null,
+    promotedInTerm: null,
+    askedToPromote: null,
+    isChosen: false,
+    isChosenUnchecked: false,
+    isChosenBesideArbiter: false,
   };
 }
 

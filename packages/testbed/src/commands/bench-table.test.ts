@@ -2,8 +2,15 @@ import { expect, test } from 'vitest';
 import { formatBenchTable, parseBenchRow, replaceBenchSection, type BenchRow } from './bench-table.ts';
 
 const row: BenchRow = {
-  ...{ what: 'join', unit: 's', median: 4.123, min: 4, max: 5, goal: 'at most 1.15 × bare', ok: false },
-  ...{ floor: { what: 'bare', median: 3.5 }, ratio: 1.178 },
+  what: 'join',
+  unit: 's',
+  median: 4.123,
+  min: 4,
+  max: 5,
+  goal: 'at most 1.15 × bare',
+  ok: false,
+  floor: { what: 'bare', median: 3.5 },
+  ratio: 1.178,
 };
 
 test('a row comes back as it was printed, and other output is no row', () => {

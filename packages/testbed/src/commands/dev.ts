@@ -30,7 +30,10 @@ async function main(): Promise<number> {
       `Sign in as ${admin.username} with ${admin.password}; the BFFs are ${servers.map(({ url }) => url).join(' and ')}`,
     );
     const vite = execa(join(root, 'apps/web/node_modules/.bin/vite'), [], {
-      ...{ cwd: join(root, 'apps/web'), reject: false, cancelSignal: signal, stdio: 'inherit' },
+      cwd: join(root, 'apps/web'),
+      reject: false,
+      cancelSignal: signal,
+      stdio: 'inherit',
       env: { ...toolEnvironment(), BFF_URL: servers[0]?.url ?? '' },
     } as const);
     const watching = BFF_SOURCES.map((path) => rebuildOnChange(join(root, path), testbed, say, signal));

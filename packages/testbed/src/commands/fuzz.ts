@@ -19,7 +19,9 @@ const program = new Command('fuzz')
   .parse();
 const { requests, seed } = program.opts<{ requests: string; seed?: string }>();
 const { ok } = await runTool(['vitest', 'run', '--project', 'real', 'apps/bff/tests/fuzz.pg.test.ts'], {
-  ...{ output: 'show', signal: abortOnSignals(), timeoutMs: 24 * 3_600_000 },
+  output: 'show',
+  signal: abortOnSignals(),
+  timeoutMs: 24 * 3_600_000,
   environment: { FUZZ_REQUESTS: requests, ...(seed === undefined ? {} : { FUZZ_SEED: seed }) },
 });
 process.exitCode = ok ? 0 : 1;

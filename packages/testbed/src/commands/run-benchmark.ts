@@ -20,8 +20,15 @@ export async function runBenchmark(
 ): Promise<BenchmarkRun> {
   process.stderr.write(`\n=== ${program.join(' ')}\n`);
   const child = execa(process.execPath, [...program], {
-    ...{ cwd: root, env: toolEnvironment(), reject: false, cancelSignal: options.signal },
-    ...{ stdin: 'ignore', stdout: 'pipe', stderr: 'inherit', timeout: options.timeoutMs, forceKillAfterDelay: 10_000 },
+    cwd: root,
+    env: toolEnvironment(),
+    reject: false,
+    cancelSignal: options.signal,
+    stdin: 'ignore',
+    stdout: 'pipe',
+    stderr: 'inherit',
+    timeout: options.timeoutMs,
+    forceKillAfterDelay: 10_000,
   } as const);
   const rows: BenchRow[] = [];
   for await (const line of child) {

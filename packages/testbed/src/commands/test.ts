@@ -139,7 +139,10 @@ async function playwright(context: Context): Promise<TestCounts> {
   const { ok } = await runTool(
     [join(root, 'e2e/node_modules/.bin/playwright'), 'test', '--reporter=list,json', ...context.filters],
     {
-      ...{ output: 'show', prefix: context.prefix, cwd: join(root, 'e2e'), signal: context.signal },
+      output: 'show',
+      prefix: context.prefix,
+      cwd: join(root, 'e2e'),
+      signal: context.signal,
       environment: { ...environmentOf(context), PLAYWRIGHT_JSON_OUTPUT_FILE: report },
     },
   );

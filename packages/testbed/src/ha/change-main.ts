@@ -33,7 +33,9 @@ async function askToPromote(cluster: HaCluster, via: HaNode, body: object): Prom
 export async function waitForCompletion(panel: PanelClient, id: string, deadlineMs = 120_000): Promise<OperationView> {
   const read = () => panel.expectOk(panel.get<OperationView>(`/api/cluster/operations/${id}`, { timeoutMs: 5_000 }));
   const operation = await waitFor(read, {
-    ...{ describe: 'the operation to end', deadlineMs, intervalMs: 250 },
+    describe: 'the operation to end',
+    deadlineMs,
+    intervalMs: 250,
     until: ({ state }) => state !== 'running',
   });
   if (operation.state === 'completed') return operation;

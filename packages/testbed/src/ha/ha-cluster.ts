@@ -106,9 +106,16 @@ export class HaCluster {
       workspace: this.testbed.workspace,
       ...(on?.server.host === undefined ? {} : { from: on.server.host }),
       config: {
-        ...{ targets: ordered.map(target), clients, perSecond: 80, prefix: `w${this.#writers}` },
-        ...{ connectTimeoutMs: 1_000, statementTimeoutMs, retryPauseMs: 25 },
-        ...{ user: WRITER_ROLE, database: 'proxpanel', table: WRITER_TABLE },
+        targets: ordered.map(target),
+        clients,
+        perSecond: 80,
+        prefix: `w${this.#writers}`,
+        connectTimeoutMs: 1_000,
+        statementTimeoutMs,
+        retryPauseMs: 25,
+        user: WRITER_ROLE,
+        database: 'proxpanel',
+        table: WRITER_TABLE,
       },
     });
   }

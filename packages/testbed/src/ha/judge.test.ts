@@ -10,7 +10,10 @@ import {
 } from './judge.ts';
 
 const ack = (server: string, heardMs: number): Acknowledgement => ({
-  ...{ id: `${server}-${heardMs}`, server, sentMs: heardMs - 2, heardMs },
+  id: `${server}-${heardMs}`,
+  server,
+  sentMs: heardMs - 2,
+  heardMs,
 });
 const acksOf = (server: string, ...heard: number[]) => heard.map((ms) => ack(server, ms));
 
@@ -29,7 +32,9 @@ test('nobody answers after the event: the gap has no end', () => {
 
 test('a clean change is no overlap, however close, and a server that comes back is one', () => {
   expect(findOverlap([...acksOf('a', 10, 20), ...acksOf('b', 21, 30)], 5)).toEqual({
-    ...{ seconds: 0, overlapMs: 0, rows: 0 },
+    seconds: 0,
+    overlapMs: 0,
+    rows: 0,
   });
   const split = [...acksOf('a', 10, 1_500, 2_700, 2_800), ...acksOf('b', 1_000, 1_600, 2_600)];
   expect(findOverlap(split, 5)).toEqual({ seconds: 2, overlapMs: 1_800, rows: 3 });

@@ -68,7 +68,10 @@ export async function runKillRound(cluster: HaCluster, random: Random): Promise<
     const changes = (await cluster.countPromotions(repair.main)) - before;
     const kept = await cluster.idsOn(repair.main);
     return {
-      ...{ story, changes, settledMs, rejoined: repair.rejoined },
+      story,
+      changes,
+      settledMs,
+      rejoined: repair.rejoined,
       lost: findLostRows(clients.acks, kept).map(({ id }) => id),
       excessTurns: Math.max(0, countTurns(clients.acks) - changes),
       otherHistories: await findOtherHistories(cluster, repair.main),

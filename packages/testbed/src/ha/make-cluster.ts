@@ -108,7 +108,8 @@ async function fillTestbed(testbed: Testbed, options: ClusterOptions): Promise<H
   if (options.durability === 'sync') {
     // On a slow machine, main may miss a renewal of its short lease and be read-only for a moment. So try again.
     await waitFor(() => main.panel.patch('/api/cluster/settings', { durability: 'sync' }), {
-      ...{ describe: 'main to accept the setting `sync`', intervalMs: 250 },
+      describe: 'main to accept the setting `sync`',
+      intervalMs: 250,
       until: ({ status }) => status === 200,
     });
   }

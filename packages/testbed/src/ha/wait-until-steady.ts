@@ -13,7 +13,9 @@ import { standingBlockers } from './status-view.ts';
  */
 export async function waitUntilSteady(cluster: HaCluster, deadlineMs = 180_000): Promise<HaNode> {
   await waitFor(() => findFaults(cluster), {
-    ...{ describe: 'a cluster with which nothing is wrong', deadlineMs, intervalMs: 500 },
+    describe: 'a cluster with which nothing is wrong',
+    deadlineMs,
+    intervalMs: 500,
     until: (faults) => faults.length === 0,
   });
   return cluster.main();

@@ -54,7 +54,10 @@ async function writeRows(client: number): Promise<void> {
     const socket = new Socket();
     const connection = new pg.Client({
       stream: () => socket,
-      ...{ host: target.host, port: target.port, user: config.user, database: config.database },
+      host: target.host,
+      port: target.port,
+      user: config.user,
+      database: config.database,
       connectionTimeoutMillis: config.connectTimeoutMs,
       query_timeout: config.statementTimeoutMs,
       application_name: 'ha-writer',

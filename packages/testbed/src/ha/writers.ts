@@ -50,7 +50,9 @@ export class Writers {
   async waitForAcks(count: number, deadlineMs = 60_000): Promise<void> {
     const before = this.acks.length;
     await waitFor(() => this.acks.length - before, {
-      ...{ describe: `${count} acknowledgements`, deadlineMs, intervalMs: 20 },
+      describe: `${count} acknowledgements`,
+      deadlineMs,
+      intervalMs: 20,
       until: (seen) => seen >= count,
     });
   }

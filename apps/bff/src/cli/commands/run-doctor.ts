@@ -85,7 +85,9 @@ function placesOf(environment: Environment, envFile: string | null) {
   const { stateDir, tls, runScripts } = environment;
   const files = [`${stateDir}/node.json`, envFile, tls?.keyPath];
   return {
-    ...{ stateDir, runScripts, secretFiles: files.filter((path) => path != null) },
+    stateDir,
+    runScripts,
+    secretFiles: files.filter((path) => path != null),
     control: givenControl(environment),
   };
 }

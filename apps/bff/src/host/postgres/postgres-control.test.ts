@@ -71,7 +71,9 @@ esac
   await chmod(agent, 0o755);
   const control = createPostgresControl({
     method: () => ({ kind: 'pg_ctlcluster', version: '15', name: 'main' }),
-    ...{ runScripts: true, agent, stopFromInside: () => Promise.reject(new Error('not asked')) },
+    runScripts: true,
+    agent,
+    stopFromInside: () => Promise.reject(new Error('not asked')),
   });
   const { signal } = new AbortController();
   expect(await control.latestCheckpoint(signal)).toBe(0x1a2000028n);

@@ -10,7 +10,12 @@ import { openLostRowFiles } from './lost-row-files.ts';
 
 const log = recordingLog();
 const row: LostRow = {
-  ...{ table: 'subscribers', act: 'created', at: null, by: null, old: { username: 'anna' }, main: null },
+  table: 'subscribers',
+  act: 'created',
+  at: null,
+  by: null,
+  old: { username: 'anna' },
+  main: null,
   is_changed_on_main: false,
 };
 
@@ -24,7 +29,13 @@ const idOf = (number: number): string => `00000000-0000-4000-8000-${String(numbe
 
 async function keep(files: LostRowFilesPort, number: number, rows = [row]): Promise<void> {
   const list: LostRowList = {
-    ...{ id: idOf(number), node_id: 1, node_name: 'old', fork_lsn: '0/1', last_lsn: '0/2', tables: [], gaps: [] },
+    id: idOf(number),
+    node_id: 1,
+    node_name: 'old',
+    fork_lsn: '0/1',
+    last_lsn: '0/2',
+    tables: [],
+    gaps: [],
     made_at: new Date(Date.UTC(2026, 0, number)).toISOString(),
   };
   await files.begin(list.id);

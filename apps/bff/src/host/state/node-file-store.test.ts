@@ -65,7 +65,9 @@ test('safety.md#room: the longest journal fits into the room that is kept for a 
   const message = inTurn(
     say('Main is lost, but this server does not take over:'),
     say('{actor} holds automatic failover for another {left_ms}: {reason}', {
-      ...{ actor: 'karim', left_ms: 7_200_000, reason: 'Work on the link' },
+      actor: 'karim',
+      left_ms: 7_200_000,
+      reason: 'Work on the link',
     }),
     say('This server was away for {away_ms}, and what main wrote meanwhile is not known.', { away_ms: 400_000 }),
     say('The arbiter does not answer, so nobody can be made main by it.'),

@@ -159,7 +159,10 @@ test("another member's Redis keeps its connection, whoever comes", async () => {
   onTestFinished(() => server.stop(0));
   const identity = { cert: certificate.own, key: certificate.own, ca: certificate.authorities };
   const replica = connectTls({
-    ...{ host: HOST, port: server.address.port, servername: REDIS_NAME, checkServerIdentity: () => undefined },
+    host: HOST,
+    port: server.address.port,
+    servername: REDIS_NAME,
+    checkServerIdentity: () => undefined,
     ...identity,
   });
   onTestFinished(() => void replica.destroy());

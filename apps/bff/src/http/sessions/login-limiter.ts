@@ -33,7 +33,10 @@ export function createLoginLimiters(devices: Devices, nowMs: () => number): Requ
   const nameAt: KeyOf = (request) => knownMark(request) ?? `${addressOf(request)} ${nameOf(request)}`;
   return [
     limiter({
-      ...{ limit: FAILURES_OF_AN_ADDRESS, keyGenerator: addressOf, whose: 'from this address', nowMs },
+      limit: FAILURES_OF_AN_ADDRESS,
+      keyGenerator: addressOf,
+      whose: 'from this address',
+      nowMs,
       skip: (request) => knownMark(request) !== null,
     }),
     limiter({ limit: FAILURES_OF_A_NAME, keyGenerator: nameAt, whose: 'for this user', nowMs }),

@@ -125,9 +125,14 @@ function memoryRevocations(state: TestState, log: Logger) {
   const list = createRevocationList(() => state.nowMs);
   const revoked = new Map<string, number>();
   const revocations = createRevocations({
-    ...{ cache: revocationStore(new Map()), file: { found: [], save: async () => undefined } },
-    ...{ list, database: revocationStore(revoked), tellMain: async () => undefined },
-    ...{ mayStore: () => state.writes.allowed, nowMs: () => state.nowMs, log },
+    cache: revocationStore(new Map()),
+    file: { found: [], save: async () => undefined },
+    list,
+    database: revocationStore(revoked),
+    tellMain: async () => undefined,
+    mayStore: () => state.writes.allowed,
+    nowMs: () => state.nowMs,
+    log,
   });
   return { list, revoked, revocations };
 }
@@ -151,7 +156,9 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const seal = createColumnSeal(options.encryptionKey ?? null);
   const browsers = createDevices(nodeFile, { nowMs: () => state.nowMs }, random);
   const app = createApp({
-    ...{ log, clock, random },
+    log,
+    clock,
+    random,
     sessions,
     browsers,
     peerAuth: options.peerAuth ?? fakePeerAuth,
@@ -197,7 +204,8 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     state,
     app,
     server,
-    ...{ sessions, browsers },
+    sessions,
+    browsers,
     nodeFile,
     revoked,
     list,

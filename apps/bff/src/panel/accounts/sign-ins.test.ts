@@ -9,7 +9,9 @@ import { createSignIns } from './sign-ins.ts';
 const NOW = Date.UTC(2026, 10, 1);
 const place = { begun_by: 'key', address: '10.0.0.9', browser: 'Firefox', system: 'Linux' };
 const signInOf = (jti: string, username = 'ann'): SignIn => ({
-  ...{ jti, username, ...place },
+  jti,
+  username,
+  ...place,
   expires_at: new Date(NOW + SESSION_LIFETIME_MS).toISOString(),
 });
 const strangers = { username: 'boss', jti: 'other', sessionEndsAtMs: NOW + SESSION_LIFETIME_MS };

@@ -174,7 +174,11 @@ export async function listSubscribers(db: Db, query: ListSubscribersQuery, owner
     return { ...found, matches: matchesOf(count) };
   }
   const few = await collectMatches(db, {
-    ...{ search, sort, parts: allOf(parts), order, wanted },
+    search,
+    sort,
+    parts: allOf(parts),
+    order,
+    wanted,
     few: limits.fewAtMost ?? fewOf(query),
   });
   const ids = few.isWhole ? few.ids : await idsOfMany(db, page, few);

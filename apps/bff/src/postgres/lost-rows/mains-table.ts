@@ -49,7 +49,9 @@ export async function openMainsTable(
   if (!facts.may_change) return null;
   return {
     columns: table.columns.map((column) => ({
-      ...{ ...column, may_be_secret: mayBeSecret(column.name), is_required: facts.required.includes(column.name) },
+      ...column,
+      may_be_secret: mayBeSecret(column.name),
+      is_required: facts.required.includes(column.name),
     })),
     references: facts.references,
     ...statementsOf(transaction, superuser, table),

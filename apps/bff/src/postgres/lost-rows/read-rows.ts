@@ -88,7 +88,10 @@ async function findChanges(
     const wanted = fork - (fork % BigInt(segmentBytes)) - back * BigInt(segmentBytes);
     const from = wanted < first ? first : wanted;
     const reader = createWalChangeReader({
-      ...{ fork, database, isWanted, limit: mostChanges },
+      fork,
+      database,
+      isWanted,
+      limit: mostChanges,
     });
     const problems: (string | null)[] = [];
     for (const part of partsOfWal(history, from, end)) problems.push(await dumpWal(pool, part, reader.take, signal));

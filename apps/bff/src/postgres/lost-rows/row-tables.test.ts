@@ -10,8 +10,14 @@ function named(values: Readonly<Record<string, string | null>>) {
 
 test('no password, hash, sealed value or token of the panel’s tables is in a list', () => {
   const { row } = named({
-    ...{ username: 'anna', password_hash: '$argon2id$x', password_sealed: '\\x01', secret_sealed: '\\x02' },
-    ...{ api_token: 'abc', pass: 'plain', second_factor: '{"recovery_hashes":[]}', note: 'pays on Monday' },
+    username: 'anna',
+    password_hash: '$argon2id$x',
+    password_sealed: '\\x01',
+    secret_sealed: '\\x02',
+    api_token: 'abc',
+    pass: 'plain',
+    second_factor: '{"recovery_hashes":[]}',
+    note: 'pays on Monday',
   });
   const hidden = Object.entries(row).filter(([, value]) => value?.startsWith('hidden:code-') === true);
   expect(hidden.map(([name]) => name)).toEqual([

@@ -34,16 +34,36 @@ async function aList(openedAt: string): Promise<Checklist> {
   };
   await rows.insertPromotion(promotion);
   return {
-    ...{ promotion_id: promotion.promotion_id, opened_at: openedAt, closed_at: null, panel_name: null },
+    promotion_id: promotion.promotion_id,
+    opened_at: openedAt,
+    closed_at: null,
+    panel_name: null,
     takeover: {
-      ...{ kind: 'automatic_failover', actor: 'automatic failover', reason: `'"\\`, to_node_id: 2, to_name: 'Tripoli' },
-      ...{ from_node_id: 1, from_name: 'Beirut', heard_at: null, decided_at: openedAt, writing_at: openedAt },
-      ...{ lost_bytes: null, lost_known_at: null },
+      kind: 'automatic_failover',
+      actor: 'automatic failover',
+      reason: `'"\\`,
+      to_node_id: 2,
+      to_name: 'Tripoli',
+      from_node_id: 1,
+      from_name: 'Beirut',
+      heard_at: null,
+      decided_at: openedAt,
+      writing_at: openedAt,
+      lost_bytes: null,
+      lost_known_at: null,
     },
     lines: [
       {
-        ...{ key: 'tell', kind: 'tell', name: null, code: 'by_hand', params: { at: null }, sentence: `'"\\ $1` },
-        ...{ command: null, by_hand: true, state: 'open', settled: null },
+        key: 'tell',
+        kind: 'tell',
+        name: null,
+        code: 'by_hand',
+        params: { at: null },
+        sentence: `'"\\ $1`,
+        command: null,
+        by_hand: true,
+        state: 'open',
+        settled: null,
       },
     ],
   };

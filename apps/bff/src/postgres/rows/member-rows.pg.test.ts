@@ -24,10 +24,21 @@ afterAll(async () => {
 });
 
 const newNode = (): NewNode => ({
-  ...{ server_id: randomUUID(), display_name: 'Goes', role: 'secondary', status: 'online', version: '1.0.0' },
-  ...{ address: '10.0.0.2', api_url: 'http://10.0.0.2', postgres_port: 5432, redis_port: 6379 },
-  ...{ cpu_percent: null, memory_percent: null, disk_percent: null, subscriber_count: null },
-  ...{ replication_lag_seconds: null, replication_lag_bytes: null },
+  server_id: randomUUID(),
+  display_name: 'Goes',
+  role: 'secondary',
+  status: 'online',
+  version: '1.0.0',
+  address: '10.0.0.2',
+  api_url: 'http://10.0.0.2',
+  postgres_port: 5432,
+  redis_port: 6379,
+  cpu_percent: null,
+  memory_percent: null,
+  disk_percent: null,
+  subscriber_count: null,
+  replication_lag_seconds: null,
+  replication_lag_bytes: null,
 });
 
 /** Resolves when its statements have run; its commit waits for `commit`. */

@@ -68,7 +68,8 @@ export async function listOldData(pool: DatabasePool): Promise<{ found: OldData[
       await runOnServer(session, 'rm -f proxpanel.du');
       const text = row?.text ?? '';
       const found = [...text.matchAll(/^(\d+)\t(.+)$/gm)].map(([, size, path = '']) => ({
-        ...{ path, bytes: Number(size) * 1_024 },
+        path,
+        bytes: Number(size) * 1_024,
       }));
       return { found, isNeeded: !/^phase=(finished|restored)?$/m.test(text) };
     },

@@ -30,7 +30,8 @@ test('safety.md#reports: main cleans up again when a standby has gone, keeps its
   await secondary.server.start();
   await waitForStreaming(main);
   await waitFor(() => secondary.server.query('SELECT FROM pg_class WHERE relname = $1', ['kept']), {
-    ...{ describe: 'the missing WAL to arrive', until: ({ length }) => length === 1 },
+    describe: 'the missing WAL to arrive',
+    until: ({ length }) => length === 1,
   });
 });
 

@@ -93,7 +93,8 @@ test('a standby finds out what main would answer its receiver', async () => {
     return secondary.replication.receiverError();
   };
   const refused = (words: string) => ({
-    ...{ kind: 'no_connection', has_pgpassword: false },
+    kind: 'no_connection',
+    has_pgpassword: false,
     message: expect.stringContaining(words) as string,
   });
   expect(await errorWith({})).toBeNull();

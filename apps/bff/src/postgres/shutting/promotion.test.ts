@@ -11,9 +11,15 @@ const HISTORY = [3, 4, 5].map((lsn, index) => `${String(index + 1)}\t0/${String(
 function aStandby(settings: Record<string, string> = {}) {
   const clock = movingClock({ bootId: 'boot', bootMs: 0, wallMs: 0 });
   const server = {
-    ...{ settings, savedFile: null as string | null, hasSignal: false, reloads: 0, segments: 0 },
+    settings,
+    savedFile: null as string | null,
+    hasSignal: false,
+    reloads: 0,
+    segments: 0,
     /** When PostgreSQL leaves recovery. `takesMs`: how long it needs for a promotion. */
-    ...{ leavesAtMs: Infinity, takesMs: 100, history: HISTORY as string | null },
+    leavesAtMs: Infinity,
+    takesMs: 100,
+    history: HISTORY as string | null,
     /** Until when each client lives that was told to end, by its process id. */
     clients: new Map<number, number>(),
   };

@@ -4,13 +4,14 @@ import type { DatabasePool } from '../connections/pool.ts';
 import { checkForShutdown } from './shutdown-checks.ts';
 
 const settings = {
-  ...{
-    restart_after_crash: 'on',
-    recovery_target_timeline: 'latest',
-    recovery_min_apply_delay: '0',
-    hot_standby: 'on',
-  },
-  ...{ recovery_target: '', recovery_target_lsn: '', promote_trigger_file: '', allow_alter_system: 'on' },
+  restart_after_crash: 'on',
+  recovery_target_timeline: 'latest',
+  recovery_min_apply_delay: '0',
+  hot_standby: 'on',
+  recovery_target: '',
+  recovery_target_lsn: '',
+  promote_trigger_file: '',
+  allow_alter_system: 'on',
 };
 const well = { settings, on_command_line: [], logical_slots: [], prepared: 0, is_superuser: true, unlogged: [] };
 const sender = { name: 'node_2', address: '10.0.0.2', state: 'streaming', sinceMs: 5, behindBytes: 0 };

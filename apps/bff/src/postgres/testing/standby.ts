@@ -78,12 +78,14 @@ export async function lsnOf({ server }: Node): Promise<bigint> {
 export async function promoteSecondary({ main, secondary }: Pair): Promise<bigint> {
   const end = await lsnOf(main);
   await waitFor(() => secondary.replication.positions(), {
-    ...{ describe: 'the secondary to have it all', deadlineMs: 60_000 },
+    describe: 'the secondary to have it all',
+    deadlineMs: 60_000,
     until: ({ replayLsn }) => replayLsn !== null && replayLsn >= end,
   });
   await secondary.replication.clearStandbySource();
   await waitFor(() => secondary.replication.positions(), {
-    ...{ describe: 'the receiver to end', until: ({ receiver }) => receiver === null },
+    describe: 'the receiver to end',
+    until: ({ receiver }) => receiver === null,
   });
   return parseLsn((await secondary.replication.promote(30, new AbortController().signal)).forkLsn);
 }

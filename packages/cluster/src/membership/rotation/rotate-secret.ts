@@ -116,8 +116,13 @@ async function newGrant(
   const last = newest !== null && isLater(newest, rotation) ? newest : rotation;
   const number = last.term >= term ? last.number + 1 : 1;
   return {
-    ...{ term: Math.max(term, last.term), number, leaver_node_id: leaverNodeId, gone_node_ids: goneNodeIds(file) },
-    ...{ by_main: true, from: sharedValuesOf(file), to: newSharedValues() },
+    term: Math.max(term, last.term),
+    number,
+    leaver_node_id: leaverNodeId,
+    gone_node_ids: goneNodeIds(file),
+    by_main: true,
+    from: sharedValuesOf(file),
+    to: newSharedValues(),
   };
 }
 
@@ -138,8 +143,13 @@ async function rowOf(context: MembershipContext, grant: RotationGrant): Promise<
   }
   const { term, number, leaver_node_id: leaver } = grant;
   return {
-    ...{ term, number, leaver_node_id: leaver, by_node_id: membership.node_id, sealed },
-    ...{ is_switched: grant.from.cluster_secret === grant.to.cluster_secret, is_finished: false },
+    term,
+    number,
+    leaver_node_id: leaver,
+    by_node_id: membership.node_id,
+    sealed,
+    is_switched: grant.from.cluster_secret === grant.to.cluster_secret,
+    is_finished: false,
   };
 }
 

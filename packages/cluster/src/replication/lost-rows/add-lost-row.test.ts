@@ -7,7 +7,12 @@ import { addLostRow } from './add-lost-row.ts';
 
 const AT = '2026-01-01T00:00:00.000Z';
 const column = (name: string, more: Partial<MainsColumn> = {}): MainsColumn => ({
-  ...{ name, is_key: false, is_counted: false, is_generated: false, may_be_secret: false, is_required: false },
+  name,
+  is_key: false,
+  is_counted: false,
+  is_generated: false,
+  may_be_secret: false,
+  is_required: false,
   ...more,
 });
 const id = column('id', { is_key: true, is_counted: true });
@@ -42,8 +47,14 @@ const tables: Readonly<Record<string, Pick<MainsTable, 'columns' | 'references'>
 };
 
 const rowOf = (table: string, old: RowValues | null, main: RowValues | null, more: Partial<LostRow> = {}): LostRow => ({
-  ...{ table, act: old === null ? 'deleted' : main === null ? 'created' : 'changed', at: null, by: null, old, main },
-  ...{ is_changed_on_main: false, ...more },
+  table,
+  act: old === null ? 'deleted' : main === null ? 'created' : 'changed',
+  at: null,
+  by: null,
+  old,
+  main,
+  is_changed_on_main: false,
+  ...more,
 });
 
 /** @param stored the rows of main, by table. */
@@ -71,7 +82,8 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
   };
   const gate = { writesAllowed: true };
   const context = {
-    ...{ roles: { view: () => gate }, clock: { nowMs: () => Date.parse(AT) } },
+    roles: { view: () => gate },
+    clock: { nowMs: () => Date.parse(AT) },
     random: { uuid: () => 'a3f0c1de-0000-4000-8000-000000000009' },
     lostRowFiles: { list: () => [{ id: 'list', tables: [], ...head }], rows: () => listed.map((row) => [row]) },
     addedRows: { change: (_: string, work: (adding: Adding) => unknown) => work(adding) },

@@ -96,7 +96,9 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
     const fork = parseLsn(forkLsn);
     const isCut = last - fork > MOST_BYTES;
     await makeList(context, membership, {
-      ...{ other, route: 'takeComparedRows', files: context.comparedRowFiles },
+      other,
+      route: 'takeComparedRows',
+      files: context.comparedRowFiles,
       read: { fork, end: isCut ? fork + BigInt(MOST_BYTES) : last, mostChanges: MOST_CHANGES, signal },
       head: { fork_lsn: forkLsn, last_lsn: formatLsn(last) },
       gapsOf: (missing, unknownRows) => [

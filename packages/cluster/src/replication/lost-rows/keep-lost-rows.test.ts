@@ -27,7 +27,11 @@ test('main has the whole list before it counts here, and each list is made only 
   const [list, same] = await Promise.all([keepLostRows(context, noLimit), keepLostRows(context, noLimit)]);
   expect(same).toBe(list);
   expect(list).toMatchObject({
-    ...{ node_id: 2, node_name: 'DC1 Primary', fork_lsn: '0/3000000', last_lsn: '0/3001600', gaps: [] },
+    node_id: 2,
+    node_name: 'DC1 Primary',
+    fork_lsn: '0/3000000',
+    last_lsn: '0/3001600',
+    gaps: [],
     tables: [{ name: 'subscribers', created: 1, changed: 0, deleted: 0, newest_at: null }],
   });
   expect(sentBefore).toEqual([list]);

@@ -47,8 +47,12 @@ async function keepOnce(context: ReplicationContext, signal: AbortSignal): Promi
   const main = mainPeer(membership);
   if (main === null) throw new Fault('NOT_AVAILABLE', say('This server does not know yet where the new main is.'));
   const list = await makeList(context, membership, {
-    ...{ other: main, route: 'takeLostRows', files: context.lostRowFiles, gapsOf },
-    ...{ read: { fork: parseLsn(fork), end: parseLsn(end), signal }, head: { fork_lsn: fork, last_lsn: end } },
+    other: main,
+    route: 'takeLostRows',
+    files: context.lostRowFiles,
+    gapsOf,
+    read: { fork: parseLsn(fork), end: parseLsn(end), signal },
+    head: { fork_lsn: fork, last_lsn: end },
   });
   context.log.info({ list_id: list.id, tables: list.tables.length }, 'the rows that only this server has are kept');
   return list;

@@ -52,7 +52,10 @@ export async function makeList(
     },
   });
   const list: LostRowList = {
-    ...{ id, node_id: membership.node_id, node_name: membership.display_name, ...order.head },
+    id,
+    node_id: membership.node_id,
+    node_name: membership.display_name,
+    ...order.head,
     bytes: lsnDistanceBytes(parseLsn(order.head.last_lsn), order.read.fork),
     made_at: new Date(context.clock.nowMs()).toISOString(),
     tables: counter.tables(tables),

@@ -9,8 +9,13 @@ import { takeLostRows } from './take-lost-rows.ts';
 
 const id = 'a3f0c1de-0000-4000-8000-000000000009';
 const row: FoundRow = {
-  ...{ table: 'subscribers', act: 'created', at: null, by: null, old: { username: 'anna' } },
-  ...{ place: null, may_be_new: false },
+  table: 'subscribers',
+  act: 'created',
+  at: null,
+  by: null,
+  old: { username: 'anna' },
+  place: null,
+  may_be_new: false,
 };
 const onlyThere: MainsVersion = { act: 'created', main: null, is_changed_on_main: false };
 const list = { id, node_id: 2 } as LostRowList;

@@ -5,7 +5,12 @@ import { asSql } from './write-sql.ts';
 
 const column = { is_key: false, is_counted: false, is_generated: false };
 const table: LostTable = {
-  ...{ name: 'users', sql_name: 'public.users', created: 1, changed: 1, deleted: 0, newest_at: null },
+  name: 'users',
+  sql_name: 'public.users',
+  created: 1,
+  changed: 1,
+  deleted: 0,
+  newest_at: null,
   columns: [
     { ...column, name: 'id', is_key: true, is_counted: true },
     { ...column, name: 'odd "name"' },
@@ -15,17 +20,23 @@ const table: LostTable = {
 };
 const values = { id: '7', 'odd "name"': `it's \\`, password: 'hidden:abc', name_key: 'x' };
 const row: LostRow = {
-  ...{ table: 'users', act: 'created', at: null, by: null, old: values, main: null, is_changed_on_main: false },
+  table: 'users',
+  act: 'created',
+  at: null,
+  by: null,
+  old: values,
+  main: null,
+  is_changed_on_main: false,
 };
 const list: LostRowList = {
-  ...{
-    id: 'a3f0c1de-0000-4000-8000-000000000003',
-    node_id: 1,
-    node_name: 'Beirut\nDC1',
-    fork_lsn: '0/1',
-    last_lsn: '0/2',
-  },
-  ...{ made_at: '2026-12-24T01:00:00.000Z', tables: [table], gaps: [] },
+  id: 'a3f0c1de-0000-4000-8000-000000000003',
+  node_id: 1,
+  node_name: 'Beirut\nDC1',
+  fork_lsn: '0/1',
+  last_lsn: '0/2',
+  made_at: '2026-12-24T01:00:00.000Z',
+  tables: [table],
+  gaps: [],
 };
 
 async function linesOf(...rows: LostRow[]): Promise<string[]> {

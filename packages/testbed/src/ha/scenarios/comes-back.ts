@@ -72,7 +72,9 @@ async function loseAndReturn(cluster: HaCluster, run: ScenarioRun, away: Away): 
       times.backMs = monotonicMs();
       await away.end(cluster, old);
       await waitFor(() => isBack(cluster, old, other), {
-        ...{ describe: 'the old main to follow the new one', deadlineMs: 180_000, intervalMs: 50 },
+        describe: 'the old main to follow the new one',
+        deadlineMs: 180_000,
+        intervalMs: 50,
       });
       times.streamsMs = monotonicMs();
     },

@@ -52,7 +52,9 @@ export async function seedPanel(deps: SeedDeps, wish: SeedWish): Promise<Seeded>
   if (batches.length === 0) return { before, added: 0, madePassword: null };
   const password = randomBytes(18).toString('base64url');
   const ids = await store.prepare({
-    ...{ services: SEED_SERVICES, resellers: SEED_RESELLERS, actor: wish.actor },
+    services: SEED_SERVICES,
+    resellers: SEED_RESELLERS,
+    actor: wish.actor,
     passwordHash: await hashPassword(password),
     audit: { seed: wish.seed, subscribers: [before, wish.subscribers] },
   });

@@ -98,7 +98,10 @@ function prepare(panel: DatabasePool, { services, resellers, passwordHash, actor
       .onConflict((conflict) => conflict.column('name').doNothing())
       .execute();
     const users = resellers.map((username) => ({
-      ...{ username, role: 'reseller' as const, password_hash: passwordHash, display_name: username },
+      username,
+      role: 'reseller' as const,
+      password_hash: passwordHash,
+      display_name: username,
     }));
     const added = await change
       .insertInto('users')

@@ -82,7 +82,8 @@ export function stepWords(name: ChangeStepName, { kind, change }: ShownOperation
       return {
         title: t`Check both servers, and write a checkpoint`,
         doing: t`checking both servers`,
-        ...{ from: t`Check`, to: t`Check` },
+        from: t`Check`,
+        to: t`Check`,
       };
     case 'shut':
       if (isAlone)

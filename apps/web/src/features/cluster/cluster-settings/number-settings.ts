@@ -41,7 +41,9 @@ export const numberGroups: readonly NumberGroup[] = [
       { name: 'failover_after_ms', label: msg`Lost after`, ...inSeconds },
       { name: 'db_down_after_ms', label: msg`Database down after`, ...inSeconds },
       {
-        ...{ name: 'self_promote_after_ms', label: msg`Main writes again after`, ...inSeconds },
+        name: 'self_promote_after_ms',
+        label: msg`Main writes again after`,
+        ...inSeconds,
         without: { label: msg`Never`, value: null },
       },
     ],

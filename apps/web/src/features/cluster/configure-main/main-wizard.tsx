@@ -18,7 +18,9 @@ export function MainWizard({ status }: { status: ClusterStatus }) {
   if (isSecretShown) {
     return (
       <Wizard
-        {...{ title, steps, current: 1 }}
+        title={title}
+        steps={steps}
+        current={1}
         heading={t`Save the cluster secret`}
         lead={t`The second server proves with it that it may join. It is shown this once.`}
       >
@@ -29,7 +31,9 @@ export function MainWizard({ status }: { status: ClusterStatus }) {
   if (server.role === 'standalone') {
     return (
       <Wizard
-        {...{ title, steps, current: 0 }}
+        title={title}
+        steps={steps}
+        current={0}
         heading={t`Name this server`}
         lead={t`It becomes the main server of a new cluster. A second one can then join it and hold a live copy.`}
       >
@@ -41,7 +45,9 @@ export function MainWizard({ status }: { status: ClusterStatus }) {
   const own = server.display_name ?? t`This server`;
   return (
     <Wizard
-      {...{ title, steps, current: second === undefined ? 2 : steps.length }}
+      title={title}
+      steps={steps}
+      current={second === undefined ? 2 : steps.length}
       heading={
         second === undefined ? t`${own} waits for a second server` : t`${{ name: second.display_name }} has joined`
       }

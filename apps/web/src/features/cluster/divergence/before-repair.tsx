@@ -24,7 +24,9 @@ export function useBeforeRepair({ server, divergence }: ClusterStatus): BeforeRe
   const list = data?.lists.find((each) => each.node_id === server.node_id && isListOf(each, divergence)) ?? null;
   const mustTick = list !== null && list.tables.length + list.gaps.length > 0 && !isTicked;
   return {
-    ...{ list, isTicked, tick },
+    list,
+    isTicked,
+    tick,
     reasons: mustTick ? [t`Download the rows first, or say that you do not need them.`] : [],
     withoutList: list === null && isTicked,
   };

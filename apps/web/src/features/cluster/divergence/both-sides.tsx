@@ -22,8 +22,8 @@ export function BothSides({ status, parting }: { status: ClusterStatus; parting:
     <Tabs.Root defaultValue={String(sides[0]?.id)} className="flex min-w-0 flex-col gap-3">
       <Card title={t`What each side holds`}>
         <div className="flex flex-col gap-3">
-          <Parted {...{ status, parting }} />
-          <SideTable {...{ sides, known }} />
+          <Parted status={status} parting={parting} />
+          <SideTable sides={sides} known={known} />
           {parting === null ? null : <CompareRows status={status} parting={parting} />}
         </div>
       </Card>

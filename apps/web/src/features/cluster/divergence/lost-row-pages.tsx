@@ -32,7 +32,10 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
   if (rows.data === undefined) return <NotLoaded {...notLoaded(rows)} skeleton={null} />;
   const addedAs = ({ number }: NumberedRow) => added.data?.added.find((each) => each.number === number);
   const add: Column<NumberedRow> = {
-    ...{ key: 'add', title: t`Add to main`, hideTitle: true, alignEnd: true },
+    key: 'add',
+    title: t`Add to main`,
+    hideTitle: true,
+    alignEnd: true,
     cell: (row) =>
       addedAs(row) === undefined ? (
         <Button
@@ -58,7 +61,9 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
       <Pager pages={pages} next={rows.data.next?.toString() ?? null} busy={rows.isFetching} />
       {adding === null ? null : (
         <AddRowDialog
-          {...{ list, table, row: adding }}
+          list={list}
+          table={table}
+          row={adding}
           onClose={() => {
             setAdding(null);
           }}
@@ -78,7 +83,8 @@ function columnsFor(
     { key: 'at', title: t`Time`, onlyWide: true, cell: timeOf },
     { key: 'act', title: t`What`, onlyWide: true, cell: ({ act }) => actText(act) },
     {
-      ...{ key: 'row', title: t`Row` },
+      key: 'row',
+      title: t`Row`,
       cell: (row) => (
         <>
           <span className="block text-sm text-muted md:hidden">

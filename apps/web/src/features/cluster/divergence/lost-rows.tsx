@@ -86,11 +86,16 @@ function columnsOf(shown: string | null, show: (name: string | null) => void): C
     { key: 'changed', title: t`Changed`, alignEnd: true, onlyWide: true, cell: ({ changed }) => countText(changed) },
     { key: 'deleted', title: t`Deleted`, alignEnd: true, onlyWide: true, cell: ({ deleted }) => countText(deleted) },
     {
-      ...{ key: 'newest', title: t`Newest`, onlyWide: true },
+      key: 'newest',
+      title: t`Newest`,
+      onlyWide: true,
       cell: ({ newest_at: at }) => (at === null ? '–' : dateTimeText(at)),
     },
     {
-      ...{ key: 'show', title: t`Show the rows`, hideTitle: true, alignEnd: true },
+      key: 'show',
+      title: t`Show the rows`,
+      hideTitle: true,
+      alignEnd: true,
       cell: ({ name }) => (
         <Button
           aria-expanded={shown === name}

@@ -44,7 +44,12 @@ export function optionsOf(status: ClusterStatus, difference: Difference, parting
   });
   const isSplit = difference === 'split';
   const later: Option = {
-    ...{ key: 'later', label: t`Decide later`, elsewhere: null, leaves: null, act: null, steps: '' },
+    key: 'later',
+    label: t`Decide later`,
+    elsewhere: null,
+    leaves: null,
+    act: null,
+    steps: '',
     cost: isSplit
       ? t`Both stay read-only, and nobody can save until you choose.`
       : t`${here} stays read-only and keeps its rows. It is no copy of ${there} until then.`,
@@ -67,7 +72,9 @@ function afterDivergence(status: ClusterStatus, { here, there, isHere, leaving }
     const sentence = t`Not while ${there} is main: it has gone on since. If ${there} is lost, Promote to Main makes ${here} main.`;
     const label = t`Keep ${here}’s rows`;
     return {
-      ...{ key: 'here', label, cost: '' },
+      key: 'here',
+      label,
+      cost: '',
       elsewhere: { sentence, link: null },
       leaves: there,
       act: null,
@@ -80,7 +87,11 @@ function afterDivergence(status: ClusterStatus, { here, there, isHere, leaving }
   const lost = listText([written, rows].filter((part) => part !== null));
   const kept = t`This server’s present data directory is kept beside the new one: look there for those rows afterwards.`;
   return {
-    ...{ key: 'there', label: t`Keep ${there}’s rows`, elsewhere: null, leaves: here, act: 'rejoin' },
+    key: 'there',
+    label: t`Keep ${there}’s rows`,
+    elsewhere: null,
+    leaves: here,
+    act: 'rejoin',
     cost:
       lost === ''
         ? t`${here} starts anew from them. What only ${here} holds leaves its database.`
@@ -93,7 +104,11 @@ function afterSplit({ nodes }: ClusterStatus, { here, there, isHere, leaving }: 
   const withRows = (text: string): string => (leaving === null ? text : `${text} ${t`Rows that leave: ${leaving}.`}`);
   if (isHere) {
     return {
-      ...{ key: 'here', label: t`Keep ${here}’s rows`, elsewhere: null, leaves: there, act: 'claim_main' },
+      key: 'here',
+      label: t`Keep ${here}’s rows`,
+      elsewhere: null,
+      leaves: there,
+      act: 'claim_main',
       cost: withRows(
         t`${here} takes writes again at once. ${there} keeps its rows aside until it is repaired from ${here}.`,
       ),
@@ -104,7 +119,12 @@ function afterSplit({ nodes }: ClusterStatus, { here, there, isHere, leaving }: 
   const sentence = withRows(t`${there} has to say itself that it is the only main.`);
   const link = url === undefined ? null : { to: `${url}${CLUSTER_TAB}/repair`, label: t`Open ${there}` };
   return {
-    ...{ key: 'there', label: t`Keep ${there}’s rows`, cost: '', leaves: here, act: null, steps: '' },
+    key: 'there',
+    label: t`Keep ${there}’s rows`,
+    cost: '',
+    leaves: here,
+    act: null,
+    steps: '',
     elsewhere: { sentence, link },
   };
 }

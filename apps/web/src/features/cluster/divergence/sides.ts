@@ -63,7 +63,11 @@ function sideOf(status: ClusterStatus, parting: Parting | null, node: StatusNode
   const rows = list === null ? null : listedText(list);
   const notListed = parting === null ? null : t`not listed yet`;
   return {
-    ...{ id: node.id, name: node.display_name, isHere: node.is_self, list, rows },
+    id: node.id,
+    name: node.display_name,
+    isHere: node.is_self,
+    list,
+    rows,
     doing: node.takes_writes === true ? t`Takes writes` : node.takes_writes === false ? t`Read-only` : t`Not heard now`,
     figures: [
       termOf(status, node)?.toString() ?? null,

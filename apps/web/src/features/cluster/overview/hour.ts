@@ -39,11 +39,17 @@ export interface HourFigure {
  */
 export function hourFigures(node: Pick<StatusNode, 'id' | 'is_main'>, points: readonly FigurePoint[]): HourFigure[] {
   const writes = {
-    ...{ key: 'writes', title: t`Writes`, valueText: rateText, scale: writesScale },
+    key: 'writes',
+    title: t`Writes`,
+    valueText: rateText,
+    scale: writesScale,
     valueAt: (point: FigurePoint) => point.wal_bytes_per_s,
   };
   const keptWal = {
-    ...{ key: 'kept_wal', title: t`WAL kept`, valueText: bytesText, scale: { leastTop: 1_000_000 } },
+    key: 'kept_wal',
+    title: t`WAL kept`,
+    valueText: bytesText,
+    scale: { leastTop: 1_000_000 },
     valueAt: (point: FigurePoint) =>
       node.is_main ? mostKept(point) : (secondaryAt(point, node.id)?.kept_wal_bytes ?? null),
   };
@@ -52,12 +58,18 @@ export function hourFigures(node: Pick<StatusNode, 'id' | 'is_main'>, points: re
   if (!points.some((point) => secondaryAt(point, node.id) !== undefined)) return [writes];
   return [
     {
-      ...{ key: 'lag', title: t`Behind main`, valueText: secondsText, scale: lagScale },
+      key: 'lag',
+      title: t`Behind main`,
+      valueText: secondsText,
+      scale: lagScale,
       valueAt: (point) => lagAt(point, node.id),
     },
     writes,
     {
-      ...{ key: 'heartbeats', title: t`Time between heartbeats`, valueText: secondsText, scale: { leastTop: 10 } },
+      key: 'heartbeats',
+      title: t`Time between heartbeats`,
+      valueText: secondsText,
+      scale: { leastTop: 10 },
       valueAt: (point) => secondaryAt(point, node.id)?.heartbeat_gap_seconds ?? null,
     },
     ...kept,

@@ -33,8 +33,12 @@ export function LastHour({ node: { id, is_main } }: { node: ShownNode }) {
     const points = data?.points ?? [];
     const times = points.map(({ at }) => Date.parse(at) / 1_000);
     return hourFigures({ id, is_main }, points).map((figure) => ({
-      ...{ key: figure.key, title: figure.title, valueText: figure.valueText, ...figure.scale },
-      ...{ times_s: times, values: points.map(figure.valueAt) },
+      key: figure.key,
+      title: figure.title,
+      valueText: figure.valueText,
+      ...figure.scale,
+      times_s: times,
+      values: points.map(figure.valueAt),
     }));
   }, [data, id, is_main]);
   const until_s = data === undefined ? 0 : Date.parse(data.as_of) / 1_000;
@@ -72,7 +76,7 @@ export function LastHour({ node: { id, is_main } }: { node: ShownNode }) {
           {/* If their number is odd, the first one takes the whole width. So no place is empty. */}
           <div className="grid gap-x-8 gap-y-5 md:grid-cols-2 md:[&>:first-child:nth-last-child(odd)]:col-span-2">
             {charts.map(({ key, ...chart }) => (
-              <FigureChart key={key} {...chart} {...{ until_s, marks_s }} span_s={SPAN_S} group="last-hour" />
+              <FigureChart key={key} {...chart} until_s={until_s} marks_s={marks_s} span_s={SPAN_S} group="last-hour" />
             ))}
           </div>
           <HourEvents events={marked} />
@@ -93,7 +97,8 @@ export function HourTable({ points, node }: { points: readonly FigurePoint[]; no
       columns={[
         { key: 'at', title: t`Time`, cell: ({ at }) => clockText(at) },
         ...hourFigures(node, points).map(({ key, title, valueAt, valueText }) => ({
-          ...{ key, title },
+          key,
+          title,
           cell: (point: FigurePoint) => {
             const value = valueAt(point);
             return value === null ? unknownText() : valueText(value);

@@ -16,7 +16,8 @@ function shownChecks(status: ClusterStatus): { title: string; checks: ShownCheck
   return {
     title: isOneOfSeveral ? t`Ready to take over: ${{ name: node.display_name }}` : t`Ready to take over`,
     checks: checksFor(node?.id ?? null, status).map((check) => ({
-      ...{ key: `${check.name} ${String(check.node_id)}`, ok: check.ok },
+      key: `${check.name} ${String(check.node_id)}`,
+      ok: check.ok,
       text: check.ok === true ? goodCheckText(check.name) : saidText(check),
     })),
   };

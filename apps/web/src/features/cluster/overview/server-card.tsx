@@ -38,8 +38,17 @@ function cardOf(status: ClusterStatus, nodeId: number) {
   // During a change, the cluster may already have the term of the next main.
   const isMainsTerm = is_main && runningChange(status) === null && !silent;
   return {
-    ...{ is_self, is_main, display_name, address, version, clone, takes_writes, subscriber_count },
-    ...{ status: node.status, silent, turn: turnOf(node, status) },
+    is_self,
+    is_main,
+    display_name,
+    address,
+    version,
+    clone,
+    takes_writes,
+    subscriber_count,
+    status: node.status,
+    silent,
+    turn: turnOf(node, status),
     term: isMainsTerm ? (status.cluster?.term ?? null) : null,
     versionsDiffer: haveVersionsThatDiffer(status),
     lastSeenAt: silent ? node.last_seen_at : null,

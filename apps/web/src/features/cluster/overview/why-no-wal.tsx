@@ -31,17 +31,20 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
   const { in_postgres: inPostgres, postgres_log: log } = node.commands ?? status.server.commands;
   return [
     {
-      ...{ title: t`The connection is blocked`, where },
+      title: t`The connection is blocked`,
+      where,
       cure: t`If nothing answers, open the port in the firewall of the main server.`,
       command: `${inPostgres}pg_isready -h ${quoted(main.address)} -p ${String(main.postgres_port)}`,
     },
     {
-      ...{ title: t`The main server refuses the login`, where },
+      title: t`The main server refuses the login`,
+      where,
       cure: t`Its log then says “no pg_hba.conf entry” or “password authentication failed”.`,
       command: log,
     },
     {
-      ...{ title: t`The replication slot is missing, or its WAL is gone`, where: main.display_name },
+      title: t`The replication slot is missing, or its WAL is gone`,
+      where: main.display_name,
       cure: t`If the slot is not in the list, the panel makes it again in a moment. If its state is “lost”, let the server join again.`,
       command: sqlCommand(
         main.commands ?? status.server.commands,
@@ -49,7 +52,8 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
       ),
     },
     {
-      ...{ title: t`The process that receives WAL hangs`, where },
+      title: t`The process that receives WAL hangs`,
+      where,
       cure: t`End it. PostgreSQL starts a new one by itself.`,
       // With the brackets, the pattern does not match the shell that runs this command. It also finds a process in a container.
       command: 'pkill -f "[p]ostgres: .*walreceiver"',

@@ -15,7 +15,10 @@ interface Line extends Obstacle {
 }
 
 const words = (): Record<Line['state'], string> => ({
-  ...{ bad: t`stops it`, warn: t`warning`, unknown: t`unknown`, good: t`ok` },
+  bad: t`stops it`,
+  warn: t`warning`,
+  unknown: t`unknown`,
+  good: t`ok`,
 });
 
 interface ReadinessProps {

@@ -11,8 +11,14 @@ import { useTick } from '../../../ui/use-now.ts';
 
 /** Its sentences go on with the time. So they are not here, and `NoNews` writes them. */
 const noNews: Verdict = {
-  ...{ code: 'no_news', level: 'no_news', sentence: '', consequence: '' },
-  ...{ params: {}, since: null, act: null, also: [] },
+  code: 'no_news',
+  level: 'no_news',
+  sentence: '',
+  consequence: '',
+  params: {},
+  since: null,
+  act: null,
+  also: [],
 };
 
 /** Findings that report how the last change of main ended. */

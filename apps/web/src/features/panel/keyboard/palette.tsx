@@ -43,7 +43,8 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
   const subscribers = useSubscribers({ search: search.trim(), limit: SHOWN_SUBSCRIBERS }, isSearch).data?.subscribers;
   const found = isSearch ? (subscribers ?? []) : [];
   const open: Open = (name, address, hint) => ({
-    ...{ name, hint },
+    name,
+    hint,
     onChoose: () => {
       onClose();
       void navigate(address);
