@@ -60,14 +60,14 @@ function sayWhoTakesOver(code: Outlook, params: Protection): Sentence {
   if (code === 'protected_sync') {
     return say(
       params.never_two === 1
-        ? 'If {main} is lost now, {other} takes over in about {after_ms}, and nothing that was saved is lost, and two servers never write at the same time.'
+        ? 'If {main} is lost now, {other} takes over in about {after_ms}, and nothing that was saved is lost, and the arbiter gives the right to write to one server at a time.'
         : 'If {main} is lost now, {other} takes over in about {after_ms}, and nothing that was saved is lost.',
       params,
     );
   }
   return say(
     params.never_two === 1
-      ? 'If {main} is lost now, {other} takes over in about {after_ms}, and two servers never write at the same time.'
+      ? 'If {main} is lost now, {other} takes over in about {after_ms}, and the arbiter gives the right to write to one server at a time.'
       : 'If {main} is lost now, {other} takes over in about {after_ms}.',
     params,
   );

@@ -22,7 +22,7 @@ export const PROMISED: readonly Promised[] = [
   { said: /nothing that was saved is lost/, question: 'data_lost', answer: 'No' },
   { said: /newest ones may be lost/, question: 'data_lost', answer: 'Yes' },
   { said: /up to ([\d.]+ \w+) of writes are lost/, question: 'data_lost', answer: 'Yes, up to $1 of writes' },
-  { said: /two servers never write at the same time/, question: 'two_writers', answer: 'No' },
+  { said: /the arbiter gives the right to write to one server at a time/, question: 'two_writers', answer: 'No' },
   { said: /two servers may write/, question: 'two_writers', answer: 'Yes' },
 ];
 

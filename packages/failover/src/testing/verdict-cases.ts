@@ -313,7 +313,7 @@ const OF_OUTLOOK: Readonly<Record<string, Case>> = {
     facts: mainFacts({ arbiter, ...takeOver({ afterMs: 10_000 }) }),
     level: 'protected',
     act: 'promote',
-    says: /in about 10 s, and two servers never write at the same time/,
+    says: /in about 10 s, and the arbiter gives the right to write to one server at a time/,
   },
   main_without_second: {
     facts: mainFacts({ copies: [] }),

@@ -19,7 +19,7 @@ function NoArbiter() {
   return (
     <Card title={t`Arbiter`} anchor="arbiter" beside={<Badge>{t`none`}</Badge>}>
       <p className="max-w-prose text-muted">
-        {t`A third machine can give the right to write to one server at a time. Then two servers never write at the same time, and a secondary takes over about 10 s after main is lost.`}
+        {t`A third machine can give the right to write to one server at a time. Then a main that is cut off stops writing, and a secondary takes over about 10 s after main is lost.`}
       </p>
       <details className="mt-2">
         <summary className="w-fit text-ink-2 hover:text-ink">{t`How to add one`}</summary>
