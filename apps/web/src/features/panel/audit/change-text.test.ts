@@ -21,6 +21,6 @@ test('each changed field is one line, with before and after', () => {
 });
 
 test('times and the program’s own words are shown as everywhere on the page', () => {
-  const changes = { status: ['open', 'paid'], expiry_unit: 'month', due_at: '2027-01-31T12:00:00.000Z' };
+  const changes = { status: ['open', 'paid'], expiry_unit: 'month', due_at: new Date(2027, 0, 31, 12).toISOString() };
   expect(changeTexts(changes)).toEqual(['Status: open → paid', 'Expiry unit: Month', 'Due at: 31 Jan 2027, 12:00:00']);
 });
