@@ -35,7 +35,7 @@ export const unitTests = {
   test: {
     name: 'unit',
     include: everywhere('.test.{ts,tsx}'),
-    exclude: [...never, '**/*.{pg,redis,etcd,hosts,machines}.test.ts', 'apps/web/**'],
+    exclude: [...never, '**/*.{pg,redis,etcd,system,hosts,long,machines}.test.ts', 'apps/web/**'],
     testTimeout: 60_000,
     expect: polling,
     maxWorkers: EVERY_CORE,
@@ -43,6 +43,20 @@ export const unitTests = {
     isolate: false,
   },
 };
+
+const withServers = (name: string, suffix: string, maxWorkers: number) => ({
+  plugins: [filesAsText],
+  test: {
+    name,
+    include: everywhere(suffix),
+    exclude: never,
+    testTimeout: REAL_TIMEOUT_MS,
+    hookTimeout: REAL_HOOK_TIMEOUT_MS,
+    expect: polling,
+    maxWorkers,
+    isolate: false,
+  },
+});
 
 export default defineConfig({
   test: {
@@ -65,33 +79,11 @@ export default defineConfig({
           maxWorkers: EVERY_CORE,
         },
       },
-      {
-        plugins: [filesAsText],
-        test: {
-          name: 'real',
-          include: [...everywhere('.pg.test.ts'), ...everywhere('.redis.test.ts'), ...everywhere('.etcd.test.ts')],
-          exclude: never,
-          testTimeout: REAL_TIMEOUT_MS,
-          expect: polling,
-          hookTimeout: REAL_HOOK_TIMEOUT_MS,
-          // The tests with virtual hosts and with a browser run at the same time. More workers would only overload the
-          // machine.
-          maxWorkers: 2,
-        },
-      },
-      {
-        plugins: [filesAsText],
-        test: {
-          name: 'hosts',
-          include: everywhere('.hosts.test.ts'),
-          exclude: never,
-          testTimeout: REAL_TIMEOUT_MS,
-          expect: polling,
-          hookTimeout: REAL_HOOK_TIMEOUT_MS,
-          maxWorkers: 1,
-          fileParallelism: false,
-        },
-      },
+      // At most two clusters run at once. `system` and `hosts` run beside each other.
+      withServers('real', '.{pg,redis,etcd}.test.ts', 2),
+      withServers('system', '.system.test.ts', 1),
+      withServers('hosts', '.hosts.test.ts', 1),
+      withServers('long', '.long.test.ts', 1),
       {
         test: {
           name: 'machines',

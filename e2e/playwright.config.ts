@@ -4,10 +4,13 @@ import { chromiumOptions } from './chromium.ts';
 /** The time-outs are long, because tests run slowly on a busy machine. Every wait is for a state, not for a fixed time. */
 export default defineConfig({
   testDir: './tests',
-  testMatch: '**/*.e2e.ts',
-  outputDir: './test-results',
-  // Run one test at a time. The tests of a file share their servers, and two CPU cores are too few for two clusters.
-  workers: 1,
+  projects: [
+    { name: 'journey', testMatch: 'journey.e2e.ts' },
+    { name: 'browser', testMatch: '*.e2e.ts', testIgnore: ['journey.e2e.ts', '*.hosts.e2e.ts'] },
+    { name: 'hosts', testMatch: '*.hosts.e2e.ts' },
+  ].map((project) => ({ ...project, outputDir: `./test-results/${project.name}` })),
+  // At most two clusters run at once. The tests of a file share their servers.
+  workers: 2,
   fullyParallel: false,
   // Do not repeat a failed test. A test that passes only the second time has a problem.
   retries: 0,

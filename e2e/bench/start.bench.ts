@@ -14,7 +14,7 @@ import { residentMegabytes } from './resident.ts';
 const rounds = 7;
 /** After this time, all loops of the BFF have run once, and it is connected to its database. */
 const settledAfterMs = 2_000;
-const bareServer = `require('node:http').createServer((_, reply) => reply.end('ok')).listen(process.env.PORT, '127.0.0.1')`;
+const bareServer = `require('node:http').createServer((_, reply) => reply.end('ok')).listen(process.env.PORT, process.env.HOST)`;
 
 interface Start {
   readonly firstAnswerMs: number;

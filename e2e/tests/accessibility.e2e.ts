@@ -11,7 +11,7 @@ import { fillPanel } from './steps/full-panel.ts';
 import { goToClusterPage, openClusterTab, openPanel, sendSignIn } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
-const testbed = testbedOfFile({ mode: 'ports' }, ['main', 'secondary', 'alone']);
+const testbed = testbedOfFile({ timers: 'long' }, ['main', 'secondary', 'alone']);
 const STANDBY = 'DC2 Standby';
 
 test.beforeAll(async () => {

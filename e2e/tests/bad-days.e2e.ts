@@ -4,7 +4,14 @@
  */
 import { configureMain, joinSecondary, renewClusterSecret, type ConfiguredMain } from '@proxpanel/testbed/join-servers';
 import { expect, test, type Locator, type Page } from 'playwright/test';
-import { expectEvent, fillJoinForm, saveSecret, serverCard, testConnection } from './steps/cluster-page.ts';
+import {
+  expectEvent,
+  fillJoinForm,
+  leaveCluster,
+  saveSecret,
+  serverCard,
+  testConnection,
+} from './steps/cluster-page.ts';
 import { addSubscriber, goToCluster, goToClusterPage, goToSubscribers, openClusterTab } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
@@ -93,19 +100,7 @@ test('"Leave Cluster" asks what becomes of the database, tells main and leaves a
   browser,
 }) => {
   const [page, mainPage] = await openBoth('second');
-  await goToClusterPage(page, 'Configure');
-  await page.getByRole('button', { name: 'Leave Cluster' }).click();
-  const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('button', { name: 'Leave Cluster' })).toBeDisabled();
-  await expect(dialog.getByText('Choose what becomes of the database first.')).toBeVisible();
-  await dialog.getByRole('radio', { name: 'Promote it out of recovery' }).check();
-  await dialog.getByRole('button', { name: 'Leave Cluster' }).click();
-  await expect(dialog.getByText(/Its database was promoted and accepts writes. Main was told./)).toBeVisible({
-    timeout: 60_000,
-  });
-  await dialog.getByRole('button', { name: 'Close' }).click();
-  await goToCluster(page);
-  await expect(page.getByRole('button', { name: 'Join as Secondary' })).toBeEnabled({ timeout: 60_000 });
+  await leaveCluster(page);
   await expect(serverCard(mainPage, SECOND)).toBeHidden({ timeout: 60_000 });
   await expectEvent(mainPage, 'Node left');
   await addSubscriber(page, 'on-its-own');

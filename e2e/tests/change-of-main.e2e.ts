@@ -10,7 +10,7 @@ import { testbedOfFile } from './steps/servers.ts';
 
 const MAIN = 'DC1 Primary';
 const SECOND = 'DC2 Standby';
-const testbed = testbedOfFile({ mode: 'ports' }, ['main', 'second']);
+const testbed = testbedOfFile({ timers: 'long' }, ['main', 'second']);
 
 // Both tests use the same cluster, so they must run in this order.
 test.describe.configure({ mode: 'serial' });

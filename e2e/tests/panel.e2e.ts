@@ -9,7 +9,7 @@ import { expectAccessible } from './steps/accessible.ts';
 import { card, expectReadOnly, findSubscriber, goToSubscribers, openPanel, sendSignIn } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
-const testbed = testbedOfFile({ mode: 'ports' }, ['main', 'secondary']);
+const testbed = testbedOfFile({ timers: 'long' }, ['main', 'secondary']);
 const SERVICE = 'Silver 20';
 const SUBSCRIBER = 'amina@north';
 

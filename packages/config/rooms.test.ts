@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clusterFloors, cruiseRepository, cruiseTree, rules, type Tree } from './rooms/cruise-tree.ts';
+import { clusterFloors, cruiseTree, rules, type Tree } from './rooms/cruise-tree.ts';
 
 const BFF = 'apps/bff/src';
 const CLUSTER = 'packages/cluster/src';
@@ -167,10 +167,6 @@ const BROKEN: readonly Broken[] = [
 function bare(...paths: string[]): Tree {
   return Object.fromEntries(paths.map((path) => [path, []]));
 }
-
-test('the repository keeps its rooms', { timeout: 60_000 }, async () => {
-  expect(await cruiseRepository()).toEqual([]);
-});
 
 test.each(BROKEN)('$rule bites', { timeout: 60_000 }, async ({ rule, tree, also = [] }) => {
   const reported = (await cruiseTree(tree)).map((line) => line.slice(0, line.indexOf(':')));

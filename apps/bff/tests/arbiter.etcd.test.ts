@@ -11,7 +11,7 @@ import { signalProcess, withDescendants } from '@proxpanel/testbed/processes';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { killQuietly } from './support/kill-quietly.ts';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import {
   addSubscriber,
   expectRefusal,

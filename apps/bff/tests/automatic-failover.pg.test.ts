@@ -12,7 +12,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { killQuietly } from './support/kill-quietly.ts';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { addSubscriber, readNodeFile, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf, writableServers } from './support/promotions.ts';
 

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { configureMain, waitForRole, waitForStreaming, waitForWrites } from '@proxpanel/testbed/join-servers';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { killQuietly } from './support/kill-quietly.ts';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { askToSwitch, panelOf, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 

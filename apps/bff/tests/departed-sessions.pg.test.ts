@@ -32,7 +32,7 @@ let formerPanel: PanelClient;
 let keys: { readonly before: ServerKeys; readonly asMember: ServerKeys };
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, goes] = await Promise.all([testbed.addServer('main'), testbed.addServer('goes')]);
   formerPanel = await goes.panel().signIn();
   const before = readNodeFile(goes).member_keys;

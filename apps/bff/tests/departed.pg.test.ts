@@ -35,8 +35,9 @@ beforeAll(async () => {
   taps = await Promise.all([startWireTap(), startWireTap()]);
   const [mainTap, otherTap] = taps as [WireTap, WireTap];
   [main, stays, goes] = await Promise.all([
-    testbed.addServer('main', { environment: { ...timers, NODE_API_URL: mainTap.url } }),
-    testbed.addServer('stays', { environment: { ...timers, NODE_API_URL: otherTap.url } }),
+    // The taps use this address.
+    testbed.addServer('main', { address: '127.0.0.1', environment: { ...timers, NODE_API_URL: mainTap.url } }),
+    testbed.addServer('stays', { address: '127.0.0.1', environment: { ...timers, NODE_API_URL: otherTap.url } }),
     testbed.addServer('goes', { environment: timers }),
   ]);
   mainTap.targetPort = main.ports.bff;

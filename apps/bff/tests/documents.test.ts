@@ -10,7 +10,7 @@ const notRun: Readonly<Record<string, string>> = {
   'command-line.md': 'A list of commands. Each has a test of its own, on test servers.',
   'install.md': 'Variables and a password that the reader chooses.',
   'panel.md': 'seeding.pg.test.ts runs the same command with fewer subscribers.',
-  'radius.md': 'radius.pg.test.ts runs the same commands with a FreeRADIUS of its own.',
+  'radius.md': 'radius.system.test.ts runs the same commands with a FreeRADIUS of its own.',
 };
 
 test('no page has commands that nobody runs', () => {

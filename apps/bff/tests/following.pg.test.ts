@@ -10,7 +10,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { waitUntilWalIsCopied } from '@proxpanel/testbed/wal-copies';
-import { killQuietly } from './support/kill-quietly.ts';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import {
   addSubscriber,
   expectRefusal,

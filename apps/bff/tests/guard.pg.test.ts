@@ -25,7 +25,7 @@ let onMain: DirectWriter;
 let onSecondary: DirectWriter;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
   await joinServers(main, secondary);
   [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);

@@ -8,7 +8,7 @@ import type { PreflightReply } from '@proxpanel/contracts/peer';
 import type { ConnectionCheck } from '@proxpanel/contracts/membership';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
-import { POSTGRES_VERSION } from '@proxpanel/testbed/postgres-programs';
+import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import {
@@ -27,7 +27,6 @@ import {
   subscribersOf,
 } from './support/panel-status.ts';
 import { sendSigned } from './support/signed-calls.ts';
-import { withSmallDisk } from './support/small-disk.ts';
 
 let testbed: Testbed;
 let main: TestServer;
@@ -37,7 +36,7 @@ let otherPanel: PanelClient;
 let secret: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
   ({ clusterSecret: secret } = await configureMain(main, 'DC1 Primary'));
   [mainPanel, otherPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
@@ -179,14 +178,14 @@ test('main itself refuses another PostgreSQL major or panel version, and a serve
     postgres_port: 5432,
     redis_port: 6379,
     version,
-    postgres_version_num: 10_000 * Number(POSTGRES_VERSION),
+    postgres_version_num: 10_000 * Number(defaultPostgres().version),
   };
   const ask = (body: object, issuer = `server:${serverId}`) =>
     sendSigned(mainPanel, { secret, issuer, path: '/api/cluster/join', target: null, body });
   expectRefusal(
     await ask({ ...facts, postgres_version_num: 140_000 }),
     'POSTGRES_MISMATCH',
-    `PostgreSQL ${POSTGRES_VERSION}`,
+    `PostgreSQL ${defaultPostgres().version}`,
     '14',
   );
   expectRefusal(await ask({ ...facts, version: '0.9.7' }), 'VERSION_MISMATCH', '0.9.7');
@@ -200,7 +199,12 @@ test('a main of another PostgreSQL major, or with a clock an hour off, is refuse
   const preflight = (changes: Partial<PreflightReply>) => preflightReply({ version, ...ports, ...changes });
   {
     await using old = await startFalseMain(secret, () => preflight({ postgres_version_num: 140_000 }));
-    expectRefusal(await join({ main_address: old.address }), 'POSTGRES_MISMATCH', 'PostgreSQL 14', POSTGRES_VERSION);
+    expectRefusal(
+      await join({ main_address: old.address }),
+      'POSTGRES_MISMATCH',
+      'PostgreSQL 14',
+      defaultPostgres().version,
+    );
   }
   {
     const hourAhead = () => new Date(Date.now() + 3_600_000).toISOString();
@@ -215,16 +219,6 @@ test('a main of another PostgreSQL major, or with a clock an hour off, is refuse
     await using wanting = await startFalseMain(secret, () => preflight(changes));
     expectRefusal(await join({ main_address: wanting.address }), 'PREFLIGHT_FAILED', words);
   }
-  await expectNothingChanged();
-});
-
-test('a disk without room for the data of main is refused, with both sizes', async () => {
-  await withSmallDisk(other, { freeBytes: 5_000_000 }, async () => {
-    expectRefusal(await join(), 'PREFLIGHT_FAILED', /Main's database takes \d+ MB; this server has [\d.]+ MB free/);
-    const { checks } = await testConnection(main.url);
-    const disk = checks.find(({ name }) => name === 'disk_room');
-    expect(disk).toMatchObject({ ok: false, fix: expect.stringMatching(/^Free at least/) as string });
-  });
   await expectNothingChanged();
 });
 

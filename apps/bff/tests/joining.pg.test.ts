@@ -43,7 +43,7 @@ const mainName = `O'Brien "DC1" $(touch pwned) \`id\` 🏠`;
 const otherName = `Größe '"; touch pwned; echo $(touch pwned) \${HOME} %s \\n 🛰️`;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, other, third] = await Promise.all([
     testbed.addServer('main'),
     testbed.addServer('other'),
@@ -181,7 +181,7 @@ test('a server that has joined cannot join again, nor be made main, and says wha
 test('a secondary is not taken for a main: a third server is told where its main is', async () => {
   const panel = await third.panel().signIn();
   const reply = await askToJoin(panel, { main_address: other.url });
-  expectRefusal(reply, 'MAIN_IS_SECONDARY', 'itself a secondary', '127.0.0.1');
+  expectRefusal(reply, 'MAIN_IS_SECONDARY', 'itself a secondary', main.address);
   expect(readNodeFile(third).membership).toBeNull();
 });
 

@@ -4,10 +4,7 @@
  * round each.
  */
 import { expect, test } from 'vitest';
-import { Random } from '@proxpanel/testbed/ha/random';
-import { faultsOf, runKillRound } from '@proxpanel/testbed/ha/kill-rounds';
-import { makeCluster } from '@proxpanel/testbed/ha/make-cluster';
-import { withLogs, type Scenario } from '@proxpanel/testbed/ha/scenario';
+import type { Scenario } from '@proxpanel/testbed/ha/scenario';
 import { scenarios } from '@proxpanel/testbed/ha/scenarios/all';
 
 function scenarioNamed(name: string): Scenario {
@@ -48,22 +45,4 @@ test(
     expect(measured.get('lost')).toBe(0);
   },
   6 * minutesMs,
-);
-
-test(
-  'random kills during changes of main leave one writable main, one history and every acknowledged row',
-  async () => {
-    const seed = Number(process.env['KILL_SEED'] ?? Date.now() % 1_000_000);
-    const rounds = Number(process.env['KILL_ROUNDS'] ?? 10);
-    const random = new Random(seed);
-    await using cluster = await makeCluster({ durability: 'sync', leaseTtlMs: 3_000, timers: 'short' });
-    process.stderr.write(`KILL_SEED=${String(seed)}\n`);
-    await withLogs(cluster, async () => {
-      for (let number = 1; number <= rounds; number += 1) {
-        const round = await runKillRound(cluster, random);
-        expect(faultsOf(round, true), `KILL_SEED=${String(seed)}, round ${String(number)}: ${round.story}`).toEqual([]);
-      }
-    });
-  },
-  20 * minutesMs,
 );

@@ -29,7 +29,7 @@ const create = async (path: string, body: object): Promise<number> => {
 };
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
   await joinServers(main, other);
   mainPanel = await main.panel().signIn();

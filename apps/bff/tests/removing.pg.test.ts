@@ -36,7 +36,7 @@ let oldSecret: string;
 let newSecret: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, stays, goes] = (await Promise.all(['main', 'stays', 'goes'].map((name) => testbed.addServer(name)))) as [
     TestServer,
     TestServer,

@@ -38,7 +38,7 @@ let scriptText: string;
 let scriptOutput: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
   ({ clusterSecret: firstSecret } = await configureMain(main, 'DC1 Primary'));
   [mainPanel, otherPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);

@@ -10,7 +10,7 @@ import { addSubscriber, subscribersOf, waitForStatus } from './support/panel-sta
 let testbed: Testbed;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
 }, 60_000);
 
 afterAll(() => testbed.dispose());

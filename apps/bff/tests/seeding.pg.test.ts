@@ -11,7 +11,7 @@ let main: TestServer;
 let other: TestServer;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
 }, 240_000);
 

@@ -21,7 +21,7 @@ import {
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({}, undefined, { timers: 'long' });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -32,11 +32,12 @@ let secret: string;
 let slotName: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   // The certificate of another cluster is as good as any stranger's.
   relay = await startTlsRelay(await makeServerCertificate('b'.repeat(64), 1, Date.now()));
   [main, other, third] = await Promise.all([
-    testbed.addServer('main', { environment: { NODE_POSTGRES_PORT: String(relay.port) } }),
+    // The relay uses this address.
+    testbed.addServer('main', { address: '127.0.0.1', environment: { NODE_POSTGRES_PORT: String(relay.port) } }),
     testbed.addServer('other'),
     testbed.addServer('third'),
   ]);

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { killQuietly } from './support/kill-quietly.ts';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { addSubscriber, readNodeFile, subscribersOf } from './support/panel-status.ts';
 import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 import { startKeepalived, type VirtualAddress } from './support/virtual-address.ts';

@@ -23,13 +23,17 @@ let mainPanel: PanelClient;
 let otherPanel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   taps = await Promise.all([startWireTap(), startWireTap(), startWireTap(), startWireTap()]);
   const [mainApi, otherApi, postgres, redis] = taps as [WireTap, WireTap, WireTap, WireTap];
   const ports = { NODE_POSTGRES_PORT: String(postgres.port), NODE_REDIS_PORT: String(redis.port) };
   [main, other] = await Promise.all([
-    testbed.addServer('main', { environment: { ...timers, ...ports, NODE_API_URL: mainApi.url } }),
-    testbed.addServer('other', { environment: { ...timers, NODE_API_URL: otherApi.url } }),
+    // The taps use this address.
+    testbed.addServer('main', {
+      address: '127.0.0.1',
+      environment: { ...timers, ...ports, NODE_API_URL: mainApi.url },
+    }),
+    testbed.addServer('other', { address: '127.0.0.1', environment: { ...timers, NODE_API_URL: otherApi.url } }),
   ]);
   mainApi.targetPort = main.ports.bff;
   otherApi.targetPort = other.ports.bff;

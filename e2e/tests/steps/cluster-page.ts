@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { CommandResult } from '@proxpanel/testbed/command';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { expect, type Locator, type Page } from 'playwright/test';
-import { card, goToClusterPage } from './panel-page.ts';
+import { card, goToCluster, goToClusterPage } from './panel-page.ts';
 
 /** Fills in and sends the first step of "Configure as Main Server". Returns the dialog with the secret. */
 export async function configureAsMain(page: Page, displayName: string): Promise<Locator> {
@@ -88,6 +88,23 @@ export async function readScriptCommand(page: Page): Promise<string> {
 /** Runs a command in a shell on this server, as an admin does who copied it from the page. */
 export function runInShell(server: TestServer, command: string): Promise<CommandResult> {
   return server.run(['bash', '-c', command], { timeoutMs: 180_000 });
+}
+
+/** Leaves the cluster with a database that takes writes. Returns when the page shows a standalone server. */
+export async function leaveCluster(page: Page): Promise<void> {
+  await goToClusterPage(page, 'Configure');
+  await page.getByRole('button', { name: 'Leave Cluster' }).click();
+  const dialog = page.getByRole('dialog');
+  await expect(dialog.getByRole('button', { name: 'Leave Cluster' })).toBeDisabled();
+  await expect(dialog.getByText('Choose what becomes of the database first.')).toBeVisible();
+  await dialog.getByRole('radio', { name: 'Promote it out of recovery' }).check();
+  await dialog.getByRole('button', { name: 'Leave Cluster' }).click();
+  await expect(dialog.getByText(/Its database was promoted and accepts writes. Main was told./)).toBeVisible({
+    timeout: 60_000,
+  });
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await goToCluster(page);
+  await expect(page.getByRole('button', { name: 'Join as Secondary' })).toBeEnabled({ timeout: 60_000 });
 }
 
 /** Returns one server of the picture on the Overview. */

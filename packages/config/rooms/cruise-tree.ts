@@ -3,7 +3,6 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { cruise, type ICruiseOptions, type ICruiseResult, type IFlattenedRuleSet } from 'dependency-cruiser';
-import { repositoryRoot } from '../tidy/repository-files.ts';
 
 type Rules = Required<Pick<IFlattenedRuleSet, 'forbidden'>>['forbidden'];
 
@@ -66,11 +65,6 @@ export async function cruiseTree(tree: Tree): Promise<string[]> {
   } finally {
     rmSync(root, { recursive: true });
   }
-}
-
-/** Checks this repository with the same rules. Returns one line for each violation. */
-export async function cruiseRepository(): Promise<string[]> {
-  return await violations(repositoryRoot);
 }
 
 async function violations(root: string): Promise<string[]> {

@@ -7,26 +7,14 @@ import { simulate } from './simulate.ts';
 import { SLIPS } from './slips.ts';
 import { writeTranscript } from './write-transcript.ts';
 
-/** So much time of one core the schedules get. On an idle machine, that is about as long as it lasts. */
-const CORE_SECONDS = 75;
-/** On a busy machine, they end after this time. */
-const BUSY_LIMIT_MS = 240_000;
+/** The same seeds on every machine. `npm run test:long` runs many more. */
+const SEEDS = 200;
 const LIMIT_MS = 300_000;
 
-test('as many schedules as fit into the time break nothing', { timeout: LIMIT_MS }, async () => {
-  const began = { ms: performance.now(), core: process.threadCpuUsage() };
-  const coreSeconds = (): number => {
-    const { user, system } = process.threadCpuUsage(began.core);
-    return (user + system) / 1_000_000;
-  };
-  const { count, broken } = await simulateMany(
-    1,
-    () => coreSeconds() > CORE_SECONDS || performance.now() - began.ms > BUSY_LIMIT_MS,
-  );
-  const told = `The simulator: ${String(count)} schedules in ${coreSeconds().toFixed(0)} s of one core.`;
-  process.stdout.write(`${told}\n`);
+test(`the first ${String(SEEDS)} schedules break nothing`, { timeout: LIMIT_MS }, async () => {
+  const { count, broken } = await simulateMany(1, (done) => done.count >= SEEDS);
   expect(broken.map(({ seed, violation }) => `${violation} Repeat it: pnpm sim --replay ${String(seed)}`)).toEqual([]);
-  expect(count).toBeGreaterThan(20);
+  expect(count).toBe(SEEDS);
 });
 
 test('a seed is repeated exactly', { timeout: LIMIT_MS }, async () => {

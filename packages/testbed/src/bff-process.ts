@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import { plainEnvironment } from './command.ts';
 import { startDaemon, type Daemon, type ExitStatus } from './daemon.ts';
 import { TestbedError } from './errors.ts';
+import { root } from './paths.ts';
 import { loopback, type Placement } from './placement.ts';
 import { waitFor } from './wait-for.ts';
 import type { Workspace } from './workspace.ts';
 
 /** The built BFF, the same program that runs on real servers (docs/architecture.md#the-rooms). */
-export const builtBffPath = join(import.meta.dirname, '../../../apps/bff/dist/main.js');
+export const builtBffPath = join(root, 'apps/bff/dist/main.js');
 
 /** All environment variables of the BFF (docs/settings.md#environment). The BFF inherits no variables from the test. */
 export type BffEnvironment = Readonly<Record<string, string>>;

@@ -16,7 +16,8 @@ async function makeRepository() {
     'pnpm-lock.yaml': '',
     '.tools/node_modules/pnpm/package.json': JSON.stringify({ version }, null, 2),
     'packages/testbed/src/commands/check.ts': "process.stdout.write('checked');",
-    'node_modules/.bin/shellcheck': '',
+    'packages/testbed/src/commands/install.ts': '',
+    'packages/testbed/require-node.sh': await readFile(join(script, '../require-node.sh'), 'utf8'),
     'node_modules/.bootstrap-stamp': '',
   };
   for (const [name, text] of Object.entries(files)) {
@@ -24,6 +25,7 @@ async function makeRepository() {
     await writeFile(join(root, name), text, { mode: 0o755 });
   }
   await copyFile(script, join(root, 'packages/testbed/bootstrap.sh'));
+  await mkdir(join(root, 'node_modules/.bin'));
   await mkdir(join(root, 'machine'));
   await symlink(process.execPath, join(root, 'machine/node'));
   return { root, [Symbol.asyncDispose]: () => rm(root, { recursive: true, force: true }) };

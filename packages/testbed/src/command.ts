@@ -1,5 +1,6 @@
 import { execa } from 'execa';
 import { TestbedError } from './errors.ts';
+import { searchPath } from './setup/find-programs.ts';
 
 export interface RunOptions {
   cwd?: string;
@@ -18,9 +19,9 @@ export interface CommandResult {
   stderr: string;
 }
 
-/** The environment variables of a service on a normal Debian server. */
+/** The environment variables of a service on a normal Debian server. Programs that are installed elsewhere come last. */
 export const plainEnvironment: Readonly<Record<string, string>> = {
-  PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+  PATH: ['/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...searchPath].join(':'),
   LANG: 'C.UTF-8',
 };
 

@@ -16,7 +16,7 @@ export class Host implements Placement {
   readonly address: string;
   /** The address at which the test always reaches this host, also during a cut. Other hosts cannot use it. */
   readonly managementAddress: string;
-  readonly listenAddress = '*';
+  readonly listenAddresses = ['*'];
   readonly trustedAddresses: readonly string[];
   /** Name of the link in the root namespace that connects `eth0` to the bridge. */
   readonly cable: string;

@@ -4,8 +4,8 @@ import { TestbedError } from './errors.ts';
 
 /** Where a server's processes run, and the addresses at which other machines reach them. */
 export interface Placement {
-  /** The address that the server listens on: `127.0.0.1` or `*`. */
-  listenAddress: string;
+  /** The addresses that the server listens on. `*`: all. */
+  listenAddresses: readonly string[];
   /** The address at which other servers reach this server. */
   address: string;
   /** More networks (CIDR) from which PostgreSQL's superuser may connect. 127.0.0.1 is always allowed. */
@@ -14,13 +14,13 @@ export interface Placement {
   wrap(command: readonly string[]): string[];
 }
 
-/** Places a server on 127.0.0.1. All servers share this address, so each needs its own ports. */
-export const loopback: Placement = {
-  listenAddress: '127.0.0.1',
-  address: '127.0.0.1',
-  trustedAddresses: [],
-  wrap: (command) => [...command],
-};
+/** Places a server on this address of 127.0.0.0/8. As on a real host, its databases also listen on 127.0.0.1. */
+export function loopbackAt(address: string): Placement {
+  const listenAddresses = [...new Set(['127.0.0.1', address])];
+  return { listenAddresses, address, trustedAddresses: [], wrap: (command) => [...command] };
+}
+
+export const loopback = loopbackAt('127.0.0.1');
 
 export interface Account {
   uid: number;
@@ -31,18 +31,16 @@ export interface Account {
 
 /**
  * Returns the account that runs PostgreSQL. PostgreSQL refuses to run as root. So if root runs the test, this is the user
- * `postgres`. Otherwise it is the user who runs the test.
+ * `postgres`, or `nobody` if no package has made that user. Otherwise it is the user who runs the test.
  *
- * @throws TestbedError `MISSING_PROGRAM` when root runs the test and the user `postgres` does not exist.
+ * @throws TestbedError `MISSING_PROGRAM` when root runs the test and neither user exists.
  */
 export function postgresAccount(): Account {
   const own = userInfo();
   if (own.uid !== 0) return { uid: own.uid, gid: own.gid, wrap: (command) => [...command] };
-  const entry = readFileSync('/etc/passwd', 'utf8').match(/^postgres:[^:]*:(\d+):(\d+):/m);
-  if (!entry) throw new TestbedError('MISSING_PROGRAM', 'there is no user "postgres": install postgresql-15');
-  return {
-    uid: Number(entry[1]),
-    gid: Number(entry[2]),
-    wrap: (command) => ['setpriv', '--reuid=postgres', '--regid=postgres', '--clear-groups', ...command],
-  };
+  const users = readFileSync('/etc/passwd', 'utf8');
+  const entry = /^postgres:[^:]*:(\d+):(\d+):/m.exec(users) ?? /^nobody:[^:]*:(\d+):(\d+):/m.exec(users);
+  if (!entry) throw new TestbedError('MISSING_PROGRAM', 'PostgreSQL does not run as root: add the user "postgres"');
+  const [uid, gid] = [Number(entry[1]), Number(entry[2])];
+  return { uid, gid, wrap: (command) => ['setpriv', `--reuid=${uid}`, `--regid=${gid}`, '--clear-groups', ...command] };
 }

@@ -1,13 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { appendFile, chown, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { DEBIAN_VERSION } from './debian-cluster.ts';
-import { TestbedError } from './errors.ts';
 import { runInitdb } from './initdb.ts';
 import { makeDebianCluster } from './make-debian-cluster.ts';
 import type { Account, Placement } from './placement.ts';
-import { POSTGRES_VERSION, postgresPrograms } from './postgres-programs.ts';
+import { defaultPostgres, postgresPrograms } from './postgres-programs.ts';
 import { copyPostgresTemplate, TEMPLATE_VARIABLE } from './postgres-template.ts';
 import type { Workspace } from './workspace.ts';
 
@@ -49,7 +47,7 @@ interface ClusterOptions {
 export async function makePostgresCluster(options: ClusterOptions): Promise<PostgresFiles> {
   const name = options.name ?? 'postgres';
   const directory = join(options.workspace.directory, name, 'postgres');
-  const version = options.layout === 'debian' ? DEBIAN_VERSION : (options.version ?? POSTGRES_VERSION);
+  const version = options.layout === 'debian' ? DEBIAN_VERSION : (options.version ?? defaultPostgres().version);
   const files: PostgresFiles = {
     name,
     port: options.port,
@@ -63,15 +61,12 @@ export async function makePostgresCluster(options: ClusterOptions): Promise<Post
     socketDirectory: join(directory, 'socket'),
     logPath: join(directory, 'postgres.log'),
   };
-  if (!existsSync(join(files.binDirectory, 'initdb'))) {
-    throw new TestbedError('MISSING_PROGRAM', `there is no initdb in ${files.binDirectory}: install postgresql-15`);
-  }
   options.workspace.makeDirectory(`${name}/postgres/socket`);
   for (const path of [directory, files.socketDirectory]) {
     await chown(path, options.account.uid, options.account.gid);
   }
   if (options.layout === 'debian') return makeDebianCluster({ ...options, ...files });
-  const template = version === POSTGRES_VERSION ? process.env[TEMPLATE_VARIABLE] : undefined;
+  const template = version === defaultPostgres().version ? process.env[TEMPLATE_VARIABLE] : undefined;
   const { account, placement } = options;
   if (template === undefined) await runInitdb({ ...files, account, wrap: (command) => placement.wrap(command) });
   else await copyPostgresTemplate(template, files);
@@ -81,7 +76,7 @@ export async function makePostgresCluster(options: ClusterOptions): Promise<Post
 
 async function writeConfiguration(files: PostgresFiles, options: ClusterOptions): Promise<void> {
   const settings: Record<string, string | number | boolean> = {
-    listen_addresses: options.placement.listenAddress,
+    listen_addresses: options.placement.listenAddresses.join(','),
     port: files.port,
     unix_socket_directories: files.socketDirectory,
     fsync: options.fsync ?? false,

@@ -10,7 +10,7 @@ import { runChecked } from './command.ts';
 import { TestbedError } from './errors.ts';
 import { runInitdb } from './initdb.ts';
 import { postgresAccount } from './placement.ts';
-import { POSTGRES_VERSION, postgresPrograms } from './postgres-programs.ts';
+import { defaultPostgres } from './postgres-programs.ts';
 
 /** Environment variable with the template's path. `npm test` sets it. Without it, each server runs `initdb`. */
 export const TEMPLATE_VARIABLE = 'TESTBED_POSTGRES_TEMPLATE';
@@ -22,7 +22,7 @@ export async function makePostgresTemplate(directory: string): Promise<void> {
   const dataDirectory = join(directory, 'data');
   // Nobody uses this password, because each copy gets a new one.
   const superuserPassword = randomBytes(16).toString('hex');
-  const binDirectory = await postgresPrograms(POSTGRES_VERSION);
+  const { binDirectory } = defaultPostgres();
   await runInitdb({ binDirectory, dataDirectory, account, superuserPassword });
   const single = [join(binDirectory, 'postgres'), '--single', '-D', dataDirectory, '-c', 'fsync=off', 'postgres'];
   await runChecked(account.wrap(single), { cwd: directory, input: 'CREATE DATABASE proxpanel;\n' });

@@ -19,6 +19,8 @@ export interface ProcessInfo extends ProcessIdentity {
   threads: number;
   /** Number of the terminal to which the process belongs. 0: none. */
   terminal: number;
+  /** False for a background job, and without a terminal. */
+  isInForeground: boolean;
 }
 
 /** Reads a process's data from /proc. Returns undefined if it does not exist. */
@@ -32,6 +34,7 @@ export function readProcess(pid: number): ProcessInfo | undefined {
     state: fields[0] ?? '',
     parentPid: Number(fields[1]),
     terminal: Number(fields[4]),
+    isInForeground: fields[2] === fields[5],
     threads: Number(fields[17]),
     startTicks: fields[19] ?? '',
   };

@@ -8,6 +8,7 @@ import { startDaemon, type Daemon } from './daemon.ts';
 import { TestbedError } from './errors.ts';
 import { reservePort } from './free-port.ts';
 import { loopback, type Placement } from './placement.ts';
+import { findRedis } from './setup/find-programs.ts';
 import { waitFor } from './wait-for.ts';
 import { openWorkspace, type Workspace } from './workspace.ts';
 
@@ -79,7 +80,9 @@ export class RedisServer {
    */
   async start(): Promise<void> {
     if (this.isRunning()) return;
-    this.#daemon = await startDaemon(this.#placement.wrap(['redis-server', this.configPath]), {
+    const program = findRedis();
+    if (program === undefined) throw new TestbedError('MISSING_PROGRAM', 'there is no Redis: `npm test` installs it');
+    this.#daemon = await startDaemon(this.#placement.wrap([program, this.configPath]), {
       name: `Redis "${this.name}"`,
       workspace: this.#workspace,
       cwd: this.#paths.directory,
@@ -166,7 +169,7 @@ export class RedisServer {
   }
 }
 
-/** Creates and starts a new Redis 7. Takes about 50 ms. */
+/** Creates and starts a new Redis or Valkey. Takes about 50 ms. */
 export async function startRedis(options: StartRedisOptions = {}): Promise<RedisServer> {
   const workspace = options.workspace ?? (await openWorkspace());
   try {
@@ -204,7 +207,7 @@ async function writeRedisFiles(
     logPath: join(directory, 'redis.log'),
   };
   const settings: Record<string, string | number> = {
-    bind: placement.listenAddress,
+    bind: placement.listenAddresses.join(' '),
     port,
     dir: directory,
     unixsocket: paths.socketPath,

@@ -6,7 +6,7 @@ import { startDaemon, type Daemon } from './daemon.ts';
 import type { Reservation } from './free-port.ts';
 import type { Host } from './hosts.ts';
 import { PanelClient } from './panel-client.ts';
-import { loopback, type Placement } from './placement.ts';
+import { loopbackAt, type Placement } from './placement.ts';
 import { startPostgres, type PostgresServer } from './postgres-server.ts';
 import { startRedis, type RedisServer } from './redis-server.ts';
 import { waitFor } from './wait-for.ts';
@@ -24,6 +24,8 @@ export interface MakeServerOptions {
   ports: ServerPorts;
   /** The virtual host. Only in hosts mode. */
   host?: Host;
+  /** The server's address in 127.0.0.0/8. Only in ports mode. Default 127.0.0.1. */
+  address?: string;
   superuserPassword: string;
   adminPassword: string;
   /** Changes to `defaultEnvironment`. undefined removes a variable. */
@@ -81,7 +83,7 @@ export class TestServer {
     this.postgres = postgres;
     this.redis = redis;
     this.#workspace = options.workspace;
-    this.#placement = options.host ?? loopback;
+    this.#placement = placementOf(options);
     const port = options.ports.bff === 80 ? '' : `:${options.ports.bff}`;
     this.url = `http://${this.#placement.address}${port}`;
     this.managementUrl = options.host ? `http://${options.host.managementAddress}${port}` : this.url;
@@ -167,7 +169,7 @@ export class TestServer {
  */
 export function defaultEnvironment(server: TestServer): Record<string, string> {
   return {
-    HOST: server.host ? '0.0.0.0' : '127.0.0.1',
+    HOST: server.host ? '0.0.0.0' : server.address,
     PORT: String(server.ports.bff),
     // Use 127.0.0.1, because the BFF must reach its own database even while the network is cut.
     DATABASE_URL: server.postgres.url('proxpanel', '127.0.0.1'),
@@ -191,11 +193,15 @@ export function defaultEnvironment(server: TestServer): Record<string, string> {
   };
 }
 
+function placementOf({ host, address = '127.0.0.1' }: MakeServerOptions): Placement {
+  return host ?? loopbackAt(address);
+}
+
 /** Creates a server with its directories and databases, and starts the programs in `start`. */
 export async function makeServer(options: MakeServerOptions): Promise<TestServer> {
   const { name, workspace, ports, profile, start = {} } = options;
   workspace.makeDirectory(name);
-  const common = { name, workspace, ...(options.host ? { placement: options.host } : {}) };
+  const common = { name, workspace, placement: placementOf(options) };
   const [postgres, redis] = await Promise.all([
     startPostgres({
       ...common,
@@ -204,7 +210,8 @@ export async function makeServer(options: MakeServerOptions): Promise<TestServer
       start: start.postgres ?? true,
       ...(profile === undefined ? {} : { layout: profile }),
       ...(options.postgresVersion === undefined ? {} : { version: options.postgresVersion }),
-      ...(options.postgresSettings === undefined ? {} : { settings: options.postgresSettings }),
+      // Spares each main the restart after it is configured. The journey in the browser tests this restart.
+      settings: { wal_log_hints: true, ...options.postgresSettings },
       ...(options.postgresFsync === undefined ? {} : { fsync: options.postgresFsync }),
     }),
     startRedis({

@@ -8,17 +8,25 @@ import { openWorkspace, type Workspace } from './workspace.ts';
 
 export interface TestbedOptions {
   /**
-   * - `ports`: all servers use 127.0.0.1, each with its own ports.
+   * - `ports`: each server has its own loopback address (127.0.2.1, 127.0.2.2 …) and its own ports.
    * - `hosts` (needs root): each server runs on its own virtual host, with its own address and the standard ports 5432, 6379
    *   and 80.
    */
   mode?: 'ports' | 'hosts';
+  /**
+   * `long`: a silent server is late, offline or lost only after the product's default times, so a busy machine changes no
+   * status. Use it unless the test loses a server. Default `short`: 3 s and 6 s.
+   */
+  timers?: 'short' | 'long';
   /** True: keep the directory with logs and data at the end. Default: see `WorkspaceOptions`. */
   keep?: boolean;
 }
 
+const LONG_TIMERS = { LATE_AFTER_MS: undefined, OFFLINE_AFTER_MS: undefined, FAILOVER_AFTER_MS: undefined };
+
 export type AddServerOptions = Pick<
   MakeServerOptions,
+  | 'address'
   | 'environment'
   | 'profile'
   | 'postgresVersion'
@@ -50,18 +58,24 @@ export class Testbed {
    */
   readonly #superuserPassword = randomBytes(12).toString('hex');
   readonly #adminPassword = `admin-${randomBytes(6).toString('hex')}`;
+  readonly #timers: AddServerOptions['environment'];
+  #added = 0;
 
-  constructor(workspace: Workspace, network: HostNetwork | undefined) {
+  constructor(workspace: Workspace, network: HostNetwork | undefined, timers?: TestbedOptions['timers']) {
+    this.#timers = timers === 'long' ? LONG_TIMERS : {};
     this.workspace = workspace;
     this.#network = network;
   }
 
   /** Creates and starts a server. Several calls may run at the same time. */
   async addServer(name: string, options: AddServerOptions = {}): Promise<TestServer> {
+    const address = `127.0.2.${(this.#added += 1)}`;
     const host = await this.#network?.addHost(name);
     const ports = host ? { bff: 80, postgres: 5432, redis: 6379 } : await this.#reservePorts(options.preferredBffPort);
     const server = await makeServer({
+      address,
       ...options,
+      environment: { ...this.#timers, ...options.environment },
       name,
       workspace: this.workspace,
       ports,
@@ -156,7 +170,11 @@ export class Testbed {
 export async function createTestbed(options: TestbedOptions = {}): Promise<Testbed> {
   const workspace = await openWorkspace(options.keep === undefined ? {} : { keep: options.keep });
   try {
-    return new Testbed(workspace, options.mode === 'hosts' ? await openHostNetwork(workspace) : undefined);
+    return new Testbed(
+      workspace,
+      options.mode === 'hosts' ? await openHostNetwork(workspace) : undefined,
+      options.timers,
+    );
   } catch (error) {
     await workspace.dispose();
     throw error;

@@ -4,7 +4,7 @@ import type { Readable, Writable } from 'node:stream';
 import { chmod, mkdtemp } from 'node:fs/promises';
 import { existsSync, mkdirSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { extname, join } from 'node:path';
 import { Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { TestbedError } from './errors.ts';
@@ -143,7 +143,9 @@ export async function openWorkspace(options: WorkspaceOptions = {}): Promise<Wor
   // Use the real path without symbolic links, because the reaper finds processes by their paths.
   const directory = await mkdtemp(join(realpathSync(tmpdir()), 'proxpanel-testbed-'));
   await chmod(directory, 0o755);
-  const reaper = spawn(process.execPath, [join(import.meta.dirname, 'reaper.ts')], {
+  // In the demo's bundle, both files end with .js.
+  const program = join(import.meta.dirname, `reaper${extname(import.meta.filename)}`);
+  const reaper = spawn(process.execPath, [program], {
     cwd: '/',
     detached: true,
     stdio: ['pipe', 'pipe', 'inherit'],

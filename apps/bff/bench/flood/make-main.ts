@@ -32,7 +32,7 @@ export async function makeMain(testbed: Testbed, room: Room, mainPath = builtBff
   const memory = room === 'tight' ? await limitMemory(testbed.workspace, MEMORY_BYTES) : null;
   const programPath = room === 'tight' ? await limitedProgram(testbed, memory, mainPath) : mainPath;
   const [main, secondary] = await Promise.all([
-    testbed.addServer('main', { environment, bffMainPath: programPath }),
+    testbed.addServer('main', { address: '127.0.0.1', environment, bffMainPath: programPath }),
     testbed.addServer('secondary', { environment }),
   ]);
   await joinServers(main, secondary);

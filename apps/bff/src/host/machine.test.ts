@@ -49,29 +49,6 @@ test('memory is a share of the whole', async () => {
   expect(percent).toBeLessThanOrEqual(100);
 });
 
-test('the disk figure follows a small mount as it fills, as df says it', async () => {
-  // A file system of a known size can only be mounted by root, as which CI and the test bed run.
-  expect(process.getuid?.(), 'this test mounts a tmpfs and needs root').toBe(0);
-  await using directory = await temporaryDirectory();
-  const mount = join(directory.path, 'mount');
-  await mkdir(mount);
-  execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', mount]);
-  try {
-    const host = hostIn('/tmp');
-    expect(await host.diskUsage(mount)).toEqual({ usedPercent: 0, freeBytes: 8 * 1024 * 1024 });
-    await writeFile(join(mount, 'half'), Buffer.alloc(4 * 1024 * 1024));
-    expect(await host.diskUsage(mount)).toEqual({ usedPercent: 50, freeBytes: 4 * 1024 * 1024 });
-    await writeFile(join(mount, 'more'), Buffer.alloc(3 * 1024 * 1024));
-    const df = execFileSync('df', ['--output=pcent,avail', '-B1', mount], { encoding: 'utf8' });
-    const [, percent, free] = /(\d+)%\s+(\d+)/.exec(df) ?? [];
-    const usage = await host.diskUsage(mount);
-    expect(Math.ceil(usage?.usedPercent ?? 0)).toBe(Number(percent));
-    expect(usage?.freeBytes).toBe(Number(free));
-  } finally {
-    execFileSync('umount', [mount]);
-  }
-});
-
 test('a path that this process cannot see has no disk figure', async () => {
   const host = hostIn('/tmp');
   expect(await host.diskUsage('/no/such/path')).toBeNull();

@@ -8,7 +8,7 @@ import { createServer as createHttpServer, type Server as HttpServer } from 'nod
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import type { PreflightReply } from '@proxpanel/contracts/peer';
-import { POSTGRES_VERSION } from '@proxpanel/testbed/postgres-programs';
+import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
 import { readRequestClaims, REPLY_HEADER, signReplyTo, TOKEN_HEADER } from '../../src/peer/cluster-token.ts';
 
 export interface FalseMain extends AsyncDisposable {
@@ -108,7 +108,7 @@ export function preflightReply(changes: Partial<PreflightReply>): PreflightReply
     display_name: 'Elsewhere',
     version: '1.0.0',
     server_time: new Date().toISOString(),
-    postgres_version_num: 10_000 * Number(POSTGRES_VERSION),
+    postgres_version_num: 10_000 * Number(defaultPostgres().version),
     system_identifier: '7000000000000000000',
     address: '127.0.0.1',
     postgres_port: 5432,

@@ -40,8 +40,8 @@ export async function startPgbouncer(
   // As root, PgBouncer runs as another user, who has to read its settings.
   await chmod(directory, 0o755);
   const pathOf = (name: string): string => join(directory, name);
-  const placeOf = ({ ports: own, url }: TestServer): string =>
-    `127.0.0.1:${String(own.postgres)} check port ${new URL(url).port}`;
+  const placeOf = ({ ports: own, address }: TestServer): string =>
+    `${address}:${String(own.postgres)} check port ${String(own.bff)}`;
   await writeFile(
     pathOf('haproxy.cfg'),
     exampleWith('listen postgresql', {

@@ -34,10 +34,11 @@ export async function makePair(
   prepare?: (testbed: Testbed) => Promise<void>,
   {
     mode = 'ports',
+    timers = 'short',
     ...more
-  }: Pick<AddServerOptions, 'postgresSettings' | 'postgresVersion'> & Pick<TestbedOptions, 'mode'> = {},
+  }: Pick<AddServerOptions, 'postgresSettings' | 'postgresVersion'> & Pick<TestbedOptions, 'mode' | 'timers'> = {},
 ): Promise<Pair> {
-  const testbed = await createTestbed({ mode });
+  const testbed = await createTestbed({ mode, timers });
   await prepare?.(testbed);
   const bffMainPath = process.env['BFF_MAIN'];
   const options = {

@@ -52,6 +52,8 @@ test('a tablespace that PostgreSQL cannot make here is named before anything is 
   const started = 'SELECT pg_postmaster_start_time()::text AS at';
   const before = await own.query(started);
   const result = await fixture.run(await fixture.write(control));
+  // Otherwise only root could remove the directory.
+  await chmod(location, 0o700);
   expect(result.output).toContain(`Main has a tablespace in ${location}. PostgreSQL cannot write into ${location}`);
   expect(result.exitCode).toBe(2);
   expect(await own.query(started)).toEqual(before);

@@ -11,7 +11,8 @@ import { parseArgs } from 'node:util';
 import { TestbedError } from '../errors.ts';
 import { describeLoad, describeMachine, runBenchmark } from './run-benchmark.ts';
 import { formatBenchTable, replaceBenchSection, type BenchRow } from './bench-table.ts';
-import { abortOnSignals, formatDuration, formatTable, root } from './steps.ts';
+import { root } from '../paths.ts';
+import { abortOnSignals, formatDuration, formatTable } from './steps.ts';
 
 const { values, positionals: filters } = parseArgs({
   options: { 'write-docs': { type: 'boolean', default: false } },

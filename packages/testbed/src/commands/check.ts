@@ -3,10 +3,6 @@
  * failures.
  */
 import { runChecks } from './checks.ts';
-import { abortOnSignals, formatDuration } from './steps.ts';
+import { abortOnSignals } from './steps.ts';
 
-const results = await runChecks(({ name, ok, output, durationMs }) => {
-  process.stdout.write(`${ok ? 'ok    ' : 'FAILED'} ${name} (${formatDuration(durationMs)})\n`);
-  if (!ok) process.stdout.write(`${output.trim()}\n\n`);
-}, abortOnSignals());
-process.exitCode = results.every(({ ok }) => ok) ? 0 : 1;
+process.exitCode = (await runChecks(abortOnSignals())).length === 0 ? 0 : 1;

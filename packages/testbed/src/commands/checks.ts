@@ -1,16 +1,25 @@
 import { glob } from 'node:fs/promises';
-import { root, runTool, type ToolRun } from './steps.ts';
+import { root } from '../paths.ts';
+import { formatDuration, runTool, twoAtATime } from './steps.ts';
 
 interface Check {
   name: string;
   command: () => Promise<string[]> | string[];
 }
 
+/** The caches compare contents, so they stay valid after a change of branch. */
+const cacheOf = (tool: string): string[] => [
+  '--cache',
+  '--cache-strategy=content',
+  `--cache-location=node_modules/.cache/${tool}/results`,
+];
+
+/** The slowest first, so that both cores are busy until the end. */
 const checks: readonly Check[] = [
-  { name: 'types', command: () => ['turbo', 'run', 'check:types', '--output-logs=errors-only'] },
+  { name: 'eslint', command: () => ['eslint', '.', '--max-warnings', '0', ...cacheOf('eslint')] },
+  { name: 'types', command: () => ['tsc', '--build', '--singleThreaded'] },
+  { name: 'prettier', command: () => ['prettier', '--check', '--log-level=warn', ...cacheOf('prettier'), '.'] },
   { name: 'translations', command: () => ['turbo', 'run', 'check:translations', '--output-logs=errors-only'] },
-  { name: 'eslint', command: () => ['eslint', '.', '--max-warnings', '0'] },
-  { name: 'prettier', command: () => ['prettier', '--check', '--log-level=warn', '.'] },
   {
     name: 'rooms',
     command: () => ['depcruise', '--config', 'packages/config/dependency-cruiser.cjs', 'apps', 'packages', 'e2e'],
@@ -19,23 +28,17 @@ const checks: readonly Check[] = [
   { name: 'shellcheck', command: async () => ['shellcheck', '.ci/run', ...(await shellScripts())] },
 ];
 
-export interface CheckResult extends ToolRun {
-  name: string;
-}
-
-/** Runs all checks, at most two at a time, and calls `onEnd` after each. ESLint and the type check take longest. */
-export async function runChecks(onEnd: (result: CheckResult) => void, signal?: AbortSignal): Promise<CheckResult[]> {
-  const results: CheckResult[] = [];
-  const waiting = [...checks];
-  const worker = async () => {
-    for (let check = waiting.shift(); check; check = waiting.shift()) {
-      const run = await runTool(await check.command(), { output: 'keep', ...(signal ? { signal } : {}) });
-      results.push({ name: check.name, ...run });
-      onEnd({ name: check.name, ...run });
-    }
-  };
-  await Promise.all([worker(), worker()]);
-  return results;
+/** Runs all checks, two at a time, and prints each result. Returns the names of those that failed. */
+export async function runChecks(signal: AbortSignal): Promise<string[]> {
+  const failed: string[] = [];
+  await twoAtATime(checks, async (check) => {
+    const { ok, output, durationMs } = await runTool(await check.command(), { output: 'keep', signal });
+    process.stdout.write(`${ok ? 'ok    ' : 'FAILED'} ${check.name} (${formatDuration(durationMs)})\n`);
+    if (ok) return;
+    process.stdout.write(`${output.trim()}\n\n`);
+    failed.push(check.name);
+  });
+  return failed;
 }
 
 async function shellScripts(): Promise<string[]> {

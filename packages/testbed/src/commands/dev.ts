@@ -7,8 +7,10 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { execa } from 'execa';
 import type { Testbed } from '../testbed.ts';
-import { describeDemo, openDemo, untilAsked } from './demo.ts';
-import { abortOnSignals, root, runTool, toolEnvironment } from './steps.ts';
+import { describeDemo, openDemo } from '../demo/servers.ts';
+import { root } from '../paths.ts';
+import { abortOnSignals, runTool, toolEnvironment } from './steps.ts';
+import { untilAsked } from './until-asked.ts';
 
 /** Source directories of the BFF. */
 const BFF_SOURCES = ['apps/bff/src', 'packages/contracts/src', 'packages/failover/src'];
@@ -24,7 +26,7 @@ async function main(): Promise<number> {
   const signal = abortOnSignals();
   const say = (line: string) => process.stderr.write(`${line}\n`);
   try {
-    await using testbed = await openDemo({ fresh: true, say, signal });
+    await using testbed = await openDemo({ state: 'standalone', say, signal });
     const { servers, admin } = await describeDemo(testbed);
     say(
       `Sign in as ${admin.username} with ${admin.password}; the BFFs are ${servers.map(({ url }) => url).join(' and ')}`,

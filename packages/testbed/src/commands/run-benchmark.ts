@@ -2,7 +2,8 @@
 import { cpus, loadavg, totalmem } from 'node:os';
 import { execa } from 'execa';
 import { parseBenchRow, type BenchRow } from './bench-table.ts';
-import { root, toolEnvironment } from './steps.ts';
+import { root } from '../paths.ts';
+import { toolEnvironment } from './steps.ts';
 
 export interface BenchmarkRun {
   readonly rows: BenchRow[];

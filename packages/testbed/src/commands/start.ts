@@ -1,36 +1,43 @@
-/**
- * `npm start` (README.md#try-it): runs a main and a secondary on this machine until Ctrl-C.
- *
- *   npm start -- --fresh     both servers are standalone, so that you can join them yourself
- *   npm start -- --json      prints one line of JSON when both servers are ready; other output goes to standard error
- */
+/** `npm start` and `proxpanel demo` (docs/demo.md): runs a main and a secondary on this machine until Ctrl-C. */
 import { Command } from 'commander';
-import { describeDemo, openDemo, untilAsked } from './demo.ts';
+import { pageOf } from '../demo/controls.ts';
+import { playDemo } from '../demo/play.ts';
+import { describeDemo, openDemo, PLACES } from '../demo/servers.ts';
+import { installOrExit } from '../setup/install-missing.ts';
 import { abortOnSignals } from './steps.ts';
+import { untilAsked } from './until-asked.ts';
 
-const options = new Command('start')
-  .option('--fresh', 'leave both servers standalone')
-  .option('--json', 'print one line of JSON when ready')
+const options = new Command('proxpanel demo')
+  .description('Runs two throw-away servers with sample data. Keys kill main, bring it back and switch over.')
+  .option('--fresh', 'leave both servers standalone and empty')
+  .option('--json', 'for programs: print one line of JSON when ready; no sample data, writer or keys')
   .parse()
   .opts<{ fresh?: true; json?: true }>();
 
-process.exitCode = await main();
+await installOrExit(['servers']);
+process.exit(await main());
 
 async function main(): Promise<number> {
-  const signal = abortOnSignals();
+  const ending = new AbortController();
+  const quit = (): void => ending.abort();
+  const signal = AbortSignal.any([abortOnSignals(), ending.signal]);
   const say = (line: string) => process.stderr.write(`${line}\n`);
+  const state = options.fresh ? 'standalone' : options.json ? 'joined' : 'sample';
+  const asked = untilAsked(signal).then(quit);
   try {
-    await using testbed = await openDemo({ fresh: options.fresh ?? false, say, signal });
+    await using testbed = await openDemo({ state, say, signal });
     const demo = await describeDemo(testbed);
     if (options.json) process.stdout.write(`${JSON.stringify(demo)}\n`);
     say('');
     for (const server of demo.servers) {
-      say(`${server.name}  ${server.url}/settings/cluster  ${server.role}`);
+      const name = (state === 'sample' ? PLACES[server.name] : undefined) ?? server.name;
+      say(`${name.padEnd(8)}  ${pageOf(server)}  ${server.role}`);
       say(`          PostgreSQL ${server.postgres_url}`);
       say(`          Redis      ${server.redis_url}`);
     }
     say(`\nSign in as ${demo.admin.username} with ${demo.admin.password}\nCtrl-C stops and removes everything.`);
-    await untilAsked(signal);
+    // An action that still runs must not delay the end.
+    await (state === 'sample' ? Promise.race([asked, playDemo(testbed, { say, signal, quit })]) : asked);
     say('\nStopping');
   } catch (error) {
     if (!signal.aborted) throw error;

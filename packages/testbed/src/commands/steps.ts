@@ -1,8 +1,7 @@
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
-
-/** The root directory of the repository. */
-export const root = join(import.meta.dirname, '../../../..');
+import { root } from '../paths.ts';
+import { searchPath } from '../setup/find-programs.ts';
 
 /**
  * Returns the environment for the project's tools. Its PATH begins with the project's own programs, such as Node 24 and
@@ -10,7 +9,7 @@ export const root = join(import.meta.dirname, '../../../..');
  */
 export function toolEnvironment(): Record<string, string> {
   const own = ['node_modules/.bin', '.tools/node_modules/.bin'].map((path) => join(root, path));
-  return { PATH: [...own, process.env['PATH'] ?? ''].join(delimiter), TURBO_TELEMETRY_DISABLED: '1' };
+  return { PATH: [...own, ...searchPath].join(delimiter), TURBO_TELEMETRY_DISABLED: '1' };
 }
 
 export interface ToolRun {
@@ -60,6 +59,15 @@ function shownStreams(prefix = '') {
   };
   const stream = prefix === '' ? ('inherit' as const) : ([withPrefix, 'inherit'] as const);
   return { stdout: stream, stderr: stream };
+}
+
+/** Runs the work for all items in their order, two at a time. */
+export async function twoAtATime<Item>(items: readonly Item[], work: (item: Item) => Promise<void>): Promise<void> {
+  const waiting = items.values();
+  const worker = async (): Promise<void> => {
+    for (const item of waiting) await work(item);
+  };
+  await Promise.all([worker(), worker()]);
 }
 
 /** Formats a duration: `1.2 s`, `3 min 4 s`. */

@@ -44,12 +44,13 @@ export async function repairAsAdmin(cluster: HaCluster, deadlineMs = 240_000): P
   return { main: await waitUntilSteady(cluster, 30_000), rejoined: rejoined.size };
 }
 
-async function acknowledge({ panel }: HaNode): Promise<void> {
+/** Allows the next automatic failover within the hour. */
+export async function acknowledge({ panel }: Pick<HaNode, 'panel'>): Promise<void> {
   await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
 }
 
 /** Calls POST /rejoin and runs the script that it creates. */
-async function rejoin({ server, panel }: HaNode): Promise<void> {
+export async function rejoin({ server, panel }: Pick<HaNode, 'server' | 'panel'>): Promise<void> {
   const { script_path: script } = await panel.expectOk(
     panel.post<{ script_path: string }>('/api/cluster/rejoin', {}, { timeoutMs: 60_000 }),
   );

@@ -69,22 +69,22 @@ afterAll(async () => {
 
 const queryOf = (parts: Record<string, unknown>): ListSubscribersQuery => listSubscribersQuerySchema.parse(parts);
 
-function isWanted({ row, name, endMs }: Known, query: ListSubscribersQuery, owner: number | null): boolean {
+function wantedBy(query: ListSubscribersQuery, owner: number | null): (known: Known) => boolean {
   const now = Date.now();
   const search = query.search.toLowerCase();
-  const states = {
-    active: row.is_active && endMs > now,
-    inactive: !row.is_active,
-    expired: endMs <= now,
-    expiring: endMs > now && endMs <= now + WEEK_MS,
-    online: row.is_online,
-  };
-  return (
-    (owner === null || row.reseller_id === owner) &&
-    (query.service_id === undefined || row.service_id === query.service_id) &&
-    (query.state === undefined || states[query.state]) &&
-    (search.length < 3 ? name.startsWith(search) : name.includes(search))
-  );
+  const hasState = {
+    any: () => true,
+    active: ({ row, endMs }: Known) => row.is_active && endMs > now,
+    inactive: ({ row }: Known) => !row.is_active,
+    expired: ({ endMs }: Known) => endMs <= now,
+    expiring: ({ endMs }: Known) => endMs > now && endMs <= now + WEEK_MS,
+    online: ({ row }: Known) => row.is_online,
+  }[query.state ?? 'any'];
+  return (known) =>
+    (owner === null || known.row.reseller_id === owner) &&
+    (query.service_id === undefined || known.row.service_id === query.service_id) &&
+    hasState(known) &&
+    (search.length < 3 ? known.name.startsWith(search) : known.name.includes(search));
 }
 
 function compare(query: ListSubscribersQuery): (one: Known, other: Known) => number {
@@ -110,7 +110,7 @@ interface Case {
 
 /** The first pages, as many as are asked for, of one list. */
 async function expectAlike({ query, owner, limits }: Case, pages: number): Promise<void> {
-  const wanted = all.filter((row) => isWanted(row, query, owner)).sort(compare(query));
+  const wanted = all.filter(wantedBy(query, owner)).sort(compare(query));
   const what = JSON.stringify({ query, owner, limits });
   let cursor: string | undefined;
   for (let page = 0; page < pages; page += 1) {

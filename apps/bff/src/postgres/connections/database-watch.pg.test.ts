@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { pauseProcess } from '@proxpanel/testbed/pause-process';
-import { POSTGRES_VERSION } from '@proxpanel/testbed/postgres-programs';
+import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { DatabaseView } from '@proxpanel/cluster/ports/ports';
@@ -48,8 +48,8 @@ test('a view says what the server is, and looking again pushes nothing', async (
     dataDirectory: server.dataDirectory,
     isSuperuser: true,
   });
-  expect(view.versionText).toMatch(new RegExp(String.raw`^${POSTGRES_VERSION}\.`));
-  expect(majorVersionOf(view.versionNum)).toBe(Number(POSTGRES_VERSION));
+  expect(view.versionText).toMatch(new RegExp(String.raw`^${defaultPostgres().version}\.`));
+  expect(majorVersionOf(view.versionNum)).toBe(Number(defaultPostgres().version));
   const [control] = await server.query('SELECT system_identifier::text AS id FROM pg_control_system()');
   expect(control).toEqual({ id: view.systemIdentifier });
   await Promise.all(Array.from({ length: 20 }, () => watch.look()));

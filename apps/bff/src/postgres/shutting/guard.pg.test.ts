@@ -2,30 +2,15 @@ import { readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { makePerishableDisk } from '@proxpanel/testbed/ha/perishable-disk';
 import { pauseProcess } from '@proxpanel/testbed/pause-process';
-import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
-import { commandLineOf, listProcesses, workingDirectoryOf, type ProcessInfo } from '@proxpanel/testbed/processes';
+import { startPostgres } from '@proxpanel/testbed/postgres-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { openWorkspace } from '@proxpanel/testbed/workspace';
 import type { GuardPort } from '@proxpanel/cluster/ports/arbiter-ports';
 import { createGuard } from './guard.ts';
+import { guardsOf, noUnit, nowMs } from '../testing/guards.ts';
 import { clock } from '../testing/test-database.ts';
 import { nodeOf, type Node } from '../testing/standby.ts';
 import { missingIds, startWriters } from '../testing/writers.ts';
-
-const noUnit = () => Promise.resolve(false);
-const nowMs = (): number => clock.bootSeconds() * 1_000;
-
-/** The guards of this data directory by what /proc shows, not by what the guard says of itself. */
-function guardsOf(server: PostgresServer): ProcessInfo[] {
-  return listProcesses().filter(
-    ({ pid, state }) =>
-      state !== 'Z' &&
-      commandLineOf(pid)?.includes('proxpanel-guard') === true &&
-      workingDirectoryOf(pid) === server.dataDirectory,
-  );
-}
 
 interface Guarded extends AsyncDisposable, Node {
   readonly guard: GuardPort;
@@ -239,42 +224,6 @@ test('safety.md#guard: a clock that is not its own is refused, since it could no
   const guard = createGuard(node.connections.cluster, elsewhere, noUnit);
   await expect(guard.keep(nowMs() + 60_000)).rejects.toMatchObject({ code: 'HOST_FAULT' });
   expect(guardsOf(node.server)).toEqual([]);
-});
-
-test('safety.md#room: on a full disk the deadline is renewed, a dead guard is replaced, and nobody is fenced before it', async () => {
-  await using workspace = await openWorkspace();
-  const disk = await makePerishableDisk(workspace, 'full', 256);
-  const { server, connections } = nodeOf(await startPostgres({ workspace, name: 'full' }));
-  try {
-    const guard = createGuard(connections.cluster, clock, noUnit);
-    const path = join(server.dataDirectory, 'proxpanel.deadline');
-    expect(await guard.keep(nowMs() + 600_000)).toBe(true);
-    // As an older panel leaves it: one line, and shorter.
-    await writeFile(path, `${Math.floor(nowMs()) + 600_000}\n`);
-    const filler = await disk.fillUp();
-    await expect(server.query('CREATE TABLE more AS SELECT generate_series(1, 100000)')).rejects.toThrow(/space/);
-    process.kill(guardsOf(server)[0]?.pid ?? 0, 'SIGKILL');
-    await waitFor(() => guardsOf(server).length === 0, { describe: 'the guard to be dead' });
-    const deadlineMs = Math.floor(nowMs()) + 500_000;
-    expect(await guard.keep(deadlineMs)).toBe(true);
-    const lines = (await readFile(path, 'utf8')).split('\n');
-    expect(lines.map((line) => line.trim())).toEqual([String(deadlineMs), String(deadlineMs), '']);
-    expect(await server.isInRecovery()).toBe(false);
-    const lastMs = nowMs() + 2_000;
-    expect(await guard.keep(lastMs)).toBe(true);
-    // PostgreSQL may find no room for its restart, and end: that is no writer either.
-    await waitFor(async () => !server.isRunning() || (await server.isInRecovery()), {
-      describe: 'the guard to fence',
-      deadlineMs: 60_000,
-    });
-    expect(nowMs()).toBeGreaterThan(lastMs);
-    await rm(filler);
-    await server.start();
-    expect(await server.isInRecovery()).toBe(true);
-  } finally {
-    await connections.close();
-    await server.stop('immediate');
-  }
 });
 
 test('safety.md#room: a deadline that is half written is no news, and one line is an older panel’s', async () => {

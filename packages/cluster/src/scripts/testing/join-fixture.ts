@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { plainEnvironment } from '@proxpanel/testbed/command';
-import { POSTGRES_VERSION } from '@proxpanel/testbed/postgres-programs';
+import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
@@ -241,7 +241,7 @@ export class JoinFixture {
  *
  * @param version of main's PostgreSQL. Default: the version that this test run has chosen.
  */
-export async function openJoinFixture(version = POSTGRES_VERSION): Promise<JoinFixture> {
+export async function openJoinFixture(version = defaultPostgres().version): Promise<JoinFixture> {
   const workspace = await openWorkspace();
   try {
     const main = await startPostgres({

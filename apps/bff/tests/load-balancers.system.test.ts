@@ -19,7 +19,7 @@ import {
   takenIn,
   type Balancer,
 } from './support/balancers.ts';
-import { killQuietly } from './support/kill-quietly.ts';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { subscribersOf } from './support/panel-status.ts';
 import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 

@@ -1,4 +1,5 @@
-/** The most important work of an admin, from two standalone servers to a failover. Uses only the page. */
+/** The most important work of an admin, from two standalone servers to a failover and back. Uses only the page. */
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { expect, test, type Browser, type Page } from 'playwright/test';
 import { withCheckpointsHeld } from './checkpoints.ts';
@@ -9,6 +10,7 @@ import {
   fillJoinForm,
   joinCluster,
   joinWizard,
+  leaveCluster,
   readScriptCommand,
   runInShell,
   saveSecret,
@@ -36,9 +38,10 @@ interface Pages {
 
 /**
  * Configures main, copies its secret, tests the connection, joins a secondary and runs the script. Then checks that data is
- * replicated and that the secondary refuses writes. At the end kills main, promotes the secondary and writes on it.
+ * replicated and that the secondary refuses writes. Switches over, kills the new main, and promotes the first server
+ * again. At the end the killed server returns and leaves the cluster.
  */
-export async function doTheMainJob(browser: Browser, main: TestServer, secondary: TestServer): Promise<void> {
+export async function runJourney(browser: Browser, main: TestServer, secondary: TestServer): Promise<void> {
   const pages = await test.step('sign in on both', async () => ({
     main: await openClusterTab(browser, main),
     secondary: await openClusterTab(browser, secondary),
@@ -49,9 +52,11 @@ export async function doTheMainJob(browser: Browser, main: TestServer, secondary
   await test.step("sign in with main's account", () => signInAnew(pages.secondary, main));
   await test.step('write on main, read on the secondary', () => replicate(pages));
   await test.step('a write on the secondary is refused', () => refuseWrite(pages.secondary, main));
-  await test.step('main is killed and the secondary says so', () => loseMain(pages.secondary, main));
-  await test.step('promote through the page', () => promote(pages.secondary));
-  await test.step('write on the new main', () => goOn(pages.secondary));
+  await test.step('switch over', () => switchOver(pages));
+  await test.step('the new main is killed and the other server says so', () => loseMain(pages.main, secondary, main));
+  await test.step('promote through the page', () => promote(pages.main));
+  await test.step('write on the new main', () => goOn(pages.main));
+  await test.step('the killed server returns, follows and leaves', () => returnAndLeave(pages, secondary));
 }
 
 async function configure(page: Page, main: TestServer): Promise<string> {
@@ -145,10 +150,23 @@ async function refuseWrite(page: Page, main: TestServer): Promise<void> {
   expect(direct.headers()).toMatchObject({ 'x-main-server': main.url, 'retry-after': expect.any(String) });
 }
 
-async function loseMain(page: Page, main: TestServer): Promise<void> {
+async function switchOver({ main: oldMain, secondary: page }: Pages): Promise<void> {
   await goToCluster(page);
-  await main.kill();
-  await expect(serverCard(page, MAIN)).toContainText('Silent', { timeout: 90_000 });
+  await page.getByRole('button', { name: 'Promote to Main' }).click();
+  const dialog = page.getByRole('dialog', { name: `Make ${SECONDARY} the main server` });
+  await expect(dialog.getByText(/Nothing is lost; writes pause/)).toBeVisible();
+  await dialog.getByRole('button', { name: 'Promote to Main' }).click();
+  await expect(page.getByText(/^Took .* s; nobody could write for .* s\.$/)).toBeVisible({ timeout: 60_000 });
+  await addSubscriber(page, 'carim');
+  await findSubscriber(oldMain, 'carim');
+  await goToCluster(oldMain);
+  await expectStreaming(oldMain, MAIN);
+}
+
+async function loseMain(page: Page, main: TestServer, survivor: TestServer): Promise<void> {
+  await goToCluster(page);
+  await killQuietly(main, survivor);
+  await expect(serverCard(page, SECONDARY)).toContainText('Silent', { timeout: 90_000 });
   await expect(page.getByText('nothing flows')).toBeVisible({ timeout: 60_000 });
   // Main receives no more heartbeats, so the age of the last heartbeat must grow.
   await goToClusterPage(page, 'Protection');
@@ -159,7 +177,7 @@ async function loseMain(page: Page, main: TestServer): Promise<void> {
 
 async function promote(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Promote to Main' }).click();
-  const dialog = page.getByRole('dialog', { name: `Make ${SECONDARY} the main server` });
+  const dialog = page.getByRole('dialog', { name: `Make ${MAIN} the main server` });
   await expect(dialog.getByText('Loss forecast')).toBeVisible();
   // docs/api.md#one-button-one-confirmation: main does not answer and there are no warnings. So the admin need not type a
   // name.
@@ -167,21 +185,31 @@ async function promote(page: Page): Promise<void> {
   await dialog.getByLabel('Reason (optional)').fill('The first data centre has no power');
   await dialog.getByRole('button', { name: 'Promote to Main' }).click();
   const steps = page.getByRole('list', { name: 'Steps of Emergency promotion' });
-  await expect(steps.getByRole('listitem').filter({ hasText: `Promote ${SECONDARY}’s database` })).toContainText(
-    'done',
-    { timeout: 60_000 },
-  );
-  await expect(page.getByText(`${SECONDARY} is the main server.`)).toBeVisible({ timeout: 60_000 });
+  await expect(steps.getByRole('listitem').filter({ hasText: `Promote ${MAIN}’s database` })).toContainText('done', {
+    timeout: 60_000,
+  });
+  await expect(page.getByText(`${MAIN} is the main server.`)).toBeVisible({ timeout: 60_000 });
   await expect(steps.getByText('failed')).toBeHidden();
   await page.getByRole('link', { name: 'Back to the Overview' }).click();
 }
 
 async function goOn(page: Page): Promise<void> {
-  await expect(serverCard(page, SECONDARY)).toContainText('Takes writes');
-  await expect(serverCard(page, SECONDARY)).toContainText('term 2');
+  await expect(serverCard(page, MAIN)).toContainText('Takes writes');
+  await expect(serverCard(page, MAIN)).toContainText('term 3');
   await expectEvent(page, 'asked to promote');
   await expectEvent(page, 'Failover completed');
   await addSubscriber(page, 'bilal');
   await findSubscriber(page, 'amina');
   await goToCluster(page);
+}
+
+async function returnAndLeave({ main: mainPage, secondary: page }: Pages, server: TestServer): Promise<void> {
+  await server.start();
+  await expectStreaming(mainPage, SECONDARY);
+  await page.goto('/settings/cluster');
+  await expectStreaming(page, SECONDARY);
+  await leaveCluster(page);
+  await expect(serverCard(mainPage, SECONDARY)).toBeHidden({ timeout: 60_000 });
+  await addSubscriber(page, 'on-its-own');
+  await findSubscriber(page, 'bilal');
 }

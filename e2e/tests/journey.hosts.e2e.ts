@@ -1,8 +1,8 @@
 import { expect, test } from 'playwright/test';
-import { doTheMainJob } from './steps/main-job.ts';
+import { runJourney } from './steps/journey.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
-const testbed = testbedOfFile({ mode: 'hosts' }, ['main', 'secondary']);
+const testbed = testbedOfFile({ mode: 'hosts' }, ['main', 'secondary'], { postgresSettings: { wal_log_hints: false } });
 
 test('the same on two hosts with addresses of their own and the standard ports', async ({ browser }) => {
   const [main, secondary] = [testbed().server('main'), testbed().server('secondary')];
@@ -11,5 +11,5 @@ test('the same on two hosts with addresses of their own and the standard ports',
     expect(server.url).toBe(`http://${server.address}`);
   }
   expect(main.address).not.toBe(secondary.address);
-  await doTheMainJob(browser, main, secondary);
+  await runJourney(browser, main, secondary);
 });

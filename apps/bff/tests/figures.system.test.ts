@@ -1,6 +1,5 @@
 /**
- * Tests that heartbeats carry the machine's real figures: CPU, memory, disk and number of subscribers (issue: "CPU and
- * disk").
+ * Tests that heartbeats carry the machine's real figures: CPU, memory, disk and number of subscribers.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -34,7 +33,7 @@ let secondaryPanel: PanelClient;
 let ids: { main: number; secondary: number };
 
 beforeAll(async () => {
-  testbed = await createTestbed();
+  testbed = await createTestbed({ timers: 'long' });
   [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
   const joined = await joinServers(main, secondary);
   ids = { main: joined.main.nodeId, secondary: joined.secondary.nodeId };

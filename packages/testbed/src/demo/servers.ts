@@ -1,41 +1,56 @@
+/** The two servers of the demo. */
 import { joinServers, effectiveRole } from '../join-servers.ts';
-import { commandLineOf, isAlive, readProcess, type ProcessIdentity } from '../processes.ts';
 import type { TestServer } from '../server.ts';
 import { createTestbed, type Testbed } from '../testbed.ts';
+import { addSampleData } from './sample-data.ts';
+
+const NAMES = { main: 'Beirut', secondary: 'Tripoli' };
+/** Display names, by the names that `--json` prints. */
+export const PLACES: Readonly<Record<string, string>> = { 'server-1': NAMES.main, 'server-2': NAMES.secondary };
+
+export const HEARTBEAT_S = 2;
+export const FAILOVER_AFTER_S = 10;
 
 /**
  * The timers of the demo. They are short, so that a person sees changes within seconds. But they are long enough that a
  * server on a busy laptop is not shown as offline.
  */
 const DEMO_TIMERS = {
-  HEARTBEAT_INTERVAL_MS: '2000',
-  PROBE_INTERVAL_MS: '2000',
+  HEARTBEAT_INTERVAL_MS: String(HEARTBEAT_S * 1_000),
+  PROBE_INTERVAL_MS: String(HEARTBEAT_S * 1_000),
   LATE_AFTER_MS: '5000',
-  OFFLINE_AFTER_MS: '10000',
-  FAILOVER_AFTER_MS: '10000',
+  OFFLINE_AFTER_MS: String(FAILOVER_AFTER_S * 1_000),
+  FAILOVER_AFTER_MS: String(FAILOVER_AFTER_S * 1_000),
   AUTO_FAILOVER: 'true',
 };
 
 export interface DemoOptions {
-  /** True: both servers stay standalone. False: they are joined to one cluster. */
-  fresh: boolean;
+  /** `joined`: an empty cluster. `sample`: a cluster with sample data, whose servers are named after places. */
+  state: 'standalone' | 'joined' | 'sample';
   /** Prints one line of progress. */
   say: (line: string) => void;
   signal: AbortSignal;
 }
 
-/** Starts two servers on this machine. Joins them, unless `fresh` is true. The testbed's `dispose` removes them. */
-export async function openDemo({ fresh, say, signal }: DemoOptions): Promise<Testbed> {
+/** Starts two servers on this machine. The testbed's `dispose` removes them. */
+export async function openDemo({ state, say, signal }: DemoOptions): Promise<Testbed> {
   const testbed = await createTestbed();
   try {
     say('Starting two servers: PostgreSQL, Redis and the panel for each');
     const add = (name: string, preferredBffPort: number) =>
-      testbed.addServer(name, { environment: DEMO_TIMERS, redisAppendOnly: true, preferredBffPort });
+      testbed.addServer(name, {
+        environment: DEMO_TIMERS,
+        redisAppendOnly: true,
+        preferredBffPort,
+        // Port forwarding, as with ssh or a virtual machine, expects this address.
+        address: '127.0.0.1',
+      });
     const [one, two] = await Promise.all([add('server-1', 8080), add('server-2', 8081)]);
     signal.throwIfAborted();
-    if (!fresh) {
+    if (state === 'sample') await addSampleData(one);
+    if (state !== 'standalone') {
       say('Joining them: configure main, join the secondary, run its script');
-      await joinServers(one, two);
+      await joinServers(one, two, state === 'sample' ? NAMES : undefined);
     }
     signal.throwIfAborted();
     return testbed;
@@ -65,25 +80,4 @@ async function describeServer(server: TestServer) {
     redis_url: server.redis.url(),
     state_dir: server.stateDirectory,
   };
-}
-
-/** Resolves when this process gets a signal to end. Also resolves when the process that started it has ended. */
-export async function untilAsked(signal: AbortSignal): Promise<void> {
-  const callers = findCallers();
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const watch = setInterval(() => {
-    if (!callers.every(isAlive)) resolve();
-  }, 1_000);
-  signal.addEventListener('abort', () => resolve(), { once: true });
-  if (signal.aborted) resolve();
-  await promise;
-  clearInterval(watch);
-}
-
-/** Returns the process that started this one. If that is only the shell of an npm script, also returns the npm process. */
-function findCallers(): ProcessIdentity[] {
-  const parent = readProcess(process.ppid);
-  if (!parent) return [];
-  const npm = commandLineOf(parent.pid)?.includes('bootstrap.sh') ? readProcess(parent.parentPid) : undefined;
-  return npm ? [parent, npm] : [parent];
 }

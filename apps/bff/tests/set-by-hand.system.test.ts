@@ -7,7 +7,7 @@ import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switch
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({}, undefined, { timers: 'long' });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -1,0 +1,40 @@
+# shellcheck shell=sh
+# For bootstrap.sh and for the commands of the npm package. Messages go to standard error, because standard output belongs to
+# the command.
+
+NODE_VERSION=24.16.0
+
+say() { printf '%s\n' "$*" >&2; }
+fail() {
+  say "$*"
+  exit 1
+}
+
+# require_node DIRECTORY: sets $node to the machine's own Node 24, and puts it first in the PATH. If the machine has another
+# version, installs Node 24 from conda-forge into DIRECTORY. That path must be absolute: micromamba writes it into the
+# programs, and with a relative one OpenSSL would read its configuration from the folder in which somebody starts Node.
+require_node() {
+  case $(node --version 2>/dev/null) in
+    # Not `command -v`: npm puts node_modules/.bin into the PATH, and pnpm may remove the link there while it installs.
+    v24.*) node=$(node --print process.execPath) ;;
+    *)
+      node=$1/node/bin/node
+      [ "$("$node" --version 2>/dev/null)" = "v$NODE_VERSION" ] || install_node "$1/node"
+      ;;
+  esac
+  PATH="${node%/*}:$PATH"
+}
+
+install_node() {
+  micromamba=$(command -v micromamba || command -v "${MAMBA_EXE:-micromamba}") ||
+    fail "Missing: Node 24 (with micromamba installed, this command gets it). See https://nodejs.org"
+  say "Installing Node $NODE_VERSION into $1"
+  rm -rf "$1"
+  "$micromamba" create --yes --quiet --prefix "$1" --override-channels --channel conda-forge "nodejs=$NODE_VERSION" </dev/null >&2 ||
+    fail "micromamba could not install Node $NODE_VERSION"
+}
+
+# The panel reads /proc, and its scripts use flock and setpriv.
+require_linux() {
+  [ "$(uname)" = Linux ] || fail "ProxPanel runs only on Linux. Use a Linux virtual machine or container."
+}

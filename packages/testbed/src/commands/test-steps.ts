@@ -1,0 +1,159 @@
+/** The steps of a test run. test-tiers.ts says which of them a command runs. */
+import { join } from 'node:path';
+import { root } from '../paths.ts';
+import { findChromium } from '../setup/find-programs.ts';
+import type { RequirementGroup } from '../setup/requirements.ts';
+import { runChecks } from './checks.ts';
+import { runTool } from './steps.ts';
+import { readPlaywrightReport, readVitestReport, type TestCounts } from './test-reports.ts';
+
+export interface Context {
+  /** Where the step's tool writes its report. */
+  report: string;
+  environment: Record<string, string>;
+  /** Text before each line of output, if several steps run at the same time. */
+  prefix: string;
+  filters: readonly string[];
+  signal: AbortSignal;
+}
+
+export interface Step {
+  title: string;
+  needs: readonly RequirementGroup[];
+  /** Installed if possible. */
+  wants?: readonly RequirementGroup[];
+  needsRoot?: true;
+  /** `note` is printed with the summary. */
+  run: (context: Context) => Promise<TestCounts & { note?: string }>;
+}
+
+/**
+ * Runs a command in a separate network namespace. The tests with virtual hosts add and remove network interfaces. A browser
+ * in the same namespace would see these changes and fail with ERR_NETWORK_CHANGED.
+ */
+const OWN_NETWORK = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'hosts'];
+const LONG_LIMIT_MS = 4 * 3_600_000;
+
+export const steps = {
+  check: { title: 'types, lint, format, imports, unused code, shell', needs: ['shellcheck'], run: check },
+  unit: {
+    title: 'pure code, web components, simulator',
+    needs: ['shellcheck', 'openssl'],
+    run: vitest(['unit', 'web']),
+  },
+  journey: { title: 'from two servers to a failover', needs: ['servers'], wants: ['browser'], run: journey },
+  servers: {
+    title: 'real PostgreSQL, Redis and etcd',
+    needs: ['servers', 'newestPostgres', 'etcd', 'openssl'],
+    run: vitest(['real']),
+  },
+  browser: { title: 'the page on real servers', needs: ['servers', 'browser'], run: playwright('browser') },
+  system: {
+    title: 'mounts, other users, docker, proxies, RADIUS',
+    needs: [
+      'servers',
+      'debianPostgres',
+      'etcd',
+      'openssl',
+      'mounts',
+      'namespaces',
+      'docker',
+      'proxies',
+      'radius',
+      'compiler',
+    ],
+    needsRoot: true,
+    run: vitest(['system']),
+  },
+  hosts: {
+    title: 'network namespaces',
+    needs: ['servers', 'debianPostgres', 'etcd', 'mounts', 'namespaces', 'proxies'],
+    needsRoot: true,
+    run: vitest(['hosts'], OWN_NETWORK),
+  },
+  'browser-hosts': {
+    title: 'the journey in network namespaces',
+    needs: ['servers', 'browser', 'namespaces'],
+    needsRoot: true,
+    run: playwright('hosts', OWN_NETWORK),
+  },
+  seeds: {
+    title: '5 000 schedules of the simulator',
+    needs: [],
+    run: command('packages/simulator/src/command.ts --seeds 5000'),
+  },
+  mutants: {
+    title: 'mutation tests of the code that keeps data safe',
+    needs: ['shellcheck', 'openssl'],
+    run: command('packages/mutants/src/command.ts --all --check'),
+  },
+  'kill-rounds': {
+    title: 'random kills during changes of main',
+    needs: ['servers', 'etcd', 'mounts', 'namespaces'],
+    needsRoot: true,
+    run: vitest(['long'], OWN_NETWORK),
+  },
+} satisfies Record<string, Step>;
+
+export type StepName = keyof typeof steps;
+
+/** A failed check counts as a failed test. A successful check is not counted, because it is not a test. */
+async function check({ signal }: Context): Promise<TestCounts> {
+  const complaints = (await runChecks(signal)).map((name) => `failed: ${name}`);
+  return { passed: 0, failed: complaints.length, complaints };
+}
+
+async function journey(context: Context): ReturnType<Step['run']> {
+  if (findChromium() !== undefined) return playwright('journey')(context);
+  if (!['', '0', 'false'].includes(process.env['CI'] ?? '')) {
+    return { passed: 0, failed: 1, complaints: ['There is no Chromium, and in CI the journey must run in a browser.'] };
+  }
+  const counts = await vitest(['real'])({ ...context, filters: ['apps/bff/tests/journey.pg.test.ts'] });
+  return { ...counts, note: 'There is no Chromium, so the journey ran by API. Install it, or set CHROMIUM_PATH.' };
+}
+
+/** `within`: a command that starts the tool, for example in another network namespace. */
+function vitest(projects: readonly string[], within: readonly string[] = []): Step['run'] {
+  return async ({ report, filters, ...options }) => {
+    const chosen = projects.map((project) => `--project=${project}`);
+    // The words may fit the files of another step. The run fails if no step has a test.
+    const files = filters.length === 0 ? [] : [...filters, '--passWithNoTests'];
+    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+    const { ok } = await runTool([...within, 'vitest', 'run', ...chosen, ...reporters, ...files], {
+      ...options,
+      output: 'show',
+    });
+    return withCrash(ok, await readVitestReport(report));
+  };
+}
+
+function playwright(project: string, within: readonly string[] = []): Step['run'] {
+  return async ({ report, filters, environment, ...options }) => {
+    const program = join(root, 'e2e/node_modules/.bin/playwright');
+    const files = filters.length === 0 ? [] : [...filters, '--pass-with-no-tests'];
+    const { ok } = await runTool(
+      [...within, program, 'test', ...files, `--project=${project}`, '--reporter=list,json'],
+      {
+        ...options,
+        output: 'show',
+        cwd: join(root, 'e2e'),
+        environment: { ...environment, PLAYWRIGHT_JSON_OUTPUT_FILE: report },
+      },
+    );
+    return withCrash(ok, await readPlaywrightReport(report));
+  };
+}
+
+/** A program of this repository that counts as one test. */
+function command(line: string): Step['run'] {
+  return async ({ signal }) => {
+    const { ok } = await runTool(['node', ...line.split(' ')], { output: 'show', signal, timeoutMs: LONG_LIMIT_MS });
+    return withCrash(ok, { passed: Number(ok), failed: 0, complaints: [] });
+  };
+}
+
+/** Adds a failure if the run failed although no test failed. This happens if the run crashed or found no tests. */
+function withCrash(ok: boolean, counts: TestCounts = { passed: 0, failed: 0, complaints: [] }): TestCounts {
+  if (ok || counts.failed > 0) return counts;
+  return { ...counts, failed: 1, complaints: ['the run failed, see its output above'] };
+}
