@@ -3,6 +3,7 @@
 # the command.
 
 NODE_VERSION=24.16.0
+INSTALL_LIMIT_S=900
 
 say() { printf '%s\n' "$*" >&2; }
 fail() {
@@ -19,19 +20,30 @@ require_node() {
     v24.*) node=$(node --print process.execPath) ;;
     *)
       node=$1/node/bin/node
-      [ "$("$node" --version 2>/dev/null)" = "v$NODE_VERSION" ] || install_node "$1/node"
+      has_node "$1/node" || (install_node "$1/node") || exit
       ;;
   esac
   PATH="${node%/*}:$PATH"
 }
 
+has_node() { [ -e "$1/complete" ] && [ "$("$1/bin/node" --version 2>/dev/null)" = "v$NODE_VERSION" ]; }
+
+# Run it in a subshell: its end releases the lock, for which a second command waits.
 install_node() {
+  [ "$(uname)" = Linux ] || fail "Missing: Node 24. See https://nodejs.org"
   micromamba=$(command -v micromamba || command -v "${MAMBA_EXE:-micromamba}") ||
     fail "Missing: Node 24 (with micromamba installed, this command gets it). See https://nodejs.org"
+  umask 022
+  mkdir -p "${1%/*}" || exit
+  exec 9>"$1.lock"
+  flock --wait $INSTALL_LIMIT_S 9 || fail "Another command is still installing Node into $1"
+  has_node "$1" && return
   say "Installing Node $NODE_VERSION into $1"
   rm -rf "$1"
-  "$micromamba" create --yes --quiet --prefix "$1" --override-channels --channel conda-forge "nodejs=$NODE_VERSION" </dev/null >&2 ||
+  timeout --foreground $INSTALL_LIMIT_S \
+    "$micromamba" create --yes --quiet --prefix "$1" --override-channels --channel conda-forge "nodejs=$NODE_VERSION" </dev/null >&2 ||
     fail "micromamba could not install Node $NODE_VERSION"
+  : >"$1/complete"
 }
 
 # The panel reads /proc, and its scripts use flock and setpriv.
