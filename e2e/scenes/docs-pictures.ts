@@ -2,7 +2,7 @@
  * Renews the pictures of the docs from those of the gallery, which have the same names. Needs pngquant, a package of Debian.
  * Run it after `pnpm gallery`:
  *
- *   node e2e/scenes/docs-pictures.ts                        those that the docs have
+ *   node e2e/scenes/docs-pictures.ts                        those that both have
  *   node e2e/scenes/docs-pictures.ts held-1280-light-en     also this one
  *
  * A picture of a narrow page shows only the first screen.
@@ -17,7 +17,9 @@ const from = join(import.meta.dirname, '../gallery');
 const to = join(import.meta.dirname, '../../docs/pictures');
 const phone = { x: 0, y: 0, width: 360, height: 780 };
 
-const present = (await readdir(to)).filter((file) => file.endsWith('.png')).map((file) => parse(file).name);
+// The gallery has no picture of the demo, and after `--only` it has few others.
+const taken = new Set((await readdir(from)).filter((file) => file.endsWith('.png')));
+const present = (await readdir(to)).filter((file) => taken.has(file)).map((file) => parse(file).name);
 const browser = await chromium.launch(chromiumOptions);
 try {
   const page = await browser.newPage({ viewport: { width: 1_280, height: 900 } });
