@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { run } from './command.ts';
 import { listProcesses, commandLineOf } from './processes.ts';
 import { startRedis } from './redis-server.ts';
+import { findPrograms } from './setup/find-programs.ts';
 import { waitFor } from './wait-for.ts';
 import { openWorkspace } from './workspace.ts';
 
@@ -24,14 +25,16 @@ test('it asks for its password, which no argument shows', async () => {
   const showing = listProcesses().filter(({ pid }) => commandLineOf(pid)?.includes(redis.password));
   expect(showing).toEqual([]);
   // `npm start` prints this URL for a person. redis-cli takes an empty name before the password for a user without a name.
-  expect((await run(['redis-cli', '-u', redis.url(), 'ping'])).stdout).toContain('PONG');
+  const [client = 'redis-cli'] = findPrograms(['redis-cli', 'valkey-cli']);
+  expect((await run([client, '-u', redis.url(), 'ping'])).stdout).toContain('PONG');
 });
 
 test('CONFIG REWRITE lasts over a restart', async () => {
   await using redis = await startRedis();
   await redis.command('CONFIG', 'SET', 'masterauth', 'of-the-main');
   await redis.command('CONFIG', 'REWRITE');
-  expect(readFileSync(redis.configPath, 'utf8')).toContain('masterauth');
+  // Valkey has its own name for the setting.
+  expect(readFileSync(redis.configPath, 'utf8')).toMatch(/^(master|primary)auth "of-the-main"$/m);
   await redis.stop();
   expect(redis.isRunning()).toBe(false);
   await redis.start();
