@@ -27,7 +27,7 @@ export type FreshnessPolicy = Pick<
  */
 export function judgeFreshness(end: MainsEnd | null, heldLsn: bigint | null, policy: FreshnessPolicy): Freshness {
   const last = end?.history.at(-1);
-  // Equivalent mutant (ConditionalExpression 3, ConditionalExpression 4): Without `end` there is no `last` either.
+  // Equivalent mutant (ConditionalExpression 3): Without `end` there is no `last` either.
   if (end === null || last === undefined)
     return unknown('never_heard', say('How far main has written was never heard here.'));
   if (heldLsn === null) return unknown('own_position', say('How much this server has received is not known.'));

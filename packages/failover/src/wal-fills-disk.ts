@@ -17,7 +17,7 @@ const MINUTE_MS = 60_000;
 export function diskFullInMs(history: readonly LsnSample[], freeBytes: number | null, nowMs: number): number | null {
   const first = history.find(({ atMs }) => nowMs - atMs <= WINDOW_MS);
   const last = history.at(-1);
-  // Equivalent mutant (ConditionalExpression 4, ConditionalExpression 5): A history with a first sample has a last one.
+  // Equivalent mutant (ConditionalExpression 5): A history with a first sample has a last one.
   // The condition is there for the compiler.
   if (first === undefined || last === undefined || freeBytes === null) return null;
   const spanMs = nowMs - first.atMs;
