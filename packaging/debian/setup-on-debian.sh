@@ -163,18 +163,24 @@ in_recovery() { [[ $(sql postgres <<<'SELECT pg_is_in_recovery()') == t ]]; }
 # The slots of the other servers. Without a panel, nobody drops them, and PostgreSQL keeps WAL for them until the disk is full.
 count_slots() { sql postgres <<<"SELECT count(*) FROM pg_replication_slots WHERE slot_name ~ '^replica_[0-9]+\$'"; }
 
+# A server that still follows connects again at once, unless its last failure was just before. So the tries follow each other
+# quickly, in one session, for about 10 s.
 drop_slots() {
-  local try
-  # A server that still follows connects again at once. So one try may not be enough.
-  for ((try = 0; try < 50; try++)); do
-    sql postgres 2>/dev/null <<'SQL' >/dev/null || true
-SELECT pg_terminate_backend(active_pid, 2000) FROM pg_replication_slots WHERE slot_name ~ '^replica_[0-9]+$' AND active;
-SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name ~ '^replica_[0-9]+$';
+  sql postgres <<'SQL' >/dev/null || exit 1
+SET client_min_messages = error;
+DO $$ BEGIN
+  FOR try IN 1..2000 LOOP
+    BEGIN
+      PERFORM pg_terminate_backend(active_pid) FROM pg_replication_slots WHERE slot_name ~ '^replica_[0-9]+$' AND active;
+      PERFORM pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name ~ '^replica_[0-9]+$';
+      RETURN;
+    EXCEPTION WHEN object_in_use OR undefined_object THEN
+      PERFORM pg_sleep(0.005);
+    END;
+  END LOOP;
+END $$;
 SQL
-    if [[ $(count_slots) == 0 ]]; then return; fi
-    sleep 0.2
-  done
-  fail 'Another server still copies this one. First run proxpanel-setup --undo there.'
+  [[ $(count_slots) == 0 ]] || fail 'Another server still copies this one. First run proxpanel-setup --undo there.'
 }
 
 undo() {

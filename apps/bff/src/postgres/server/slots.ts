@@ -6,7 +6,8 @@ import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 
 const DROP_LIMIT_MS = 10_000;
-const RETRY_MS = 50;
+/** Far below a standby's pause between two connections (50 or 200 ms): the slot is free only during that pause. */
+const RETRY_MS = 5;
 
 interface SlotRow {
   slot_type: string;
@@ -57,10 +58,12 @@ async function tryToDrop(pool: DatabasePool, name: string): Promise<boolean> {
   return pool.session(async (session) => {
     const slot = await readSlot(session, name);
     if (slot === null) return true;
+    if (slot.active_pid !== null) {
+      // PostgreSQL's own wait for the end takes 100 ms, which is enough for the standby to reconnect.
+      await session.query('SELECT pg_terminate_backend($1)', [slot.active_pid]);
+      return false;
+    }
     try {
-      // Waits for the end of the walsender and drops the slot directly after it. So the standby has no time to reconnect in
-      // between.
-      if (slot.active_pid !== null) await session.query('SELECT pg_terminate_backend($1, 2000)', [slot.active_pid]);
       await session.query('SELECT pg_drop_replication_slot($1)', [name]);
       return true;
     } catch (error) {

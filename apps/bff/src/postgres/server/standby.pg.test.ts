@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { messageOf } from '@proxpanel/contracts/fault';
+import { runChecked } from '@proxpanel/testbed/command';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { hbaLines, startPair, waitForStreaming, type Pair } from '../testing/standby.ts';
 
@@ -150,9 +151,23 @@ test('a base backup shows its name, phase and bytes while it runs', async () => 
   expect(await ended).toMatch(/COMMAND_FAILED|terminat|error/i);
 });
 
-test('a slot in use is dropped, though its standby keeps coming back, and can be made again', async () => {
+const dropSlotBy = {
+  'the panel': () => pair.main.replication.dropSlot('replica_2'),
+  'proxpanel-setup --undo': () => {
+    const { binDirectory, socketDirectory, port } = pair.main.server;
+    const file = join(import.meta.dirname, '../../../../../packaging/debian/setup-on-debian.sh');
+    const script = `set -euo pipefail; source "$0"; PATH=$1:$PATH PORT=$3; export PGHOST=$2 PGUSER=postgres
+      as_postgres() { "$@"; }; fail() { echo "$1" >&2; exit 1; }; drop_slots`;
+    return runChecked(['bash', '-c', script, file, binDirectory, socketDirectory, String(port)]);
+  },
+};
+
+test.for(Object.entries(dropSlotBy))('%s drops a slot whose standby keeps coming back', async ([, dropSlot]) => {
   const { replication } = pair.main;
-  await replication.dropSlot('replica_2');
+  // The shortest pause that the panel sets.
+  await pair.secondary.server.query("ALTER SYSTEM SET wal_retrieve_retry_interval = '50ms'");
+  await pair.secondary.server.query('SELECT pg_reload_conf()');
+  await dropSlot();
   expect((await replication.positions()).slots).toEqual([]);
   const secondary = await waitFor(() => pair.secondary.replication.positions(), {
     describe: 'the receiver to be gone',
