@@ -2,6 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packArchive } from '@proxpanel/care/archive';
+import { formatManifest, MANIFEST_NAME } from '@proxpanel/care/backup/manifest';
 import { panelVariables, variablesFile } from '@proxpanel/care/variables';
 import type { Terminal } from '@proxpanel/commands/terminal';
 import { readEnvironment } from '../../environment/environment.ts';
@@ -21,6 +22,7 @@ export async function runBackup(terminal: Terminal, path: string, envFile: strin
   await withNewFile(path, async (file) => {
     switchToOwnerOf(stateDir);
     const files = new Map<string, Uint8Array>([
+      [MANIFEST_NAME, Buffer.from(formatManifest())],
       ['panel.env', Buffer.from(ownVariables)],
       ['node.json', await readFile(join(stateDir, 'node.json'))],
     ]);
