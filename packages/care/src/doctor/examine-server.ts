@@ -6,6 +6,7 @@ import type { HostCommands } from '@proxpanel/contracts/host-commands';
 import type { ClusterStatus } from '@proxpanel/contracts/status';
 import type { DatabaseFacts } from '../ports.ts';
 import { fault, type Finding } from './finding.ts';
+import { judgeCompaction } from './judge-arbiter.ts';
 import { judgeDatabaseFacts } from './judge-database.ts';
 import { judgeHost } from './judge-host.ts';
 import { judgeStatus } from './judge-status.ts';
@@ -20,6 +21,8 @@ export interface PanelsAnswer {
 export interface Questions {
   askPanel(): Promise<PanelsAnswer>;
   askDatabase(): Promise<DatabaseFacts>;
+  /** null: there is no arbiter, or it does not answer. */
+  lacksCompaction(): Promise<boolean | null>;
   readNodeFile(): Promise<NodeFile>;
   /** What an admin can run on this server. The panel knows it better, and may not answer. */
   readonly commands: HostCommands;
@@ -50,6 +53,7 @@ export async function examineServer(questions: Questions, host: HostFacts): Prom
   const commands = panel?.status.server.commands ?? questions.commands;
   const database = await orFault('postgresql', questions.askDatabase());
   if (database !== null) findings.push(...judgeDatabaseFacts(database, commands));
+  findings.push(...judgeCompaction(await orFault('arbiter', questions.lacksCompaction())));
   const directory = (await orFault('node.json', questions.readNodeFile()))?.postgres_data_directory ?? null;
   const control = host.control ?? questions.detectControl(directory)?.kind ?? null;
   findings.push(...judgeHost({ ...host, control }, commands));
