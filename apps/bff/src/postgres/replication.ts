@@ -31,7 +31,7 @@ import { findUnwritable, tablespaceHomes } from './server/tablespaces.ts';
 import { readTextOrder } from './server/text-order.ts';
 import { keepTls, membersByTls } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
-import { readPositions } from './server/wal-positions.ts';
+import { createPositionsReader } from './server/wal-positions.ts';
 
 /**
  * Creates the port. The faults of each method are documented at the port and at the function that the method calls.
@@ -45,7 +45,7 @@ export function createReplication(
   checksCertificate = false,
 ): ReplicationPort {
   return {
-    positions: () => readPositions(pool, clock),
+    positions: createPositionsReader(pool, clock),
     limits: () => readLimits(pool),
     textOrder: () => readTextOrder(pool),
     databaseBytes: () => databaseBytes(pool),
