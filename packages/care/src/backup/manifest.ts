@@ -2,16 +2,20 @@
 import { z } from 'zod';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
 import { Fault } from '@proxpanel/contracts/fault';
+import { refuseNewerFormat } from '@proxpanel/contracts/stored-format';
 
 export const MANIFEST_NAME = 'backup.json';
 const FORMAT_VERSION = 1;
 
-const versionSchema = z.object({ format_version: z.int().positive().default(1) });
-const manifestSchema = versionSchema;
+const manifestSchema = z.object({
+  format_version: z.literal(FORMAT_VERSION).default(FORMAT_VERSION),
+  /** The locales of the panel's database. Empty: not known. */
+  locales: z.array(z.string()).default([]),
+});
 export type Manifest = z.infer<typeof manifestSchema>;
 
-export function formatManifest(): string {
-  const manifest: Manifest = { format_version: FORMAT_VERSION };
+export function formatManifest(locales: string[]): string {
+  const manifest: Manifest = { format_version: FORMAT_VERSION, locales };
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 
@@ -22,14 +26,7 @@ export function formatManifest(): string {
  */
 export function parseManifest(path: string, text: string | null): Manifest {
   const json = text === null ? {} : parseJson(text);
-  const version = versionSchema.safeParse(json).data?.format_version;
-  if (version !== undefined && version > FORMAT_VERSION) {
-    throw new Fault(
-      'HOST_FAULT',
-      `A newer panel wrote ${path} (format ${String(version)}; this panel reads up to ${String(FORMAT_VERSION)}). ` +
-        'Keep the file, update this server, and restore again.',
-    );
-  }
+  refuseNewerFormat(path, json, FORMAT_VERSION, 'format_version');
   const { data } = manifestSchema.safeParse(json);
   if (data === undefined) throw new Fault('HOST_FAULT', `${MANIFEST_NAME} in ${path} is damaged.`);
   return data;

@@ -22,10 +22,9 @@ test('a backup without a manifest is of version 1', async () => {
 });
 
 test('a newer backup is refused by its version, whatever else it contains', async () => {
-  for (const other of [{}, { 'node.json': '' }]) {
-    await expect(readWith({ 'backup.json': '{"format_version":2}', ...other })).rejects.toThrow(
-      /^A newer panel wrote .*format 2.*Keep the file, update this server/,
-    );
+  const newer = { 'backup.json': '{"format_version":2}' };
+  for (const files of [newer, { ...newer, 'node.json': '' }, { 'node.json': '{"format":2}' }]) {
+    await expect(readWith(files)).rejects.toThrow(/^A newer panel wrote .*format 2.*Keep it/);
   }
 });
 

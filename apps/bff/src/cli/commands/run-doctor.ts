@@ -17,6 +17,7 @@ import { readDatabaseFacts } from '../../postgres/server/care-facts.ts';
 import { findEnvFile, readCliVariables } from '../cli-environment.ts';
 import { clock } from '../clock.ts';
 import { withNewFile } from '../new-file.ts';
+import { tryKey } from '../try-key.ts';
 import { withSuperuser } from '../with-superuser.ts';
 
 export interface DoctorOptions {
@@ -44,6 +45,7 @@ export async function runDoctor(
   const questions = {
     askPanel,
     askDatabase: () => withSuperuser(environment, readDatabaseFacts),
+    tryKey: () => tryKey(environment),
     lacksCompaction: async () => (environment.arbiter === null ? null : lacksCompaction(environment.arbiter)),
     readNodeFile: () => readNodeFile(environment.stateDir),
     detectControl: detectPostgresControl,
