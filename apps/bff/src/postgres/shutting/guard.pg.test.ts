@@ -264,3 +264,20 @@ test('safety.md#room: a deadline that is half written is no news, and one line i
   await writeFile(path, `${past}\n`);
   await waitFor(() => server.isInRecovery(), { describe: 'the guard to fence', deadlineMs: 60_000 });
 });
+
+test('safety.md#end-of-a-membership: a renewal that is still in flight does not undo the stop', async () => {
+  await using node = await startGuarded();
+  const pool = node.connections.cluster;
+  // The first caller waits for its connection, as in a busy pool.
+  const waits = [pool.query('SELECT pg_sleep(1)')];
+  const session: typeof pool.session = async (work) => {
+    await waits.shift();
+    return pool.session(work);
+  };
+  const guard = createGuard({ clock: pool.clock, query: pool.query.bind(pool), session } as typeof pool, clock, noUnit);
+  await Promise.all([guard.keep(nowMs() + 600_000), guard.stop()]);
+  expect([existsSync(join(node.server.dataDirectory, 'proxpanel.deadline')), await guard.isAlive()]).toEqual([
+    false,
+    false,
+  ]);
+});
