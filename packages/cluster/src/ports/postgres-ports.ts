@@ -47,6 +47,8 @@ export interface TimelineHistory {
 /** The result of one consistent read of WAL on this server. */
 export interface WalPositions {
   readonly inRecovery: boolean;
+  /** When the postmaster started. The crash of one of its children does not change this. Missing: not known. */
+  readonly postmasterStart?: string;
   /** pg_current_wal_lsn; null in recovery. */
   readonly currentLsn: bigint | null;
   readonly receiveLsn: bigint | null;
@@ -280,6 +282,8 @@ export interface PostgresControlPort {
   stop(signal: AbortSignal): Promise<void>;
   /** Starts PostgreSQL, but does not wait until it answers. Use DatabaseWatchPort to wait for that. Throws HOST_FAULT. */
   start(signal: AbortSignal): Promise<void>;
+  /** For a stopped PostgreSQL: makes sure that its next start is read-only. Throws HOST_FAULT. */
+  ensureStandbySignal(signal: AbortSignal): Promise<void>;
   /**
    * For a stopped PostgreSQL: returns where its latest checkpoint begins (pg_controldata). Throws HOST_FAULT if that cannot
    * be read, or if PostgreSQL crashed or was killed.

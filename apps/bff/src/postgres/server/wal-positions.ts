@@ -24,6 +24,7 @@ const ageMs = (column: string): string => `extract(epoch FROM clock_timestamp() 
 // replay position. But replayed WAL was also received. So the query returns the higher of the two positions.
 const POSITIONS_SQL = `
   SELECT pg_is_in_recovery() AS "inRecovery",
+         extract(epoch FROM pg_postmaster_start_time())::text AS "postmasterStart",
          CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_lsn()::text END AS "currentLsn",
          CASE WHEN pg_is_in_recovery()
               THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())::text END AS "receiveLsn",
