@@ -3,6 +3,7 @@
  * delay the others.
  */
 import { Fault } from '@proxpanel/contracts/fault';
+import { resumeDisbanding } from '../membership/end-protection.ts';
 import { assertCluster } from '../tick/assert-cluster.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { mendReplay } from '../replication/mend-replay.ts';
@@ -23,7 +24,7 @@ import { saveVerdict } from '../status/status-verdict.ts';
 import { flushJournal } from '../state/record-event.ts';
 import { sendHeartbeat } from '../heartbeat/send-heartbeat.ts';
 import { runRotationTick, tellMembers } from '../membership/rotation/watch-rotation.ts';
-import { startAfterCrash } from '../peers/watch-followers.ts';
+import { startAfterCrash } from '../peers/start-after-crash.ts';
 import { waitForMemberList, memberListIsCurrent } from '../peers/hear-who-left.ts';
 import { createTicker, type Service } from './service.ts';
 import { updateChecklist } from '../checklist/update-checklist.ts';
@@ -62,6 +63,8 @@ const FIRST_ROTATION_MS = 50;
  * main, one round of this loop costs almost nothing.
  */
 const FOLLOW_INTERVAL_MS = 200;
+/** Short, because the guard of a disbanded cluster must be stopped before its deadline. */
+const DISBANDING_INTERVAL_MS = 500;
 
 export function createClusterLoops(context: ClusterContext): Service[] {
   const settings = () => context.nodeFile.get().membership?.settings ?? context.own.initialSettings;
@@ -96,6 +99,11 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       tick: () => ignoringFaults(context, () => judgeNodes(context)),
     }),
     ...createRotationLoops(context),
+    createTicker(context, {
+      name: 'disbanding',
+      intervalMs: () => DISBANDING_INTERVAL_MS,
+      tick: () => ignoringFaults(context, () => resumeDisbanding(context)),
+    }),
     createTicker(context, {
       name: 'assert',
       intervalMs: () => Math.min(settings().probe_interval_ms, 10_000),
@@ -156,7 +164,8 @@ async function follow(context: ClusterContext, signal: AbortSignal): Promise<voi
   if (context.lock.running() !== null) return;
   await ignoringFaults(context, async () => {
     await attachToMain(context, signal);
-    await startAfterCrash(context);
+    // On main, rule 27 does this.
+    if (configuredRole(context.nodeFile.get().membership) === 'secondary') await startAfterCrash(context);
   });
 }
 

@@ -6,7 +6,7 @@ import type { PreflightReply } from '@proxpanel/contracts/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
-import type { Membership } from '../ports/node-file.ts';
+import type { Membership, NodeFile } from '../ports/node-file.ts';
 import { bootMs } from '../state/peer-contact.ts';
 
 /**
@@ -35,8 +35,11 @@ export function requireWritableMain(context: MembershipContext): Membership {
  * @param asked the membership at the time of the request.
  * @throws Fault BLOCKED if this server is not main any more.
  */
-export function requireStillMain(context: MembershipContext, asked: Membership): void {
-  const { membership } = context.nodeFile.get();
+export function requireStillMain(
+  context: MembershipContext,
+  asked: Membership,
+  { membership }: NodeFile = context.nodeFile.get(),
+): void {
   const deadlineMs = context.arbiter.configured ? (context.memory.decision?.deadlineMs ?? null) : null;
   const isOver = deadlineMs !== null && deadlineMs <= bootMs(context);
   if (membership?.main_node_id === asked.node_id && membership.term === asked.term && !isOver) return;
