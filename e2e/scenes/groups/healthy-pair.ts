@@ -71,6 +71,21 @@ export const healthyPair: readonly Story[] = [
   {
     scenes: [
       {
+        code: 'recovery_setting',
+        on: 'beirut',
+        make: async (cluster) => {
+          await cluster.server('beirut').postgres.query("ALTER SYSTEM SET recovery_target_time = '2020-01-01'");
+        },
+        facts: healthy,
+      },
+    ],
+    end: async (cluster) => {
+      await cluster.server('beirut').postgres.query('ALTER SYSTEM RESET recovery_target_time');
+    },
+  },
+  {
+    scenes: [
+      {
         code: 'redis_down',
         on: 'beirut',
         make: (cluster) => cluster.server('beirut').redis.kill(),

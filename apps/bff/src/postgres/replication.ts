@@ -1,6 +1,7 @@
 /** Implements `ReplicationPort`: everything that the cluster does to the local PostgreSQL as superuser. */
 import type { AdapterClock } from '@proxpanel/cluster/ports/ports';
 import type { ReplicationPort } from '@proxpanel/cluster/ports/postgres-ports';
+import { findUnmetNeeds, readCloneNeeds } from './server/clone-needs.ts';
 import { countRowsSince } from './server/count-rows.ts';
 import { demote } from './shutting/demote.ts';
 import { refusesLogin, upstreamInRecovery } from './server/ask-upstream.ts';
@@ -20,6 +21,7 @@ import {
 } from './shutting/promotion.ts';
 import { raiseSettings } from './server/raise-settings.ts';
 import { readReceiverError } from './server/receiver-error.ts';
+import { readRecoverySettings } from './server/recovery-settings.ts';
 import { endLongReports, releaseOldRows } from './server/reports.ts';
 import { createEnsureReplicatorRole, ensureRole } from './server/roles.ts';
 import { checkForShutdown } from './shutting/shutdown-checks.ts';
@@ -51,6 +53,9 @@ export function createReplication(
     databaseBytes: () => databaseBytes(pool),
     tablespaceHomes: () => tablespaceHomes(pool),
     findUnwritable: (directories) => findUnwritable(pool, directories),
+    cloneNeeds: () => readCloneNeeds(pool),
+    findUnmetNeeds: (needs) => findUnmetNeeds(pool, needs),
+    recoverySettings: (options) => readRecoverySettings(pool, options?.beforeClone),
     diskUsage: () => dataAndWalUsage(pool),
     applyMainSettings: (options) => applyMainSettings(pool, options),
     pendingRestart: () => pendingRestart(pool),

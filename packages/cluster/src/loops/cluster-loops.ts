@@ -9,6 +9,7 @@ import type { ClusterContext } from './cluster-context.ts';
 import { mendReplay } from '../replication/mend-replay.ts';
 import { judgeNodes, writeOwnRow } from '../heartbeat/judge-nodes.ts';
 import { measureResources } from '../observing/measure-resources.ts';
+import { watchRecoverySettings } from '../observing/recovery-settings.ts';
 import { watchDisks } from '../observing/watch-disks.ts';
 import { watchReceiver } from '../observing/watch-receiver.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
@@ -111,6 +112,7 @@ export function createClusterLoops(context: ClusterContext): Service[] {
         await ignoringFaults(context, () => ensureWalTimeouts(context));
         await ignoringFaults(context, () => mendReplay(context));
         await assertCluster(context);
+        await ignoringFaults(context, () => watchRecoverySettings(context));
       },
     }),
     createTicker(context, {

@@ -18,6 +18,7 @@ import { closeMember, copyMemberRows, openMember, makeLogins } from '../state/me
 import { withJoinedMember } from '../state/member-list.ts';
 import { hbaLinesFor, requireMembership, slotNameOf, withMembership } from '../state/membership.ts';
 import { ownPromotions } from '../observing/promotions.ts';
+import { refuseHarmfulSettings } from '../observing/recovery-settings.ts';
 import type { VerifiedPeer } from '../ports/peer-ports.ts';
 import type { ClusterRows, NewNode } from '../ports/ports.ts';
 import { makeEvent } from '../state/record-event.ts';
@@ -38,6 +39,8 @@ export async function acceptJoin(
   return context.lock.run(say('the join of another server'), async () => {
     requireWritableMain(context);
     const publicKey = refuseMisfit(context, body, peer);
+    // An older panel does not look at main's settings before it joins.
+    refuseHarmfulSettings(await context.replication.recoverySettings());
     const keys = context.nodeFile.get().member_keys;
     const { row, logins } = await insertOrFindNode(context, body, publicKey);
     const slotName = slotNameOf(row.id);

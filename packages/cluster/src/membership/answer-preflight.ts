@@ -50,13 +50,16 @@ export async function answerPreflight(context: MembershipContext): Promise<Prefl
   const membership = requireWritableMain(context);
   const file = context.nodeFile.get();
   const view = context.database.view();
-  const [limits, textOrder, databaseBytes, tablespaceHomes, subscriberCount] = await Promise.all([
-    context.replication.limits(),
-    context.replication.textOrder(),
-    context.replication.databaseBytes(),
-    context.replication.tablespaceHomes(),
-    context.panelFacts.subscriberCount(),
-  ]);
+  const [limits, textOrder, databaseBytes, tablespaceHomes, subscriberCount, recoverySettings, cloneNeeds] =
+    await Promise.all([
+      context.replication.limits(),
+      context.replication.textOrder(),
+      context.replication.databaseBytes(),
+      context.replication.tablespaceHomes(),
+      context.panelFacts.subscriberCount(),
+      context.replication.recoverySettings(),
+      context.replication.cloneNeeds(),
+    ]);
   if (view.versionNum === null || view.systemIdentifier === null) {
     throw new Fault('DATABASE_DOWN', "Main's database has not said its version yet; try again.");
   }
@@ -77,5 +80,7 @@ export async function answerPreflight(context: MembershipContext): Promise<Prefl
     limits,
     text_order: textOrder.used,
     tablespace_homes: [...tablespaceHomes],
+    recovery_settings: recoverySettings,
+    clone_needs: cloneNeeds,
   };
 }

@@ -3,7 +3,7 @@
  * decision loop.
  */
 import type { Promotion, TimelineFork } from '@proxpanel/contracts/change-of-main';
-import type { ReceiverError } from '@proxpanel/contracts/own-replication';
+import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/own-replication';
 import type { Decision } from '@proxpanel/failover/decision';
 import type { DiskName, DiskRoom } from '@proxpanel/failover/disk-room';
 import type { LsnSample } from '@proxpanel/failover/lsn';
@@ -172,6 +172,9 @@ interface ObservingMemory extends DecisionFacts {
   lineInDoubtSinceMs: BootMs | null;
   /** Secondary: why it receives no WAL. `unasked`: this was seen only once. null: WAL arrives, or no cause is known. */
   receiverError: ReceiverError | 'unasked' | null;
+  recoverySettings: RecoverySetting[];
+  /** Main: the slots of members that keep no WAL any more (docs/safety.md#absent-members). */
+  releasedSlots: readonly string[];
   resources: Resources;
   /** The disks of this server, as last measured. */
   disks: readonly DiskRoom[];
@@ -221,6 +224,8 @@ export function createObservingMemory(): ObservingMemory {
     receivedTimeline: null,
     lineInDoubtSinceMs: null,
     receiverError: null,
+    recoverySettings: [],
+    releasedSlots: [],
     resources: { cpuPercent: null, memoryPercent: null, diskPercent: null, subscriberCount: null },
     disks: [],
     diskSamples: [],

@@ -1,6 +1,7 @@
 /** What operations need from the local PostgreSQL: WAL, entering and leaving recovery, the guard, start and stop. */
 import type { TimelineFork } from '@proxpanel/contracts/change-of-main';
-import type { Login, PostgresLimits } from '@proxpanel/contracts/peer';
+import type { RecoverySetting } from '@proxpanel/contracts/own-replication';
+import type { CloneNeeds, Login, PostgresLimits } from '@proxpanel/contracts/peer';
 import type { CloneProgress } from '@proxpanel/contracts/script';
 import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/observation';
 import type { Reason } from '@proxpanel/failover/reason';
@@ -95,6 +96,14 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   tablespaceHomes(): Promise<readonly string[]>;
   /** Returns the directories in which PostgreSQL's user cannot make another one. */
   findUnwritable(directories: readonly string[]): Promise<readonly string[]>;
+  cloneNeeds(): Promise<CloneNeeds>;
+  /** Returns the part of main's needs that this machine lacks. */
+  findUnmetNeeds(needs: CloneNeeds): Promise<CloneNeeds>;
+  /**
+   * Returns the settings that `standby.signal` activates, whether they are active or only in a file. `beforeClone`: also
+   * those that postgresql.auto.conf overrides, because a clone replaces that file.
+   */
+  recoverySettings(options?: { readonly beforeClone: boolean }): Promise<RecoverySetting[]>;
   /** Returns the usage of the disks of data and WAL, as PostgreSQL sees them. Works in recovery, and from another container. */
   diskUsage(): Promise<{ readonly data: DiskUsage | null; readonly wal: DiskUsage | null }>;
   /**
