@@ -105,7 +105,7 @@ export const healthyPair: readonly Story[] = [
     // Runs the command that the alert names.
     end: async (cluster) => {
       const { verdict } = await cluster.status('beirut');
-      const [, key = '', id = ''] = /redis-cli SET (\S+) (\S+)$/.exec(String(verdict.params['command'])) ?? [];
+      const [, key = '', id = ''] = /-cli SET (\S+) (\S+)$/.exec(String(verdict.params['command'])) ?? [];
       await cluster.server('beirut').redis.command('SET', key, id);
     },
   },
