@@ -173,6 +173,8 @@ export interface CopyFacts {
    * slot, because main keeps the WAL for it. null: no danger is known.
    */
   readonly diskFullInMs: number | null;
+  /** Main keeps no WAL for this copy any more. */
+  readonly isSlotReleased?: boolean;
 }
 
 export interface TakeOverFacts {

@@ -25,7 +25,7 @@ import { readRecoverySettings } from './server/recovery-settings.ts';
 import { endLongReports, releaseOldRows } from './server/reports.ts';
 import { createEnsureReplicatorRole, ensureRole } from './server/roles.ts';
 import { checkForShutdown } from './shutting/shutdown-checks.ts';
-import { createSlot, dropSlot } from './server/slots.ts';
+import { createSlot, dropSlot, releaseSlot } from './server/slots.ts';
 import { hasStandbySignal, removeStandbySignal, writeStandbySignal } from './server/standby-signal.ts';
 import { clearStandbySource, setStandbySource } from './server/standby-source.ts';
 import { readSynchronousState, setSynchronousNodes } from './server/synchronous.ts';
@@ -34,6 +34,7 @@ import { readTextOrder } from './server/text-order.ts';
 import { keepTls, membersByTls } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
 import { createPositionsReader } from './server/wal-positions.ts';
+import { readWalRetention } from './server/wal-retention.ts';
 
 /**
  * Creates the port. The faults of each method are documented at the port and at the function that the method calls.
@@ -72,6 +73,8 @@ export function createReplication(
     keepTls: (identity) => keepTls(pool, identity, checksCertificate),
     membersByTls: () => membersByTls(pool),
     createSlot: (name) => createSlot(pool, name),
+    releaseSlot: (name) => releaseSlot(pool, name),
+    walRetention: () => readWalRetention(pool),
     releaseOldRows: (slotName) => releaseOldRows(pool, slotName),
     endLongReports: (limitMs) => endLongReports(pool, limitMs),
     dropSlot: (name, limitMs) => dropSlot(pool, name, limitMs),

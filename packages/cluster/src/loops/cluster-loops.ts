@@ -20,6 +20,7 @@ import { readPromotionRows } from '../observing/promotions.ts';
 import { probeRegularly } from '../peers/probe-peers.ts';
 import { attachToMain } from '../replication/attach-to-main.ts';
 import { isComingBack } from '../replication/come-back.ts';
+import { releaseSlotsOfAbsent } from '../replication/release-slots.ts';
 import { recordFigures } from '../status/figures.ts';
 import { saveVerdict } from '../status/status-verdict.ts';
 import { flushJournal } from '../state/record-event.ts';
@@ -77,7 +78,7 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       intervalMs: () => Math.min(MEASURE_INTERVAL_MS, settings().heartbeat_interval_ms),
       tick: () => measureResources(context),
     }),
-    createTicker(context, { name: 'disks', intervalMs: () => DISKS_INTERVAL_MS, tick: () => watchDisks(context) }),
+    createTicker(context, { name: 'disks', intervalMs: () => DISKS_INTERVAL_MS, tick: () => checkDisks(context) }),
     createTicker(context, {
       name: 'heartbeat',
       intervalMs: () => heartbeatIntervalMs(context) ?? settings().heartbeat_interval_ms,
@@ -136,6 +137,11 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       tick: () => ignoringFaults(context, () => flushJournal(context)),
     }),
   ];
+}
+
+async function checkDisks(context: ClusterContext): Promise<void> {
+  await watchDisks(context);
+  await ignoringFaults(context, () => releaseSlotsOfAbsent(context));
 }
 
 function createRotationLoops(context: ClusterContext): Service[] {

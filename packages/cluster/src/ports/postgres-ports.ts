@@ -5,6 +5,7 @@ import type { CloneNeeds, Login, PostgresLimits } from '@proxpanel/contracts/pee
 import type { CloneProgress } from '@proxpanel/contracts/script';
 import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/observation';
 import type { Reason } from '@proxpanel/failover/reason';
+import type { WalRetention } from '@proxpanel/failover/release-slots';
 import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
 import type { TextOrder } from '@proxpanel/failover/text-order';
 import type { BootMs, WallMs } from './clocks.ts';
@@ -13,7 +14,7 @@ import type { MainSettingsOptions, ReportPort } from './shared/report-ports.ts';
 import type { ReceiverPort, Slot } from './shared/slot-ports.ts';
 import type { StandbySource, TlsPort } from './shared/tls-ports.ts';
 
-export type { LowerSetting, ReplayFacts, StandbySource };
+export type { LowerSetting, ReplayFacts, StandbySource, WalRetention };
 
 /** One row of pg_stat_replication. */
 export interface WalSender {
@@ -128,6 +129,10 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   /** Replaces the marked block of pg_hba.conf with exactly these lines, and reloads. Restores the old file on any error. */
   writeHbaBlock(lines: readonly string[]): Promise<void>;
   createSlot(name: string): Promise<void>;
+  /** Makes an inactive slot keep no WAL until it is used again. Returns false if it is active or missing. May be repeated. */
+  releaseSlot(name: string): Promise<boolean>;
+  /** Call it only when PostgreSQL is not in recovery. */
+  walRetention(): Promise<WalRetention>;
   /** Ends the WAL sender that uses the slot, then drops the slot. May be repeated. */
   dropSlot(name: string, limitMs?: number): Promise<void>;
   /**

@@ -1,5 +1,5 @@
 /** The notices about what each server sees of its own replication. Every page shows them for all servers. */
-import { dropSlotCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
+import { dropSlotCommand, panelCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
 import type { StatusNode } from '@proxpanel/contracts/nodes';
 import type { ForeignSlot, ReceiverError } from '@proxpanel/contracts/own-replication';
 import type { Notice } from '@proxpanel/contracts/status';
@@ -15,7 +15,7 @@ const DAY_MS = 24 * HOUR_MS;
 export function replicationNotices(nodes: readonly StatusNode[], usual: HostCommands): Notice[] {
   return nodes.flatMap((node) => [
     ...noticesOfSettings(node),
-    ...noticeOfReceiver(node),
+    ...noticeOfReceiver(node, usual),
     ...(node.foreign_slots ?? []).flatMap((slot) => noticeOfSlot(node, slot, usual)),
   ]);
 }
@@ -30,9 +30,13 @@ function noticesOfSettings({ id, recovery_settings: settings = [], display_name:
   }));
 }
 
-function noticeOfReceiver({ id, receiver_error: error, display_name: name }: StatusNode): Notice[] {
+function noticeOfReceiver(
+  { id, receiver_error: error, display_name: name, is_self: isSelf }: StatusNode,
+  commands: HostCommands,
+): Notice[] {
   if (error === undefined) return [];
-  return [{ code: 'receiver_error', severity: 'warning', ...sayWhyNoWal(error, name), command: null, node_id: id }];
+  const command = isSelf && error.kind === 'slot_lost' ? panelCommand(commands, 'rejoin') : null;
+  return [{ code: 'receiver_error', severity: 'warning', ...sayWhyNoWal(error, name), command, node_id: id }];
 }
 
 function sayWhyNoWal(error: ReceiverError, name: string): Sentence {
