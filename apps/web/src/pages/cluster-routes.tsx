@@ -46,7 +46,7 @@ export const clusterRoutes = (
     </Route>
     <Route path="repair" element={<Repair />} />
     <Route path="servers/:id" element={<Server />}>
-      {dialogs('rename_node', 'rejoin')}
+      {dialogs('rename_node')}
     </Route>
   </Route>
 );
