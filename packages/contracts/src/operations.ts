@@ -3,8 +3,14 @@
  * docs/api.md).
  */
 import { z } from 'zod';
-import { nodeIdSchema, reasonTextSchema, timestampSchema, uuidSchema, saidSchema } from './primitives.ts';
-import { typedNameSchema } from './names.ts';
+import {
+  displayNameSchema,
+  nodeIdSchema,
+  reasonTextSchema,
+  timestampSchema,
+  uuidSchema,
+  saidSchema,
+} from './primitives.ts';
 
 export const phaseStateSchema = z.enum(['pending', 'running', 'completed', 'failed', 'skipped']);
 export type PhaseState = z.infer<typeof phaseStateSchema>;
@@ -120,7 +126,7 @@ export const promoteBodySchema = z
   .object({
     node_id: nodeIdSchema.optional(),
     mode: z.enum(['switchover', 'emergency']),
-    confirm: typedNameSchema.optional(),
+    confirm: displayNameSchema.optional(),
     reason: reasonTextSchema.optional(),
     /**
      * Only for an emergency: promote although the arbiter does not answer. The server refuses this while its promise to main

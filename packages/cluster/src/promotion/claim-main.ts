@@ -3,7 +3,6 @@
  * that it is main (docs/safety.md#terms).
  */
 import type { Operation } from '@proxpanel/contracts/operations';
-import { isSameName } from '@proxpanel/contracts/names';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, bytesInWords } from '@proxpanel/failover/say';
@@ -98,7 +97,7 @@ export async function claimMain(
   actor: string,
 ): Promise<Operation> {
   const membership = requireMembership(context.nodeFile.get());
-  if (!isSameName(body.confirm, membership.display_name)) {
+  if (body.confirm !== membership.display_name) {
     const sentence = `Type the name of this server, "${membership.display_name}", to say that it is the only main.`;
     throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'confirm' });
   }

@@ -3,8 +3,6 @@ import { slotNameOf } from '@proxpanel/cluster/state/membership';
 import type { ServerFault } from '../schedule/fault.ts';
 import { choose, hold, isMain, leave, remove } from './admin.ts';
 import { copyServer } from './copy-server.ts';
-import { addArbiter, configure, join } from './lifecycle.ts';
-import { nodeIdOf } from './read-membership.ts';
 import { repair } from './repair.ts';
 import type { Server, World } from './world.ts';
 
@@ -23,10 +21,7 @@ type OfPeople = Extract<
       | 'repaired'
       | 'chosen'
       | 'removed'
-      | 'left'
-      | 'configured'
-      | 'joined'
-      | 'arbiter_added';
+      | 'left';
   }
 >;
 
@@ -77,17 +72,8 @@ export function act(world: World, server: Server, fault: OfPeople): void {
     case 'left':
       leave(world, server);
       return;
-    case 'configured':
-      configure(world, server);
-      return;
-    case 'joined':
-      join(world, server);
-      return;
-    case 'arbiter_added':
-      addArbiter(world, server, fault.forMs);
-      return;
     case 'removed':
-      remove(world, nodeIdOf(server));
+      remove(world, fault.node);
   }
 }
 

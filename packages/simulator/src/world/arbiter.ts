@@ -18,7 +18,10 @@ const EMPTY: ArbiterView = {
 /** A refusal, in words. */
 type Refusal = string;
 
-export class ClusterKeys {
+export class Arbiter {
+  isUp = true;
+  /** It does not start until somebody has repaired it. */
+  isBroken = false;
   /** The length of the longest lease that it has given. The servers may have to wait for its end. */
   longestTtlMs = 0;
   view = EMPTY;
@@ -27,12 +30,10 @@ export class ClusterKeys {
   /** Called when the key `main` has changed, and when the arbiter is there again. */
   readonly watchers = new Set<() => void>();
   readonly #time: WorldTime;
-  readonly #etcd: { readonly isUp: boolean };
   #count = 1;
   #cancelEnd: () => void = () => undefined;
 
-  constructor(time: WorldTime, etcd: { readonly isUp: boolean }) {
-    this.#etcd = etcd;
+  constructor(time: WorldTime) {
     this.#time = time;
   }
 
@@ -94,7 +95,7 @@ export class ClusterKeys {
   }
 
   forgetCluster(leaseId: string): boolean {
-    if (this.view.main?.leaseId !== leaseId) return this.view.term === null;
+    if (this.view.main !== null && this.view.main.leaseId !== leaseId) return false;
     const { arbiterId, revision } = this.view;
     this.#change({ ...EMPTY, arbiterId, revision });
     return true;
@@ -102,6 +103,8 @@ export class ClusterKeys {
 
   /** Starts the arbiter with the data that it had. As in etcd, its lease then lasts for its whole length again. */
   start(): void {
+    if (this.isBroken) return;
+    this.isUp = true;
     this.#countDown();
     this.#tell();
   }
@@ -131,11 +134,11 @@ export class ClusterKeys {
     this.longestTtlMs = Math.max(this.longestTtlMs, main.grantedTtlMs);
     this.#cancelEnd = this.#time.after(main.grantedTtlMs, () => {
       // No lease ends while the arbiter is down.
-      if (this.#etcd.isUp) this.#change({ main: null });
+      if (this.isUp) this.#change({ main: null });
     });
   }
 
   #tell(): void {
-    if (this.#etcd.isUp) for (const tell of this.watchers) tell();
+    if (this.isUp) for (const tell of this.watchers) tell();
   }
 }

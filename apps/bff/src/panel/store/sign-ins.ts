@@ -2,7 +2,6 @@
 import { signInSchema } from '@proxpanel/contracts/sessions';
 import type { SignInStore } from '../ports.ts';
 import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import { unlessTableMissing } from './before-migration.ts';
 
 /** Creates the store. It uses the panel's own PostgreSQL role. Faults: DATABASE_DOWN, READ_ONLY. */
 export function createSignInStore(panel: DatabasePool): SignInStore {
@@ -21,7 +20,7 @@ export function createSignInStore(panel: DatabasePool): SignInStore {
       }),
     newestOf: (username, limit) =>
       panel.guard(async () => {
-        const rows = db
+        const rows = await db
           .selectFrom('sign_ins')
           .selectAll()
           .where('username', '=', username)
@@ -30,16 +29,16 @@ export function createSignInStore(panel: DatabasePool): SignInStore {
           .orderBy('jti')
           .limit(limit)
           .execute();
-        return (await unlessTableMissing(rows, [])).map((row) => signInSchema.parse(row));
+        return rows.map((row) => signInSchema.parse(row));
       }),
     known: (ids) =>
       panel.guard(async () => {
-        const rows = db
+        const rows = await db
           .selectFrom('sign_ins')
           .select('jti')
           .where('jti', 'in', [...ids])
           .execute();
-        return new Set((await unlessTableMissing(rows, [])).map(({ jti }) => jti));
+        return new Set(rows.map(({ jti }) => jti));
       }),
   };
 }

@@ -14,7 +14,6 @@ import {
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../../postgres/connections/pool.ts';
 import { conditions, listSubscribers, subscriberRows, type OwnerId } from './subscriber-queries.ts';
-import { unlessTableMissing } from './before-migration.ts';
 
 const USAGE_DAYS = 62;
 const EXPORT_ROWS = 500;
@@ -70,7 +69,7 @@ async function usageOf(db: Db, id: number): Promise<ReplyOf<'subscriberUsage'>> 
     .orderBy('fup_counters.day', 'desc')
     .limit(USAGE_DAYS)
     .execute();
-  const quota = db
+  const quota = await db
     .selectFrom('fup_states')
     .select((select) => [
       select.fn<string>('to_char', ['began_on', select.val('YYYY-MM-DD')]).as('began_on'),
@@ -81,9 +80,8 @@ async function usageOf(db: Db, id: number): Promise<ReplyOf<'subscriberUsage'>> 
       'is_slowed',
     ])
     .where('subscriber_id', '=', id)
-    .executeTakeFirst()
-    .then((row) => row ?? null);
-  return { days, quota: await unlessTableMissing(quota, undefined) };
+    .executeTakeFirst();
+  return { days, quota: quota ?? null };
 }
 
 /** Returns the owner's id. If the reseller does not exist any more, returns 0, which is the id of nobody. */
