@@ -60,90 +60,42 @@ importers:
       '@node-rs/argon2':
         specifier: 2.2.1
         version: 2.2.1
-      '@proxpanel/arbiter':
+      '@proxpanel/adapters':
         specifier: workspace:*
-        version: link:../../packages/arbiter
-      '@proxpanel/care':
+        version: link:../../packages/adapters
+      '@proxpanel/cli':
         specifier: workspace:*
-        version: link:../../packages/care
+        version: link:../../packages/cli
       '@proxpanel/cluster':
         specifier: workspace:*
         version: link:../../packages/cluster
-      '@proxpanel/commands':
-        specifier: workspace:*
-        version: link:../../packages/commands
       '@proxpanel/contracts':
         specifier: workspace:*
         version: link:../../packages/contracts
       '@proxpanel/failover':
         specifier: workspace:*
         version: link:../../packages/failover
-      '@proxpanel/postgres-formats':
+      '@proxpanel/panel':
         specifier: workspace:*
-        version: link:../../packages/postgres-formats
-      '@proxpanel/radius':
-        specifier: workspace:*
-        version: link:../../packages/radius
-      commander:
-        specifier: 15.1.0
-        version: 15.1.0
+        version: link:../../packages/panel
       cookie:
         specifier: ^1.0.2
         version: 1.1.1
-      csv-stringify:
-        specifier: ^6.5.0
-        version: 6.9.0
-      date-fns:
-        specifier: ^4.1.0
-        version: 4.4.0
       express:
         specifier: 5.3.0
         version: 5.3.0(supports-color@7.2.0)
       express-rate-limit:
         specifier: 8.7.4
         version: 8.7.4(express@5.3.0(supports-color@7.2.0))(supports-color@7.2.0)
-      file-type:
-        specifier: ^21.0.0
-        version: 21.3.4(supports-color@7.2.0)
       helmet:
         specifier: 8.3.0
         version: 8.3.0
-      image-size:
-        specifier: ^2.4.0
-        version: 2.4.0
-      ioredis:
-        specifier: 6.0.0
-        version: 6.0.0(supports-color@7.2.0)
-      ipaddr.js:
-        specifier: ^2.2.0
-        version: 2.5.0
-      jose:
-        specifier: 6.2.17
-        version: 6.2.17
-      kysely:
-        specifier: 0.29.9
-        version: 0.29.9
-      lru-cache:
-        specifier: ^11.0.0
-        version: 11.5.3
-      otpauth:
-        specifier: 9.6.0
-        version: 9.6.0
-      pg:
-        specifier: 8.23.1
-        version: 8.23.1
-      pg-connection-string:
-        specifier: ^2.9.0
-        version: 2.14.1
       pino:
         specifier: 10.4.0
         version: 10.4.0
-      radius:
-        specifier: 1.1.4
-        version: 1.1.4
-      systeminformation:
-        specifier: 5.33.23
-        version: 5.33.23
+      prom-client:
+        specifier: 15.1.3
+        version: 15.1.3
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -163,15 +115,30 @@ importers:
       '@types/pg':
         specifier: ^8.15.0
         version: 8.23.1
-      '@types/radius':
-        specifier: 0.0.33
-        version: 0.0.33
+      commander:
+        specifier: 15.1.0
+        version: 15.1.0
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
       fast-check:
         specifier: 4.10.2
         version: 4.10.2
+      ioredis:
+        specifier: 6.0.0
+        version: 6.0.0(supports-color@7.2.0)
+      jose:
+        specifier: 6.2.17
+        version: 6.2.17
+      kysely:
+        specifier: 0.29.9
+        version: 0.29.9
+      otpauth:
+        specifier: 9.6.0
+        version: 9.6.0
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
       typescript-7:
         specifier: npm:typescript@7.0.2
         version: typescript@7.0.2
@@ -337,8 +304,11 @@ importers:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/arbiter:
+  packages/adapters:
     dependencies:
+      '@lingui/core':
+        specifier: 6.13.0
+        version: 6.13.0(@babel/core@8.0.10)
       '@proxpanel/cluster':
         specifier: workspace:*
         version: link:../cluster
@@ -348,6 +318,51 @@ importers:
       '@proxpanel/failover':
         specifier: workspace:*
         version: link:../failover
+      '@proxpanel/panel':
+        specifier: workspace:*
+        version: link:../panel
+      ioredis:
+        specifier: 6.0.0
+        version: 6.0.0(supports-color@7.2.0)
+      ipaddr.js:
+        specifier: ^2.2.0
+        version: 2.5.0
+      jose:
+        specifier: 6.2.17
+        version: 6.2.17
+      kysely:
+        specifier: 0.29.9
+        version: 0.29.9
+      lru-cache:
+        specifier: ^11.0.0
+        version: 11.5.3
+      nodemailer:
+        specifier: 11.4.1
+        version: 11.4.1
+      p-limit:
+        specifier: 7.3.3
+        version: 7.3.3
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
+      pg-connection-string:
+        specifier: ^2.9.0
+        version: 2.14.1
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+      radius:
+        specifier: 1.1.4
+        version: 1.1.4
+      standardwebhooks:
+        specifier: 1.4.2
+        version: 1.4.2
+      systeminformation:
+        specifier: 5.33.23
+        version: 5.33.23
       zod:
         specifier: 4.6.7
         version: 4.6.7
@@ -361,15 +376,30 @@ importers:
       '@types/node':
         specifier: ^24.0.0
         version: 24.19.2
+      '@types/nodemailer':
+        specifier: ^8.0.2
+        version: 8.0.2
+      '@types/pg':
+        specifier: ^8.15.0
+        version: 8.23.1
+      '@types/radius':
+        specifier: 0.0.33
+        version: 0.0.33
       typescript-7:
         specifier: npm:typescript@7.0.2
         version: typescript@7.0.2
+      undici:
+        specifier: 8.12.4
+        version: 8.12.4
       vitest:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/care:
+  packages/cli:
     dependencies:
+      '@proxpanel/adapters':
+        specifier: workspace:*
+        version: link:../adapters
       '@proxpanel/cluster':
         specifier: workspace:*
         version: link:../cluster
@@ -379,6 +409,18 @@ importers:
       '@proxpanel/failover':
         specifier: workspace:*
         version: link:../failover
+      '@proxpanel/panel':
+        specifier: workspace:*
+        version: link:../panel
+      commander:
+        specifier: 15.1.0
+        version: 15.1.0
+      date-fns:
+        specifier: ^4.1.0
+        version: 4.4.0
+      pg-connection-string:
+        specifier: ^2.9.0
+        version: 2.14.1
       tar-stream:
         specifier: 3.3.0
         version: 3.3.0(bare-buffer@3.7.4)
@@ -389,12 +431,21 @@ importers:
       '@proxpanel/config':
         specifier: workspace:*
         version: link:../config
+      '@proxpanel/testbed':
+        specifier: workspace:*
+        version: link:../testbed
       '@types/node':
         specifier: ^24.0.0
         version: 24.19.2
+      '@types/pg':
+        specifier: ^8.15.0
+        version: 8.23.1
       '@types/tar-stream':
         specifier: 3.1.5
         version: 3.1.5
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
       typescript-7:
         specifier: npm:typescript@7.0.2
         version: typescript@7.0.2
@@ -439,28 +490,6 @@ importers:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/commands:
-    dependencies:
-      '@proxpanel/contracts':
-        specifier: workspace:*
-        version: link:../contracts
-      '@proxpanel/failover':
-        specifier: workspace:*
-        version: link:../failover
-    devDependencies:
-      '@proxpanel/config':
-        specifier: workspace:*
-        version: link:../config
-      '@types/node':
-        specifier: ^24.0.0
-        version: 24.19.2
-      typescript-7:
-        specifier: npm:typescript@7.0.2
-        version: typescript@7.0.2
-      vitest:
-        specifier: 5.1.1
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
-
   packages/config:
     devDependencies:
       typescript-7:
@@ -490,6 +519,10 @@ importers:
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
   packages/failover:
+    dependencies:
+      '@proxpanel/contracts':
+        specifier: workspace:*
+        version: link:../contracts
     devDependencies:
       '@proxpanel/config':
         specifier: workspace:*
@@ -531,40 +564,57 @@ importers:
         specifier: 5.1.1
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  packages/postgres-formats:
+  packages/panel:
     dependencies:
+      '@node-rs/argon2':
+        specifier: 2.2.1
+        version: 2.2.1
       '@proxpanel/cluster':
         specifier: workspace:*
         version: link:../cluster
       '@proxpanel/contracts':
         specifier: workspace:*
         version: link:../contracts
-      '@proxpanel/failover':
-        specifier: workspace:*
-        version: link:../failover
+      csv-parse:
+        specifier: ^7.0.3
+        version: 7.0.3
+      csv-stringify:
+        specifier: ^6.5.0
+        version: 6.9.0
+      express-rate-limit:
+        specifier: 8.7.4
+        version: 8.7.4(express@5.3.0(supports-color@7.2.0))(supports-color@7.2.0)
+      file-type:
+        specifier: ^21.0.0
+        version: 21.3.4(supports-color@7.2.0)
+      image-size:
+        specifier: ^2.4.0
+        version: 2.4.0
+      ipaddr.js:
+        specifier: ^2.2.0
+        version: 2.5.0
+      jose:
+        specifier: 6.2.17
+        version: 6.2.17
+      lru-cache:
+        specifier: ^11.0.0
+        version: 11.5.3
+      otpauth:
+        specifier: 9.6.0
+        version: 9.6.0
+      p-limit:
+        specifier: 7.3.3
+        version: 7.3.3
+      p-timeout:
+        specifier: 8.1.0
+        version: 8.1.0
+      pino:
+        specifier: 10.4.0
+        version: 10.4.0
+      zod:
+        specifier: 4.6.7
+        version: 4.6.7
     devDependencies:
-      '@proxpanel/config':
-        specifier: workspace:*
-        version: link:../config
-      '@types/node':
-        specifier: ^24.0.0
-        version: 24.19.2
-      typescript-7:
-        specifier: npm:typescript@7.0.2
-        version: typescript@7.0.2
-      vitest:
-        specifier: 5.1.1
-        version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@24.19.2)(happy-dom@21.0.4)(msw@3.0.5(@types/node@24.19.2)(graphql@16.15.0)(supports-color@7.2.0)(typescript@7.0.2)(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.3.8(@types/node@24.19.2)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
-
-  packages/radius:
-    dependencies:
-      '@proxpanel/contracts':
-        specifier: workspace:*
-        version: link:../contracts
-    devDependencies:
-      '@proxpanel/cluster':
-        specifier: workspace:*
-        version: link:../cluster
       '@proxpanel/config':
         specifier: workspace:*
         version: link:../config
@@ -629,6 +679,9 @@ importers:
       radius:
         specifier: 1.1.4
         version: 1.1.4
+      smtp-server:
+        specifier: 3.21.7
+        version: 3.21.7
       undici:
         specifier: 8.12.4
         version: 8.12.4
@@ -3042,6 +3095,9 @@ packages:
   '@types/node@26.6.6':
     resolution: {integrity: sha512-MzQj+8Kx3XI40OmUAE6Qoh58ZMNstNNMwn2nfd3qWsfe7nDNSqJNzes4njhz6AHwrSHOffSLwXU6yb474Q4aog==}
 
+  '@types/nodemailer@8.0.2':
+    resolution: {integrity: sha512-c7M5ox8p0nEOfbJ2E9Qcmt8/QCu/VzsiAhzBiZbvky2PhKZDHpKB3sQHBM5MEZNkCfBOaS6S9//AGPRTNB7IaA==}
+
   '@types/pg@8.23.1':
     resolution: {integrity: sha512-fKVHpikPdg4GKks3JuLEhvwSyvwzF23hnabPy6DD8ljVbC7+6J5dQzdv4arV6jqq57djnMgs1HKBxX4P8aBI3A==}
 
@@ -3491,6 +3547,9 @@ packages:
     engines: {node: '>=6.0.0'}
     hasBin: true
 
+  bintrees@1.0.2:
+    resolution: {integrity: sha512-VOMgTMwjAaUG580SXn3LacVgjurrbMme7ZZNYGSSV7mmtY6QQRh0Eg3pwIcntQ77DErK1L0NxkbetjcoXzVwKw==}
+
   body-parser@2.4.0:
     resolution: {integrity: sha512-Ifk1KcLrxaGt1occQagQNFNNOqRt1LFuehEnHHzB8Z6cRgIxRU1TBaiIsUiCdA+gy5PL7Y1IX31DNKkRmxtXjQ==}
     engines: {node: '>=18'}
@@ -3680,6 +3739,9 @@ packages:
 
   csstype@3.2.4:
     resolution: {integrity: sha512-PoKaoPzQapnEoqUSnHx1u6W6ku8CVEgKsnpmmzU3m1nwkidpPBQ8V/Zq2+bWNrsOKoKLwTGdbx6xF7BXP1zLVQ==}
+
+  csv-parse@7.0.3:
+    resolution: {integrity: sha512-YFd3QM/yo17vH91L1IOZuvl09zM0zEEtdfTcOCKWcMdM++MNaQSyp09slXyFCLaPXvHstQFx/xC8myiFHSMUvw==}
 
   csv-stringify@6.9.0:
     resolution: {integrity: sha512-6b3e29CILFfSQ2nDRuZMRROzQOpPuJ+s8zPB5H7eK5ncXBbFOyVuRLU5Sx/zAUmVri3Ly49GyC8NEme4SVSAbA==}
@@ -4612,6 +4674,14 @@ packages:
     resolution: {integrity: sha512-PfvofsGQ+MiOQIPkX9fU8ELUWmy5zL74CdQaph/ismKszfFkfwXaw0cGiwbwym2hT9k5+mdyl8O5WQ1MD8EHmA==}
     engines: {node: '>=18'}
 
+  nodemailer@10.6.1:
+    resolution: {integrity: sha512-d7kfFfS/tR4Aca+SBvRaQ+MXKNv7d2JiRe5TxaRcFT/kYMh4GGPnW9aKksTIEvyEbA7d/7HYWE4YPDEHxzJj/g==}
+    engines: {node: '>=20.0.0'}
+
+  nodemailer@11.4.1:
+    resolution: {integrity: sha512-Vfj6SpGMgdMBoWm9YD3Z90aNNc8Aln5fUYFeaBebKzcAsgTJ1oBqqW/QqtQOHVbBlyMkl+6W/1ms2B7tz7K+zg==}
+    engines: {node: '>=20.0.0'}
+
   normalize-path@3.0.0:
     resolution: {integrity: sha512-6eZs5Ls3WtCisHWp9S2GUy8dqkpGi4BVSz3GaqiE6ezub0512ESztXUwUB6C6IKbQkY2Pnb/mD4WYojCRwcwLA==}
     engines: {node: '>=0.10.0'}
@@ -4672,9 +4742,17 @@ packages:
     resolution: {integrity: sha512-TYOanM3wGwNGsZN2cVTYPArw454xnXj5qmWF1bEoAc4+cU/ol7GVh7odevjp1FNHduHc3KZMcFduxU5Xc6uJRQ==}
     engines: {node: '>=10'}
 
+  p-limit@7.3.3:
+    resolution: {integrity: sha512-SKgVvDU5TNIxQ4r30U75BNLC6a+6GOEjngrk/ysM5+Zu3oJuk1SC5ApzIzY/7PjCEjoVPMWJ0zho/4QUiEB7TQ==}
+    engines: {node: '>=20'}
+
   p-locate@5.0.0:
     resolution: {integrity: sha512-LaNjtRWUBY++zB5nE/NwcaoMylSPk+S+ZHNB1TzdbMJMny6dynpAGt7X/tl/QYq3TIeE6nxHppbo2LGymrG5Pw==}
     engines: {node: '>=10'}
+
+  p-timeout@8.1.0:
+    resolution: {integrity: sha512-vajKtRMD6MqeaVhwkUVwoFTBEXwxn4MDUV9M1A8FNG5KS7Tg3nN0a9RrKjGYI8LApm0zHHcGSo6JTFD+2jzrmA==}
+    engines: {node: '>=22'}
 
   package-manager-detector@1.9.0:
     resolution: {integrity: sha512-zAMfbta9nPA8AKkA4WdmNAT8R8s6Dk0/xwPsqNnRidMFcLo1YkLuPDTgs2f64XdzS8vbLNnoJ+uUIkgbz7oRHA==}
@@ -4833,6 +4911,10 @@ packages:
     resolution: {integrity: sha512-7PiHtLll5LdnKIMw100I+8xJXR5gW2QwWYkT6iJva0bXitZKa/XMrSbdmg3r2Xnaidz9Qumd0VPaMrZlF9V9sA==}
     engines: {node: '>=0.4.0'}
 
+  prom-client@15.1.3:
+    resolution: {integrity: sha512-6ZiOBfCywsD4k1BN9IX0uZhF+tJkV8q8llP64G5Hajs4JOeVLPCwpPVcpXy3BwYiUGgyJzsJJQeOIv7+hDSq8g==}
+    engines: {node: ^16 || ^18 || >=20}
+
   prompts@2.4.2:
     resolution: {integrity: sha512-NxNv/kLguCA7p3jE8oL2aEBsrJWgAakBpgmgK6lpPWV+WuOmY6r2/zbAVnP+T8bQlA0nzHXSJSJW0Hq7ylaD2Q==}
     engines: {node: '>= 6'}
@@ -4845,6 +4927,10 @@ packages:
     resolution: {integrity: sha512-jBidehQu5WO8zbFUod0ETJYoVPxZ0ixsdI9B8ilkE0eA+YTydxHA7ujNdU4YhTexD5yH5Griv9r5CuXx+nwFUA==}
     engines: {node: '>=24.0.0'}
     hasBin: true
+
+  punycode.js@2.3.1:
+    resolution: {integrity: sha512-uxFIHU0YlHYhDQtV4R9J6a52SLx28BCjT+4ieh7IGbgwVJWO+km431c4yRlREUAsAmt/uMjQUyQHNEPf0M39CA==}
+    engines: {node: '>=6'}
 
   punycode@2.3.1:
     resolution: {integrity: sha512-vYt7UD1U9Wg6138shLtLOvdAu+8DsC/ilFtEVHcH+wydcSpNE20AfSOduf6MkRFahL5FY7X1oU7nKVZFtfq8Fg==}
@@ -5115,6 +5201,10 @@ packages:
     resolution: {integrity: sha512-j7WyPdf0CJoutMzMoPLF/bVXHtKZIT9Rb4eGeEbWw8X2t5oirjPgpL+OpaENZrILYaXqYwnVH+qgUwVbl+pUJQ==}
     engines: {node: '>= 18'}
 
+  smtp-server@3.21.7:
+    resolution: {integrity: sha512-HZtF8LivEuPtcVuoCYHa60GTHohwPpwz90GHUwm88Xg2tI4ZJCHWTzuS08uufMkme4qvReqD7vEQSdyRGbRQ2Q==}
+    engines: {node: '>=20.0.0'}
+
   sonic-boom@4.2.1:
     resolution: {integrity: sha512-w6AxtubXa2wTXAUsZMMWERrsIRAdrK0Sc+FUytWvYAhBJLyuI4llrMIC1DtlNSdI99EI86KZum2MMq3EAZlF9Q==}
 
@@ -5146,6 +5236,9 @@ packages:
 
   standard-as-callback@2.1.0:
     resolution: {integrity: sha512-qoRRSyROncaz1z0mvYqIE4lCd9p2R90i6GxW3uZv5ucSu8tU7B5HXUP1gG8pVZsYNVaXjk8ClXHPttLyxAL48A==}
+
+  standardwebhooks@1.4.2:
+    resolution: {integrity: sha512-o+vfJtMhDfyEYh9d8qdPcr4OWN7uhru7CARM+sGaGtvc4c8+Sc/tCCFIsixuZK+lGFexM1TRXY4rAKUe7QUHbA==}
 
   statuses@2.0.2:
     resolution: {integrity: sha512-DvEy55V3DB7uknRo+4iOGT5fP1slR8wQohVdknigZPMpMstaKJQWhwiYBACJE3Ul2pTnATihhBYnRhZQHGBiRw==}
@@ -5230,6 +5323,9 @@ packages:
 
   tar-stream@3.3.0:
     resolution: {integrity: sha512-rQZZfW2Q4YDCFJyP8KFDG+gfMzcOHaMYq0gb9jzH2gsK0P5qXVpu+UoKE1qaZcs3/R6QVkJr2228nlZoM1V5PA==}
+
+  tdigest@0.1.3:
+    resolution: {integrity: sha512-zbRt+lT+/H4fRItHshczHErVCQnitJk8MfMT24MqFJf3YL7SJJPqGIGeuOdvxXxM/AHFzKBl7WoyaYwqO9s3Kw==}
 
   teex@1.0.1:
     resolution: {integrity: sha512-eYE6iEI62Ni1H8oIa7KlDU6uQBtqr4Eajni3wX7rpfXD8ysFx8z0+dri+KWEPWpBsxXfxu58x/0jvTVT1ekOSg==}
@@ -5647,6 +5743,10 @@ packages:
   yocto-queue@0.1.0:
     resolution: {integrity: sha512-rVksvsnNCdJ/ohGc6xgPwyN8eheCxsiLM8mxuE/t/mOVqJewPuO1miLpTHQiRgTKCLexL4MeAFVagts7HmNZ2Q==}
     engines: {node: '>=10'}
+
+  yocto-queue@1.2.2:
+    resolution: {integrity: sha512-4LCcse/U2MHZ63HAJVE+v71o7yOdIe4cZ70Wpf8D/IyjDKYQLV5GD46B+hSTjJsvV5PztjvHoU580EftxjDZFQ==}
+    engines: {node: '>=12.20'}
 
   yoctocolors@2.2.0:
     resolution: {integrity: sha512-xYqdZFUK/VYazNl/oCDYN+3WloWQwMfZxBoiNt6qNyk+xfOdi598muWE42rNZFp1kNOiqW936q5RhUdnpqElSg==}
@@ -6468,6 +6568,13 @@ snapshots:
     optionalDependencies:
       '@babel/core': 7.29.13(supports-color@7.2.0)
 
+  '@lingui/babel-plugin-lingui-macro@6.13.0(@babel/core@8.0.10)':
+    dependencies:
+      '@lingui/conf': 6.13.0
+      '@lingui/message-utils': 6.13.0
+    optionalDependencies:
+      '@babel/core': 8.0.10
+
   '@lingui/cli@6.11.0(esbuild@0.28.2)(rolldown@1.2.19)(supports-color@7.2.0)':
     dependencies:
       '@babel/core': 7.29.13(supports-color@7.2.0)
@@ -6523,6 +6630,13 @@ snapshots:
   '@lingui/core@6.13.0(@babel/core@7.29.13(supports-color@7.2.0))':
     dependencies:
       '@lingui/babel-plugin-lingui-macro': 6.13.0(@babel/core@7.29.13(supports-color@7.2.0))
+      '@lingui/message-utils': 6.13.0
+    transitivePeerDependencies:
+      - '@babel/core'
+
+  '@lingui/core@6.13.0(@babel/core@8.0.10)':
+    dependencies:
+      '@lingui/babel-plugin-lingui-macro': 6.13.0(@babel/core@8.0.10)
       '@lingui/message-utils': 6.13.0
     transitivePeerDependencies:
       - '@babel/core'
@@ -6709,8 +6823,7 @@ snapshots:
 
   '@open-draft/until@3.0.1': {}
 
-  '@opentelemetry/api@1.10.0':
-    optional: true
+  '@opentelemetry/api@1.10.0': {}
 
   '@oxc-parser/binding-linux-arm64-gnu@0.156.0':
     optional: true
@@ -7977,6 +8090,10 @@ snapshots:
     dependencies:
       undici-types: 8.9.0
 
+  '@types/nodemailer@8.0.2':
+    dependencies:
+      '@types/node': 24.19.2
+
   '@types/pg@8.23.1':
     dependencies:
       '@types/node': 26.6.6
@@ -8381,6 +8498,8 @@ snapshots:
 
   baseline-browser-mapping@2.11.39: {}
 
+  bintrees@1.0.2: {}
+
   body-parser@2.4.0(supports-color@7.2.0):
     dependencies:
       bytes: 3.1.2
@@ -8567,6 +8686,8 @@ snapshots:
   csp_evaluator@1.1.8: {}
 
   csstype@3.2.4: {}
+
+  csv-parse@7.0.3: {}
 
   csv-stringify@6.9.0: {}
 
@@ -9535,6 +9656,10 @@ snapshots:
 
   node-releases@2.0.65: {}
 
+  nodemailer@10.6.1: {}
+
+  nodemailer@11.4.1: {}
+
   normalize-path@3.0.0: {}
 
   npm-run-path@6.0.0:
@@ -9623,9 +9748,15 @@ snapshots:
     dependencies:
       yocto-queue: 0.1.0
 
+  p-limit@7.3.3:
+    dependencies:
+      yocto-queue: 1.2.2
+
   p-locate@5.0.0:
     dependencies:
       p-limit: 3.1.0
+
+  p-timeout@8.1.0: {}
 
   package-manager-detector@1.9.0: {}
 
@@ -9758,6 +9889,11 @@ snapshots:
 
   progress@2.0.3: {}
 
+  prom-client@15.1.3:
+    dependencies:
+      '@opentelemetry/api': 1.10.0
+      tdigest: 0.1.3
+
   prompts@2.4.2:
     dependencies:
       kleur: 3.0.3
@@ -9771,6 +9907,8 @@ snapshots:
   pseudolocale@3.1.0:
     dependencies:
       commander: 13.1.0
+
+  punycode.js@2.3.1: {}
 
   punycode@2.3.1: {}
 
@@ -10096,6 +10234,11 @@ snapshots:
 
   smol-toml@1.9.1: {}
 
+  smtp-server@3.21.7:
+    dependencies:
+      nodemailer: 10.6.1
+      punycode.js: 2.3.1
+
   sonic-boom@4.2.1:
     dependencies:
       atomic-sleep: 1.0.0
@@ -10120,6 +10263,8 @@ snapshots:
   split2@4.2.0: {}
 
   standard-as-callback@2.1.0: {}
+
+  standardwebhooks@1.4.2: {}
 
   statuses@2.0.2: {}
 
@@ -10201,6 +10346,10 @@ snapshots:
       - bare-abort-controller
       - bare-buffer
       - react-native-b4a
+
+  tdigest@0.1.3:
+    dependencies:
+      bintrees: 1.0.2
 
   teex@1.0.1:
     dependencies:
@@ -10538,6 +10687,8 @@ snapshots:
       yargs-parser: 22.0.0
 
   yocto-queue@0.1.0: {}
+
+  yocto-queue@1.2.2: {}
 
   yoctocolors@2.2.0: {}
 

@@ -1,6 +1,6 @@
 /**
- * The rooms (directories) of packages/cluster/src. They are on floors, the lowest first. A room may import only rooms on
- * lower floors. So a person can read and test a room without the rooms beside and above it. The dependency rules use this
+ * The modules (directories) of packages/cluster/src. They are in layers, the lowest first. A module may import only modules in
+ * lower layers. So a person can read and test a module without the modules beside and above it. The dependency rules use this
  * list. A test compares it with the table in packages/cluster/README.md.
  */
 module.exports = [
@@ -8,10 +8,10 @@ module.exports = [
   ['state'],
   ['operations', 'observing', 'scripts', 'parity', 'radius'],
   ['lease'],
-  ['peers'],
+  ['peers', 'readiness'],
   ['replication'],
   ['membership', 'promotion'],
-  ['switchover', 'heartbeat', 'checklist'],
+  ['switchover', 'heartbeat', 'checklist', 'notifications'],
   ['status', 'tick'],
   ['loops'],
 ];

@@ -7,15 +7,15 @@ import { cruise, type ICruiseOptions, type ICruiseResult, type IFlattenedRuleSet
 type Rules = Required<Pick<IFlattenedRuleSet, 'forbidden'>>['forbidden'];
 
 const require = createRequire(import.meta.url);
-const config = require('../dependency-cruiser.cjs') as {
+const config = require('./dependency-cruiser.cjs') as {
   forbidden: Rules;
   options: ICruiseOptions;
 };
 
 export const rules = config.forbidden;
 
-/** The rooms of packages/cluster by floor, the lowest first. */
-export const clusterFloors = require('../cluster-floors.cjs') as readonly (readonly string[])[];
+/** The modules of packages/cluster by layer, the lowest first. */
+export const clusterLayers = require('./cluster-layers.cjs') as readonly (readonly string[])[];
 
 /** A small test repository: maps each file to its imports, as they are written in the code. */
 export type Tree = Readonly<Record<string, readonly string[]>>;
@@ -26,11 +26,9 @@ const PACKAGES = [
   'packages/contracts',
   'packages/failover',
   'packages/cluster',
-  'packages/arbiter',
-  'packages/care',
-  'packages/commands',
-  'packages/postgres-formats',
-  'packages/radius',
+  'packages/panel',
+  'packages/adapters',
+  'packages/cli',
   'packages/testbed',
   'e2e',
 ];
@@ -56,7 +54,7 @@ const DEV_ONLY = new Set(['esbuild']);
  * @returns one `rule: from -> to` line for each violation, sorted.
  */
 export async function cruiseTree(tree: Tree): Promise<string[]> {
-  const root = realpathSync(mkdtempSync(path.join(tmpdir(), 'rooms-')));
+  const root = realpathSync(mkdtempSync(path.join(tmpdir(), 'modules-')));
   try {
     for (const name of PACKAGES) writePackage(root, name);
     for (const name of LIBRARIES) writeLibrary(root, name);

@@ -1,64 +1,58 @@
-// The dependency rules for the rooms of docs/architecture.md#the-rooms. A rule's `comment` is its error message.
-const clusterFloors = require('./cluster-floors.cjs');
-const { CONTRACTS, OURS, room, SERVERS, TESTS } = require('./room-rule.cjs');
-const webRooms = require('./web-rooms.cjs');
+// The dependency rules for the modules of docs/architecture.md#modules. A rule's `comment` is its error message.
+const clusterLayers = require('./cluster-layers.cjs');
+const { CONTRACTS, OURS, importsOnly, SERVERS, TESTS } = require('./import-rule.cjs');
+const webRules = require('./web-modules.cjs');
 
 const BFF = '^apps/bff/src/';
 const FAILOVER = '^packages/failover/src/';
-const [CLUSTER, CARE] = ['^packages/cluster/src/', '^packages/care/src/'];
-const ARBITER = '^packages/arbiter/src/';
+const CLUSTER = '^packages/cluster/src/';
+const PANEL = '^packages/panel/src/';
+const ADAPTERS = '^packages/adapters/src/';
+const CLI = '^packages/cli/src/';
 const SIMULATOR = '^packages/simulator/src/';
-const [COMMANDS, RADIUS] = ['^packages/commands/src/', '^packages/radius/src/'];
-const FORMATS = '^packages/postgres-formats/src/';
-const ADAPTERS = ['postgres', 'redis', 'peer', 'host', 'panel/store'];
-const ADAPTER = `${BFF}(${ADAPTERS.join('|')})/`;
 
-/** What adapters may import from other rooms: ports, their errors, and the types of node.json. */
-const PORTS = [`${CLUSTER}ports/`, `${CARE}ports\\.ts$`, `${BFF}(panel|http)/.*(ports|errors)\\.ts$`];
-/** The environment, and files that belong to no room, such as the log. They contain values only and connect no rooms. */
-const BESIDE_THE_ROOMS = `${BFF}((?!main)[^/]+\\.ts$|environment/)`;
-const WIRING = [`${BFF}main[^/]*\\.ts$`, `${BFF}context/`, `${BFF}cli/`];
+/** The servers' packages, the lowest first. */
+const PACKAGE_ORDER = [CONTRACTS, FAILOVER, CLUSTER, PANEL, ADAPTERS, CLI, BFF];
+
+const SAY = `${CONTRACTS}messages/say\\.ts$`;
+const CLUSTER_PORTS = `${CLUSTER}ports/`;
+const PORTS = [CLUSTER_PORTS, `${PANEL}(idempotency-|import-)?ports\\.ts$`];
+const POSTGRES_VALUES = `${FAILOVER}(replication/lsn|versions/postgres-versions)\\.ts$`;
+const FORMATS = `${ADAPTERS}postgres/formats/`;
+const PANEL_STORE = `${ADAPTERS}postgres/panel-store/`;
+const RADIUS_TEXTS = `${ADAPTERS}radius/([^/]+$|conf/|released/)`;
+const ADAPTER = `${ADAPTERS}(?!environment/)([^/]+)/`;
+/** The environment, the log and small helpers. They connect no modules. */
+const SHARED = [`${ADAPTERS}([^/]+\\.ts$|environment/)`, `${PANEL}caller-address\\.ts$`];
+const DIAGNOSTICS = `${CLI}(doctor/|backup/|(archive|env-file|variables)\\.ts$)`;
+const CLUSTER_COMMANDS = `${CLI}(cluster/|terminal\\.ts$)`;
+const WIRING = [`${BFF}main[^/]*\\.ts$`, `${BFF}context/`];
 
 /** Matches a library in node_modules, and also a library that is not installed. */
 const library = (name) => `(^|node_modules/)(@types/)?${name}(/|$)`;
 
-/** Creates a rule: only these rooms of the BFF may import the library. packages/cluster may never import it. */
-function libraryStaysIn(name, rooms, comment) {
+/** Creates a rule: only these modules may import the library. packages/cluster may never import it. */
+function libraryStaysIn(name, modules, comment) {
   return {
-    name: `${name}-stays-in-its-room`,
+    name: `${name}-stays-in-its-module`,
     comment,
     severity: 'error',
-    from: { path: [BFF, CLUSTER], pathNot: [TESTS, ...rooms] },
+    from: { path: [BFF, CLUSTER, PANEL, ADAPTERS, CLI], pathNot: [TESTS, ...modules] },
     to: { path: library(name) },
   };
 }
 
-const packageRooms = [
-  room(
-    'arbiter-knows-its-port',
-    ARBITER,
-    [ARBITER, `${CLUSTER}ports/`, `${FAILOVER}(lsn|postgres-versions)\\.ts$`, CONTRACTS],
-    'It translates etcd into a port. What a lease means is decided by the cluster, which can then be tested without etcd.',
+const packageRules = [
+  // Contracts and failover have stricter rules below.
+  ...Object.entries({ cluster: CLUSTER, panel: PANEL, adapters: ADAPTERS, cli: CLI }).map(([name, path]) =>
+    importsOnly(
+      `${name}-imports-lower-packages`,
+      path,
+      PACKAGE_ORDER.slice(0, PACKAGE_ORDER.indexOf(path) + 1),
+      'The order is contracts, failover, cluster, panel, adapters, cli, bff. An import from a later package would make a cycle.',
+    ),
   ),
-  room(
-    'commands-know-the-wire',
-    COMMANDS,
-    [COMMANDS, `${FAILOVER}say\\.ts$`, CONTRACTS],
-    "A command knows a server by its panel's API alone, as the page does. So it is the same command if the panel is stopped.",
-  ),
-  room(
-    'radius-makes-texts',
-    RADIUS,
-    [RADIUS, CONTRACTS],
-    'It gets all values from its caller. So the same values always make the same configuration, and a test needs no server.',
-  ),
-  room(
-    'postgres-formats-open-nothing',
-    FORMATS,
-    [FORMATS, `${CLUSTER}ports/`, `${FAILOVER}(lsn|postgres-versions)\\.ts$`, CONTRACTS],
-    'It knows how PostgreSQL writes its files, and not where they are. With an adapter in it, a test would need a server.',
-  ),
-  room(
+  importsOnly(
     'simulator-runs-the-cluster',
     SIMULATOR,
     [SIMULATOR, CLUSTER, FAILOVER, CONTRACTS],
@@ -72,11 +66,18 @@ const packageRooms = [
     to: { pathNot: [CONTRACTS, library('zod')] },
   },
   {
-    name: 'failover-imports-nothing',
+    name: 'failover-imports-say-alone',
     comment: 'The core decides from data alone; with an import it could read a clock, a disk or a socket.',
     severity: 'error',
     from: { path: FAILOVER, pathNot: TESTS },
-    to: { pathNot: FAILOVER },
+    to: { pathNot: [FAILOVER, SAY] },
+  },
+  {
+    name: 'say-imports-nothing',
+    comment: 'The decision core imports the message helper, and with it everything that the helper imports.',
+    severity: 'error',
+    from: { path: SAY },
+    to: {},
   },
   {
     name: 'testbed-only-spawns',
@@ -101,94 +102,149 @@ const packageRooms = [
   },
 ];
 
-/** Creates a rule: this room may import only rooms on lower floors. */
-function clusterRoom(name, floor) {
-  const lower = clusterFloors.slice(0, floor).flat();
+/** Creates a rule: this module may import only modules in lower layers. */
+function layerRule(name, layer) {
+  const lower = clusterLayers.slice(0, layer).flat();
   return {
     name: `cluster-${name}`,
-    comment: `Room ${name} stands on floor ${floor + 1}: with an import from beside or above it could not be read or tested alone.`,
+    comment: `Module ${name} stands in layer ${layer + 1}: with an import from beside or above it could not be read or tested alone.`,
     severity: 'error',
     from: { path: `${CLUSTER}${name}/`, pathNot: TESTS },
     to: { path: CLUSTER, pathNot: `${CLUSTER}(${[name, ...lower].join('|')})/` },
   };
 }
 
-const clusterRooms = [
-  room(
-    'cluster-asks-its-ports',
-    [CLUSTER, CARE],
-    [CLUSTER, CARE, FAILOVER, CONTRACTS],
-    'Operations speak to the world through the room ports alone; so a test can put a fake, or a fault, at each of them.',
+// The modules in the top layer need no rule, because they may import all modules below them.
+const clusterRules = clusterLayers.slice(0, -1).flatMap((names, layer) => names.map((name) => layerRule(name, layer)));
+
+const panelRules = [
+  importsOnly(
+    'panel-knows-no-cluster',
+    PANEL,
+    [PANEL, CONTRACTS],
+    'The panel is the payload. It must run the same on a standalone server, so it cannot know that a cluster exists.',
+    [`${PANEL}sessions/`],
   ),
-  // The rooms on the top floor need no rule, because they may import all rooms below them.
-  ...clusterFloors.slice(0, -1).flatMap((names, floor) => names.map((name) => clusterRoom(name, floor))),
+  importsOnly(
+    'panel-sessions',
+    `${PANEL}sessions/`,
+    [`${PANEL}sessions/`, ...PORTS, CONTRACTS, ...SHARED],
+    'Sessions serve cluster and panel alike, so they know only the ports of both.',
+  ),
 ];
 
-const bffRooms = [
-  room(
-    'bff-routes',
-    `${BFF}routes/`,
-    [`${BFF}(routes|http|panel)/`, CLUSTER, CONTRACTS, BESIDE_THE_ROOMS],
-    'A route turns a request into one call of an operation; reaching further, it would become a second place of rules.',
+const adapterRules = [
+  importsOnly(
+    'adapters-know-their-ports',
+    ADAPTER,
+    [`${ADAPTERS}$1/`, ...PORTS, CONTRACTS, FORMATS, POSTGRES_VALUES, ...SHARED],
+    'An adapter translates one outside service into a port. It knows no operation and no other adapter.',
+    [`${ADAPTERS}(etcd|radius)/`, FORMATS],
   ),
-  room(
-    'bff-http',
-    `${BFF}http/`,
-    [`${BFF}http/`, ...PORTS, CONTRACTS, BESIDE_THE_ROOMS],
-    'The plumbing (sessions, errors, guard) serves cluster and panel alike, so it may know neither.',
+  importsOnly(
+    'etcd-knows-its-port',
+    `${ADAPTERS}etcd/`,
+    [`${ADAPTERS}etcd/`, CLUSTER_PORTS, POSTGRES_VALUES, CONTRACTS],
+    'It translates etcd into a port. What a lease means is decided by the cluster, which can then be tested without etcd.',
   ),
-  room(
-    'bff-panel',
-    `${BFF}panel/`,
-    [`${BFF}(panel|http)/`, CONTRACTS, BESIDE_THE_ROOMS],
-    'The panel is the payload. It must run the same on a standalone server, so it cannot know that a cluster exists.',
-    [`${BFF}panel/store/`],
+  importsOnly(
+    'postgres-formats-open-nothing',
+    FORMATS,
+    [FORMATS, CLUSTER_PORTS, POSTGRES_VALUES, CONTRACTS],
+    'It knows how PostgreSQL writes its files, and not where they are. With an adapter in it, a test would need a server.',
+  ),
+  importsOnly(
+    'radius-makes-texts',
+    RADIUS_TEXTS,
+    [RADIUS_TEXTS, CONTRACTS],
+    'It gets all values from its caller. So the same values always make the same configuration, and a test needs no server.',
+  ),
+  importsOnly(
+    'radius-runs-on-the-host',
+    `${ADAPTERS}radius/`,
+    [`${ADAPTERS}(radius|host)/`, CLUSTER_PORTS, CONTRACTS, ...SHARED],
+    "Setup and monitoring of FreeRADIUS need the host's files and programs, and no other adapter.",
+    [RADIUS_TEXTS],
   ),
   {
-    name: 'bff-adapters',
-    comment:
-      'An adapter translates one outside service into a port. It knows the port, the contracts, how an LSN, an amount or a sentence is written, and in what the versions of PostgreSQL differ.',
+    name: 'panel-store',
+    comment: "The store builds on the rest of postgres/, which must work without the panel's queries.",
     severity: 'error',
-    from: { path: ADAPTER, pathNot: [TESTS, `${BFF}panel/store/`] },
-    to: {
-      path: OURS,
-      pathNot: [
-        ...[...PORTS, CONTRACTS, FORMATS, `${FAILOVER}(lsn|postgres-versions|say)\\.ts$`],
-        ...[BESIDE_THE_ROOMS, `${BFF}$1/`, 'node_modules'],
-      ],
-    },
+    from: { path: `${ADAPTERS}postgres/`, pathNot: [TESTS, PANEL_STORE] },
+    to: { path: PANEL_STORE },
   },
-  room(
-    'panel-store',
-    `${BFF}panel/store/`,
-    [...PORTS, `${BFF}(panel/store|postgres)/`, CONTRACTS, BESIDE_THE_ROOMS],
-    "The store keeps the panel's rows by the queries of postgres/; what the rows mean is the panel's own business.",
+  importsOnly(
+    'shared-files-connect-nothing',
+    SHARED,
+    [...SHARED, CLUSTER_PORTS, CONTRACTS],
+    'Routes and adapters all import these files, and would reach through them what they may not import.',
+  ),
+];
+
+const cliRules = [
+  importsOnly(
+    'commands-know-the-wire',
+    CLUSTER_COMMANDS,
+    [CLUSTER_COMMANDS, CONTRACTS],
+    "A command knows a server by its panel's API alone, as the page does. So it is the same command if the panel is stopped.",
+  ),
+  importsOnly(
+    'diagnostics-use-ports',
+    DIAGNOSTICS,
+    [DIAGNOSTICS, CLUSTER, FAILOVER, CONTRACTS],
+    'Doctor and backup reach the server through ports alone; so a test can put a fake, or a fault, at each of them.',
+  ),
+];
+
+const bffRules = [
+  importsOnly(
+    'bff-routes',
+    `${BFF}routes/`,
+    [`${BFF}(routes|http)/`, PANEL, CLUSTER, CONTRACTS, ...SHARED],
+    'A route turns a request into one call of an operation; reaching further, it would become a second place of rules.',
+  ),
+  importsOnly(
+    'bff-http',
+    `${BFF}http/`,
+    [`${BFF}http/`, `${PANEL}(sessions/|accounts/attempt-store\\.ts$)`, ...PORTS, CONTRACTS, ...SHARED],
+    'The plumbing (sessions, errors, guard) serves cluster and panel alike, so it may know the operations of neither.',
   ),
   {
     name: 'bff-wire-once',
-    comment: 'Only context/, main.ts and the command line choose adapters; everybody else receives a port.',
+    comment: 'Only context/, the entry points and the command line choose adapters; everybody else receives a port.',
     severity: 'error',
-    from: { path: BFF, pathNot: [...WIRING, ADAPTER, TESTS] },
-    to: { path: [ADAPTER, ARBITER] },
+    from: { path: BFF, pathNot: [...WIRING, TESTS] },
+    to: { path: ADAPTER },
   },
   {
     name: 'bff-wiring-is-the-top',
     comment: 'Who imports the context depends on every adapter at once; take the ports that are needed as parameters.',
     severity: 'error',
     from: { path: BFF, pathNot: [...WIRING, TESTS] },
-    to: { path: WIRING },
+    to: { path: [...WIRING, CLI] },
   },
+];
+
+const libraryRules = [
   libraryStaysIn(
     'pg',
-    [`${BFF}(postgres|panel/store)/`],
-    'Every query has its time-out and its error mapping in one room: postgres/.',
+    [`${ADAPTERS}postgres/(?!formats/)`],
+    'Every query has its time-out and its error mapping in one module: postgres/.',
   ),
-  libraryStaysIn('ioredis', [`${BFF}redis/`], 'Reconnection and time-outs of Redis are settled once: redis/.'),
-  libraryStaysIn('jose', [`${BFF}(peer|http)/`], 'Tokens are made and checked in peer/ (servers) and http/ (people).'),
-  libraryStaysIn('systeminformation', [`${BFF}host/`], 'It reads /proc and starts programs; only host/ may do that.'),
+  libraryStaysIn('ioredis', [`${ADAPTERS}redis/`], 'Reconnection and time-outs of Redis are settled once: redis/.'),
+  libraryStaysIn(
+    'jose',
+    [`${ADAPTERS}peer/`, `${PANEL}sessions/`],
+    'Tokens are made and checked in peer/ (servers) and sessions/ (people).',
+  ),
+  libraryStaysIn(
+    'systeminformation',
+    [`${ADAPTERS}host/`],
+    'It reads /proc and starts programs; only host/ may do that.',
+  ),
   libraryStaysIn(
     'express',
-    [`${BFF}(http|routes|panel)/`, ...WIRING],
+    [`${BFF}(http|routes)/`, ...WIRING],
     'Operations and loops know nothing of requests: they are also called from the command line.',
   ),
 ];
@@ -214,7 +270,7 @@ const everywhere = [
         '^packages/config/',
         // Vitest loads this file by its name.
         '^packages/mutants/src/forget-coverage\\.ts$',
-        `${BFF}(main|cli/)`,
+        `${BFF}main`,
         '^apps/[^/]+/[^/]+\\.(js|ts)$',
       ],
     },
@@ -251,11 +307,21 @@ const everywhere = [
 ];
 
 module.exports = {
-  forbidden: [...packageRooms, ...clusterRooms, ...bffRooms, ...webRooms, ...everywhere],
+  forbidden: [
+    ...packageRules,
+    ...clusterRules,
+    ...panelRules,
+    ...adapterRules,
+    ...cliRules,
+    ...bffRules,
+    ...libraryRules,
+    ...webRules,
+    ...everywhere,
+  ],
   options: {
     doNotFollow: { path: 'node_modules' },
     exclude: { path: '(^|/)(dist[^/]*|coverage)/' },
-    // Also check imports of types. A room that uses types of another room depends on that room.
+    // Also check imports of types. A module that uses types of another module depends on that module.
     tsPreCompilationDeps: true,
     enhancedResolveOptions: {
       exportsFields: ['exports'],

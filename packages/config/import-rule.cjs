@@ -1,16 +1,16 @@
 // What the dependency rules of the servers and of the page have in common.
 
-/** Tests may import all rooms, because they start real services and compare the results of different rooms. */
+/** Tests may import all modules, because they start real services and compare the results of different modules. */
 const TESTS = '(\\.test\\.tsx?|\\.e2e\\.ts|/testing/.*)$';
 
 const CONTRACTS = '^packages/contracts/src/';
 /** The packages that only servers load. */
-const SERVERS = 'failover|cluster|arbiter|care|commands|postgres-formats|radius';
+const SERVERS = 'failover|cluster|panel|adapters|cli';
 
 const OURS = '^(apps|packages|e2e)/';
 
-/** Creates a rule: this room may import only these directories of the repository. */
-function room(name, from, allowed, comment, exempt = []) {
+/** Creates a rule: this module may import only these directories of the repository. */
+function importsOnly(name, from, allowed, comment, exempt = []) {
   return {
     name,
     comment,
@@ -20,4 +20,4 @@ function room(name, from, allowed, comment, exempt = []) {
   };
 }
 
-module.exports = { CONTRACTS, OURS, room, SERVERS, TESTS };
+module.exports = { CONTRACTS, OURS, importsOnly, SERVERS, TESTS };

@@ -1,9 +1,12 @@
+import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { clusterFloors, cruiseTree, rules, type Tree } from './rooms/cruise-tree.ts';
+import { clusterLayers, cruiseTree, rules, type Tree } from './cruise-tree.ts';
 
 const BFF = 'apps/bff/src';
 const CLUSTER = 'packages/cluster/src';
-const ARBITER = 'packages/arbiter/src';
+const PANEL = 'packages/panel/src';
+const ADAPTERS = 'packages/adapters/src';
+const CLI = 'packages/cli/src';
 const WEB = 'apps/web/src';
 
 /**
@@ -21,12 +24,17 @@ interface Broken {
   readonly also?: readonly string[];
 }
 
-/** For each room below the top floor: an import from the floor above, which is forbidden. */
-const FROM_ABOVE: readonly Broken[] = clusterFloors.slice(0, -1).flatMap((rooms, floor) =>
-  rooms.map((room) => {
-    const above = clusterFloors[floor + 1]?.[0] ?? '';
-    const tree = { [`${CLUSTER}/${room}/a.ts`]: [`../${above}/b.ts`], ...files(`${CLUSTER}/${above}/b.ts`) };
-    return { rule: `cluster-${room}`, tree };
+/** An example in which one file imports another. */
+function forbidden(rule: string, from: string, to: string, also: readonly string[] = []): Broken {
+  return { rule, tree: { [from]: [`./${posix.relative(posix.dirname(from), to)}`], ...files(to) }, also };
+}
+
+/** For each module below the top layer: an import from the layer above, which is forbidden. */
+const FROM_ABOVE: readonly Broken[] = clusterLayers.slice(0, -1).flatMap((modules, layer) =>
+  modules.map((name) => {
+    const above = clusterLayers[layer + 1]?.[0] ?? '';
+    const tree = { [`${CLUSTER}/${name}/a.ts`]: [`../${above}/b.ts`], ...files(`${CLUSTER}/${above}/b.ts`) };
+    return { rule: `cluster-${name}`, tree };
   }),
 );
 
@@ -37,15 +45,15 @@ const BROKEN: readonly Broken[] = [
     tree: { [`${CLUSTER}/parity/a.ts`]: ['type ../scripts/b.ts'], ...files(`${CLUSTER}/scripts/b.ts`) },
   },
   {
-    rule: 'cluster-asks-its-ports',
+    rule: 'cluster-imports-lower-packages',
     tree: { [`${CLUSTER}/state/a.ts`]: ['type ../../../../apps/bff/src/http/b.ts'], ...files(`${BFF}/http/b.ts`) },
   },
   { rule: 'contracts-imports-zod-alone', tree: { 'packages/contracts/src/a.ts': ['zod', 'node:crypto'] } },
   { rule: 'contracts-imports-zod-alone', tree: { 'packages/contracts/src/a.ts': ['zod', 'jose'] } },
-  { rule: 'failover-imports-nothing', tree: { 'packages/failover/src/decide.ts': ['node:fs'] } },
-  { rule: 'failover-imports-nothing', tree: { 'packages/failover/src/decide.ts': ['zod'] } },
+  { rule: 'failover-imports-say-alone', tree: { 'packages/failover/src/decide.ts': ['node:fs'] } },
+  { rule: 'failover-imports-say-alone', tree: { 'packages/failover/src/decide.ts': ['zod'] } },
   {
-    rule: 'failover-imports-nothing',
+    rule: 'failover-imports-say-alone',
     tree: {
       'packages/contracts/src/a.ts': ['zod'],
       'packages/failover/src/decide.ts': ['type @proxpanel/contracts/a'],
@@ -68,65 +76,54 @@ const BROKEN: readonly Broken[] = [
     rule: 'no-testbed-in-production',
     tree: { [`${BFF}/main.ts`]: ['@proxpanel/testbed/a'], 'packages/testbed/src/a.ts': ['undici'] },
   },
-  {
-    rule: 'arbiter-knows-its-port',
-    tree: { [`${ARBITER}/a.ts`]: ['@proxpanel/cluster/lease/b'], ...files(`${CLUSTER}/lease/b.ts`) },
-  },
-  {
-    rule: 'commands-know-the-wire',
-    tree: { 'packages/commands/src/a.ts': ['type @proxpanel/cluster/ports/b'], ...files(`${CLUSTER}/ports/b.ts`) },
-  },
-  {
-    rule: 'postgres-formats-open-nothing',
-    tree: { 'packages/postgres-formats/src/a.ts': ['@proxpanel/cluster/lease/b'], ...files(`${CLUSTER}/lease/b.ts`) },
-  },
-  {
-    rule: 'radius-makes-texts',
-    tree: { 'packages/radius/src/a.ts': ['@proxpanel/cluster/ports/b'], ...files(`${CLUSTER}/ports/b.ts`) },
-  },
-
-  {
-    rule: 'bff-routes',
-    tree: { [`${BFF}/routes/a.ts`]: ['../redis/b.ts'], ...files(`${BFF}/redis/b.ts`) },
-    also: ['bff-wire-once'],
-  },
+  { rule: 'say-imports-nothing', tree: { 'packages/contracts/src/messages/say.ts': ['zod'] } },
+  forbidden('panel-imports-lower-packages', `${PANEL}/a.ts`, `${ADAPTERS}/postgres/b.ts`, ['panel-knows-no-cluster']),
+  forbidden('adapters-imports-lower-packages', `${ADAPTERS}/host/a.ts`, `${CLI}/b.ts`, ['adapters-know-their-ports']),
+  forbidden('cli-imports-lower-packages', `${CLI}/a.ts`, `${BFF}/context/b.ts`),
+  forbidden('panel-knows-no-cluster', `${PANEL}/accounts/a.ts`, `${CLUSTER}/ports/b.ts`),
+  forbidden('panel-sessions', `${PANEL}/sessions/a.ts`, `${CLUSTER}/tick/b.ts`),
+  forbidden('adapters-know-their-ports', `${ADAPTERS}/postgres/a.ts`, `${ADAPTERS}/redis/b.ts`),
+  forbidden('adapters-know-their-ports', `${ADAPTERS}/host/a.ts`, `${CLUSTER}/tick/b.ts`),
+  forbidden('adapters-know-their-ports', `${ADAPTERS}/postgres/panel-store/a.ts`, `${PANEL}/accounts/b.ts`),
+  forbidden('etcd-knows-its-port', `${ADAPTERS}/etcd/a.ts`, `${CLUSTER}/lease/b.ts`),
+  forbidden('postgres-formats-open-nothing', `${ADAPTERS}/postgres/formats/a.ts`, `${ADAPTERS}/postgres/b.ts`),
+  forbidden('radius-makes-texts', `${ADAPTERS}/radius/a.ts`, `${CLUSTER}/ports/b.ts`),
+  forbidden('radius-makes-texts', `${ADAPTERS}/radius/a.ts`, `${ADAPTERS}/radius/setup/b.ts`),
+  forbidden('radius-runs-on-the-host', `${ADAPTERS}/radius/setup/a.ts`, `${ADAPTERS}/postgres/b.ts`),
+  forbidden('panel-store', `${ADAPTERS}/postgres/a.ts`, `${ADAPTERS}/postgres/panel-store/b.ts`),
+  forbidden('shared-files-connect-nothing', `${ADAPTERS}/log.ts`, `${ADAPTERS}/host/b.ts`),
+  forbidden('commands-know-the-wire', `${CLI}/cluster/a.ts`, `${CLUSTER}/ports/b.ts`),
+  forbidden('diagnostics-use-ports', `${CLI}/doctor/a.ts`, `${ADAPTERS}/host/b.ts`),
+  forbidden('bff-wire-once', `${BFF}/routes/a.ts`, `${ADAPTERS}/redis/b.ts`, ['bff-routes']),
+  forbidden('bff-http', `${BFF}/http/a.ts`, `${PANEL}/accounts/b.ts`),
   {
     rule: 'bff-routes',
-    tree: { [`${BFF}/routes/a.ts`]: ['@proxpanel/failover/lsn'], ...bare('packages/failover/src/lsn.ts') },
+    tree: {
+      [`${BFF}/routes/a.ts`]: ['@proxpanel/failover/replication/lsn'],
+      ...bare('packages/failover/src/replication/lsn.ts'),
+    },
   },
   {
     rule: 'bff-http',
     tree: { [`${BFF}/http/a.ts`]: ['@proxpanel/cluster/tick/b'], ...files(`${CLUSTER}/tick/b.ts`) },
   },
   {
-    rule: 'bff-panel',
-    tree: { [`${BFF}/panel/a.ts`]: ['@proxpanel/cluster/tick/b'], ...files(`${CLUSTER}/tick/b.ts`) },
-  },
-  { rule: 'panel-store', tree: { [`${BFF}/panel/store/a.ts`]: ['../../http/b.ts'], ...files(`${BFF}/http/b.ts`) } },
-  { rule: 'bff-adapters', tree: { [`${BFF}/postgres/a.ts`]: ['../redis/b.ts'], ...files(`${BFF}/redis/b.ts`) } },
-  {
-    rule: 'bff-adapters',
-    tree: { [`${BFF}/host/a.ts`]: ['@proxpanel/cluster/tick/b'], ...files(`${CLUSTER}/tick/b.ts`) },
-  },
-  {
-    rule: 'bff-wire-once',
-    tree: { [`${BFF}/panel/a.ts`]: ['../postgres/b.ts'], ...files(`${BFF}/postgres/b.ts`) },
-    also: ['bff-panel'],
-  },
-  {
     rule: 'bff-wiring-is-the-top',
     tree: { [`${BFF}/routes/a.ts`]: ['type ../context/context.ts'], ...files(`${BFF}/context/context.ts`) },
     also: ['bff-routes'],
   },
-  { rule: 'pg-stays-in-its-room', tree: { [`${CLUSTER}/state/a.ts`]: ['pg'] } },
-  { rule: 'ioredis-stays-in-its-room', tree: { [`${BFF}/http/a.ts`]: ['ioredis'] } },
-  { rule: 'jose-stays-in-its-room', tree: { [`${CLUSTER}/peers/a.ts`]: ['jose'] } },
-  { rule: 'systeminformation-stays-in-its-room', tree: { [`${CLUSTER}/loops/a.ts`]: ['systeminformation'] } },
-  { rule: 'express-stays-in-its-room', tree: { [`${CLUSTER}/lease/a.ts`]: ['type express'] } },
+  { rule: 'pg-stays-in-its-module', tree: { [`${CLUSTER}/state/a.ts`]: ['pg'] } },
+  { rule: 'ioredis-stays-in-its-module', tree: { [`${BFF}/http/a.ts`]: ['ioredis'] } },
+  { rule: 'jose-stays-in-its-module', tree: { [`${CLUSTER}/peers/a.ts`]: ['jose'] } },
+  { rule: 'systeminformation-stays-in-its-module', tree: { [`${CLUSTER}/loops/a.ts`]: ['systeminformation'] } },
+  { rule: 'express-stays-in-its-module', tree: { [`${CLUSTER}/lease/a.ts`]: ['type express'] } },
 
   {
     rule: 'web-knows-the-contracts-alone',
-    tree: { [`${WEB}/main.tsx`]: ['@proxpanel/failover/lsn'], ...bare('packages/failover/src/lsn.ts') },
+    tree: {
+      [`${WEB}/main.tsx`]: ['@proxpanel/failover/replication/lsn'],
+      ...bare('packages/failover/src/replication/lsn.ts'),
+    },
   },
   {
     rule: 'web-knows-the-contracts-alone',
@@ -158,9 +155,9 @@ const BROKEN: readonly Broken[] = [
   },
   { rule: 'no-orphans', tree: { [`${CLUSTER}/state/forgotten.ts`]: [] } },
   { rule: 'no-barrels', tree: { [`${WEB}/main.tsx`]: ['./ui/index.ts'], ...files(`${WEB}/ui/index.ts`) } },
-  { rule: 'no-dev-dependency-in-production', tree: { [`${BFF}/host/a.ts`]: ['esbuild'] } },
-  { rule: 'no-unlisted-dependency', tree: { [`${BFF}/host/a.ts`]: ['unlisted'] } },
-  { rule: 'no-unresolved', tree: { [`${BFF}/host/a.ts`]: ['./nowhere.ts'] } },
+  { rule: 'no-dev-dependency-in-production', tree: { [`${ADAPTERS}/host/a.ts`]: ['esbuild'] } },
+  { rule: 'no-unlisted-dependency', tree: { [`${ADAPTERS}/host/a.ts`]: ['unlisted'] } },
+  { rule: 'no-unresolved', tree: { [`${ADAPTERS}/host/a.ts`]: ['./nowhere.ts'] } },
 ];
 
 /** Creates files without imports, for packages that may import nothing. */
@@ -182,21 +179,33 @@ test('what the design allows is left alone', { timeout: 60_000 }, async () => {
   const allowed: Tree = {
     'packages/contracts/src/a.ts': ['zod', './b.ts'],
     'packages/contracts/src/b.ts': ['zod'],
-    'packages/failover/src/lsn.ts': [],
-    'packages/failover/src/decide.ts': ['./lsn.ts'],
-    [`${BFF}/main.ts`]: ['./context/context.ts', './http/server.ts', './routes/a.ts', './environment/environment.ts'],
-    [`${BFF}/environment/environment.ts`]: ['zod'],
+    'packages/failover/src/replication/lsn.ts': [],
+    'packages/failover/src/decide.ts': ['./replication/lsn.ts', '@proxpanel/contracts/messages/say'],
+    'packages/contracts/src/messages/say.ts': [],
+    [`${BFF}/main.ts`]: [
+      './context/context.ts',
+      './http/server.ts',
+      './routes/a.ts',
+      '@proxpanel/adapters/environment/environment',
+    ],
+    [`${ADAPTERS}/environment/environment.ts`]: ['zod'],
     [`${BFF}/context/context.ts`]: [
-      '../postgres/a.ts',
-      '../redis/a.ts',
-      '../peer/a.ts',
-      '../host/a.ts',
-      '@proxpanel/arbiter/a',
-      '../panel/a.ts',
-      '../panel/store/a.ts',
+      '@proxpanel/adapters/postgres/a',
+      '@proxpanel/adapters/redis/a',
+      '@proxpanel/adapters/peer/a',
+      '@proxpanel/adapters/host/a',
+      '@proxpanel/adapters/etcd/a',
+      '@proxpanel/adapters/postgres/panel-store/a',
+      '@proxpanel/panel/a',
+      '@proxpanel/cli/a',
       '@proxpanel/cluster/loops/a',
     ],
-    [`${BFF}/http/server.ts`]: ['express', 'jose', '@proxpanel/contracts/a', 'type @proxpanel/cluster/ports/ports'],
+    [`${BFF}/http/server.ts`]: [
+      'express',
+      '@proxpanel/panel/sessions/a',
+      '@proxpanel/contracts/a',
+      'type @proxpanel/cluster/ports/ports',
+    ],
     [`${BFF}/routes/a.ts`]: [
       'express',
       '../http/server.ts',
@@ -205,27 +214,33 @@ test('what the design allows is left alone', { timeout: 60_000 }, async () => {
     ],
     [`${CLUSTER}/loops/a.ts`]: ['../membership/join.ts', '../tick/a.ts', '@proxpanel/failover/decide'],
     [`${CLUSTER}/tick/a.ts`]: ['../membership/join.ts'],
-    [`${CLUSTER}/membership/join.ts`]: ['../ports/ports.ts', '../ports/peer-ports.ts', '@proxpanel/failover/lsn'],
+    [`${CLUSTER}/membership/join.ts`]: [
+      '../ports/ports.ts',
+      '../ports/peer-ports.ts',
+      '@proxpanel/failover/replication/lsn',
+    ],
     [`${CLUSTER}/ports/ports.ts`]: ['type @proxpanel/contracts/a'],
     [`${CLUSTER}/ports/peer-ports.ts`]: ['./ports.ts'],
-    [`${BFF}/panel/a.ts`]: ['express', '../http/server.ts', './ports.ts'],
-    [`${BFF}/panel/ports.ts`]: ['type @proxpanel/contracts/a'],
-    [`${BFF}/postgres/a.ts`]: [
+    [`${PANEL}/a.ts`]: ['./sessions/a.ts', './ports.ts'],
+    [`${PANEL}/sessions/a.ts`]: ['jose', 'type @proxpanel/cluster/ports/ports'],
+    [`${CLI}/a.ts`]: ['@proxpanel/adapters/host/a', '@proxpanel/panel/a'],
+    [`${PANEL}/ports.ts`]: ['type @proxpanel/contracts/a'],
+    [`${ADAPTERS}/postgres/a.ts`]: [
       'pg',
       './b.ts',
-      '@proxpanel/failover/lsn',
+      '@proxpanel/failover/replication/lsn',
       'type @proxpanel/cluster/ports/ports',
-      'type ../panel/ports.ts',
+      'type @proxpanel/panel/ports',
     ],
-    [`${BFF}/panel/store/a.ts`]: ['pg', '../../postgres/a.ts', 'type ../ports.ts'],
-    [`${BFF}/postgres/b.ts`]: ['pg'],
-    [`${BFF}/redis/a.ts`]: ['ioredis', 'type @proxpanel/cluster/ports/ports'],
-    [`${BFF}/peer/a.ts`]: ['jose', '@proxpanel/contracts/a'],
-    [`${BFF}/host/a.ts`]: ['systeminformation', 'node:fs'],
-    [`${ARBITER}/a.ts`]: ['zod', '@proxpanel/cluster/ports/ports', '@proxpanel/failover/lsn'],
+    [`${ADAPTERS}/postgres/panel-store/a.ts`]: ['pg', '../a.ts', 'type @proxpanel/panel/ports'],
+    [`${ADAPTERS}/postgres/b.ts`]: ['pg'],
+    [`${ADAPTERS}/redis/a.ts`]: ['ioredis', 'type @proxpanel/cluster/ports/ports'],
+    [`${ADAPTERS}/peer/a.ts`]: ['jose', '@proxpanel/contracts/a'],
+    [`${ADAPTERS}/host/a.ts`]: ['systeminformation', 'node:fs'],
+    [`${ADAPTERS}/etcd/a.ts`]: ['zod', '@proxpanel/cluster/ports/ports', '@proxpanel/failover/replication/lsn'],
     [`${CLUSTER}/membership/join.pg.test.ts`]: [
       './join.ts',
-      '../../../../apps/bff/src/postgres/a.ts',
+      '@proxpanel/adapters/postgres/a',
       '@proxpanel/testbed/servers',
       'esbuild',
       'pg',

@@ -15,8 +15,9 @@ async function rulesBroken(file: string, text: string): Promise<(string | null)[
   return (result?.messages ?? []).map(({ ruleId, fatal, message }) => (fatal === true ? message : ruleId));
 }
 
-const CORE = 'packages/failover/src/say.ts';
-const ADAPTER = 'apps/bff/src/redis/dataset.ts';
+const CORE = 'packages/failover/src/decision/decide.ts';
+const SAY = 'packages/contracts/src/messages/say.ts';
+const ADAPTER = 'packages/adapters/src/redis/dataset.ts';
 const SHARED = 'packages/contracts/src/roles.ts';
 const PAGE = 'apps/web/src/ui/badge.tsx';
 const TEST = 'packages/testbed/src/wait-for.test.ts';
@@ -38,7 +39,7 @@ const BAD: readonly [rule: string, file: string, text: string][] = [
     SHARED,
     "export function a(b: 'x' | 'y') { switch (b) { case 'x': return 1; } return 2; }",
   ],
-  ['@typescript-eslint/consistent-type-imports', SHARED, "import { A } from './nodes.ts'; export type B = A;"],
+  ['@typescript-eslint/consistent-type-imports', SHARED, "import { A } from './cluster/nodes.ts'; export type B = A;"],
   ['@typescript-eslint/no-explicit-any', SHARED, 'export type A = any;'],
   ['@typescript-eslint/no-non-null-assertion', SHARED, 'export const a = (b?: string) => b!;'],
   ['@typescript-eslint/ban-ts-comment', SHARED, '// @ts-ignore\nexport const a = 1;'],
@@ -58,7 +59,7 @@ const BAD: readonly [rule: string, file: string, text: string][] = [
   ['no-restricted-syntax', SHARED, 'export default 1;'],
   ['no-restricted-syntax', SHARED, 'export const limitMs = 2 * 1_000;'],
   ['no-restricted-syntax', SHARED, "const name = 'a'; export const b = [name];"],
-  ['no-restricted-syntax', SHARED, "export * from './nodes.ts';"],
+  ['no-restricted-syntax', SHARED, "export * from './cluster/nodes.ts';"],
   ['no-restricted-properties', SHARED, 'export const a: unknown = process.env;'],
   ['no-restricted-syntax', SHARED, "import { env } from 'node:process'; export const a: unknown = env;"],
   ['@typescript-eslint/no-restricted-imports', ADAPTER, "import 'node:timers/promises';"],
@@ -67,9 +68,9 @@ const BAD: readonly [rule: string, file: string, text: string][] = [
   ['no-restricted-properties', ADAPTER, 'export const a = () => performance.now();'],
   ['no-restricted-syntax', ADAPTER, 'export const a = () => new Date();'],
   ['no-restricted-properties', ADAPTER, 'export const a: unknown = process.env;'],
-  ['house/node-file-changes', OPERATION, changeOf('NodeFile', 'node-file')],
-  ['house/node-file-changes', OPERATION, changeOf('Membership', 'node-file')],
-  ['house/node-file-changes', OPERATION, changeOf('Handover', 'handover-schema')],
+  ['proxpanel/node-file-changes', OPERATION, changeOf('NodeFile', 'node-file')],
+  ['proxpanel/node-file-changes', OPERATION, changeOf('Membership', 'node-file')],
+  ['proxpanel/node-file-changes', OPERATION, changeOf('Handover', 'handover-schema')],
   ['no-restricted-syntax', PAGE, "export const A = 'flex ml-2';"],
   ['no-restricted-syntax', PAGE, "export const A = 'md:-left-1/2';"],
   ['no-restricted-syntax', PAGE, "export const A = 'rounded-tl-md';"],
@@ -81,6 +82,9 @@ const BAD: readonly [rule: string, file: string, text: string][] = [
   ['lingui/no-unlocalized-strings', PAGE, 'export const a = <p aria-label="What holds now">1</p>;'],
   ['lingui/no-unlocalized-strings', PAGE, 'export const a = <p>you are here</p>;'],
   ['lingui/t-call-in-function', PAGE, "import { t } from '@lingui/core/macro'; export const a = t`Save`;"],
+  ['no-restricted-properties', 'packages/panel/src/ports.ts', 'export const a = () => Date.now();'],
+  ['no-restricted-properties', 'packages/cli/src/program.ts', 'export const a: unknown = process.env;'],
+  ['no-restricted-globals', SAY, 'export const a = () => Date.now();'],
   ['no-restricted-globals', CORE, 'export const a = () => Date.now();'],
   ['no-restricted-properties', CORE, 'export const a = () => Math.random();'],
 ];

@@ -1,5 +1,5 @@
-// The dependency rules for the rooms of apps/web (docs/architecture.md#the-rooms).
-const { CONTRACTS, room, SERVERS, TESTS } = require('./room-rule.cjs');
+// The dependency rules for the modules of apps/web (docs/architecture.md#modules).
+const { CONTRACTS, importsOnly, SERVERS, TESTS } = require('./import-rule.cjs');
 
 const WEB = '^apps/web/src/';
 
@@ -11,13 +11,13 @@ module.exports = [
     from: { path: '^apps/web/', pathNot: TESTS },
     to: { path: ['^apps/bff/', `^packages/(${SERVERS})/`] },
   },
-  room(
+  importsOnly(
     'web-pages',
     `${WEB}pages/`,
     [`${WEB}(pages|features|api|ui|stores)/`, CONTRACTS],
     'A page lays out features. Nothing above it (main, router) is its business.',
   ),
-  room(
+  importsOnly(
     'web-features',
     `${WEB}features/`,
     [`${WEB}(features|api|ui|stores)/`, CONTRACTS],
@@ -31,19 +31,19 @@ module.exports = [
     from: { path: `${WEB}features/([^/]+/[^/]+)/`, pathNot: TESTS },
     to: { path: `${WEB}features/[^/]+/[^/]+/`, pathNot: `${WEB}features/$1/` },
   },
-  room(
+  importsOnly(
     'web-ui',
     `${WEB}ui/`,
     [`${WEB}(ui/|stores/language\\.ts$)`],
     'The ui knows shapes, colours and the language, not nodes and roles: it imports nothing else of ours.',
   ),
-  room(
+  importsOnly(
     'web-api',
     `${WEB}api/`,
     [`${WEB}(api/|ui/format\\.ts$|stores/language\\.ts$)`, CONTRACTS],
     'One client, made from the endpoint table; it draws nothing.',
   ),
-  room(
+  importsOnly(
     'web-stores',
     `${WEB}stores/`,
     [`${WEB}(stores/|locales/|arabic\\.css$)`, CONTRACTS],

@@ -3,8 +3,8 @@
  * new endpoint is tested as soon as it is in the table.
  */
 import { randomUUID } from 'node:crypto';
-import type { Access } from '@proxpanel/contracts/endpoint';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import type { Access } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import { makeServerKeys, type ServerKeys } from '@proxpanel/cluster/ports/server-keys';
 import { membershipOf, newSecret, peerOf, recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
@@ -13,12 +13,12 @@ import { reportScriptPhase } from '@proxpanel/cluster/membership/report-script-p
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { expect, test } from 'vitest';
 import { RawReply } from '../src/http/endpoints/raw-reply.ts';
-import type { Sessions } from '../src/http/sessions/session.ts';
+import type { Sessions } from '@proxpanel/panel/sessions/session';
 import { registerRemaining, startTestApp, type TestApp } from '../src/http/testing/test-app.ts';
 import { nothing, sessionsWith } from '../src/http/testing/test-ports.ts';
-import { createPeerAuth } from '../src/peer/peer-auth.ts';
-import { shiftedClock } from '../src/peer/testing/test-peer-server.ts';
-import { audienceOf, signRequest, TOKEN_HEADER } from '../src/peer/cluster-token.ts';
+import { createPeerAuth } from '@proxpanel/adapters/peer/peer-auth';
+import { shiftedClock } from '@proxpanel/adapters/peer/testing/test-peer-server';
+import { audienceOf, signRequest, TOKEN_HEADER } from '@proxpanel/adapters/peer/cluster-token';
 
 type Row = (typeof rows)[number];
 /** Returns the headers with which this caller calls the endpoint. */

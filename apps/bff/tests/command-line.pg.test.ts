@@ -1,7 +1,7 @@
 /** Tests `proxpanel-cluster` while the panel is down, and beside a running panel (docs/command-line.md). */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { clusterStatusSchema } from '@proxpanel/contracts/status';
+import { clusterStatusSchema } from '@proxpanel/contracts/health/status';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { joinServers, waitForRole } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';

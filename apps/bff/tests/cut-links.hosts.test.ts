@@ -3,7 +3,7 @@
  * offline. Each server uses what it still hears.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startDockerEngine, type DockerEngine } from '@proxpanel/testbed/docker-engine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { createDockerWay } from '../src/host/postgres/postgres-control-docker.ts';
-import { minimalEnvironment } from '../src/host/run-program.ts';
+import { createDockerWay } from '@proxpanel/adapters/host/postgres/postgres-control-docker';
+import { minimalEnvironment } from '@proxpanel/adapters/host/run-program';
 import { changeWithHungArchiver } from './support/hung-archiver.ts';
 import { makePair, waitUntilSettled, type Pair } from './support/switchovers.ts';
 

@@ -2,8 +2,8 @@
  * Compares the endpoint table with a running server: which endpoints it serves, which ones not yet, and who may not call
  * them.
  */
-import { isForPeople } from '@proxpanel/contracts/endpoint';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { isForPeople } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { afterAll, beforeAll, expect, test } from 'vitest';

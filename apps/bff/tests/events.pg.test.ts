@@ -1,5 +1,5 @@
 /** Tests the list of events and its files on a running server, also while PostgreSQL is down (docs/api.md#events). */
-import type { ClusterEvent, EventListReply } from '@proxpanel/contracts/events';
+import type { ClusterEvent, EventListReply } from '@proxpanel/contracts/cluster/events';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -7,7 +7,7 @@ import { writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { nodeMetricsReplySchema } from '@proxpanel/contracts/membership';
+import { nodeMetricsReplySchema } from '@proxpanel/contracts/cluster/membership';
 import { runChecked } from '@proxpanel/testbed/command';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';

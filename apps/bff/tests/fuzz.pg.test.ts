@@ -10,7 +10,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { audienceOf, signRequest, TOKEN_HEADER } from '../src/peer/cluster-token.ts';
+import { audienceOf, signRequest, TOKEN_HEADER } from '@proxpanel/adapters/peer/cluster-token';
 import { heapBytesOf, withInspector } from './fuzz/heap.ts';
 import { requestsTo, type FuzzRequest } from './fuzz/requests.ts';
 import { fuzz } from './fuzz/run.ts';

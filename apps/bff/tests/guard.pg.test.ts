@@ -4,7 +4,7 @@
  * docs/safety.md#shutting-main, docs/safety.md#guard).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -1,6 +1,6 @@
 /** Tests planned changes in which main's PostgreSQL hangs while it stops. In every case some server takes writes again. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';

@@ -5,7 +5,7 @@ import { request } from 'node:https';
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { withTestbed } from '@proxpanel/testbed/testbed';
-import { makeCertificate } from '../src/http/testing/certificate.ts';
+import { makeCertificate } from '@proxpanel/adapters/testing/certificate';
 import { startHttpsBalancers } from './support/balancers.ts';
 
 test('with https only as far as the balancer, the session cookie still goes over https alone', async () => {

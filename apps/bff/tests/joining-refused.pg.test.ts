@@ -4,8 +4,8 @@
  */
 import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PreflightReply } from '@proxpanel/contracts/peer';
-import type { ConnectionCheck } from '@proxpanel/contracts/membership';
+import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
+import type { ConnectionCheck } from '@proxpanel/contracts/cluster/membership';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';

@@ -1,6 +1,6 @@
 /** The refused join that needs a mount. All others are in joining-refused.pg.test.ts. */
 import { expect, test } from 'vitest';
-import type { TestConnectionReply } from '@proxpanel/contracts/membership';
+import type { TestConnectionReply } from '@proxpanel/contracts/cluster/membership';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import {

@@ -5,7 +5,11 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { configuredRole } from '@proxpanel/cluster/state/membership';
-import { connectionCheckNames, type ConnectionCheck, type TestConnectionReply } from '@proxpanel/contracts/membership';
+import {
+  connectionCheckNames,
+  type ConnectionCheck,
+  type TestConnectionReply,
+} from '@proxpanel/contracts/cluster/membership';
 import { configureMain, waitForRole, waitForStreaming } from '@proxpanel/testbed/join-servers';
 import type { PanelClient, PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

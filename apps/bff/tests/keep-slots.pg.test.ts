@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { membershipOf, peerOf } from '@proxpanel/cluster/testing/node-file';
-import { startPair, type Pair } from '../src/postgres/testing/standby.ts';
-import { clock } from '../src/postgres/testing/test-database.ts';
+import { startPair, type Pair } from '@proxpanel/adapters/postgres/testing/standby';
+import { clock } from '@proxpanel/adapters/postgres/testing/test-database';
 import { createClusterMemory } from '@proxpanel/cluster/loops/cluster-context';
 import { dropIdleSlots, makeSlotsOfOthers, markSlotsOfFormerReign } from '@proxpanel/cluster/replication/ensure-slots';
 import { attachedTo } from '@proxpanel/cluster/state/membership';

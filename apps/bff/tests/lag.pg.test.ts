@@ -2,8 +2,8 @@
  * Tests that the shown lag is true or unknown, and never 0 by default (issue: "Lag"). One of two real servers streams from
  * the other.
  */
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -4,7 +4,7 @@ import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { guardsOf } from '../src/postgres/testing/guards.ts';
+import { guardsOf } from '@proxpanel/adapters/postgres/testing/guards';
 import { subscribersOf } from './support/panel-status.ts';
 import { askToSwitch, panelOf, waitForOperation, waitUntilSettled } from './support/switchovers.ts';
 import { startPanelWriters } from './support/writers.ts';

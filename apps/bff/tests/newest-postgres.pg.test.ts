@@ -5,9 +5,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { TRIED_VERSIONS } from '@proxpanel/failover/postgres-versions';
+import { TRIED_VERSIONS } from '@proxpanel/failover/versions/postgres-versions';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { neededSettingsIn } from '@proxpanel/postgres-formats/control-file';
+import { neededSettingsIn } from '@proxpanel/adapters/postgres/formats/control-file';
 import { addSubscriber, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { askToSwitch, makePair, panelOf, waitForOperation, waitUntilSettled } from './support/switchovers.ts';
 

@@ -1,6 +1,6 @@
 /** Tests a secondary whose C library really sorts text otherwise (docs/postgresql-replication.md#how-text-is-sorted). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { restartWithCLibrary, VERSIONED_LOCALE } from '@proxpanel/testbed/other-c-library';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { waitFor } from '@proxpanel/testbed/wait-for';

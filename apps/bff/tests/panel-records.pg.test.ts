@@ -3,8 +3,8 @@
  * (docs/api.md#read-only-servers, docs/not-replicated.md).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { isForPeople } from '@proxpanel/contracts/endpoint';
-import { type ReplyOf, endpoints } from '@proxpanel/contracts/endpoints';
+import { isForPeople } from '@proxpanel/contracts/api/endpoint';
+import { type ReplyOf, endpoints } from '@proxpanel/contracts/api/endpoints';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -1,7 +1,7 @@
 /** Tests the panel's people on two servers, also through a failover (docs/panel.md#people). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { LoginReply } from '@proxpanel/contracts/auth';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

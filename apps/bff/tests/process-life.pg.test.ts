@@ -6,7 +6,7 @@ import { statSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ConnectionCheck } from '@proxpanel/contracts/membership';
+import type { ConnectionCheck } from '@proxpanel/contracts/cluster/membership';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

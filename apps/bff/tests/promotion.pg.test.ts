@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
-import { stepNames } from '@proxpanel/failover/plans';
+import { stepNames } from '@proxpanel/failover/operations/plans';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { joinServers } from '@proxpanel/testbed/join-servers';

@@ -2,12 +2,12 @@
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { releasedTexts } from '@proxpanel/radius/recognise-configuration';
+import { releasedTexts } from '@proxpanel/adapters/radius/recognise-configuration';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { readRadiusInstallation } from '../src/host/radius-setup/installation.ts';
+import { readRadiusInstallation } from '@proxpanel/adapters/radius/setup/installation';
 
 let testbed: Testbed;
 let radius: RadiusServer;

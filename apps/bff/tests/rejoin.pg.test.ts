@@ -5,9 +5,9 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
-import type { AddedRow, LostRowList } from '@proxpanel/contracts/lost-rows';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { AddedRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

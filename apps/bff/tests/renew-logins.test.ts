@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
 import { createClusterMemory, type ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { makeLogins } from '@proxpanel/cluster/state/member-keys';

@@ -2,16 +2,16 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { membershipOf, newSecret, peerOf, recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
 import { startRedis } from '@proxpanel/testbed/redis-server';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
-import { createClock } from '../host/clock.ts';
-import { startHttpServer } from '../http/connections/server.ts';
-import { joinStreams } from '../join-streams.ts';
-import { createPanelTls } from '../peer/panel-tls.ts';
-import { createReplicaAnswer } from './answer-replica.ts';
-import { openAdapter, secondary, settled } from './testing/test-adapter.ts';
+import { createClock } from '@proxpanel/adapters/host/clock';
+import { startHttpServer } from '../src/http/connections/server.ts';
+import { joinStreams } from '@proxpanel/adapters/join-streams';
+import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
+import { createReplicaAnswer } from '@proxpanel/adapters/redis/answer-replica';
+import { openAdapter, secondary, settled } from '@proxpanel/adapters/redis/testing/test-adapter';
 
 const secret = newSecret();
 

@@ -1,12 +1,12 @@
 /** Compares the endpoint table with the routes that the real program gives to express. */
 import { join } from 'node:path';
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 import { Router } from 'express';
 import { expect, test, vi } from 'vitest';
 import { createContext } from '../src/context/context.ts';
-import { readEnvironment } from '../src/environment/environment.ts';
-import { createLogger } from '../src/log.ts';
+import { readEnvironment } from '@proxpanel/adapters/environment/environment';
+import { createLogger } from '@proxpanel/adapters/log';
 
 test('express has a route for each row of the endpoint table, and no other route', async () => {
   // Every way to add a route to a router goes through this method, also `app.get` and its like.

@@ -1,7 +1,7 @@
 /** Tests the second factor on two servers: each code is good once, on whichever server (docs/panel.md#second-factor). */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { createAuthenticatorApp } from '@proxpanel/testbed/authenticator-app';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { plainEnvironment } from '@proxpanel/testbed/command';

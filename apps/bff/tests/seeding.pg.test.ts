@@ -1,6 +1,6 @@
 /** Panels that are filled for a trial: at any size, repeatable, and never by mistake somebody's real one. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { SubscriberListReply } from '@proxpanel/contracts/subscribers';
+import type { SubscriberListReply } from '@proxpanel/contracts/panel/subscribers';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { LoginReply } from '@proxpanel/contracts/auth';
+import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { joinServers } from '@proxpanel/testbed/join-servers';

@@ -1,8 +1,8 @@
 /** Runs the real `proxpanel-setup` on a test server. Only its paths, and what it asks of systemd or docker, are replaced. */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { formatEnvFile, parseEnvFile } from '@proxpanel/care/env-file';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { formatEnvFile, parseEnvFile } from '@proxpanel/cli/env-file';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { run, type CommandResult } from '@proxpanel/testbed/command';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -9,7 +9,7 @@ import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { keysOf } from '@proxpanel/arbiter/keys';
+import { keysOf } from '@proxpanel/adapters/etcd/keys';
 import { readNodeFile, readStatus } from './support/panel-status.ts';
 
 const SIGN_INS = 400;

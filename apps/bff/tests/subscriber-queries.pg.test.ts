@@ -8,15 +8,15 @@ import {
   subscriberStateSchema,
   type ListSubscribersQuery,
   type Subscriber,
-} from '@proxpanel/contracts/subscribers';
+} from '@proxpanel/contracts/panel/subscribers';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
-import { createColumnSeal } from '../seal-column.ts';
-import { seedPanel } from '../../cli/seed/seed-panel.ts';
-import { prepareDatabase } from './panel-role.ts';
-import { sqlTypes } from '../../postgres/connections/sql-types.ts';
-import { listSubscribers, subscriberRows } from './subscriber-queries.ts';
-import type { Tables } from '../../postgres/connections/tables.ts';
-import { connect, type TestConnections } from '../../postgres/testing/test-database.ts';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
+import { seedPanel } from '@proxpanel/cli/seed/seed-panel';
+import { prepareDatabase } from '@proxpanel/adapters/postgres/panel-store/panel-role';
+import { sqlTypes } from '@proxpanel/adapters/postgres/connections/sql-types';
+import { listSubscribers, subscriberRows } from '@proxpanel/adapters/postgres/panel-store/subscriber-queries';
+import type { Tables } from '@proxpanel/adapters/postgres/connections/tables';
+import { connect, type TestConnections } from '@proxpanel/adapters/postgres/testing/test-database';
 
 const SUBSCRIBERS = 20_000;
 /** As far as matches are counted; a smaller limit of the few knows less. */

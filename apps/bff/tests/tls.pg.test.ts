@@ -18,7 +18,7 @@ import { membershipIn } from './support/leavers.ts';
 import { readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
 import { askToSwitch, waitForOperation } from './support/switchovers.ts';
-import { startTlsRelay, type TlsRelay } from '../src/postgres/testing/tls-relay.ts';
+import { startTlsRelay, type TlsRelay } from '@proxpanel/adapters/postgres/testing/tls-relay';
 import { startPanelWriters } from './support/writers.ts';
 
 let testbed: Testbed;

@@ -2,7 +2,7 @@
  * Tests two mains of the same term: two secondaries that did not hear each other were both promoted (docs/safety.md#terms).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { joinSecondary, joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

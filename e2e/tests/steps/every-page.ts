@@ -1,5 +1,5 @@
 /** Opens all paths of the panel, in one language. */
-import { pagePaths } from '@proxpanel/contracts/pages';
+import { pagePaths } from '@proxpanel/contracts/api/pages';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { expect, type Browser, type Page } from 'playwright/test';
 import { waitUntilDrawn } from '../../drawn-page.ts';

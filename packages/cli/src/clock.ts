@@ -1,4 +1,4 @@
-import { createClock } from '../host/clock.ts';
+import { createClock } from '@proxpanel/adapters/host/clock';
 
 /** The clock of all commands. */
 export const clock = createClock();

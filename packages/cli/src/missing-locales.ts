@@ -1,12 +1,12 @@
 /** Finds the locales of a backup that this server's PostgreSQL lacks. */
 import { spawnSync } from 'node:child_process';
-import type { Backup } from '@proxpanel/care/backup/read-backup';
+import type { Backup } from './backup/read-backup.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Environment } from '../environment/environment.ts';
-import { commandsOfHost, isThisMachine } from '../environment/own-server.ts';
-import { databaseHostOf } from '../environment/shapes.ts';
-import { minimalEnvironment } from '../host/run-program.ts';
-import { loadsLocale } from '../postgres/server/database-locales.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { commandsOfHost, isThisMachine } from '@proxpanel/adapters/environment/own-server';
+import { databaseHostOf } from '@proxpanel/adapters/environment/shapes';
+import { minimalEnvironment } from '@proxpanel/adapters/host/run-program';
+import { loadsLocale } from '@proxpanel/adapters/postgres/server/database-locales';
 import { withSuperuser } from './with-superuser.ts';
 
 /** Asks PostgreSQL. A new server has no login yet: then asks this machine, if PostgreSQL uses its C library. */

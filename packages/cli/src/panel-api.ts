@@ -4,15 +4,15 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { PanelApi } from '@proxpanel/commands/panel';
-import type { Endpoint } from '@proxpanel/contracts/endpoint';
-import { endpoints, type ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { PanelApi } from './cluster/panel.ts';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { z } from 'zod';
 import { Fault, errorReplySchema } from '@proxpanel/contracts/fault';
-import { signAsServer } from '../http/sessions/session-token.ts';
+import { signAsServer } from '@proxpanel/panel/sessions/session-token';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
-import type { HttpReply, PeerHttp } from '../peer/peer-http.ts';
-import { random } from '../host/clock.ts';
+import type { HttpReply, PeerHttp } from '@proxpanel/adapters/peer/peer-http';
+import { random } from '@proxpanel/adapters/host/clock';
 import { clock } from './clock.ts';
 import type { ServerKeys } from '@proxpanel/cluster/ports/server-keys';
 

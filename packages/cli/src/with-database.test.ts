@@ -3,7 +3,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { readEnvironment } from '../environment/environment.ts';
+import { readEnvironment } from '@proxpanel/adapters/environment/environment';
 import { withDatabase } from './with-database.ts';
 
 /** The account that runs the panel. Root can give the directory to any account; others only to themselves. */

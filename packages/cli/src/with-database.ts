@@ -1,13 +1,13 @@
 /** Lets a command work on the panel's own tables, with the panel running or stopped. */
-import type { Environment } from '../environment/environment.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
-import { openNodeFile } from '../host/state/node-file-store.ts';
-import { takeStateLock } from '../host/state/state-lock.ts';
-import { createLogger } from '../log.ts';
-import { createConnections, type Connections } from '../postgres/connections/connection.ts';
+import { openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
+import { takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
+import { createLogger } from '@proxpanel/adapters/log';
+import { createConnections, type Connections } from '@proxpanel/adapters/postgres/connections/connection';
 import { switchToOwnerOf } from './cli-environment.ts';
 import { clock } from './clock.ts';
-import { prepareDatabase } from '../panel/store/panel-role.ts';
+import { prepareDatabase } from '@proxpanel/adapters/postgres/panel-store/panel-role';
 
 export interface DatabaseWork {
   readonly environment: Environment;

@@ -2,11 +2,11 @@
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { shareNodeFile } from '@proxpanel/cluster/ports/shared-node-file';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Environment } from '../environment/environment.ts';
-import { readNodeFile } from '../host/state/node-file-store.ts';
-import { createLogger } from '../log.ts';
-import { createConnections } from '../postgres/connections/connection.ts';
-import type { DatabasePool } from '../postgres/connections/pool.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
+import { createLogger } from '@proxpanel/adapters/log';
+import { createConnections } from '@proxpanel/adapters/postgres/connections/connection';
+import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
 import { clock } from './clock.ts';
 
 /**

@@ -124,7 +124,7 @@ export default defineConfig(
   eslint.configs.recommended,
   {
     plugins: {
-      house: { rules: { 'node-file-changes': nodeFileChanges } },
+      proxpanel: { rules: { 'node-file-changes': nodeFileChanges } },
     },
     rules: everywhere,
   },
@@ -161,23 +161,27 @@ export default defineConfig(
     languageOptions: { globals: { console: 'readonly', process: 'readonly', module: 'writable', require: 'readonly' } },
   },
   {
-    files: [
-      'apps/*/src/**/*.{ts,tsx}',
-      'packages/{contracts,failover,cluster,arbiter,care,commands,postgres-formats,radius}/src/**/*.ts',
-    ],
-    ignores: ['apps/bff/src/environment{,/environment}.ts', ...TESTS],
+    files: ['apps/*/src/**/*.{ts,tsx}', 'packages/{contracts,failover,cluster,panel,adapters,cli}/src/**/*.ts'],
+    ignores: ['packages/adapters/src/environment/environment.ts', ...TESTS],
     rules: restrictedEnvironment,
   },
   {
-    files: ['apps/bff/src/**/*.ts', 'packages/{cluster,arbiter,care,commands,postgres-formats,radius}/src/**/*.ts'],
-    ignores: ['apps/bff/src/host/**', 'apps/bff/src/environment{,/environment}.ts', '**/testing/**', ...TESTS],
+    files: ['apps/bff/src/**/*.ts', 'packages/{cluster,panel,adapters,cli}/src/**/*.ts'],
+    ignores: [
+      'packages/adapters/src/host/**',
+      // Like host/, it waits for a service of the machine.
+      'packages/adapters/src/radius/setup/radius-service.ts',
+      'packages/adapters/src/environment/environment.ts',
+      '**/testing/**',
+      ...TESTS,
+    ],
     rules: restrictedAroundThePorts,
   },
   {
-    files: ['apps/bff/src/**/*.ts', 'packages/cluster/src/**/*.ts'],
+    files: ['apps/bff/src/**/*.ts', 'packages/{cluster,panel,adapters,cli}/src/**/*.ts'],
     // ports/ has the changes that adapters make, and the form in which node.json is written to the disk.
     ignores: ['packages/cluster/src/{state,ports}/**', '**/testing/**', ...TESTS],
-    rules: { 'house/node-file-changes': 'error' },
+    rules: { 'proxpanel/node-file-changes': 'error' },
   },
   { files: ['apps/web/src/**/*.{ts,tsx}'], ignores: TESTS, rules: restrictedSides },
   {
@@ -186,8 +190,12 @@ export default defineConfig(
     plugins: { lingui },
     rules: translatedTexts,
   },
-  { files: ['packages/failover/src/**/*.ts'], ignores: TESTS, rules: restrictedInTheCore },
+  {
+    files: ['packages/failover/src/**/*.ts', 'packages/contracts/src/messages/say.ts'],
+    ignores: TESTS,
+    rules: restrictedInTheCore,
+  },
   // Command-line programs may print to the console.
-  { files: ['apps/bff/src/cli/**/*.ts', 'apps/*/*.ts', 'packages/config/**'], rules: { 'no-console': 'off' } },
+  { files: ['packages/cli/src/**/*.ts', 'apps/*/*.ts', 'packages/config/**'], rules: { 'no-console': 'off' } },
   { files: DEFAULT_EXPORT_WANTED, rules: { 'no-restricted-syntax': 'off' } },
 );

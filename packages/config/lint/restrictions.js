@@ -7,7 +7,7 @@ export const restrictedSyntax = [
   },
   {
     selector: 'ExportAllDeclaration',
-    message: 'No barrels: import from the file that says it, so that rooms and cycles can be seen.',
+    message: 'No barrels: import from the file that says it, so that modules and cycles can be seen.',
   },
 ];
 
@@ -48,7 +48,7 @@ export const restrictedImports = [
 ];
 
 const ENVIRONMENT_MESSAGE =
-  'The environment is read once, in apps/bff/src/environment/environment.ts, and handed on as values.';
+  'The environment is read once, in packages/adapters/src/environment/environment.ts, and handed on as values.';
 
 /** Finds only numbers and texts. A table or a function may have a name in small letters. */
 const namedLikeVariable = {

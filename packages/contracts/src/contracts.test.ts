@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { endpoints } from './endpoints.ts';
+import { endpoints } from './api/endpoints.ts';
 import { errorReplySchema, errorStatusByCode } from './fault.ts';
 import { apiUrlSchema, clusterSecretSchema, displayNameSchema, givenTimeSchema, hostSchema } from './primitives.ts';
-import { peerStatusReplySchema } from './peer.ts';
+import { peerStatusReplySchema } from './cluster/peer.ts';
 
 const secret = '0123456789abcdef'.repeat(4);
 

@@ -1,4 +1,4 @@
-import type { Sentence } from './say.ts';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
  * One reason why something is not possible: a code from a fixed list for programs, and one sentence for people

@@ -3,8 +3,8 @@ const CLUSTER_ROOMS = ['lease', 'promotion', 'switchover', 'replication', 'peers
 /** The rooms in which a slip can lose rows or make two mains, each with its directory. */
 export const ROOMS: ReadonlyMap<string, string> = new Map([
   ...CLUSTER_ROOMS.map((room) => [room, `packages/cluster/src/${room}/`] as const),
-  ['shutting', 'apps/bff/src/postgres/shutting/'],
-  ['peer', 'apps/bff/src/peer/'],
-  ['arbiter', 'packages/arbiter/src/'],
+  ['shutting', 'packages/adapters/src/postgres/fencing/'],
+  ['peer', 'packages/adapters/src/peer/'],
+  ['arbiter', 'packages/adapters/src/etcd/'],
   ['failover', 'packages/failover/src/'],
 ]);

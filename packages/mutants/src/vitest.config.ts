@@ -12,7 +12,10 @@ export default defineConfig({
   test: {
     ...unitTests.test,
     setupFiles: [join(import.meta.dirname, 'forget-coverage.ts')],
-    include: ['packages/{cluster,arbiter,failover}/src/**/*.test.ts', 'apps/bff/src/{peer,postgres}/**/*.test.ts'],
+    include: [
+      'packages/{cluster,failover}/src/**/*.test.ts',
+      'packages/adapters/src/{etcd,peer,postgres}/**/*.test.ts',
+    ],
     // These run shell scripts for minutes, and none of them reaches a room.
     exclude: [...unitTests.test.exclude, 'packages/cluster/src/scripts/**'],
   },

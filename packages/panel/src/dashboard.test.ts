@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { DashboardCounts, Owner } from '../ports.ts';
-import { createDashboard } from './read-dashboard.ts';
+import type { DashboardCounts, Owner } from './ports.ts';
+import { createDashboard } from './dashboard.ts';
 
 const admin = { username: 'ann', role: 'admin' } as const;
 const rob = { username: 'rob', role: 'reseller' } as const;

@@ -1,8 +1,8 @@
 /** Reads the data of the dashboard: counts that are at most 30 s old. Only resellers do not see the load of this server. */
-import type { User } from '@proxpanel/contracts/auth';
-import type { DashboardReply } from '@proxpanel/contracts/dashboard';
-import { ownerOf } from '../panel-user.ts';
-import type { CountCache, CountStore, DashboardCounts, Owner } from '../ports.ts';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
+import { ownerOf } from './ownership.ts';
+import type { CountCache, CountStore, DashboardCounts, Owner } from './ports.ts';
 
 const KEPT_MS = 30_000;
 

@@ -1,7 +1,7 @@
 /**
  * Says whose rows a user may see and change. null: the rows of everybody, for an admin. A reseller gets only their own rows.
  */
-import type { User } from '@proxpanel/contracts/auth';
+import type { User } from '@proxpanel/contracts/accounts/auth';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Owner } from './ports.ts';
 

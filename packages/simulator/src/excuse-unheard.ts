@@ -4,7 +4,7 @@
  */
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { NodeFilePort } from '@proxpanel/cluster/ports/ports';
-import { GRANT_VALID_MS } from '@proxpanel/failover/plans';
+import { GRANT_VALID_MS } from '@proxpanel/failover/operations/plans';
 import { membershipOf } from './world/read-membership.ts';
 import { undisturbedSinceMs, type Server, type World } from './world/world.ts';
 

@@ -1,7 +1,7 @@
 /** What must always be true, whatever happens (docs/safety.md). */
 import { configuredRole, mainPeer, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { secretWaitsUntilMs } from './excuse-unheard.ts';
 import { isMain } from './world/admin.ts';
 import { awaitsCopy } from './world/lifecycle.ts';

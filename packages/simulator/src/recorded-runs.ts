@@ -1,7 +1,7 @@
 /** Runs that once broke a promise, stored as data. A seed would mean another schedule after each change of the generator. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Schedule } from './schedule/make-schedule.ts';
 
 const FOLDER = join(import.meta.dirname, '../recorded');

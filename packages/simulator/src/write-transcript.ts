@@ -1,5 +1,5 @@
 /** Runs a scenario and writes down everything that was done in it, for people. The text is the same every time. */
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { describeWorld } from './invariants.ts';
 import { runFaults } from './simulate.ts';
 import type { Scenario } from './schedule/scenario.ts';

@@ -1,8 +1,8 @@
 /** What is thrown at main: everything that somebody without an account, a secret or a token can ask of it. */
 import { randomBytes, randomUUID } from 'node:crypto';
-import { isForPeople, type Endpoint } from '@proxpanel/contracts/endpoint';
-import { endpoints } from '@proxpanel/contracts/endpoints';
-import { audienceOf, signRequest } from '../../src/peer/cluster-token.ts';
+import { isForPeople, type Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import { audienceOf, signRequest } from '@proxpanel/adapters/peer/cluster-token';
 import type { FloodOrder } from './generator.ts';
 
 export interface Flood extends Pick<FloodOrder, 'addresses' | 'connections' | 'says'> {

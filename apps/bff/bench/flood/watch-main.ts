@@ -10,8 +10,8 @@ import type { EtcdServer } from '@proxpanel/testbed/etcd-server';
 import type { MemoryLimit } from '@proxpanel/testbed/memory-limit';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { keysOf } from '@proxpanel/arbiter/keys';
-import { createClock } from '../../src/host/clock.ts';
+import { keysOf } from '@proxpanel/adapters/etcd/keys';
+import { createClock } from '@proxpanel/adapters/host/clock';
 
 export interface Seen {
   /** Each is a fifth of the lease; counted is what did not come within the next one's time. */

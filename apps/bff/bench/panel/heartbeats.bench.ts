@@ -6,13 +6,13 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { Agent, request } from 'undici';
-import type { HeartbeatBody, HeartbeatReply, JoinBody } from '@proxpanel/contracts/peer';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { HeartbeatBody, HeartbeatReply, JoinBody } from '@proxpanel/contracts/cluster/peer';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { medianOf, report, say } from '@proxpanel/testbed/bench-report';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
-import { audienceOf, signRequest, TOKEN_HEADER } from '../../src/peer/cluster-token.ts';
+import { audienceOf, signRequest, TOKEN_HEADER } from '@proxpanel/adapters/peer/cluster-token';
 
 const counts = [2, 20, 200];
 const rounds = 5;

@@ -4,17 +4,17 @@
  */
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { RequestListener } from 'node:http';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { membershipOf, newSecret, peerOf, recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
 import { report } from '@proxpanel/testbed/bench-report';
 import { startRedis, type RedisServer } from '@proxpanel/testbed/redis-server';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
-import { createClock } from '../../src/host/clock.ts';
+import { createClock } from '@proxpanel/adapters/host/clock';
 import { startHttpServer } from '../../src/http/connections/server.ts';
-import { createPanelTls } from '../../src/peer/panel-tls.ts';
-import { createPeerHttp } from '../../src/peer/peer-http.ts';
-import { createReplicaAnswer } from '../../src/redis/answer-replica.ts';
-import { openAdapter, secondary, settled } from '../../src/redis/testing/test-adapter.ts';
+import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
+import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
+import { createReplicaAnswer } from '@proxpanel/adapters/redis/answer-replica';
+import { openAdapter, secondary, settled } from '@proxpanel/adapters/redis/testing/test-adapter';
 
 const rounds = 5;
 const callsPerRound = 200;

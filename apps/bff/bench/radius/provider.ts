@@ -1,5 +1,5 @@
 /** A pair with an arbiter, default timers and fsync, its subscribers, and a FreeRADIUS on each server. */
-import type { Service } from '@proxpanel/contracts/services';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import type { HaCluster, HaNode } from '@proxpanel/testbed/ha/ha-cluster';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';

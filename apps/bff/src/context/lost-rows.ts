@@ -1,9 +1,9 @@
 /** Connects the adapters for the rows that only one server has (docs/failover.md#rows-of-the-old-main). */
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import { openLostRowFiles } from '../host/state/lost-row-files.ts';
-import { createAddedRows } from '../panel/store/added-rows.ts';
-import type { Connections } from '../postgres/connections/connection.ts';
-import { createLostRows } from '../postgres/lost-rows/lost-rows.ts';
+import { openLostRowFiles } from '@proxpanel/adapters/host/state/lost-row-files';
+import { createAddedRows } from '@proxpanel/adapters/postgres/panel-store/added-rows';
+import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import { createLostRows } from '@proxpanel/adapters/postgres/lost-rows/lost-rows';
 
 /** @throws Fault HOST_FAULT when STATE_DIR cannot be used. */
 export async function openLostRowPorts(connections: Connections, stateDir: string, log: LogPort) {

@@ -1,8 +1,8 @@
 /** Connects the port through which the cluster watches RADIUS. */
 import type { RadiusPort } from '@proxpanel/cluster/ports/radius-ports';
-import { inspectRadius, type InspectParts } from '../host/radius-monitoring/inspect-radius.ts';
-import { closeSilentSessions } from '../panel/store/close-silent-sessions.ts';
-import type { DatabasePool } from '../postgres/connections/pool.ts';
+import { inspectRadius, type InspectParts } from '@proxpanel/adapters/radius/monitoring/inspect-radius';
+import { closeSilentSessions } from '@proxpanel/adapters/postgres/panel-store/close-silent-sessions';
+import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
 
 export function createRadiusPort(parts: InspectParts, panel: DatabasePool): RadiusPort {
   return {

@@ -1,4 +1,4 @@
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { Request, Response } from 'express';
 import { expect, test } from 'vitest';
 import { createReadOnlyGuard } from './read-only-guard.ts';

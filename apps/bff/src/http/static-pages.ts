@@ -11,7 +11,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import { pagePaths } from '@proxpanel/contracts/pages';
+import { pagePaths } from '@proxpanel/contracts/api/pages';
 import express, { Router, type RequestHandler } from 'express';
 import { patternOf } from './endpoints/endpoint-registry.ts';
 import { isNavigation } from './navigation.ts';

@@ -1,4 +1,4 @@
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { expect, test } from 'vitest';
 import { registerRemaining, startTestApp } from '../http/testing/test-app.ts';
 

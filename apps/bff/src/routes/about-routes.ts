@@ -2,9 +2,9 @@
  * Routes with which this server describes itself. GET /health answers 200 as long as the panel runs, even if its database
  * is down (docs/load-balancers.md). The other routes describe the API (docs/decisions.md#one-endpoint-table).
  */
-import { renderApiPage } from '@proxpanel/contracts/api-page';
-import type { EndpointName } from '@proxpanel/contracts/endpoints';
-import { describeApi } from '@proxpanel/contracts/openapi';
+import { renderApiPage } from '@proxpanel/contracts/api/api-page';
+import type { EndpointName } from '@proxpanel/contracts/api/endpoints';
+import { describeApi } from '@proxpanel/contracts/api/openapi';
 import type { Register } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
 import type { RoleView } from '../http/load-balancer.ts';

@@ -2,9 +2,9 @@
  * Routes for signing in, staying signed in and signing out (docs/api.md#people). Secondaries also tell main which sessions
  * have begun, and which were signed out.
  */
-import type { LoginReply, MeReply } from '@proxpanel/contracts/auth';
-import type { SignIn } from '@proxpanel/contracts/sessions';
-import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import type { LoginReply, MeReply } from '@proxpanel/contracts/accounts/auth';
+import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
+import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Call, Register } from '../http/endpoints/call.ts';
 import { browserOf } from '../http/sessions/browser-words.ts';
@@ -12,12 +12,16 @@ import { DEVICE_LIFETIME_MS, type Devices } from '../http/sessions/device-cookie
 import { createLoginLimiters, createPasswordLimiter } from '../http/sessions/login-limiter.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
 import { cookieWith, type CookiePlace } from '../http/sessions/session-cookie.ts';
-import type { IssuedSession, OpenedSession, Sessions } from '../http/sessions/session.ts';
-import { changeOwnPassword, endOtherSessions, type ChangeAccountDeps } from '../panel/accounts/change-account.ts';
-import { readSecondFactor, turnOffSecondFactor, turnOnSecondFactor } from '../panel/accounts/change-second-factor.ts';
-import { signIn, type SignInDeps } from '../panel/accounts/sign-in.ts';
-import type { Revocations } from '../panel/accounts/revocations.ts';
-import type { SignIns } from '../panel/accounts/sign-ins.ts';
+import type { IssuedSession, OpenedSession, Sessions } from '@proxpanel/panel/sessions/session';
+import { changeOwnPassword, endOtherSessions, type ChangeAccountDeps } from '@proxpanel/panel/accounts/change-account';
+import {
+  readSecondFactor,
+  turnOffSecondFactor,
+  turnOnSecondFactor,
+} from '@proxpanel/panel/accounts/change-second-factor';
+import { signIn, type SignInDeps } from '@proxpanel/panel/accounts/sign-in';
+import type { Revocations } from '@proxpanel/panel/accounts/revocations';
+import type { SignIns } from '@proxpanel/panel/accounts/sign-ins';
 
 export interface AuthRouteDeps {
   readonly users: ChangeAccountDeps['users'];

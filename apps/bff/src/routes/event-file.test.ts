@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { expect, test } from 'vitest';
 import { asCsv, asJson } from './event-file.ts';
 

@@ -1,5 +1,5 @@
 /** Forwards a call for main that arrived on a secondary (docs/api.md#where-it-runs). */
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { mainPeer } from '@proxpanel/cluster/state/membership';
 import type { ForwardReply, ForwardToMain } from '@proxpanel/cluster/ports/peer-ports';

@@ -1,10 +1,10 @@
 /** Routes for the panel's people (docs/panel.md#people). */
 import type { Register } from '../http/endpoints/call.ts';
 import { createPasswordLimiter } from '../http/sessions/login-limiter.ts';
-import { changePerson, createPerson, listPeople, type PeopleDeps } from '../panel/accounts/people.ts';
-import type { Revocations } from '../panel/accounts/revocations.ts';
-import type { SignIns } from '../panel/accounts/sign-ins.ts';
-import type { AuditTrail } from '../panel/ports.ts';
+import { changePerson, createPerson, listPeople, type PeopleDeps } from '@proxpanel/panel/accounts/staff';
+import type { Revocations } from '@proxpanel/panel/accounts/revocations';
+import type { SignIns } from '@proxpanel/panel/accounts/sign-ins';
+import type { AuditTrail } from '@proxpanel/panel/ports';
 
 export interface PeopleRouteDeps extends PeopleDeps {
   readonly signIns: Pick<SignIns, 'list' | 'find'>;

@@ -2,11 +2,11 @@
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { readRadiusServers } from '@proxpanel/cluster/radius/read-radius';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
-import { recipeServers, routerRecipe } from '@proxpanel/contracts/router-recipe';
+import { recipeServers, routerRecipe } from '@proxpanel/contracts/radius/router-recipe';
 import type { Register } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
-import type { NasStore } from '../panel/ports.ts';
-import { lastHeard } from '../panel/selling/last-heard.ts';
+import type { NasStore } from '@proxpanel/panel/ports';
+import { lastHeard } from '@proxpanel/panel/routers/last-heard';
 
 export function registerRouterRoutes(register: Register, context: ClusterContext, devices: NasStore): void {
   register('routerRecipe', async () => {

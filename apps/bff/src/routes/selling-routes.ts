@@ -1,11 +1,11 @@
 /** Routes for services, resellers and routers (docs/api.md). The endpoint table says which of them are for admins only. */
 import type { Register } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
-import { changeNas, createNas, type NasDeps } from '../panel/selling/nas-devices.ts';
-import { changeReseller, createReseller } from '../panel/accounts/resellers.ts';
-import { idOfPath } from '../panel/panel-user.ts';
-import type { ResellerStore, ServiceStore } from '../panel/ports.ts';
-import { routerLine, routerScript } from '../panel/selling/router-lines.ts';
+import { changeNas, createNas, type NasDeps } from '@proxpanel/panel/routers/nas-devices';
+import { changeReseller, createReseller } from '@proxpanel/panel/accounts/resellers';
+import { idOfPath } from '@proxpanel/panel/ownership';
+import type { ResellerStore, ServiceStore } from '@proxpanel/panel/ports';
+import { routerLine, routerScript } from '@proxpanel/panel/routers/router-lines';
 
 export interface SellingDeps extends NasDeps {
   readonly services: ServiceStore;

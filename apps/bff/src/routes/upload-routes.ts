@@ -2,7 +2,7 @@
 import type { Register } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { kindOfPath, putPicture, removePicture, type PictureDeps } from '../panel/uploads/change-picture.ts';
+import { kindOfPath, putPicture, removePicture, type PictureDeps } from '@proxpanel/panel/branding';
 
 const FOR_EVER = 'public, max-age=31536000, immutable';
 

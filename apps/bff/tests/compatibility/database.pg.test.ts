@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createTestbed } from '@proxpanel/testbed/testbed';
-import { migrations } from '../../src/postgres/rows/migrations.ts';
+import { migrations } from '@proxpanel/adapters/postgres/migrations/migrations';
 import { SUBSCRIBER_PASSWORD } from './boundary-values.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
 import { readRecorded, releases } from './releases.ts';

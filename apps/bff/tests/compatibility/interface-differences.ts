@@ -1,5 +1,5 @@
 /** Finds what today's version breaks of a release's interface. */
-import { isForPeople, rolesByAccess, type Access } from '@proxpanel/contracts/endpoint';
+import { isForPeople, rolesByAccess, type Access } from '@proxpanel/contracts/api/endpoint';
 import type { Interface, Route, Shape } from './describe-interface.ts';
 import { findDifferences } from './schema-differences.ts';
 

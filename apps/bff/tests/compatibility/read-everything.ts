@@ -1,6 +1,6 @@
 /** Reads from a panel that has the rows of `storeBoundaryRows`. */
-import { pathWith, type Endpoint } from '@proxpanel/contracts/endpoint';
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { pathWith, type Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { ROW_PATHS } from './boundary-values.ts';
 

@@ -1,6 +1,6 @@
 /** Sends random requests to a server, and collects every reply that no request should get. */
-import type { Endpoint } from '@proxpanel/contracts/endpoint';
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
 import fc, { type Arbitrary } from 'fast-check';
 import { Agent, request } from 'undici';

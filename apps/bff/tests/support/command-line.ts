@@ -1,7 +1,7 @@
 /** Runs `proxpanel-cluster` on a test server, as root would type it on the host. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { quoted } from '@proxpanel/contracts/host-commands';
+import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import type { CommandResult } from '@proxpanel/testbed/command';
 import type { Daemon } from '@proxpanel/testbed/daemon';

@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { createServer as createHttpServer, type Server as HttpServer } from 'node:http';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
-import type { PreflightReply } from '@proxpanel/contracts/peer';
+import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
-import { readRequestClaims, REPLY_HEADER, signReplyTo, TOKEN_HEADER } from '../../src/peer/cluster-token.ts';
+import { readRequestClaims, REPLY_HEADER, signReplyTo, TOKEN_HEADER } from '@proxpanel/adapters/peer/cluster-token';
 
 export interface FalseMain extends AsyncDisposable {
   /** Host and port, as `host:port`. */

@@ -1,6 +1,6 @@
 /** Planned changes while main's PostgreSQL cannot archive its WAL, so that its shutdown hangs. */
 import { expect } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { TestServer } from '@proxpanel/testbed/server';
 import {
   askToSwitch,

@@ -4,13 +4,13 @@ import { Redis } from 'ioredis';
 import pg from 'pg';
 import { expect } from 'vitest';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
-import { joinGrantSchema } from '@proxpanel/contracts/member-keys';
-import { sealedReplySchema, type HeartbeatBody, type Login, type Peer } from '@proxpanel/contracts/peer';
-import { serverEndpoints } from '@proxpanel/contracts/server-endpoints';
+import { joinGrantSchema } from '@proxpanel/contracts/cluster/member-keys';
+import { sealedReplySchema, type HeartbeatBody, type Login, type Peer } from '@proxpanel/contracts/cluster/peer';
+import { serverEndpoints } from '@proxpanel/contracts/api/endpoints/peers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Membership, NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
-import { createSeal } from '../../src/peer/seal.ts';
+import { createSeal } from '@proxpanel/adapters/peer/seal';
 import { readNodeFile } from './panel-status.ts';
 import { sendSigned } from './signed-calls.ts';
 

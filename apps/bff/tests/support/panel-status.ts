@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { clusterStatusSchema, type ClusterStatus } from '@proxpanel/contracts/status';
+import { clusterStatusSchema, type ClusterStatus } from '@proxpanel/contracts/health/status';
 import { errorReplySchema, errorStatusByCode, type ErrorCode } from '@proxpanel/contracts/fault';
 import type { PanelClient, PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { reservePort } from '@proxpanel/testbed/free-port';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';

@@ -1,6 +1,6 @@
 /** The commands that the page and the command line show for one server. */
 import { scriptCommand } from '@proxpanel/cluster/scripts/join-script';
-import { panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
+import { panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 
 /** `proxpanel-setup` writes both values into the panel's variables. */
 const SCRIPT_RUNNER = '/usr/bin/proxpanel-script';

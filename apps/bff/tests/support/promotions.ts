@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
-import { operationSchema, type Operation } from '@proxpanel/contracts/operations';
+import { operationSchema, type Operation } from '@proxpanel/contracts/cluster/operations';
 import { effectiveRole } from '@proxpanel/testbed/join-servers';
 import type { PanelClient, PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';

@@ -10,7 +10,7 @@ import {
   REPLY_HEADER,
   signRequest,
   TOKEN_HEADER,
-} from '../../src/peer/cluster-token.ts';
+} from '@proxpanel/adapters/peer/cluster-token';
 import { readNodeFile } from './panel-status.ts';
 
 export interface SignedCall {

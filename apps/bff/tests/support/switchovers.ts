@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { findLostRows } from '@proxpanel/testbed/ha/judge';
 import { startWriters, type Writers } from '@proxpanel/testbed/ha/writers';
 import { joinServers } from '@proxpanel/testbed/join-servers';

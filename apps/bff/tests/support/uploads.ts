@@ -1,8 +1,8 @@
 /** Pictures on a real server: a test uploads and reads them as a browser does, and looks at the files on the disk. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import type { ParityLine } from '@proxpanel/contracts/parity';
-import { uploadSchema, type Upload, type UploadKind } from '@proxpanel/contracts/uploads';
+import type { ParityLine } from '@proxpanel/contracts/health/parity';
+import { uploadSchema, type Upload, type UploadKind } from '@proxpanel/contracts/panel/uploads';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';

@@ -1,6 +1,6 @@
 /** The checklist after a failover (docs/failover.md#after-a-failover). */
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { queryKeys } from './query-keys.ts';

@@ -1,6 +1,6 @@
 /** Polls the status for the whole Cluster tab (docs/decisions.md#polling-no-push). */
-import type { ShownOperation } from '@proxpanel/contracts/operations';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { keepPreviousData, queryOptions, useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-query';
 import { useCallback } from 'react';
 import { call } from './client.ts';

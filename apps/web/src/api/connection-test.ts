@@ -1,11 +1,11 @@
 /** The connection test of a server that wants to join a main. Its results arrive one by one. */
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import {
   connectionCheckNames,
   type ConnectionCheck,
   type ConnectionCheckName,
   type TestConnectionReply,
-} from '@proxpanel/contracts/membership';
+} from '@proxpanel/contracts/cluster/membership';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { callLines } from './client.ts';

@@ -1,6 +1,6 @@
 /** Reads and changes invoices. */
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
-import type { Invoice } from '@proxpanel/contracts/records';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { Invoice } from '@proxpanel/contracts/panel/records';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { usePanelChange } from './panel-changes.ts';

@@ -1,6 +1,6 @@
 /** Reads facts about the cluster's servers from the status. Several parts of the page use these functions. */
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus, Indicator } from '@proxpanel/contracts/status';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus, Indicator } from '@proxpanel/contracts/health/status';
 
 /** Returns the servers of the cluster in the order of joining. So they do not change places after a poll. */
 export function membersOf({ nodes }: Pick<ClusterStatus, 'nodes'>): StatusNode[] {

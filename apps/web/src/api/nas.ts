@@ -1,7 +1,7 @@
 /** Routers (NAS devices), and the command that an admin pastes into each of them. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
-import type { Nas } from '@proxpanel/contracts/nas';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
 import { useQuery } from '@tanstack/react-query';
 import { addressOf, call } from './client.ts';
 import { foundRow } from './found-row.ts';

@@ -1,5 +1,5 @@
 /** Settings of the panel: company name, currency and support contact. */
-import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { queryKeys } from './query-keys.ts';

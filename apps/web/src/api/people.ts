@@ -1,7 +1,7 @@
 /** The people who may sign in. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
-import type { Person } from '@proxpanel/contracts/people';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { Person } from '@proxpanel/contracts/accounts/staff';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { ApiError } from './errors.ts';

@@ -1,5 +1,5 @@
 /** The business time zone and the other settings of RADIUS. */
-import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { queryKeys } from './query-keys.ts';

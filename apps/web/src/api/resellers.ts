@@ -1,7 +1,7 @@
 /** Resellers and their payments. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
-import type { Reseller } from '@proxpanel/contracts/resellers';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { foundRow } from './found-row.ts';

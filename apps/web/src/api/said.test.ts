@@ -2,7 +2,7 @@ import { i18n } from '@lingui/core';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import { afterEach, expect, test } from 'vitest';
 import type { Sentence } from '@proxpanel/contracts/primitives';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { saidText, translationOf } from './said.ts';
 
 const text = '{other} has been silent for {silent_ms}.';

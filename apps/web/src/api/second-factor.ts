@@ -1,5 +1,5 @@
 /** The second factor of the signed-in person. */
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { queryKeys } from './query-keys.ts';

@@ -1,8 +1,8 @@
 /** Services and their bandwidth rules. Both lists are short, so one reply contains all rows. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
-import type { BandwidthRule } from '@proxpanel/contracts/records';
-import type { Service } from '@proxpanel/contracts/services';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { BandwidthRule } from '@proxpanel/contracts/panel/records';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { foundRow } from './found-row.ts';

@@ -1,5 +1,5 @@
 /** The signed-in user, sign-in and sign-out. */
-import type { MeReply } from '@proxpanel/contracts/auth';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import {
   queryOptions,
   useMutation,
@@ -9,7 +9,7 @@ import {
   type QueryFunctionContext,
   type UseQueryResult,
 } from '@tanstack/react-query';
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import { call, keepSignedIn } from './client.ts';
 import { isNotSignedIn } from './errors.ts';
 import { queryKeys } from './query-keys.ts';

@@ -1,5 +1,5 @@
 /** The panel's pictures. Everybody may read them, because the sign-in page shows them too. */
-import type { Upload, UploadKind } from '@proxpanel/contracts/uploads';
+import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { addressOf, call, callWithFile } from './client.ts';
 import { queryKeys } from './query-keys.ts';

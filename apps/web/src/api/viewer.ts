@@ -3,8 +3,8 @@
  * so at each button, before the viewer clicks.
  */
 import { t } from '@lingui/core/macro';
-import type { Availability } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { Availability } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useMe } from './session.ts';
 
 const noReasons: readonly string[] = [];

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { routerRecipe, type recipeServers } from '@proxpanel/contracts/router-recipe';
+import { routerRecipe, type recipeServers } from '@proxpanel/contracts/radius/router-recipe';
 import { useState } from 'react';
 import { CopyButton } from '../ui/copy.tsx';
 import { TextField } from '../ui/field.tsx';

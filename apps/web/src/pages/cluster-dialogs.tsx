@@ -1,4 +1,4 @@
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useState } from 'react';
 import { Navigate, useParams, useSearchParams } from 'react-router';
 import { ChoiceDialog } from '../features/cluster/cluster-settings/choice-dialog.tsx';

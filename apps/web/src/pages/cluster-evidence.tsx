@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { VerdictLevel } from '@proxpanel/contracts/verdict-levels';
+import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { isRunning, useStatus } from '../api/cluster-status.ts';
 import { LastChange } from '../features/cluster/change/change-card.tsx';
 import { WaitingCard } from '../features/cluster/divergence/waiting-card.tsx';

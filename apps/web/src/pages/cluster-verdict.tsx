@@ -1,5 +1,5 @@
-import type { ShownOperation } from '@proxpanel/contracts/operations';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import type { ReactNode } from 'react';
 import { ChangeElapsed } from '../features/cluster/change/change-elapsed.tsx';
 import { begunText } from '../features/cluster/change/change-words.ts';

@@ -1,6 +1,6 @@
 /** What the pages of the Cluster tab show: the newest status, and the verdict as it is shown now. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { useStatus, wholeStatus } from '../api/cluster-status.ts';
 import { useShownVerdict } from '../features/cluster/verdict/shown-verdict.ts';
 

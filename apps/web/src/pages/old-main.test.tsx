@@ -1,4 +1,4 @@
-import type { DurabilityStatus } from '@proxpanel/contracts/status';
+import type { DurabilityStatus } from '@proxpanel/contracts/health/status';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { MeReply } from '@proxpanel/contracts/auth';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import {
   History,
   Layers,

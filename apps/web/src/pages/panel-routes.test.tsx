@@ -1,4 +1,4 @@
-import { pagePaths } from '@proxpanel/contracts/pages';
+import { pagePaths } from '@proxpanel/contracts/api/pages';
 import { createRoutesFromElements, type RouteObject } from 'react-router';
 import { expect, test } from 'vitest';
 import { panelRoutes } from './panel-routes.tsx';

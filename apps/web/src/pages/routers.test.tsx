@@ -1,5 +1,5 @@
 /** What the panel tells an admin to paste into routers, and what it knows of them. */
-import type { RadiusStatus } from '@proxpanel/contracts/radius-status';
+import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useNavigate } from 'react-router';
 import { blockedBy } from '../api/reasons.ts';
 import { CLUSTER_TAB } from '../stores/cluster-address.ts';

@@ -2,7 +2,7 @@
  * State of the Cluster tab that is not in the page's address: the secret that is shown only once, the report that the admin
  * has closed, and numbers that are typed but not saved.
  */
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { create } from 'zustand';
 import { createJSONStorage, persist } from 'zustand/middleware';
 

@@ -1,5 +1,5 @@
 /** Test data: what the server answers on the page Protection. */
-import type { Answer } from '@proxpanel/contracts/verdict';
+import type { Answer } from '@proxpanel/contracts/health/verdict';
 
 const MAIN = 'DC1 Primary';
 const OTHER = 'DC2 Secondary';

@@ -1,7 +1,12 @@
 /** Test data: the parts of the status that concern a change of main. */
-import type { Divergence } from '@proxpanel/contracts/change-of-main';
-import type { Availability } from '@proxpanel/contracts/nodes';
-import type { ArbiterStatus, ClusterStatus, DurabilityStatus, FailoverStatus } from '@proxpanel/contracts/status';
+import type { Divergence } from '@proxpanel/contracts/cluster/role-change';
+import type { Availability } from '@proxpanel/contracts/cluster/nodes';
+import type {
+  ArbiterStatus,
+  ClusterStatus,
+  DurabilityStatus,
+  FailoverStatus,
+} from '@proxpanel/contracts/health/status';
 import { agoIso } from './node-fixtures.ts';
 
 type ChangeAction =

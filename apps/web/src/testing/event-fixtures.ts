@@ -1,5 +1,5 @@
 /** Test data: a history with a planned change, an automatic failover, and daily work. */
-import { matchesFilters, exportEventsQuerySchema, type ClusterEvent } from '@proxpanel/contracts/events';
+import { matchesFilters, exportEventsQuerySchema, type ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { agoIso } from './node-fixtures.ts';
 
 const MINUTE_MS = 60_000;

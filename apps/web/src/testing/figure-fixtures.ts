@@ -1,6 +1,6 @@
 /** Test data: the last hour of a calm cluster, and the paths between its two servers. */
-import type { FiguresReply } from '@proxpanel/contracts/figures';
-import type { ClusterPath, PathEnd } from '@proxpanel/contracts/paths';
+import type { FiguresReply } from '@proxpanel/contracts/health/metrics';
+import type { ClusterPath, PathEnd } from '@proxpanel/contracts/health/paths';
 import { agoIso } from './node-fixtures.ts';
 
 export function pathEnd(changes: Partial<PathEnd> = {}): PathEnd {

@@ -1,5 +1,5 @@
 /** Test data: complete status replies of a main and of a secondary while the second server joins. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { agoIso, mainNode, secondaryNode } from './node-fixtures.ts';
 import { mainStatus, secondaryStatus, verdict } from './status-fixtures.ts';
 

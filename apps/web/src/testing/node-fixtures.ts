@@ -1,5 +1,5 @@
 /** Test data: the servers of a cluster, and small parts that several fixtures use. */
-import type { Availability, StatusNode } from '@proxpanel/contracts/nodes';
+import type { Availability, StatusNode } from '@proxpanel/contracts/cluster/nodes';
 
 export const MAIN_SERVER_ID = '0b8c1f52-6a0e-4a7b-8a43-0f1e2d3c4b5a';
 export const SECONDARY_SERVER_ID = '7d1e2f30-4b5c-4d6e-8f70-8192a3b4c5d6';

@@ -1,5 +1,5 @@
 /** Test data: changes of main, with the steps of both servers. */
-import type { Change, ChangeStep, ChangeStepName, ShownOperation } from '@proxpanel/contracts/operations';
+import type { Change, ChangeStep, ChangeStepName, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { agoIso } from './node-fixtures.ts';
 
 type Step = readonly [name: ChangeStepName, by: ChangeStep['by'], tookMs: number];

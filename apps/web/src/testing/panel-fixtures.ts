@@ -1,14 +1,14 @@
 /** Test data: rows of the panel. When a test uses them in a reply, the API client checks them against their schemas. */
-import type { MeReply } from '@proxpanel/contracts/auth';
-import type { DashboardReply } from '@proxpanel/contracts/dashboard';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
-import type { Nas } from '@proxpanel/contracts/nas';
-import type { AuditEntry, BandwidthRule, Invoice } from '@proxpanel/contracts/records';
-import type { Reseller } from '@proxpanel/contracts/resellers';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
+import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
+import type { AuditEntry, BandwidthRule, Invoice } from '@proxpanel/contracts/panel/records';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import type { UserRole } from '@proxpanel/contracts/roles';
-import type { OpenSession } from '@proxpanel/contracts/sessions';
-import type { Service } from '@proxpanel/contracts/services';
-import type { Subscriber, SubscriberListReply } from '@proxpanel/contracts/subscribers';
+import type { OpenSession } from '@proxpanel/contracts/accounts/sessions';
+import type { Service } from '@proxpanel/contracts/panel/services';
+import type { Subscriber, SubscriberListReply } from '@proxpanel/contracts/panel/subscribers';
 import { agoIso } from './node-fixtures.ts';
 
 const DAY_MS = 86_400_000;

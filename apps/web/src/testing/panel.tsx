@@ -1,7 +1,7 @@
 /** Renders the whole panel in a test. Only the HTTP requests are simulated. */
-import type { MeReply } from '@proxpanel/contracts/auth';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { UserRole } from '@proxpanel/contracts/roles';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, configure, render } from '@testing-library/react';
 import userEvent, { type UserEvent } from '@testing-library/user-event';

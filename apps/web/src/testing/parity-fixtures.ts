@@ -2,7 +2,7 @@
  * Test data: a node that has no differences from main in things that PostgreSQL does not replicate. `changes` replaces the
  * lines with the same names.
  */
-import type { NodeParity, ParityLine } from '@proxpanel/contracts/parity';
+import type { NodeParity, ParityLine } from '@proxpanel/contracts/health/parity';
 
 const same: ParityLine[] = [
   { name: 'uploads', state: 'same', sentence: 'The same uploads.' },

@@ -1,6 +1,6 @@
 /** Test data: two servers that hold different rows. */
-import type { LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { LostRowList, NumberedRow } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { divergence } from './change-fixtures.ts';
 import { agoIso, allowed, mainNode, refused, secondaryNode } from './node-fixtures.ts';
 import { mainStatus, verdict } from './status-fixtures.ts';

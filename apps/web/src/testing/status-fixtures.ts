@@ -1,8 +1,8 @@
 /** Test data: complete status replies. When a test uses one, the API client checks it against its schema. */
-import { usualCommands, type HostCommands } from '@proxpanel/contracts/host-commands';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import { usualCommands, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { healthyAnswers } from './answer-fixtures.ts';
 import { asyncDurability, changeActions, failoverReady } from './change-fixtures.ts';
 import { sameOnBoth } from './parity-fixtures.ts';

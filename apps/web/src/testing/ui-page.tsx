@@ -2,7 +2,7 @@
  * The page /ui of the development server: every component, and the Cluster tab in several states, each in light, dark, from
  * right to left and 360 px wide. It uses the data of the tests and asks no server.
  */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { QueryClientProvider } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { MemoryRouter } from 'react-router';

@@ -1,4 +1,4 @@
-import { verdictLevels } from '@proxpanel/contracts/verdict-levels';
+import { verdictLevels } from '@proxpanel/contracts/health/verdict-levels';
 import type { ReactNode } from 'react';
 import { VerdictCard } from '../features/cluster/verdict/verdict-card.tsx';
 import { ActRow, ActRows } from '../ui/act-row.tsx';

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { lsnSchema } from '@proxpanel/contracts/primitives';
 import { databaseStateSchema } from '@proxpanel/contracts/roles';
-import { formatLsn, parseLsn } from '@proxpanel/failover/lsn';
+import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { ArbiterView, DurabilityRecord, EndRecord, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';

@@ -4,7 +4,7 @@
 import { hash } from 'node:crypto';
 import { lstat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Upload } from '@proxpanel/contracts/uploads';
+import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { readPlainFile } from './state/plain-file.ts';
 import { orNull } from './state/state-directory.ts';
 import { pictureName } from './upload-names.ts';

@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
-import { createLogSpaceCheck } from './log-room.ts';
+import { createLogSpaceCheck } from './log-space.ts';
 
 test('a disk with less than the floor has no room for a log, and one that nobody can see has', async () => {
   const tooSmall = createLogSpaceCheck(tmpdir(), Infinity);

@@ -1,6 +1,6 @@
 /** Says whether the log's disk has room for unnecessary lines. */
 import { fstatSync } from 'node:fs';
-import { diskUsage } from './machine-figures.ts';
+import { diskUsage } from './machine-metrics.ts';
 
 /**
  * If less than this is free, the room is for PostgreSQL and node.json. The log then leaves out lines that anybody can cause,

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { afterEach, expect, test, vi } from 'vitest';
 import { recordingLog, temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 import { commandLineOf, listProcesses, signalProcess } from '@proxpanel/testbed/processes';
-import { sendSignsOfLife } from './signs-of-life.ts';
+import { sendSignsOfLife } from './systemd-watchdog.ts';
 
 /** Prints each message that arrives at a datagram socket, as systemd reads it. Node cannot listen there. */
 const LISTENER = String.raw`

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Upload } from '@proxpanel/contracts/uploads';
+import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { expect, onTestFinished, test } from 'vitest';
 import { createUploadFiles } from './upload-files.ts';
 import { partName, pictureName } from './upload-names.ts';

@@ -1,4 +1,4 @@
-import { uploadSchema, uploadsSchema, type Upload } from '@proxpanel/contracts/uploads';
+import { uploadSchema, uploadsSchema, type Upload } from '@proxpanel/contracts/panel/uploads';
 import { expect, test } from 'vitest';
 import { isOurs, partName, pictureName } from './upload-names.ts';
 

@@ -2,7 +2,7 @@
  * Creates the names of the files in UPLOADS_DIR. Each part of a name is either from a fixed list or a hash. So a caller
  * cannot choose a file name.
  */
-import type { Upload } from '@proxpanel/contracts/uploads';
+import type { Upload } from '@proxpanel/contracts/panel/uploads';
 
 export const LIST_NAME = 'uploads.json';
 

@@ -9,7 +9,7 @@ import {
   clusterReplyClaimsSchema,
   clusterTokenClaimsSchema,
   type ClusterTokenClaims,
-} from '@proxpanel/contracts/signed-calls';
+} from '@proxpanel/contracts/cluster/signed-calls';
 import type { z } from 'zod';
 import { Fault } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';

@@ -2,14 +2,14 @@
  * Tries several URLs, and finds the one at which a ProxPanel server answers (docs/api.md#servers,
  * docs/joining.md#test-connection).
  */
-import { healthReplySchema } from '@proxpanel/contracts/health';
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { healthReplySchema } from '@proxpanel/contracts/health/liveness';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { PeerPort } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { dialledOf, type PeerHttp } from './peer-http.ts';
-import { wrongServerFault } from './network-fault.ts';
+import { wrongServerFault } from './network-errors.ts';
 
 /**
  * If all URLs fail, the fault gets the first of these codes that has occurred. The most useful code comes first. For

@@ -1,7 +1,7 @@
 /** Forwards a person's call from a secondary to main, if only main can carry it out (docs/api.md#where-it-runs). */
 import type { ForwardReply, ForwardRequest, ForwardToMain } from '@proxpanel/cluster/ports/peer-ports';
+import { FORWARDED_HEADER } from '@proxpanel/contracts/api/endpoint';
 import { retryAfterOf } from './peer-client.ts';
-import { FORWARDED_HEADER } from '../forwarded-header.ts';
 import type { PeerHttp } from './peer-http.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ClusterTokenClaims } from '@proxpanel/contracts/signed-calls';
+import type { ClusterTokenClaims } from '@proxpanel/contracts/cluster/signed-calls';
 import { expect, onTestFinished, test } from 'vitest';
 import { recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';

@@ -9,10 +9,10 @@
  * needs no clock. It costs one more request, but every honest caller gets an answer.
  */
 import { randomBytes } from 'node:crypto';
-import type { ClusterTokenClaims } from '@proxpanel/contracts/signed-calls';
+import type { ClusterTokenClaims } from '@proxpanel/contracts/cluster/signed-calls';
 import type { ClockPort, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { VerificationFault, type VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
-import { durationInWords } from '@proxpanel/failover/say';
+import { durationInWords } from '@proxpanel/contracts/messages/say';
 import { TOKEN_LIFETIME_SECONDS } from './cluster-token.ts';
 import { createNewestTimes, type NewestTimes } from './newest-times.ts';
 

@@ -1,6 +1,6 @@
 /** Tests what an admin reads if another server cannot be reached. */
 import { expect, test } from 'vitest';
-import { networkFault } from './network-fault.ts';
+import { networkFault } from './network-errors.ts';
 
 const dialled = { address: 'main:80', host: 'main', timeoutMs: 1_000 };
 const errorOf = (code: unknown) => Object.assign(new Error('It failed'), { code });

@@ -2,8 +2,8 @@
  * Checks signed calls from other servers. Finds out who calls, and whether the call is new (docs/api.md#servers,
  * docs/safety.md#signatures).
  */
-import { endpoints } from '@proxpanel/contracts/endpoints';
-import type { ClusterTokenClaims } from '@proxpanel/contracts/signed-calls';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import type { ClusterTokenClaims } from '@proxpanel/contracts/cluster/signed-calls';
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { ClockPort, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
@@ -11,7 +11,7 @@ import { VerificationFault, type PeerAuthPort, type VerifiedPeer } from '@proxpa
 import { Fault } from '@proxpanel/contracts/fault';
 import { audienceOf, bodyHash, findSigningSecret, readRequestClaims, signReplyTo } from './cluster-token.ts';
 import { createFreshness, type Freshness } from './freshness.ts';
-import { createSlowDown, type SlowDown } from './slow-down.ts';
+import { createSlowDown, type SlowDown } from './throttle.ts';
 
 type Request = Parameters<PeerAuthPort['verify']>[0];
 

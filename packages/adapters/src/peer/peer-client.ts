@@ -1,6 +1,6 @@
 /** Sends signed calls to other servers, and checks their signed replies (docs/api.md#servers, docs/safety.md#signatures). */
-import { pathWith } from '@proxpanel/contracts/endpoint';
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { pathWith } from '@proxpanel/contracts/api/endpoint';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { ClockPort, LogPort, RandomPort } from '@proxpanel/cluster/ports/ports';
 import type {
   PeerBodyOf,
@@ -12,13 +12,13 @@ import type {
 } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault, errorReplySchema, type ErrorReply } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { candidateUrls } from './candidate-urls.ts';
 import { audienceOf, isSignedReply, REPLY_HEADER, signRequest, TOKEN_HEADER } from './cluster-token.ts';
 import { findServer } from './find-server.ts';
 import { localAddressTowards } from './local-address.ts';
 import { dialledOf, type HttpReply, type PeerHttp } from './peer-http.ts';
-import { wrongServerFault } from './network-fault.ts';
+import { wrongServerFault } from './network-errors.ts';
 
 /**
  * Sentences for replies that the other server cannot sign. Either it has no secret yet, or it has another secret, or it

@@ -1,4 +1,4 @@
-import { UPLOAD_CHUNK_BYTES } from '@proxpanel/contracts/uploads';
+import { UPLOAD_CHUNK_BYTES } from '@proxpanel/contracts/panel/uploads';
 import { expect, test } from 'vitest';
 import { options, setUp } from './testing/test-peers.ts';
 

@@ -6,8 +6,8 @@ import { connect } from 'node:net';
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import type { PortProbePort } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
-import { networkFault, sayClosed, wrongServerFault, timeoutFault, type DialledAddress } from './network-fault.ts';
+import { say } from '@proxpanel/contracts/messages/say';
+import { networkFault, sayClosed, wrongServerFault, timeoutFault, type DialledAddress } from './network-errors.ts';
 
 const SSL_REQUEST = Buffer.from([0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f]);
 const PING = Buffer.from('*1\r\n$4\r\nPING\r\n');

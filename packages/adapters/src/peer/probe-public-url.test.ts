@@ -7,8 +7,8 @@ import { createServer } from 'node:tls';
 import { makePanelCertificate } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
 import { newSecret } from '@proxpanel/cluster/testing/node-file';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { makeCertificate } from '../http/testing/certificate.ts';
-import { createOutsideView } from './look-from-outside.ts';
+import { makeCertificate } from '../testing/certificate.ts';
+import { createOutsideView } from './probe-public-url.ts';
 import { listenInTest } from './testing/test-peer-server.ts';
 import { stopTimers, untilNoTimer } from './testing/test-timers.ts';
 

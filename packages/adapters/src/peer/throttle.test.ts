@@ -1,6 +1,6 @@
 /** Tests who has to wait after five wrong secrets, and for how long (docs/safety.md#signatures). */
 import { expect, test } from 'vitest';
-import { createSlowDown } from './slow-down.ts';
+import { createSlowDown } from './throttle.ts';
 
 test('an address waits until the oldest of its last five wrong secrets is a minute old', () => {
   let seconds = 100;

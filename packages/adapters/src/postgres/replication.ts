@@ -3,11 +3,11 @@ import type { AdapterClock } from '@proxpanel/cluster/ports/ports';
 import type { ReplicationPort } from '@proxpanel/cluster/ports/postgres-ports';
 import { findUnmetNeeds, readCloneNeeds } from './server/clone-needs.ts';
 import { countRowsSince } from './server/count-rows.ts';
-import { demote } from './shutting/demote.ts';
-import { refusesLogin, upstreamInRecovery } from './server/ask-upstream.ts';
+import { demote } from './fencing/demote.ts';
+import { refusesLogin, upstreamInRecovery } from './server/probe-upstream.ts';
 import { dataAndWalUsage, databaseBytes } from './server/disk-usage.ts';
 import { endOfWal } from './server/end-of-wal.ts';
-import { cancelPromotion, fence, type Psql } from './shutting/fence.ts';
+import { cancelPromotion, fence, type Psql } from './fencing/fence.ts';
 import { writeHbaBlock } from './server/hba-file.ts';
 import { applyMainSettings, listensBeyondLoopback, pendingRestart, readLimits } from './server/main-settings.ts';
 import type { DatabasePool } from './connections/pool.ts';
@@ -18,19 +18,19 @@ import {
   restoreAfterPromotion,
   restoreDelays,
   switchWal,
-} from './shutting/promotion.ts';
+} from './fencing/promotion.ts';
 import { raiseSettings } from './server/raise-settings.ts';
 import { readReceiverError } from './server/receiver-error.ts';
 import { readRecoverySettings } from './server/recovery-settings.ts';
 import { endLongReports, releaseOldRows } from './server/reports.ts';
 import { createEnsureReplicatorRole, ensureRole } from './server/roles.ts';
-import { checkForShutdown } from './shutting/shutdown-checks.ts';
+import { checkForShutdown } from './fencing/shutdown-checks.ts';
 import { createSlot, dropSlot, releaseSlot } from './server/slots.ts';
 import { hasStandbySignal, removeStandbySignal, writeStandbySignal } from './server/standby-signal.ts';
 import { clearStandbySource, setStandbySource } from './server/standby-source.ts';
 import { readSynchronousState, setSynchronousNodes } from './server/synchronous.ts';
 import { findUnwritable, tablespaceHomes } from './server/tablespaces.ts';
-import { readTextOrder } from './server/text-order.ts';
+import { readTextOrder } from './server/collation.ts';
 import { keepTls, membersByTls } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
 import { createPositionsReader } from './server/wal-positions.ts';

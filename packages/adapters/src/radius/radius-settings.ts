@@ -1,5 +1,5 @@
 /** The values from which the command makes this server's FreeRADIUS configuration. */
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 
 export interface DatabaseHost {
   /** Name or address, IPv6 without brackets. */

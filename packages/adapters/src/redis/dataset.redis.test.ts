@@ -1,6 +1,6 @@
 /** Whose data a main's Redis holds, and who may copy them (docs/safety.md#redis). */
 import { expect, test } from 'vitest';
-import { inTurn } from '@proxpanel/failover/say';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import { startRedis } from '@proxpanel/testbed/redis-server';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
 import { waitFor } from '@proxpanel/testbed/wait-for';

@@ -8,7 +8,7 @@
 import { uuidSchema } from '@proxpanel/contracts/primitives';
 import { withRedisDataset } from '@proxpanel/cluster/ports/shared-node-file';
 import type { LogPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RedisConnection } from './redis-connection.ts';
 import type { RedisInfo } from './redis-info.ts';
 

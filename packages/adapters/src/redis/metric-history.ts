@@ -2,7 +2,7 @@
  * Keeps the measured values of each node (CPU, memory, disk, lag) for the small charts on the page
  * (docs/architecture.md#what-lives-where). Each node has a list of limited length, in Redis and in memory.
  */
-import { metricPointSchema, type MetricPoint } from '@proxpanel/contracts/membership';
+import { metricPointSchema, type MetricPoint } from '@proxpanel/contracts/cluster/membership';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';

@@ -2,8 +2,8 @@
  * Stores sessions that were signed out before their end (docs/panel.md#sessions). They are in a sorted set in Redis, ordered
  * by the time of their end in ms.
  */
-import { revocationSchema } from '@proxpanel/contracts/sessions';
-import type { RevocationStore, RevokedSession } from '../panel/ports.ts';
+import { revocationSchema } from '@proxpanel/contracts/accounts/sessions';
+import type { RevocationStore, RevokedSession } from '@proxpanel/panel/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RedisConnection } from './redis-connection.ts';
 

@@ -5,7 +5,7 @@
 import type { RedisSource } from '@proxpanel/cluster/ports/ports';
 import type { RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { followSource } from './follow-source.ts';
 import { readInfo, type RedisInfo } from './redis-info.ts';
 

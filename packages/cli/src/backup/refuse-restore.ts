@@ -1,9 +1,9 @@
 /** The reasons against restoring a backup (docs/safety.md#restores). Each function throws the fault BLOCKED. */
 import { z } from 'zod';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
-import { addLocalesCommand } from '@proxpanel/contracts/add-locales';
+import { addLocalesCommand } from '@proxpanel/contracts/messages/add-locales';
 import { Fault } from '@proxpanel/contracts/fault';
-import { quoted, type HostCommands } from '@proxpanel/contracts/host-commands';
+import { quoted, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { parseEnvFile } from '../env-file.ts';
 import type { Member } from './restored-node-file.ts';
 

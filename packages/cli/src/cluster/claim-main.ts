@@ -5,7 +5,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { followOperation, reportOutcome } from './follow-operation.ts';
 import type { OpenPanel } from './panel.ts';
-import { typedName, type Terminal } from './terminal.ts';
+import { typedName, type Terminal } from '../terminal.ts';
 
 export interface ClaimOptions {
   readonly confirm?: string;

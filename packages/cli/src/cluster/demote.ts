@@ -1,9 +1,9 @@
 /** `proxpanel-cluster demote`: stops all writes on this main and promotes no other server. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenPanel } from './panel.ts';
-import { typedName, type Terminal } from './terminal.ts';
+import { typedName, type Terminal } from '../terminal.ts';
 
 export interface DemoteOptions {
   readonly confirm?: string;

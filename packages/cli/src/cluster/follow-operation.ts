@@ -1,9 +1,9 @@
 /** Prints an operation's phases as they happen, until it has ended. */
-import type { Operation, Phase } from '@proxpanel/contracts/operations';
+import type { Operation, Phase } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { askPatiently } from './ask-patiently.ts';
+import { askPatiently } from './retry.ts';
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 const PAUSE_MS = 250;
 /** Time limit for the whole operation. In a large database, one checkpoint may already take ten minutes. */

@@ -1,9 +1,9 @@
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { expect, test } from 'vitest';
 import type { OpenPanel } from './panel.ts';
-import { runHold, type HoldOptions } from './run-hold.ts';
-import type { Terminal } from './terminal.ts';
-import { wellMain } from './testing/test-status.ts';
+import { runHold, type HoldOptions } from './hold.ts';
+import type { Terminal } from '../terminal.ts';
+import { wellMain } from '../testing/test-status.ts';
 
 const NOW_MS = Date.parse(wellMain().as_of);
 const inMinutes = (minutes: number) => new Date(NOW_MS + minutes * 60_000).toISOString();

@@ -1,10 +1,10 @@
 /** The hold around a restart of PostgreSQL, which keeps main from giving its role away (docs/failover.md#restarting-mains-postgresql). */
-import { isInForce, type Hold } from '@proxpanel/contracts/change-of-main';
+import { isInForce, type Hold } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { askPatiently } from './ask-patiently.ts';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { askPatiently } from './retry.ts';
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 /** By this reason, `endHoldAfterRestart` tells its own hold from the hold of an admin. */
 const REASON = 'A restart of PostgreSQL';

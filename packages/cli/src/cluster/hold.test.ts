@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { durationMs } from './run-hold.ts';
+import { durationMs } from './hold.ts';
 
 test('lengths of time are read as people write them', () => {
   expect(['90s', '30m', '2h', '1h30m', '7d'].map(durationMs)).toEqual([

@@ -2,7 +2,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { endHoldAfterRestart, holdBeforeRestart } from './hold-for-restart.ts';
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 export interface HoldOptions {
   readonly for?: string;

@@ -1,9 +1,9 @@
 /** `proxpanel-cluster leave`: takes this secondary out of its cluster (docs/joining.md#leaving). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import { routerRemovalLine } from '@proxpanel/contracts/router-recipe';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { routerRemovalLine } from '@proxpanel/contracts/radius/router-recipe';
 import type { OpenPanel } from './panel.ts';
-import { confirmYes, type Terminal } from './terminal.ts';
+import { confirmYes, type Terminal } from '../terminal.ts';
 
 export interface LeaveOptions {
   readonly readOnly?: boolean;

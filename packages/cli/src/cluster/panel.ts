@@ -1,5 +1,5 @@
 /** What a command needs of this server: its panel, running or not, and the time. */
-import type { BodyInputOf, EndpointName, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyInputOf, EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 
 export interface CallOptions<Name extends EndpointName> {
   readonly body?: BodyInputOf<Name>;

@@ -1,9 +1,9 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import type { OpenPanel } from './panel.ts';
-import { runPromote } from './run-promote.ts';
-import type { Terminal } from './terminal.ts';
-import { wellSecondary } from './testing/test-status.ts';
+import { runPromote } from './promote.ts';
+import type { Terminal } from '../terminal.ts';
+import { wellSecondary } from '../testing/test-status.ts';
 
 test('safety.md#promotion: an emergency names the main that the admin saw, and a refusal is not tried again', async () => {
   const status = wellSecondary({ promote: { ...wellSecondary().promote, mode: 'emergency', replaces_node_id: 1 } });

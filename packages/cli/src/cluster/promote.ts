@@ -2,14 +2,14 @@
  * `proxpanel-cluster promote`: starts a planned switchover or an emergency promotion, or lets a main that waits read-only
  * take writes again. The command prints which of the three it does.
  */
-import type { PromoteBody } from '@proxpanel/contracts/operations';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { PromoteBody } from '@proxpanel/contracts/cluster/operations';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Fault } from '@proxpanel/contracts/fault';
 import { followOperation, reportOutcome } from './follow-operation.ts';
 import type { OpenPanel } from './panel.ts';
 import { resumeWaitingMain } from './resume-waiting-main.ts';
-import type { ClaimOptions } from './run-claim-main.ts';
-import { confirmYes, typedName, type Terminal } from './terminal.ts';
+import type { ClaimOptions } from './claim-main.ts';
+import { confirmYes, typedName, type Terminal } from '../terminal.ts';
 
 export interface PromoteOptions extends ClaimOptions {
   readonly emergency?: boolean;

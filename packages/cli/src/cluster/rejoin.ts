@@ -1,12 +1,12 @@
 /** `proxpanel-cluster rejoin`: repairs an old main that has diverged from the new one. */
 import { spawn } from 'node:child_process';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { isListOf } from '@proxpanel/contracts/lost-rows';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { askPatiently } from './ask-patiently.ts';
+import { isListOf } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { askPatiently } from './retry.ts';
 import type { OpenPanel } from './panel.ts';
-import { followsMain } from './run-join.ts';
-import { confirmYes, type Terminal } from './terminal.ts';
+import { followsMain } from './join.ts';
+import { confirmYes, type Terminal } from '../terminal.ts';
 
 /** A new base backup over a slow link takes hours. */
 const SCRIPT_LIMIT_MS = 24 * 3_600_000;

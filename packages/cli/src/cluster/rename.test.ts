@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type { OpenPanel } from './panel.ts';
-import { runRename } from './run-rename.ts';
+import { runRename } from './rename.ts';
 
 test('--server finds a server by its name as it looks', async () => {
   const nodes = ['DC 1', '\u202bDC\u00a0 2\u202c'].map((name, index) => ({ id: index + 1, display_name: name }));

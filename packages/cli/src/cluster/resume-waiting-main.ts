@@ -2,13 +2,13 @@
  * Lets a main that started read-only take writes again. The arbiter or another server has to confirm that this server is
  * still main. If neither does, the admin may confirm it (docs/safety.md#fail-safe, docs/safety.md#lease).
  */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Fault } from '@proxpanel/contracts/fault';
-import { askPatiently } from './ask-patiently.ts';
+import { askPatiently } from './retry.ts';
 import { describePhase } from './follow-operation.ts';
 import type { OpenPanel } from './panel.ts';
-import { runClaimMain, type ClaimOptions } from './run-claim-main.ts';
-import type { Terminal } from './terminal.ts';
+import { runClaimMain, type ClaimOptions } from './claim-main.ts';
+import type { Terminal } from '../terminal.ts';
 
 /**
  * How long to wait until this server takes writes again by itself. Its panel asks the other servers every few seconds. With

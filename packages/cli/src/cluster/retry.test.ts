@@ -1,6 +1,6 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
-import { askPatiently } from './ask-patiently.ts';
+import { askPatiently } from './retry.ts';
 
 function askOf(answers: readonly (string | Fault)[]) {
   let nowMs = 0;

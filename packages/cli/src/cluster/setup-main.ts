@@ -1,6 +1,6 @@
 /** `proxpanel-cluster setup-main`: makes this server the main server of a new cluster. */
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 /** Prints the cluster's secret, which is shown only this once. Does nothing on a server that is main already. */
 export async function runSetupMain(

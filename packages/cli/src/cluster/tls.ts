@@ -1,8 +1,8 @@
 /** `proxpanel-cluster tls`: switches TLS between the servers on or off, or says what it is. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 /** Each server connects to main anew, which takes some seconds. A server that is away may take days. */
 const WAIT_MS = 60_000;

@@ -1,16 +1,16 @@
 /** `proxpanel-cluster backup`: what this server has beside its database (docs/backup.md). */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { packArchive } from '@proxpanel/care/archive';
-import { formatManifest, MANIFEST_NAME } from '@proxpanel/care/backup/manifest';
-import { decodeEnvFile, formatEnvFile, parseEnvFile, withVariables } from '@proxpanel/care/env-file';
-import { panelVariables, secretVariables, type Variables } from '@proxpanel/care/variables';
-import type { Terminal } from '@proxpanel/commands/terminal';
+import { packArchive } from '../archive.ts';
+import { formatManifest, MANIFEST_NAME } from '../backup/manifest.ts';
+import { decodeEnvFile, formatEnvFile, parseEnvFile, withVariables } from '../env-file.ts';
+import { panelVariables, secretVariables, type Variables } from '../variables.ts';
+import type { Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { readEnvironment, type Environment } from '../../environment/environment.ts';
-import { isFileError } from '../../host/state/state-directory.ts';
-import { isOurs, LIST_NAME } from '../../host/upload-names.ts';
-import { readLocales } from '../../postgres/server/database-locales.ts';
+import { readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
+import { isFileError } from '@proxpanel/adapters/host/state/state-directory';
+import { isOurs, LIST_NAME } from '@proxpanel/adapters/host/upload-names';
+import { readLocales } from '@proxpanel/adapters/postgres/server/database-locales';
 import { findEnvFile, readCliVariables, switchToOwnerOf } from '../cli-environment.ts';
 import { clock } from '../clock.ts';
 import { withNewFile } from '../new-file.ts';

@@ -1,9 +1,9 @@
 /** `proxpanel-cluster old-data`: the data that a join or a rejoin has moved aside. */
-import { confirmYes, type Terminal } from '@proxpanel/commands/terminal';
+import { confirmYes, type Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { bytesInWords } from '@proxpanel/failover/say';
-import type { Environment } from '../../environment/environment.ts';
-import { deleteOldData, listOldData } from '../../postgres/server/care-facts.ts';
+import { bytesInWords } from '@proxpanel/contracts/messages/say';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { deleteOldData, listOldData } from '@proxpanel/adapters/postgres/server/diagnostics';
 import { withSuperuser } from '../with-superuser.ts';
 
 export interface OldDataOptions {

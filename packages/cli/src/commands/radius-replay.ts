@@ -2,11 +2,11 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Terminal } from '@proxpanel/commands/terminal';
+import type { Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { SET_ASIDE_DIRECTORY, spoolNames } from '@proxpanel/radius/radius-settings';
-import { findAccount } from '../../host/account-files.ts';
-import { readRadiusInstallation } from '../../host/radius-setup/installation.ts';
+import { SET_ASIDE_DIRECTORY, spoolNames } from '@proxpanel/adapters/radius/radius-settings';
+import { findAccount } from '@proxpanel/adapters/host/account-files';
+import { readRadiusInstallation } from '@proxpanel/adapters/radius/setup/installation';
 import { ACCOUNT_NAME } from '../radius-setup/generate.ts';
 
 /** @throws Fault NOT_AVAILABLE if RADIUS is not set up. */

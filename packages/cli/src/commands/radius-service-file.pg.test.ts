@@ -7,11 +7,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { plainEnvironment, run } from '@proxpanel/testbed/command';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { hbaLinesOf } from '@proxpanel/cluster/state/membership';
-import { writeHbaBlock } from '../../postgres/server/hba-file.ts';
-import { ensureRole } from '../../postgres/server/roles.ts';
-import { connect, type TestConnections } from '../../postgres/testing/test-database.ts';
+import { writeHbaBlock } from '@proxpanel/adapters/postgres/server/hba-file';
+import { ensureRole } from '@proxpanel/adapters/postgres/server/roles';
+import { connect, type TestConnections } from '@proxpanel/adapters/postgres/testing/test-database';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
-import { renderServiceFile } from '@proxpanel/radius/render-service-file';
+import { renderServiceFile } from '@proxpanel/adapters/radius/render-service-file';
 
 const databaseName = `pro'x "pa=nel" \\ # 'dbname=postgres'`;
 const encryptionKey = '0f'.repeat(32);

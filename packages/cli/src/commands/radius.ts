@@ -1,19 +1,19 @@
 /** `proxpanel-cluster radius`: writes or refreshes this server's FreeRADIUS configuration (docs/radius-setup.md). */
 import { resolve } from 'node:path';
-import type { Terminal } from '@proxpanel/commands/terminal';
+import type { Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { RadiusLayout } from '@proxpanel/radius/recognise-configuration';
-import type { Environment } from '../../environment/environment.ts';
-import { port as portSchema } from '../../environment/shapes.ts';
+import type { RadiusLayout } from '@proxpanel/adapters/radius/recognise-configuration';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { port as portSchema } from '@proxpanel/adapters/environment/shapes';
 import {
   findAccount,
   openConfigurationDirectory,
   withDirectoryLock,
   writeConfiguration,
   type Account,
-} from '../../host/account-files.ts';
-import { findRadiusService } from '../../host/radius-setup/radius-service.ts';
-import { readNodeFile } from '../../host/state/node-file-store.ts';
+} from '@proxpanel/adapters/host/account-files';
+import { findRadiusService } from '@proxpanel/adapters/radius/setup/radius-service';
+import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { endChange, mergeEdits, writeServiceFile } from '../radius-setup/configuration-directory.ts';
 import { findDirectory, findMachineDirectory } from '../radius-setup/find-directory.ts';
 import { ACCOUNT_NAME, generateFiles, openSpool } from '../radius-setup/generate.ts';

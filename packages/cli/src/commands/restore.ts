@@ -1,31 +1,31 @@
 /** `proxpanel-cluster restore`: makes a new server out of a backup (docs/backup.md, docs/safety.md#restores). */
 import { chown, mkdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import type { Files } from '@proxpanel/care/archive';
-import { readBackup } from '@proxpanel/care/backup/read-backup';
+import type { Files } from '../archive.ts';
+import { readBackup } from '../backup/read-backup.ts';
 import {
   refuseForeignDatabase,
   refuseMember,
   refuseMissingLocales,
   refuseWhileClusterLives,
-} from '@proxpanel/care/backup/refuse-restore';
-import { membersIn, restoredNodeFile } from '@proxpanel/care/backup/restored-node-file';
-import { decodeEnvFile, parseEnvFile } from '@proxpanel/care/env-file';
-import { mergeVariablesFiles } from '@proxpanel/care/variables';
+} from '../backup/refuse-restore.ts';
+import { membersIn, restoredNodeFile } from '../backup/restored-node-file.ts';
+import { decodeEnvFile, parseEnvFile } from '../env-file.ts';
+import { mergeVariablesFiles } from '../variables.ts';
 import { fileForm } from '@proxpanel/cluster/ports/file-form';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
-import type { Terminal } from '@proxpanel/commands/terminal';
+import type { Terminal } from '../terminal.ts';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { readEnvironment } from '../../environment/environment.ts';
-import { commandsOfHost, isThisMachine } from '../../environment/own-server.ts';
-import { databaseHostOf } from '../../environment/shapes.ts';
-import { findAccount, type Account } from '../../host/account-files.ts';
-import { random } from '../../host/clock.ts';
-import { writeFileAtomically } from '../../host/state/atomic-file.ts';
-import { isFileError } from '../../host/state/state-directory.ts';
-import { stateLockFault, takeStateLock } from '../../host/state/state-lock.ts';
-import { isOurs, LIST_NAME } from '../../host/upload-names.ts';
-import { createPeerHttp } from '../../peer/peer-http.ts';
+import { readEnvironment } from '@proxpanel/adapters/environment/environment';
+import { commandsOfHost, isThisMachine } from '@proxpanel/adapters/environment/own-server';
+import { databaseHostOf } from '@proxpanel/adapters/environment/shapes';
+import { findAccount, type Account } from '@proxpanel/adapters/host/account-files';
+import { random } from '@proxpanel/adapters/host/clock';
+import { writeFileAtomically } from '@proxpanel/adapters/host/state/atomic-file';
+import { isFileError } from '@proxpanel/adapters/host/state/state-directory';
+import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
+import { isOurs, LIST_NAME } from '@proxpanel/adapters/host/upload-names';
+import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
 import { asAccount, findEnvFile, isShellGiven, PACKAGE_ENV_FILE } from '../cli-environment.ts';
 import { clock } from '../clock.ts';
 import { findMissingLocales } from '../missing-locales.ts';

@@ -1,9 +1,9 @@
 /** `proxpanel-cluster seed`: fills a panel with made-up rows (docs/panel.md#trying-it-with-a-million-subscribers). */
 import { InvalidArgumentError } from 'commander';
-import type { Terminal } from '@proxpanel/commands/terminal';
-import type { Environment } from '../../environment/environment.ts';
+import type { Terminal } from '../terminal.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { clock } from '../clock.ts';
-import { createColumnSeal } from '../../panel/seal-column.ts';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { actorOfHost } from '../cli-environment.ts';
 import { seedPanel, type SeedWish } from '../seed/seed-panel.ts';
 import { withDatabase } from '../with-database.ts';

@@ -1,10 +1,10 @@
 /** Puts together what somebody who helps from outside needs to know of this server. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Files } from '../archive.ts';
 import { formatEnvFile } from '../env-file.ts';
 import { openVariables, type Variables } from '../variables.ts';
 import { describeFindings, type Finding } from './finding.ts';
-import { hideSecrets, secretsOf, withoutPasswordLines } from './hide-secrets.ts';
+import { hideSecrets, secretsOf, withoutPasswordLines } from './redact.ts';
 
 export interface SupportFacts {
   readonly findings: readonly Finding[];

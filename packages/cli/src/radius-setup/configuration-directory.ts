@@ -3,11 +3,16 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { Fault } from '@proxpanel/contracts/fault';
-import { mergeServiceFile } from '@proxpanel/radius/merge-service-file';
-import type { ConfigurationFile } from '@proxpanel/radius/radius-settings';
-import { findOriginal, readLayout, releasedTexts, type RadiusLayout } from '@proxpanel/radius/recognise-configuration';
-import { readConfiguration, writeConfiguration, type Account } from '../../host/account-files.ts';
-import { mergeTexts } from '../../host/radius-setup/merge-texts.ts';
+import { mergeServiceFile } from '@proxpanel/adapters/radius/merge-service-file';
+import type { ConfigurationFile } from '@proxpanel/adapters/radius/radius-settings';
+import {
+  findOriginal,
+  readLayout,
+  releasedTexts,
+  type RadiusLayout,
+} from '@proxpanel/adapters/radius/recognise-configuration';
+import { readConfiguration, writeConfiguration, type Account } from '@proxpanel/adapters/host/account-files';
+import { mergeTexts } from '@proxpanel/adapters/radius/setup/merge-texts';
 
 const SERVICE_FILE = 'pg_service.conf';
 /** The texts as they were generated, without hand edits. */

@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Environment } from '../../environment/environment.ts';
-import { commandsOfHost } from '../../environment/own-server.ts';
-import { readConfiguration } from '../../host/account-files.ts';
-import { readRadiusRecord, readUnitDirectories } from '../../host/radius-setup/installation.ts';
-import { CONTAINER_DIRECTORY } from '../../host/radius-setup/radius-service.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { commandsOfHost } from '@proxpanel/adapters/environment/own-server';
+import { readConfiguration } from '@proxpanel/adapters/host/account-files';
+import { readRadiusRecord, readUnitDirectories } from '@proxpanel/adapters/radius/setup/installation';
+import { CONTAINER_DIRECTORY } from '@proxpanel/adapters/radius/setup/radius-service';
 
 const USUAL_DIRECTORY = '/etc/freeradius/proxpanel';
 

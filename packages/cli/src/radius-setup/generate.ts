@@ -10,12 +10,12 @@ import {
   spoolNames,
   type ConfigurationFile,
   type DatabaseHost,
-} from '@proxpanel/radius/radius-settings';
-import type { RadiusLayout } from '@proxpanel/radius/recognise-configuration';
-import { renderConfiguration } from '@proxpanel/radius/render-configuration';
-import type { Environment } from '../../environment/environment.ts';
-import { databaseNameOf, postgresPortOf } from '../../environment/shapes.ts';
-import { openConfigurationDirectory, type Account } from '../../host/account-files.ts';
+} from '@proxpanel/adapters/radius/radius-settings';
+import type { RadiusLayout } from '@proxpanel/adapters/radius/recognise-configuration';
+import { renderConfiguration } from '@proxpanel/adapters/radius/render-configuration';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { databaseNameOf, postgresPortOf } from '@proxpanel/adapters/environment/shapes';
+import { openConfigurationDirectory, type Account } from '@proxpanel/adapters/host/account-files';
 import { peersOf } from './membership.ts';
 
 export const ACCOUNT_NAME = 'freerad';

@@ -3,8 +3,8 @@ import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { isFormerMain, otherPeers } from '@proxpanel/cluster/state/membership';
 import { Fault } from '@proxpanel/contracts/fault';
 import { hostSchema } from '@proxpanel/contracts/primitives';
-import type { DatabaseHost } from '@proxpanel/radius/radius-settings';
-import type { RadiusRecord } from '../../host/radius-setup/installation.ts';
+import type { DatabaseHost } from '@proxpanel/adapters/radius/radius-settings';
+import type { RadiusRecord } from '@proxpanel/adapters/radius/setup/installation';
 
 type Standing = RadiusRecord['membership'];
 

@@ -1,11 +1,11 @@
 /** Brings an existing RADIUS installation in line with the cluster's members and with this version (docs/radius-setup.md). */
-import type { Terminal } from '@proxpanel/commands/terminal';
+import type { Terminal } from '../terminal.ts';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import type { ConfigurationFile } from '@proxpanel/radius/radius-settings';
-import type { Environment } from '../../environment/environment.ts';
-import { commandsOfHost } from '../../environment/own-server.ts';
-import { findRadiusService, type RadiusService } from '../../host/radius-setup/radius-service.ts';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import type { ConfigurationFile } from '@proxpanel/adapters/radius/radius-settings';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { commandsOfHost } from '@proxpanel/adapters/environment/own-server';
+import { findRadiusService, type RadiusService } from '@proxpanel/adapters/radius/setup/radius-service';
 import { readPresentLayout, writeServiceFile, type ConfigurationDirectory } from './configuration-directory.ts';
 import { generateFiles, openSpool } from './generate.ts';
 import { followStanding, membersKey, standingOf } from './membership.ts';

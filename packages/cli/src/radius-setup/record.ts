@@ -1,9 +1,9 @@
 /** Reads and writes STATE_DIR for the command `radius`, with the rights of the panel's user. */
 import { stat } from 'node:fs/promises';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
-import type { RadiusLayout } from '@proxpanel/radius/recognise-configuration';
-import { readRadiusRecord, writeRadiusRecord, type RadiusRecord } from '../../host/radius-setup/installation.ts';
-import { readNodeFile } from '../../host/state/node-file-store.ts';
+import type { RadiusLayout } from '@proxpanel/adapters/radius/recognise-configuration';
+import { readRadiusRecord, writeRadiusRecord, type RadiusRecord } from '@proxpanel/adapters/radius/setup/installation';
+import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { asAccount } from '../cli-environment.ts';
 
 export async function readState(stateDir: string): Promise<{ nodeFile: NodeFile; record: RadiusRecord | null }> {

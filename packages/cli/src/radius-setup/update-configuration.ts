@@ -1,7 +1,7 @@
 /** Gives FreeRADIUS this version's configuration, as a whole or not at all (docs/radius-setup.md#updates). */
-import type { ConfigurationFile } from '@proxpanel/radius/radius-settings';
-import { writeConfiguration } from '../../host/account-files.ts';
-import type { RadiusService } from '../../host/radius-setup/radius-service.ts';
+import type { ConfigurationFile } from '@proxpanel/adapters/radius/radius-settings';
+import { writeConfiguration } from '@proxpanel/adapters/host/account-files';
+import type { RadiusService } from '@proxpanel/adapters/radius/setup/radius-service';
 import { asAccount } from '../cli-environment.ts';
 import {
   beginChange,

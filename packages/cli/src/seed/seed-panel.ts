@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto';
 import { addHours } from 'date-fns';
 import { Fault } from '@proxpanel/contracts/fault';
-import { createBusinessCalendar } from '../../panel/store/business-calendar.ts';
-import { hashPassword } from '../../panel/accounts/password.ts';
-import type { ColumnSeal } from '../../panel/seal-column.ts';
-import type { Connections } from '../../postgres/connections/connection.ts';
+import { createBusinessCalendar } from '@proxpanel/adapters/postgres/panel-store/business-calendar';
+import { hashPassword } from '@proxpanel/panel/accounts/password';
+import type { ColumnSeal } from '@proxpanel/panel/seal-column';
+import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
 import { createSeedStore, type SeedIds, type StoredSeedRow } from './seed-store.ts';
 import { SEED_RESELLERS, SEED_SERVICES, seedRow, type SeedRow } from './seed-rows.ts';
 

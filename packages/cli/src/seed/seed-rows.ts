@@ -1,7 +1,7 @@
 /**
  * Makes up subscribers, resellers and services for trials. The same seed and row number give the same row on every machine.
  */
-import type { CreateServiceBody } from '@proxpanel/contracts/services';
+import type { CreateServiceBody } from '@proxpanel/contracts/panel/services';
 
 /** The note of every made-up subscriber begins with this text. By it the program recognises its own rows, of any seed. */
 export const SEED_NOTE = 'Made up (seed ';

@@ -1,8 +1,8 @@
 /** Writes made-up rows, ten thousand with one statement. */
-import type { CreateServiceBody } from '@proxpanel/contracts/services';
-import type { Connections } from '../../postgres/connections/connection.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import { withAuditRow } from '../../panel/store/audit.ts';
+import type { CreateServiceBody } from '@proxpanel/contracts/panel/services';
+import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
+import { withAuditRow } from '@proxpanel/adapters/postgres/panel-store/audit';
 import { SEED_NOTE, seedNote } from './seed-rows.ts';
 
 /** Time limit for one batch, and for the clean-up at the end: a busy machine may be slow. */

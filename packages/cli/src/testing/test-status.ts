@@ -1,8 +1,8 @@
 /** The complete status of a healthy main. Each test changes only the part that it tests. */
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import { actionNames, type ClusterStatus } from '@proxpanel/contracts/status';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import { actionNames, type ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 
 const AT = '2026-11-22T03:00:00.000Z';
 const no = { allowed: false, reasons: [{ code: 'no', sentence: 'Not now.' }] };

@@ -1,4 +1,4 @@
-import type { LostRowList, LostTable } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { LostRowFilesPort } from '../ports/lost-row-ports.ts';
 import { countKeptRows } from './find-facts.ts';

@@ -3,8 +3,8 @@
  * when it comes back, it compares the end of its own WAL with the point at which the new main was promoted
  * (docs/failover.md#the-old-main-returns).
  */
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { ChecklistContext } from './context.ts';
 
 /**

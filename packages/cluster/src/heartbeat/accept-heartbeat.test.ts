@@ -1,5 +1,5 @@
 /** Tests whose heartbeat counts. A removed server still knows the earlier secrets (docs/safety.md#signatures). */
-import type { HeartbeatBody } from '@proxpanel/contracts/peer';
+import type { HeartbeatBody } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { VerifiedPeer } from '../ports/peer-ports.ts';
 import { makeServerKeys } from '../ports/server-keys.ts';

@@ -1,6 +1,6 @@
 /** What the code in `heartbeat/` uses, and what it keeps in memory. */
-import type { Peer } from '@proxpanel/contracts/peer';
-import type { CloneProgress } from '@proxpanel/contracts/script';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
 import type { MembershipContext } from '../membership/context.ts';
 import type { BootMs } from '../ports/clocks.ts';
 

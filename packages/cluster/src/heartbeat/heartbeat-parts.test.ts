@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { Peer } from '@proxpanel/contracts/peer';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { createHeartbeatMemory } from './context.ts';
 import {
   journalToSend,

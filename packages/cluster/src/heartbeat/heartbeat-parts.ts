@@ -3,8 +3,8 @@
  * events of a server that cannot write to its database (docs/architecture.md#events).
  */
 import { createHash } from 'node:crypto';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { HeartbeatContext, HeartbeatMemory, HeardPeers } from './context.ts';
 import { standingOf } from '../state/membership.ts';
 import { withoutEvents } from '../state/record-event.ts';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { ClusterEvent, ListEventsQuery } from '@proxpanel/contracts/events';
+import type { ClusterEvent, ListEventsQuery } from '@proxpanel/contracts/cluster/events';
 import { Fault } from '@proxpanel/contracts/fault';
 import { cursorOf, newestFirst, placeOfCursor } from '../ports/shared/event-cursor.ts';
 import type { ClusterRowsPort, DatabaseWatchPort } from '../ports/ports.ts';

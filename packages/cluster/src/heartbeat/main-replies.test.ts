@@ -1,6 +1,6 @@
 /** Tests what a secondary does with main's replies to its heartbeats (docs/joining.md#after-the-join). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { HeartbeatBody, HeartbeatReply } from '@proxpanel/contracts/peer';
+import type { HeartbeatBody, HeartbeatReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';

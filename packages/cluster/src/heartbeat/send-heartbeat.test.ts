@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { HeartbeatBody } from '@proxpanel/contracts/peer';
+import type { HeartbeatBody } from '@proxpanel/contracts/cluster/peer';
 import { answerPeerStatus } from '../peers/answer-peer-status.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';

@@ -1,8 +1,8 @@
 /** Sends a secondary's heartbeat to main, and applies main's reply (docs/joining.md#after-the-join). */
-import type { HeartbeatBody, HeartbeatReply } from '@proxpanel/contracts/peer';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import type { HeartbeatBody, HeartbeatReply } from '@proxpanel/contracts/cluster/peer';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
 import type { HeartbeatContext } from './context.ts';
 import { acceptRemoval } from '../peers/end-membership.ts';

@@ -1,6 +1,6 @@
 /** Tests what a server does not do with the arbiter's answers, or without them (docs/safety.md#lease). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';

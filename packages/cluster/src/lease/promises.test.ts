@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { writeDeadlineMs } from '@proxpanel/failover/lease';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
 import { membershipOf, peerOf, temporaryNodeFile } from '../testing/node-file.ts';
 import { acceptPromise, askPromises } from './promises.ts';
 import { answerConfirmation } from '../peers/answer-confirmation.ts';

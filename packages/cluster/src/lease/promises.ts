@@ -3,7 +3,7 @@
  * regularly while it cannot reach the arbiter (docs/safety.md#arbiter-away). Main also asks once when an admin lets commits
  * end without a synchronous standby.
  */
-import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/change-of-main';
+import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
 import { messageOf, Fault } from '@proxpanel/contracts/fault';
 import type { LeaseContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf, configuredRole, withMembership } from '../state/membership.ts';

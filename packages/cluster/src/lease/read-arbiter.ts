@@ -5,7 +5,7 @@
  * - Keeps the arbiter's list of members up to date.
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import type { LeaseContext } from './context.ts';
 import { recoverLease, restoreLeaseLength } from './hold-lease.ts';

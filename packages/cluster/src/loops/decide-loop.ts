@@ -2,8 +2,8 @@
  * The decision loop. Each round (a tick) collects the facts that this server has in memory, decides what to do, and starts
  * the actions (docs/decisions.md#pure-decisions, docs/safety.md).
  */
-import { decide } from '@proxpanel/failover/decide';
-import { writeDeadlineMs, renewalIntervalMs } from '@proxpanel/failover/lease';
+import { decide } from '@proxpanel/failover/decision/decide';
+import { writeDeadlineMs, renewalIntervalMs } from '@proxpanel/failover/decision/lease';
 import type { ClusterContext } from './cluster-context.ts';
 import { extendGuardDeadline } from '../lease/hold-lease.ts';
 import type { Membership } from '../ports/node-file.ts';

@@ -9,7 +9,7 @@ import { markTookWrites } from '../observing/own-standing.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { Service } from './service.ts';
 
 export function createFenceService(context: ClusterContext): Service {

@@ -1,7 +1,7 @@
 /** Tests what happens to an operation whose record cannot be written, for example because the disk is full. */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { beginOperation, setPhase, startOperation } from '../operations/operation-record.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';

@@ -3,8 +3,8 @@
  * interrupted. Later, an operation stops if its record cannot be written, for example because the disk is full.
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { inTurn, say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ClusterContext } from './cluster-context.ts';
 import { listInterruptedOperations, resumeOperations } from '../tick/resume-operations.ts';
 import { mayHaveShutItsDatabase } from '../switchover/resume-switchover.ts';

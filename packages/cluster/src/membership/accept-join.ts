@@ -2,14 +2,14 @@
  * Main accepts a server into the cluster. The server gets a row in the table of nodes, a replication slot, a line in main's
  * pg_hba.conf, and encrypted logins (docs/joining.md#join). A server that repeats its join gets the same node id and slot.
  */
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import type { JoinGrant, MemberLogins } from '@proxpanel/contracts/member-keys';
-import type { JoinBody } from '@proxpanel/contracts/peer';
-import { settingsForPeers } from '@proxpanel/contracts/settings';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import type { JoinGrant, MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
+import type { JoinBody } from '@proxpanel/contracts/cluster/peer';
+import { settingsForPeers } from '@proxpanel/contracts/cluster/settings';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { majorVersionOf } from '@proxpanel/failover/postgres-versions';
-import { say } from '@proxpanel/failover/say';
-import { areCompatible } from '@proxpanel/failover/versions';
+import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
+import { say } from '@proxpanel/contracts/messages/say';
+import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import { requireStillMain, requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import { requireFreeName } from './rename-node.ts';

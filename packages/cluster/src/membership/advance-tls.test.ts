@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultClusterSettings, type ClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings, type ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { advanceTls, tlsIdentityOf } from './advance-tls.ts';

@@ -6,7 +6,7 @@
  * - `on`: all members use it, and pg_hba.conf refuses connections without it.
  * - `ending`: connections without TLS are accepted again, and each secondary changes back.
  */
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { trustedSecrets } from '../ports/cluster-secrets.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { TlsIdentity } from '../ports/shared/tls-ports.ts';

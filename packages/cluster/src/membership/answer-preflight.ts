@@ -2,7 +2,7 @@
  * Answers a server that wants to join: sends it main's versions, the size of main's database, and the limits of its
  * PostgreSQL (docs/joining.md#test-connection). Changes nothing.
  */
-import type { PreflightReply } from '@proxpanel/contracts/peer';
+import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';

@@ -2,7 +2,7 @@
  * Main opens (unlocks) and locks the logins of its members. Each member has two sets of logins, the halves `a` and `b`: it
  * uses one half while main renews the other (docs/safety.md#leavers).
  */
-import type { MemberLogins, RenewLoginsBody } from '@proxpanel/contracts/member-keys';
+import type { MemberLogins, RenewLoginsBody } from '@proxpanel/contracts/cluster/member-keys';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';

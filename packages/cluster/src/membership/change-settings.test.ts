@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { say } from '@proxpanel/failover/say';
-import type { SettingsPatch } from '@proxpanel/contracts/settings';
+import { say } from '@proxpanel/contracts/messages/say';
+import type { SettingsPatch } from '@proxpanel/contracts/cluster/settings';
 import { changesInWords } from './change-settings.ts';
 
 const inWords = (patch: SettingsPatch) => say('{changes}', { changes: changesInWords(patch) }).sentence;

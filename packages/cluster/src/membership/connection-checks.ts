@@ -2,14 +2,14 @@
  * Checks the connection between a server and the main that it wants to join. Each check returns one line for the page: a
  * sentence, and what to do if the check fails (docs/joining.md#test-connection).
  */
-import type { ConnectionCheck } from '@proxpanel/contracts/membership';
-import type { PostgresLimits, PreflightReply } from '@proxpanel/contracts/peer';
+import type { ConnectionCheck } from '@proxpanel/contracts/cluster/membership';
+import type { PostgresLimits, PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { sentenceOf } from '@proxpanel/contracts/fault';
-import { majorVersionOf, TRIED_VERSIONS } from '@proxpanel/failover/postgres-versions';
-import { sayLowerSettings } from '@proxpanel/failover/replay';
-import { inFields, inTurn, say, type Phrase } from '@proxpanel/failover/say';
-import { findOtherLibrary, type TextOrder } from '@proxpanel/failover/text-order';
-import { areCompatible } from '@proxpanel/failover/versions';
+import { majorVersionOf, TRIED_VERSIONS } from '@proxpanel/failover/versions/postgres-versions';
+import { sayLowerSettings } from '@proxpanel/failover/replication/replay';
+import { inFields, inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
+import { findOtherLibrary, type TextOrder } from '@proxpanel/failover/health/collation';
+import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 
 /**
  * If a round trip to main takes longer than this (ms), users notice that commits wait for a standby, and a clone takes long.

@@ -2,8 +2,8 @@
  * Main disbands the cluster. Every server keeps its data, and replication continues until an admin ends it
  * (docs/joining.md#leaving).
  */
-import { say, type Sentence } from '@proxpanel/failover/say';
-import { sqlCommand } from '@proxpanel/contracts/host-commands';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
 import { requireStillMain, requireWritableMain } from './answer-preflight.ts';
 import { withDisbandingBegun } from '../state/begin-and-end.ts';
 import type { MembershipContext } from './context.ts';

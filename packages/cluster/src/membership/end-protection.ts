@@ -1,6 +1,6 @@
 /** Ends main's protection against a second main, once no other server can take over (docs/safety.md#end-of-a-membership). */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { releaseLease } from '../lease/hold-lease.ts';
 import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 import { inDurabilityTurn } from '../replication/durability-turn.ts';

@@ -2,10 +2,10 @@
  * This server joins the cluster of a main. It runs the checks, gets its logins from main, writes node.json, writes the join
  * script, and connects Redis to main (docs/joining.md#join). An admin may repeat a join that has not ended.
  */
-import { joinGrantSchema, type JoinGrant } from '@proxpanel/contracts/member-keys';
-import type { SetupSecondaryBody, SetupSecondaryReply } from '@proxpanel/contracts/membership';
+import { joinGrantSchema, type JoinGrant } from '@proxpanel/contracts/cluster/member-keys';
+import type { SetupSecondaryBody, SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { makeServerKeys, type ServerKeys } from '../ports/server-keys.ts';
 import type { MembershipContext } from './context.ts';
 import { makeSetupScript } from '../scripts/make-script.ts';

@@ -4,7 +4,7 @@
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
 import { endMembership, howToGoOn, stopWaitingForStandbys } from '../peers/end-membership.ts';
 import { databaseUsersOf } from '../state/member-keys.ts';

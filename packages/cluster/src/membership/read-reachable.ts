@@ -3,7 +3,7 @@
  * (docs/joining.md#configure-main).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { MembershipContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 

@@ -2,9 +2,9 @@
  * Main removes a node: its row, logins, slot and pg_hba line. Main also replaces the cluster secret, because the removed
  * server knows it (docs/joining.md#leaving, docs/safety.md#leavers). An admin may repeat a removal.
  */
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import { forgetLeaver, withoutInArbiter } from '../lease/read-arbiter.ts';

@@ -3,9 +3,9 @@
  * number. So replication does not notice the change (docs/members.md#names).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { visibleName } from '@proxpanel/contracts/names';
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import { say } from '@proxpanel/failover/say';
+import { visibleName } from '@proxpanel/contracts/messages/names';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import { say } from '@proxpanel/contracts/messages/say';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import type { ClusterRows } from '../ports/ports.ts';

@@ -5,10 +5,10 @@
  *
  * In older versions all members shared one login. A member changes from the shared login to its own logins in the same way.
  */
-import { memberLoginsSchema, type MemberLogins, type RenewLoginsBody } from '@proxpanel/contracts/member-keys';
-import type { Login, Peer } from '@proxpanel/contracts/peer';
+import { memberLoginsSchema, type MemberLogins, type RenewLoginsBody } from '@proxpanel/contracts/cluster/member-keys';
+import type { Login, Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { areCompatible } from '@proxpanel/failover/versions';
+import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import { recordMemberKey, lockLoginHalf, lockSharedLogins, openLoginHalf } from './answer-renewal.ts';
 import type { MembershipContext } from './context.ts';
 import { restoreSource } from '../replication/attach-to-main.ts';

@@ -2,7 +2,7 @@
  * Records the phases that the running join or rejoin script reports, so that the page shows its progress
  * (docs/joining.md#the-script).
  */
-import type { ScriptPhaseBody } from '@proxpanel/contracts/script';
+import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from './context.ts';
 import { completeRejoin } from '../replication/rejoin-node.ts';

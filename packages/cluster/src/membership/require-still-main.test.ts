@@ -1,6 +1,6 @@
-import { usualCommands } from '@proxpanel/contracts/host-commands';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import { expect, test } from 'vitest';
-import type { Decision } from '@proxpanel/failover/decision';
+import type { Decision } from '@proxpanel/failover/decision/decision';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import { requireStillMain } from './answer-preflight.ts';

@@ -1,4 +1,4 @@
-import { usualCommands } from '@proxpanel/contracts/host-commands';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import { expect, test } from 'vitest';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { createOperationLock } from '../state/operation-lock.ts';

@@ -1,11 +1,11 @@
 /** Checks that both servers can run as a standby of main's data. Each function returns the failed checks. */
-import { addLocalesCommand } from '@proxpanel/contracts/add-locales';
-import type { HostCommands } from '@proxpanel/contracts/host-commands';
-import type { ConnectionCheck } from '@proxpanel/contracts/membership';
-import type { RecoverySetting } from '@proxpanel/contracts/own-replication';
-import type { CloneNeeds } from '@proxpanel/contracts/peer';
-import { isHarmful, sayEffect, sayRemedy } from '@proxpanel/failover/recovery-settings';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { addLocalesCommand } from '@proxpanel/contracts/messages/add-locales';
+import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { ConnectionCheck } from '@proxpanel/contracts/cluster/membership';
+import type { RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
+import type { CloneNeeds } from '@proxpanel/contracts/cluster/peer';
+import { isHarmful, sayEffect, sayRemedy } from '@proxpanel/failover/replication/recovery-settings';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { failed } from './connection-checks.ts';
 
 /** The names of the checks are a closed list of the API, so these checks share the line of the limits. */

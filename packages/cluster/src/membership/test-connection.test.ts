@@ -1,4 +1,4 @@
-import type { PreflightReply } from '@proxpanel/contracts/peer';
+import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';

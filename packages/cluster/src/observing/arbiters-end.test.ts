@@ -1,5 +1,5 @@
 /** Tests what main writes into the arbiter with each renewal, and what a secondary reads there (docs/safety.md#position). */
-import { behindMs } from '@proxpanel/failover/mains-end';
+import { behindMs } from '@proxpanel/failover/replication/end-of-wal';
 import { expect, test } from 'vitest';
 import type { EndRecord } from '../ports/arbiter-ports.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';

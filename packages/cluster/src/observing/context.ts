@@ -2,13 +2,13 @@
  * What the code in `observing/` uses, and what it keeps in memory. This code collects the facts for each round of the
  * decision loop.
  */
-import type { Promotion, TimelineFork } from '@proxpanel/contracts/change-of-main';
-import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/own-replication';
-import type { Decision } from '@proxpanel/failover/decision';
-import type { DiskName, DiskRoom } from '@proxpanel/failover/disk-room';
-import type { LsnSample } from '@proxpanel/failover/lsn';
-import type { MainsEnd } from '@proxpanel/failover/mains-end';
-import { emptyMemory, type Memory, type OwnWalEnd } from '@proxpanel/failover/observation';
+import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
+import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
+import type { Decision } from '@proxpanel/failover/decision/decision';
+import type { DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
+import type { LsnSample } from '@proxpanel/failover/replication/lsn';
+import type { MainsEnd } from '@proxpanel/failover/replication/end-of-wal';
+import { emptyMemory, type Memory, type OwnWalEnd } from '@proxpanel/failover/decision/observation';
 import type { Ports } from '../ports/ports.ts';
 import type { StateMemory, StateContext } from '../state/context.ts';
 import type { BootMs } from '../ports/clocks.ts';

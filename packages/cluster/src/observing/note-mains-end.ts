@@ -2,10 +2,10 @@
  * Records how far main has written its WAL, as far as this secondary knows (docs/safety.md#fresh). It learns this in four
  * ways: from main's signed replies, from its own WAL receiver, from the arbiter, and from the announcement of a new main.
  */
-import type { Promotion, TimelineFork } from '@proxpanel/contracts/change-of-main';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import type { DatabaseState } from '@proxpanel/contracts/roles';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import {
   beginReign,
   noteAtLeast,
@@ -17,7 +17,7 @@ import {
   SILENCE_MS,
   unknownEnd,
   type MainsEnd,
-} from '@proxpanel/failover/mains-end';
+} from '@proxpanel/failover/replication/end-of-wal';
 import type { EndRecord } from '../ports/arbiter-ports.ts';
 import type { ObservingContext } from './context.ts';
 import { mainPeer } from '../state/membership.ts';

@@ -2,9 +2,9 @@
  * Reads how far replication has come: the WAL positions of this server, the lag, and on main how much of each running clone
  * is done. A lag that is not known is shown as unknown, never as 0 (docs/glossary.md#data).
  */
-import { lsnDistanceBytes, recordLsnSample, replayLagSeconds } from '@proxpanel/failover/lsn';
-import type { CloneProgress } from '@proxpanel/contracts/script';
-import type { Peer } from '@proxpanel/contracts/peer';
+import { lsnDistanceBytes, recordLsnSample, replayLagSeconds } from '@proxpanel/failover/replication/lsn';
+import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { ObservingContext, OwnEnd, CloneSample } from './context.ts';
 import { applicationNameOf, otherPeers } from '../state/membership.ts';
 import { lastMainsPosition, noteReceiver } from './note-mains-end.ts';

@@ -2,8 +2,8 @@
  * Tells the other servers how far this server has written its WAL. Each signed reply contains this position. Main also
  * writes it to the arbiter.
  */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { messageOf } from '@proxpanel/contracts/fault';
 import type { EndRecord } from '../ports/arbiter-ports.ts';
 import type { ObservingContext } from './context.ts';

@@ -1,7 +1,7 @@
 /** Says what only this server can see of its replication, for its own page and for the other members. */
-import type { ForeignSlot, OwnReplication } from '@proxpanel/contracts/own-replication';
-import { lsnDistanceBytes } from '@proxpanel/failover/lsn';
-import { diskFullInMs } from '@proxpanel/failover/wal-fills-disk';
+import type { ForeignSlot, OwnReplication } from '@proxpanel/contracts/cluster/own-replication';
+import { lsnDistanceBytes } from '@proxpanel/failover/replication/lsn';
+import { diskFullInMs } from '@proxpanel/failover/health/wal-fills-disk';
 import type { WalPositions } from '../ports/postgres-ports.ts';
 import { isOwnSlot } from '../state/membership.ts';
 import type { ObservingContext } from './context.ts';

@@ -1,14 +1,14 @@
 /** This server's standing: proved to be main's copy, not compared yet, or diverged (docs/safety.md#standings). */
-import type { Unproved, Promotion } from '@proxpanel/contracts/change-of-main';
-import type { Standing } from '@proxpanel/failover/observation';
+import type { Unproved, Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { Standing } from '@proxpanel/failover/decision/observation';
 import { messageOf } from '@proxpanel/contracts/fault';
-import { inFields, say, inTurn, type Phrase } from '@proxpanel/failover/say';
+import { inFields, say, inTurn, type Phrase } from '@proxpanel/contracts/messages/say';
 import {
   comparePromotionHistories,
   type CurrentTimelines,
   type FollowVerdict,
-} from '@proxpanel/failover/promotion-history';
-import { parseLsn } from '@proxpanel/failover/lsn';
+} from '@proxpanel/failover/replication/promotion-history';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { ObservingContext } from './context.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { isUncomparedCopy } from '../state/membership.ts';

@@ -2,10 +2,10 @@
  * The lists of promotions, this server's own and main's. A member compares the two to decide whether it may follow main
  * (docs/safety.md#promotions).
  */
-import type { Promotion, TimelineFork } from '@proxpanel/contracts/change-of-main';
+import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { PromotionRecord } from '@proxpanel/failover/promotion-history';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import type { PromotionRecord } from '@proxpanel/failover/replication/promotion-history';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { ObservingContext, MainsPromotions } from './context.ts';
 import type { BootMs } from '../ports/clocks.ts';
 import type { Membership } from '../ports/node-file.ts';

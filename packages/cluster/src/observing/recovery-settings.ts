@@ -1,8 +1,8 @@
 /** Watches and refuses the settings that break a standby (docs/safety.md#recovery-settings). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { RecoverySetting } from '@proxpanel/contracts/own-replication';
-import { isHarmful, sayRecoverySetting } from '@proxpanel/failover/recovery-settings';
-import { inTurn } from '@proxpanel/failover/say';
+import type { RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
+import { isHarmful, sayRecoverySetting } from '@proxpanel/failover/replication/recovery-settings';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import type { ObservingContext } from './context.ts';
 
 /** Keeps the settings in memory. They stay there while PostgreSQL is down, because they may be the cause. */

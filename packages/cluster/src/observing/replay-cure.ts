@@ -1,5 +1,5 @@
 /** Finds the command that lets a stopped replay of WAL go on. The panel repairs some stopped replays itself. */
-import { sqlCommand } from '@proxpanel/contracts/host-commands';
+import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { ObservingContext } from './context.ts';
 import type { ReplayFacts } from '../ports/postgres-ports.ts';
 

@@ -3,8 +3,8 @@
  * cut of both servers, the secondary uses this record to decide whether it may take over. It writes rarely, because each
  * write waits for the disk (fsync).
  */
-import { formatLsn, parseLsn } from '@proxpanel/failover/lsn';
-import { endToSave, noteAbsence, restoreEnd, unknownEnd } from '@proxpanel/failover/mains-end';
+import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
+import { endToSave, noteAbsence, restoreEnd, unknownEnd } from '@proxpanel/failover/replication/end-of-wal';
 import type { BootMs } from '../ports/clocks.ts';
 import type { ObservingContext } from './context.ts';
 import { configuredRole } from '../state/membership.ts';

@@ -1,5 +1,5 @@
 /** Measures the disks of PostgreSQL's data, of its WAL and of the panel's own files, so that the page can warn early. */
-import type { DiskName, DiskRoom } from '@proxpanel/failover/disk-room';
+import type { DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DiskUsage } from '../ports/disk-usage.ts';
 import { bootMs } from '../state/peer-contact.ts';

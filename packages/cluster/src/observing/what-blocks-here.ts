@@ -3,10 +3,10 @@
  * table of blockers (docs/safety.md#becoming-main).
  */
 import type { Reason } from '@proxpanel/contracts/primitives';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import type { Asker, CandidateView } from '@proxpanel/failover/block-row';
-import { isSignOfLife, whatBlocks } from '@proxpanel/failover/what-blocks';
-import { say } from '@proxpanel/failover/say';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import type { Asker, CandidateView } from '@proxpanel/failover/blockers/rule';
+import { isSignOfLife, whatBlocks } from '@proxpanel/failover/blockers/find-blockers';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { ObservingContext } from './context.ts';
 import { configuredRole } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';

@@ -1,6 +1,6 @@
 /** Tests that the work of an operation begins only after the operation is on disk, so that a restart can go on with it. */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
 import { beginOperation, beginPhase, requireNoOperation, startOperation } from './operation-record.ts';

@@ -3,8 +3,8 @@
  * of both servers can show the operation, and the panel can continue it after a restart (docs/architecture.md#nodejson,
  * docs/api.md).
  */
-import type { Operation, Phase, PhaseState, ReplacedMain } from '@proxpanel/contracts/operations';
-import { inFields, durationInWords, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import type { Operation, Phase, PhaseState, ReplacedMain } from '@proxpanel/contracts/cluster/operations';
+import { inFields, durationInWords, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { OperationsContext } from './context.ts';
 

@@ -1,7 +1,7 @@
 /** Tests what the record of an operation says of its steps, and how long the steps wait for the disk (docs/api.md). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { PLANS, stepNames, type PlanKind } from '@proxpanel/failover/plans';
-import { say } from '@proxpanel/failover/say';
+import { PLANS, stepNames, type PlanKind } from '@proxpanel/failover/operations/plans';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';

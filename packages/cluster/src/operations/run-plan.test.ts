@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { PLANS, type PlanKind } from '@proxpanel/failover/plans';
-import { say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { PLANS, type PlanKind } from '@proxpanel/failover/operations/plans';
+import { say } from '@proxpanel/contracts/messages/say';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { recordingLog } from '../testing/node-file.ts';
 import { testClock, testRandom } from '../testing/test-clock.ts';

@@ -1,6 +1,6 @@
 /** What the code in `parity/` uses, and what it keeps in memory. */
-import type { ParityFacts } from '@proxpanel/contracts/parity';
-import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
+import type { ParityFacts } from '@proxpanel/contracts/health/parity';
+import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
 import type { Ports } from '../ports/ports.ts';
 import type { StateMemory, StateContext } from '../state/context.ts';
 

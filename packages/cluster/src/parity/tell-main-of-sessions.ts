@@ -1,5 +1,5 @@
 /** A secondary tells main which sessions have begun and ended on this secondary (docs/panel.md#sessions). */
-import type { Revocation, SignIn } from '@proxpanel/contracts/sessions';
+import type { Revocation, SignIn } from '@proxpanel/contracts/accounts/sessions';
 import type { ParityContext } from './context.ts';
 import { configuredRole, mainPeer, targetOf } from '../state/membership.ts';
 

@@ -1,6 +1,6 @@
 /** Tests what an announcement of another member changes here (docs/safety.md#terms). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { AnnounceBody } from '@proxpanel/contracts/peer';
+import type { AnnounceBody } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';

@@ -1,7 +1,7 @@
 /**
  * Accepts an announcement: another member says that it is the main of a term, or will be main soon (docs/safety.md#terms).
  */
-import type { AnnounceBody } from '@proxpanel/contracts/peer';
+import type { AnnounceBody } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
 import { followMainRedis } from './follow-main-redis.ts';

@@ -1,5 +1,5 @@
 /** Tests whom a member confirms as main, after that one came back read-only (docs/safety.md#terms). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { contactWith } from '../state/peer-contact.ts';

@@ -1,4 +1,4 @@
-import { usualCommands } from '@proxpanel/contracts/host-commands';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { scopeToMembership } from '../loops/membership-scope.ts';

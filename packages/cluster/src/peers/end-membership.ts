@@ -3,8 +3,15 @@
  * (docs/joining.md#leaving). Also does this if this server runs on a copy of a member's disk (docs/safety.md#copies).
  */
 import { messageOf, Fault } from '@proxpanel/contracts/fault';
-import { sqlCommand } from '@proxpanel/contracts/host-commands';
-import { headlineAndRest, inTurn, say, withoutCommand, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
+import {
+  headlineAndRest,
+  inTurn,
+  say,
+  withoutCommand,
+  type Phrase,
+  type Sentence,
+} from '@proxpanel/contracts/messages/say';
 import type { PeersContext } from './context.ts';
 import type { NodeFile } from '../ports/node-file.ts';
 import { withNewServerId, withoutCluster } from '../state/begin-and-end.ts';

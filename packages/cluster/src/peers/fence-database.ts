@@ -1,6 +1,6 @@
 /** Fences this server's database: puts it into recovery, so that it takes no writes (docs/safety.md#fence). */
 import { sentenceOf, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Phrase } from '@proxpanel/failover/say';
+import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { PeersContext } from './context.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { reasonOf } from '../state/change-membership.ts';

@@ -1,5 +1,5 @@
 /** Makes this server's Redis follow main's Redis, and tells when Redis has lost its data (docs/safety.md#redis). */
-import { inTurn } from '@proxpanel/failover/say';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import type { PeersContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import { recordEvent } from '../state/record-event.ts';

@@ -1,6 +1,6 @@
 /** How a secondary learns that its cluster has ended (docs/safety.md#end-of-a-membership). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { Membership } from '../ports/node-file.ts';
 import { withDisbandedCluster } from '../state/begin-and-end.ts';
 import type { PeersContext } from './context.ts';

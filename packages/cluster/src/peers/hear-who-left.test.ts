@@ -1,4 +1,4 @@
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { expect, test } from 'vitest';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { membershipOf, peerOf, temporaryNodeFile } from '../testing/node-file.ts';

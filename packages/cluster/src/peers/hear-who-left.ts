@@ -3,7 +3,7 @@
  * trust its requests. So after a start this server trusts no member until main, or its own database, has told it who left
  * (docs/safety.md#leavers).
  */
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
 import { configuredRole, isSameMembership } from '../state/membership.ts';

@@ -1,6 +1,6 @@
 /** Tests a server that hears of a new main long after its promotion, for example because its panel hung (docs/safety.md#fresh). */
-import type { AnnounceBody } from '@proxpanel/contracts/peer';
-import { behindMs } from '@proxpanel/failover/mains-end';
+import type { AnnounceBody } from '@proxpanel/contracts/cluster/peer';
+import { behindMs } from '@proxpanel/failover/replication/end-of-wal';
 import { expect, test } from 'vitest';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { mainsEndOf } from '../observing/note-mains-end.ts';

@@ -1,6 +1,6 @@
 /** Tests what this server keeps of the answers of the other members, and of main's PostgreSQL. */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { changeMembership } from '../state/change-membership.ts';

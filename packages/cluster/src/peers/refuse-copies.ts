@@ -3,7 +3,7 @@
  * member (docs/safety.md#copies). Each start of a panel has a random id. If two panels with different ids run as one member
  * at the same time, one of them runs on a copy.
  */
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
 import { peerById, targetOf } from '../state/membership.ts';

@@ -5,7 +5,7 @@
  * - The secondary's PostgreSQL repeats the error "ahead of the WAL flush position". Then main ends its WAL segment.
  * - The secondary's PostgreSQL stops with a PANIC. Then `start-after-crash.ts` starts it again.
  */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
 import { senderOf } from '../observing/observe-replication.ts';

@@ -1,5 +1,5 @@
 /** Tests when a main ends its reign because of another one, and what it keeps (docs/safety.md#terms). */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';

@@ -2,7 +2,7 @@
  * Interfaces for the checklist after a failover (docs/failover.md#after-a-failover): its rows, and how servers look from
  * outside.
  */
-import type { Checklist } from '@proxpanel/contracts/checklist';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 
 export interface ChecklistRows {
   /** Returns the list of the last failover. null: there was none, or the tables are of an older panel. */

@@ -1,5 +1,5 @@
 /** The cluster secrets of a member, as node.json keeps them. All members sign their calls with the present one. */
-import type { RotationId } from '@proxpanel/contracts/signed-calls';
+import type { RotationId } from '@proxpanel/contracts/cluster/signed-calls';
 import type { Membership } from './node-file.ts';
 
 /** Returns the secrets of a new member. All listed members know the present secret, so no older one is needed. */

@@ -1,6 +1,6 @@
 /** What the doctor needs to know of PostgreSQL and the arbiter. Adapters find it out. */
-import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
-import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
+import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
+import type { DiskUsage } from './disk-usage.ts';
 
 export interface SlotFacts {
   readonly name: string;

@@ -1,5 +1,10 @@
 /** Makes the commands that an admin runs on a server, for each kind of installation. */
-import { quoted, usualCommands, type HostCommands, type Installation } from '@proxpanel/contracts/host-commands';
+import {
+  quoted,
+  usualCommands,
+  type HostCommands,
+  type Installation,
+} from '@proxpanel/contracts/messages/host-commands';
 import { InvalidPostgresControl, parsePostgresControl, type PostgresControl } from './postgres-control.ts';
 
 /** packaging/docker/compose.yaml gives the containers these names. */

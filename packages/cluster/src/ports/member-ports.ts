@@ -2,8 +2,8 @@
  * The rows and database roles that give each member its own keys and logins (docs/safety.md#leavers). PostgreSQL replicates
  * all of them, so that any member can become main.
  */
-import type { MemberLogins } from '@proxpanel/contracts/member-keys';
-import type { RotationId } from '@proxpanel/contracts/signed-calls';
+import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
+import type { RotationId } from '@proxpanel/contracts/cluster/signed-calls';
 
 export interface MemberRow {
   readonly node_id: number;

@@ -3,9 +3,9 @@
  * and the login of FreeRADIUS.
  */
 import { hkdfSync } from 'node:crypto';
-import type { HostCommands, Installation } from '@proxpanel/contracts/host-commands';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { HostCommands, Installation } from '@proxpanel/contracts/messages/host-commands';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import type { BootMs } from './clocks.ts';
 import type { PostgresControl } from './postgres-control.ts';
 

@@ -1,4 +1,4 @@
-import type { RadiusReport } from '@proxpanel/contracts/radius-status';
+import type { RadiusReport } from '@proxpanel/contracts/radius/status';
 import type { WallMs } from './clocks.ts';
 
 export interface RadiusPort {

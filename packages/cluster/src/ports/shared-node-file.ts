@@ -1,6 +1,6 @@
 /** Applies the changes of all callers to one node.json, on disk or in a test's memory (docs/architecture.md#nodejson). */
 import { fileForm, type WrittenNodeFile } from './file-form.ts';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { makeServerKeys } from './server-keys.ts';
 import { nodeFileSchema, type NodeFile } from './node-file.ts';
 import type { LogPort, NodeFilePort } from './ports.ts';

@@ -1,6 +1,6 @@
 /** Tests the last check before a main resumes without anybody's word (docs/safety.md#backend-crash). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { createDecideServices } from '../loops/decide-loop.ts';

@@ -1,6 +1,6 @@
 /** Tests "I am the only main" while the arbiter loses answers (docs/safety.md#only-main). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test, vi } from 'vitest';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aWaitingMain } from '../testing/waiting-main.ts';

@@ -1,8 +1,8 @@
 /** Tests what happens after an admin has said "I am the only main" (docs/safety.md#only-main). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
-import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/change-of-main';
+import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
 import { probePeers } from '../peers/probe-peers.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';

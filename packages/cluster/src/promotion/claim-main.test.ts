@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { membershipOf, peerOf, temporaryNodeFile } from '../testing/node-file.ts';
 import { claimMain, judgeClaim } from './claim-main.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';

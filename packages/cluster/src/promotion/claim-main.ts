@@ -2,11 +2,11 @@
  * An admin says "I am the only main" for this server. This is for cases in which no other server and no arbiter can confirm
  * that it is main (docs/safety.md#terms).
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { isSameName } from '@proxpanel/contracts/names';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { isSameName } from '@proxpanel/contracts/messages/names';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inTurn, say, bytesInWords } from '@proxpanel/failover/say';
+import { inTurn, say, bytesInWords } from '@proxpanel/contracts/messages/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
 import type { PromotionContext } from './context.ts';

@@ -3,9 +3,9 @@
  * The server stays read-only after every restart, until an admin promotes this server or another one.
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { isSameName } from '@proxpanel/contracts/names';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import { inTurn, say, type Phrase } from '@proxpanel/failover/say';
+import { isSameName } from '@proxpanel/contracts/messages/names';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { PromotionContext } from './context.ts';
 import { isOpenHandover } from '../state/handover.ts';
 import { configuredRole, requireMembership } from '../state/membership.ts';

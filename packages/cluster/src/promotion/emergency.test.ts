@@ -1,8 +1,8 @@
 /** Tests what an admin's decision to promote can override, and what it cannot (docs/safety.md#becoming-main). */
-import type { Operation, PromoteBody } from '@proxpanel/contracts/operations';
+import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
-import { say } from '@proxpanel/failover/say';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { acceptPromise } from '../lease/promises.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';

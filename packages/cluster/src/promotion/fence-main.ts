@@ -2,10 +2,10 @@
  * First step of an emergency promotion. Makes the old main read-only, or makes sure that it is silent, before a second main
  * can exist.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { SteadyMs } from '../ports/clocks.ts';
 import { claimTerm } from './take-lease-step.ts';
 import type { PromotionContext } from './context.ts';

@@ -1,5 +1,5 @@
 /** Tests when a promotion of this server's PostgreSQL goes on, and when it ends (docs/safety.md#promotion). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';

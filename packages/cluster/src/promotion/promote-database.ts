@@ -2,10 +2,10 @@
  * Promotes this server's database and writes the promotion to node.json (docs/safety.md#promotion). Every way to become main uses
  * these functions. `record-promotion.ts` then records the promotion in the database.
  */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
-import { writeDeadlineMs } from '@proxpanel/failover/lease';
-import { say } from '@proxpanel/failover/say';
+import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
+import { say } from '@proxpanel/contracts/messages/say';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { ownPromotions } from '../observing/promotions.ts';
 import { cancelPromotion } from '../peers/fence-database.ts';

@@ -2,7 +2,7 @@
  * Tests that an emergency promotion is refused, before it changes anything, with what the admin must know
  * (docs/safety.md#becoming-main).
  */
-import type { Operation, PromoteBody } from '@proxpanel/contracts/operations';
+import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { describe, expect, test } from 'vitest';
 import { acceptPromise } from '../lease/promises.ts';

@@ -1,5 +1,5 @@
 /** Tests what the database and the list of events say of a promotion (docs/safety.md#promotions, docs/failover.md). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { inDurabilityTurn } from '../replication/durability-turn.ts';
 import { untilAwaited } from '../testing/main-with-standbys.ts';

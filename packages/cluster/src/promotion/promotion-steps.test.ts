@@ -3,9 +3,9 @@
  * (docs/safety.md#promotions).
  */
 import { expect, test } from 'vitest';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { AnnounceBody } from '@proxpanel/contracts/peer';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { AnnounceBody } from '@proxpanel/contracts/cluster/peer';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';

@@ -1,6 +1,6 @@
 /** The steps that all promotions share (docs/safety.md#promotion). The plan of each operation says which of them run. */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
 import type { PromotionContext } from './context.ts';
 import { fenceMain } from './fence-main.ts';

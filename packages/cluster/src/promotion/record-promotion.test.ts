@@ -1,7 +1,7 @@
 /** Tests what a server does between pg_promote and its first write as main (docs/safety.md#promotion). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import { handleTerm } from '../peers/meet-term.ts';

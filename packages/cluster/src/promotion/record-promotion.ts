@@ -4,9 +4,9 @@
  * (docs/safety.md#promotions, docs/failover.md).
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { completePromotionList, ownPromotions, haveSamePromotions, idsOf } from '../observing/promotions.ts';
 import { StepObsolete, type RunStep } from '../operations/run-plan.ts';
 import { inDurabilityTurn } from '../replication/durability-turn.ts';

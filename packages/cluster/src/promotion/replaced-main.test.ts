@@ -1,5 +1,5 @@
 /** Tests that a promotion replaces only the main that it was meant for (docs/safety.md#promotion). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { handleTerm } from '../peers/meet-term.ts';
 import { requireMembership } from '../state/membership.ts';

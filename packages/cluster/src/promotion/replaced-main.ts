@@ -3,7 +3,7 @@
  * would shut a healthy main, and the writes of that main would be lost (docs/safety.md#promotion).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { Membership } from '../ports/node-file.ts';
 
 /**

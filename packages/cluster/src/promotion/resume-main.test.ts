@@ -1,7 +1,7 @@
 /** Tests whose word lets a read-only main take writes again, if there is no arbiter (docs/safety.md#terms). */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
-import { say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import { handleTerm } from '../peers/meet-term.ts';

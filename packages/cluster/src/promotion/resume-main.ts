@@ -3,11 +3,11 @@
  * (docs/safety.md#fail-safe): if this server is still main, it promotes itself, with the same term and a new promotion id.
  * It also does this after an admin has said "I am the only main".
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { survivedBackendCrash } from '@proxpanel/failover/backend-crash';
-import { PLANS, stepNames } from '@proxpanel/failover/plans';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { survivedBackendCrash } from '@proxpanel/failover/decision/backend-crash';
+import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say, type Phrase } from '@proxpanel/failover/say';
+import { say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { observeForDecision } from '../observing/observe-for-decision.ts';
 import { observeReplication } from '../observing/observe-replication.ts';

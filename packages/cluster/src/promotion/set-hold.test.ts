@@ -1,5 +1,5 @@
 /** Tests that a hold reaches all servers, and that an admin's word about a failover is kept (docs/safety.md#becoming-main). */
-import type { Hold } from '@proxpanel/contracts/change-of-main';
+import type { Hold } from '@proxpanel/contracts/cluster/role-change';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
 import { reasonsInLog } from '../testing/node-file.ts';

@@ -4,9 +4,9 @@
  *
  * Also records that an admin has seen an automatic failover.
  */
-import type { Hold } from '@proxpanel/contracts/change-of-main';
+import type { Hold } from '@proxpanel/contracts/cluster/role-change';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { PromotionContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf, withMembership } from '../state/membership.ts';
 import { withFailoverAcknowledged, withHold } from '../state/who-may-write.ts';

@@ -1,5 +1,5 @@
 /** Ends sessions whose Stop was lost, unless their records may only be delayed (docs/radius-monitoring.md#silent-sessions). */
-import type { RadiusStatus } from '@proxpanel/contracts/radius-status';
+import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
 import type { RadiusPort } from '../ports/radius-ports.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { RadiusContext } from './context.ts';

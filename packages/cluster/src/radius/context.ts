@@ -1,5 +1,5 @@
 /** What the code in `radius/` uses, and what it keeps in memory. */
-import type { RadiusReport } from '@proxpanel/contracts/radius-status';
+import type { RadiusReport } from '@proxpanel/contracts/radius/status';
 import type { BootMs } from '../ports/clocks.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { StateContext, StateMemory } from '../state/context.ts';

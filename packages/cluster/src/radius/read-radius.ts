@@ -1,6 +1,6 @@
 /** Describes the RADIUS of all servers from their last reports (docs/radius-monitoring.md). */
-import type { RadiusReport, RadiusState, RadiusStatus } from '@proxpanel/contracts/radius-status';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import type { RadiusReport, RadiusState, RadiusStatus } from '@proxpanel/contracts/radius/status';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { KeptReport, RadiusContext } from './context.ts';

@@ -1,5 +1,5 @@
 /** Tests an admin's decision that commits go on without a standby (docs/safety.md#durability). */
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';

@@ -3,9 +3,9 @@
  * decide this (docs/safety.md#durability).
  */
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { isSameName } from '@proxpanel/contracts/names';
+import { isSameName } from '@proxpanel/contracts/messages/names';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { askPromises } from '../lease/promises.ts';
 import type { ReplicationContext } from './context.ts';
 import { configuredRole, otherPeers, requireMembership } from '../state/membership.ts';

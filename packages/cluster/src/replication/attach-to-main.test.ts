@@ -3,7 +3,7 @@
  * following, rejoin and unwritten-promotions in apps/bff/tests do the same with real servers.
  */
 import { expect, test } from 'vitest';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
 import { copyMainsPromotions } from './attach-to-main.ts';
 import type { JoinScript } from '../ports/node-file.ts';

@@ -3,9 +3,9 @@
  * itself only if it holds nothing that main lacks. Its list of promotions and its last LSN show this. Equal timeline
  * numbers prove nothing, and WAL that streams proves nothing.
  */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { FollowState, ReplicationContext } from './context.ts';
 import { followMainRedis } from '../peers/follow-main-redis.ts';
 import { markSlotsOfFormerReign } from './ensure-slots.ts';

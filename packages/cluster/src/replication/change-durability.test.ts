@@ -1,5 +1,5 @@
 /** Tests the order in which a main changes whom its commits wait for (docs/safety.md#durability). */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import { withMembership } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';

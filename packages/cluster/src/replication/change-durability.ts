@@ -4,7 +4,7 @@
  * steps: after a failover, this server learns there whether its last rows were acknowledged (docs/safety.md#rejoin).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { ReplicationContext } from './context.ts';
 import { inDurabilityTurn } from './durability-turn.ts';
 import { otherPeers, peerById, requireMembership, configuredRole } from '../state/membership.ts';

@@ -1,6 +1,6 @@
 /** What the code in `replication/` uses, and what it keeps in memory. */
-import type { LostRowList } from '@proxpanel/contracts/lost-rows';
-import type { ComeBack } from '@proxpanel/failover/comes-back';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ComeBack } from '@proxpanel/failover/decision/auto-rejoin';
 import type { BootMs } from '../ports/clocks.ts';
 import type { PeersContext } from '../peers/context.ts';
 import type { Ports } from '../ports/ports.ts';

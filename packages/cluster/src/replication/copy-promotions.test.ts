@@ -1,5 +1,5 @@
 /** Tests when a secondary takes over main's list of promotions (docs/safety.md#promotions). */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { expect, test } from 'vitest';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import type { Membership } from '../ports/node-file.ts';

@@ -1,5 +1,5 @@
 /** Tests a main that wrote alone while the arbiter was away. The arbiter still names its standby (docs/safety.md#durability). */
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import type { DurabilityRecord } from '../ports/arbiter-ports.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';

@@ -1,5 +1,5 @@
 /** Two changes of the synchronous standbys meet, because the disk is slow (docs/safety.md#durability). */
-import type { ActionKind, Decision } from '@proxpanel/failover/decision';
+import type { ActionKind, Decision } from '@proxpanel/failover/decision/decision';
 import { expect, test, vi } from 'vitest';
 import { aMain } from '../testing/main-with-standbys.ts';
 import { performDecision, waitForStartedActions } from '../tick/perform-decision.ts';

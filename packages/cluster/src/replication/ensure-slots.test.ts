@@ -1,5 +1,5 @@
 /** Tests which slots a server keeps. A missing slot costs a new clone, and a forgotten one fills the disk (docs/safety.md#slots). */
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { requireMembership, withPeers } from '../state/membership.ts';

@@ -2,8 +2,8 @@
  * Tests how the panel repairs a replay that has stopped. After a kill at any point another repair must still be possible
  * (docs/safety.md#replay).
  */
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';

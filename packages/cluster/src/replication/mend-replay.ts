@@ -1,7 +1,7 @@
 /** Repairs a secondary whose replay has stopped, before a change of main needs this server (docs/safety.md#replay). */
-import { sayLowerSettings, whyAndCure } from '@proxpanel/failover/replay';
+import { sayLowerSettings, whyAndCure } from '@proxpanel/failover/replication/replay';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ReplicationContext } from './context.ts';
 import { isOpenHandover } from '../state/handover.ts';
 import { configuredRole } from '../state/membership.ts';

@@ -1,5 +1,5 @@
 /** Tests when a former main counts as repaired. Only then it may become main again (docs/safety.md#rejoin). */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { expect, test } from 'vitest';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';

@@ -3,12 +3,12 @@
  * admin starts the repair (POST /api/cluster/rejoin). Once it is certain that this server's data are a copy of main's, its
  * fence (the stop of its writes) and its "diverged" mark are removed.
  */
-import type { SetupSecondaryReply } from '@proxpanel/contracts/membership';
+import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say, type Sentence } from '@proxpanel/failover/say';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { ReplicationContext } from './context.ts';
 import { askMain } from './attach-to-main.ts';
 import { keepLostRows, listOf } from './lost-rows/keep-lost-rows.ts';

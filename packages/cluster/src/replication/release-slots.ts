@@ -1,6 +1,6 @@
 /** On main: gives up the WAL of absent members before it fills the disk (docs/safety.md#absent-members). */
-import { slotsToRelease } from '@proxpanel/failover/release-slots';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { slotsToRelease } from '@proxpanel/failover/replication/release-slots';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { configuredRole, otherPeers, slotNameOf } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { recordEvent } from '../state/record-event.ts';

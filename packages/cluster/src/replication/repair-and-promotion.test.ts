@@ -1,6 +1,6 @@
 /** Tests that the repair of an old main neither removes rows that are in no list, nor blocks a promotion (docs/safety.md#rejoin). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ScriptPhaseBody } from '@proxpanel/contracts/script';
+import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
 import { expect, test } from 'vitest';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';

@@ -1,6 +1,6 @@
 /** An admin repairs an old main, whose outside world is in memory (docs/failover.md#the-old-main-returns). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test, vi } from 'vitest';
 import { peerOf, rejoinScriptOf } from '../testing/node-file.ts';
 import { anOldMain, AT, divergence, foundRow, promotion, supersededFence } from '../testing/old-main-in-memory.ts';

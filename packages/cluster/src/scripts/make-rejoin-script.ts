@@ -2,9 +2,9 @@
  * Makes rejoin.sh, which repairs an old main that has diverged: it holds rows that the new main does not have
  * (docs/safety.md#rejoin, docs/failover.md#the-old-main-returns).
  */
-import type { SetupSecondaryReply } from '@proxpanel/contracts/membership';
+import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Divergence } from '@proxpanel/contracts/change-of-main';
+import type { Divergence } from '@proxpanel/contracts/cluster/role-change';
 import type { ScriptsContext } from './context.ts';
 import { REJOIN_SCRIPT_NAME } from '../state/script-progress.ts';
 import { otherPeers } from '../state/membership.ts';

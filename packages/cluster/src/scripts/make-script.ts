@@ -1,8 +1,8 @@
 /** Makes the generated scripts with new tokens, and writes them to SCRIPT_DIR (docs/joining.md#the-script). */
 import { createHash, randomBytes } from 'node:crypto';
-import type { SetupSecondaryReply } from '@proxpanel/contracts/membership';
+import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import { Fault } from '@proxpanel/contracts/fault';
-import { majorVersionOf } from '@proxpanel/failover/postgres-versions';
+import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
 import type { ScriptsContext } from './context.ts';
 import { authoritiesOf } from '../ports/shared/certificates/cluster-certificates.ts';
 import { mainPeer, requireMembership, slotNameOf, standbySourceOf } from '../state/membership.ts';

@@ -1,7 +1,7 @@
 import { chown, readdir, stat, statfs, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, vi } from 'vitest';
-import { rejoinPhases } from '@proxpanel/contracts/script-phases';
+import { rejoinPhases } from '@proxpanel/contracts/cluster/script-phases';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { postgresAccount } from '@proxpanel/testbed/placement';
 import { waitFor } from '@proxpanel/testbed/wait-for';

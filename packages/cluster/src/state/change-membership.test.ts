@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Divergence, Promotion, Hold, LastFailover } from '@proxpanel/contracts/change-of-main';
+import type { Divergence, Promotion, Hold, LastFailover } from '@proxpanel/contracts/cluster/role-change';
 import { membershipOf, temporaryNodeFile, peerOf } from '../testing/node-file.ts';
 import {
   changeMembership,

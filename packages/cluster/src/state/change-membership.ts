@@ -5,9 +5,9 @@
  * what other members know of the hold and of the last failover.
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { Divergence, Promotion, Unproved, Hold, LastFailover } from '@proxpanel/contracts/change-of-main';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { inFields, type Phrase } from '@proxpanel/failover/say';
+import type { Divergence, Promotion, Unproved, Hold, LastFailover } from '@proxpanel/contracts/cluster/role-change';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { inFields, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { Sentence } from '@proxpanel/contracts/primitives';
 import type { StateContext } from './context.ts';
 import type { Membership } from '../ports/node-file.ts';

@@ -2,7 +2,7 @@
  * The gate: the panel's own switch for writes. Writes pass only when it is open *and* the database accepts them. A code says
  * which part of the panel shut the gate, because only that part may open it again. The sentence is only for people.
  */
-import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 
 const SENTENCES = {
   /**

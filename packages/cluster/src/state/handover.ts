@@ -3,7 +3,7 @@
  * until this state changes. In the code, this state is called a handover, also in a planned change (switchover).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { inFields, say, type Phrase } from '@proxpanel/failover/say';
+import { inFields, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { StateContext } from './context.ts';
 import { requireMembership } from './membership.ts';
 import type { BootInstant, Handover, MainsHandover } from '../ports/handover-schema.ts';

@@ -4,10 +4,10 @@
  * in rows, and node.json has a copy.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import type { MemberLogins } from '@proxpanel/contracts/member-keys';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
-import { LOCAL_ADMIN_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import { LOCAL_ADMIN_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import type { StateContext } from './context.ts';
 import type { MemberRow } from '../ports/member-ports.ts';
 import type { Membership, NodeFile } from '../ports/node-file.ts';

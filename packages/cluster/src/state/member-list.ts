@@ -2,9 +2,9 @@
  * Changes the list of members in node.json, and the settings of the cluster. Main keeps both, and its replies to heartbeats
  * bring them to the other members. Pure functions.
  */
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import type { HeartbeatReply, Peer } from '@proxpanel/contracts/peer';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import type { HeartbeatReply, Peer } from '@proxpanel/contracts/cluster/peer';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Membership } from '../ports/node-file.ts';
 import { peerById, peerOfRow, seenAddressAndKeyOf, withPeer, withPeers } from './membership.ts';
 import { isLater } from './shared-values.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Peer } from '@proxpanel/contracts/peer';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { configuredRole, hbaLinesFor, initialChangeState, withMain, withPeer } from './membership.ts';
 import { newSecrets } from '../ports/cluster-secrets.ts';
 import type { Membership } from '../ports/node-file.ts';

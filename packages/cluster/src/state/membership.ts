@@ -1,6 +1,6 @@
 /** Reads and changes what node.json says of the cluster. Pure functions, except that some throw faults. */
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { Role } from '@proxpanel/contracts/roles';
 import { Fault } from '@proxpanel/contracts/fault';
 import { trustedSecrets } from '../ports/cluster-secrets.ts';

@@ -1,4 +1,4 @@
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { createOperationLock } from './operation-lock.ts';
 

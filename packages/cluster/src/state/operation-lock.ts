@@ -1,6 +1,6 @@
 /** Lets only one operation at a time change membership or roles. A second one gets BUSY, with the name of the first. */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface OperationLock {
   /** The name of the operation that runs now, for example "a join". It is a part of a sentence. null: none runs. */

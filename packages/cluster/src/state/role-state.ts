@@ -4,8 +4,8 @@
  * own switch for writes: they pass only when it is open *and* the database accepts them.
  */
 import type { Role } from '@proxpanel/contracts/roles';
-import { effectiveRole } from '@proxpanel/failover/effective-role';
-import { say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { effectiveRole } from '@proxpanel/failover/decision/effective-role';
+import { say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import { shutGateOf, type GateShutBy, type ShutGate } from './gate.ts';
 import { configuredRole, mainPeer } from './membership.ts';
 import type { DatabaseWatchPort, NodeFilePort } from '../ports/ports.ts';

@@ -2,7 +2,7 @@
  * Facts that this server must still know after a restart, as node.json keeps them. Most of them tell how far a server has
  * written its WAL, and which promotions its data contain. Pure functions.
  */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { KeptEnd, Membership, NodeFile } from '../ports/node-file.ts';
 import { isSameReign } from './change-membership.ts';
 

@@ -3,7 +3,7 @@
  * functions.
  */
 import { basename } from 'node:path';
-import type { ScriptPhaseBody } from '@proxpanel/contracts/script';
+import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
 import type { WallMs } from '../ports/clocks.ts';
 import type { JoinScript, NodeFile } from '../ports/node-file.ts';
 import { withMainsAccounts, withOwnAccountsRestored } from './member-keys.ts';

@@ -5,8 +5,8 @@
  * (docs/safety.md#leavers). Pure functions.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import type { RotationGrant, SharedValues } from '@proxpanel/contracts/member-keys';
-import type { RotationId } from '@proxpanel/contracts/signed-calls';
+import type { RotationGrant, SharedValues } from '@proxpanel/contracts/cluster/member-keys';
+import type { RotationId } from '@proxpanel/contracts/cluster/signed-calls';
 import type { WallMs } from '../ports/clocks.ts';
 import { configuredRole, otherPeers, REMOVED_KEY_LIFETIME_MS } from './membership.ts';
 import { formerSecrets } from '../ports/cluster-secrets.ts';

@@ -2,8 +2,8 @@
  * Pure functions that change node.json. Each change decides which server may write or be promoted. The changes for a new
  * main are in `change-membership.ts`.
  */
-import type { Hold } from '@proxpanel/contracts/change-of-main';
-import { inFields, type Phrase } from '@proxpanel/failover/say';
+import type { Hold } from '@proxpanel/contracts/cluster/role-change';
+import { inFields, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { WallMs } from '../ports/clocks.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, withMain } from './membership.ts';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { stepNames, type PlanKind } from '@proxpanel/failover/plans';
+import { stepNames, type PlanKind } from '@proxpanel/failover/operations/plans';
 import { type ClusterContext, createClusterMemory } from '../loops/cluster-context.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { testClock } from '../testing/test-clock.ts';

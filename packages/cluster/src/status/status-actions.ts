@@ -2,11 +2,11 @@
  * Lists the actions that an admin can start on this server now. For every action that is not possible now, gives the
  * reasons. The page disables the button of that action and shows the reasons (docs/decisions.md#reasons-not-booleans).
  */
-import { isInForce } from '@proxpanel/contracts/change-of-main';
-import type { Availability } from '@proxpanel/contracts/nodes';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import type { Availability } from '@proxpanel/contracts/cluster/nodes';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { inTurn, say } from '@proxpanel/failover/say';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { judgeAllowAsync } from '../replication/allow-async.ts';
 import { judgeLeave } from '../membership/leave-cluster.ts';
 import { judgeClaim } from '../promotion/claim-main.ts';

@@ -2,8 +2,13 @@
  * Describes automatic failover, the arbiter and durability for the page, as this server sees them now (docs/safety.md#lease,
  * docs/safety.md#durability).
  */
-import type { ArbiterStatus, ClusterStatus, DurabilityStatus, FailoverStatus } from '@proxpanel/contracts/status';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import type {
+  ArbiterStatus,
+  ClusterStatus,
+  DurabilityStatus,
+  FailoverStatus,
+} from '@proxpanel/contracts/health/status';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
 import { configuredRole, peerById } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';

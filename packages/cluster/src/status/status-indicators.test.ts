@@ -1,4 +1,4 @@
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { expect, test } from 'vitest';
 import { NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
 import { readIndicators } from './status-indicators.ts';

@@ -2,9 +2,9 @@
  * Returns the indicators of the admin's runbook for each secondary (docs/failover.md#at-3-am). If an indicator shows a
  * problem, the admin must find the cause before a failover.
  */
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { Indicator } from '@proxpanel/contracts/status';
-import { readinessIndicators } from '@proxpanel/failover/indicators';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { Indicator } from '@proxpanel/contracts/health/status';
+import { readinessIndicators } from '@proxpanel/failover/health/indicators';
 import type { StatusContext } from './context.ts';
 
 export function readIndicators(context: StatusContext, nodes: readonly StatusNode[]): Indicator[] {

@@ -2,8 +2,8 @@
  * Describes the progress of this server's join: the script, its phases, and the clone (docs/joining.md#the-script,
  * docs/joining.md#after-the-join).
  */
-import type { JoinProgress } from '@proxpanel/contracts/status';
-import { inFields, say, type Sentence } from '@proxpanel/failover/say';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
+import { inFields, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
 import { scriptCommand, SETUP_SCRIPT_NAME } from '../scripts/join-script.ts';
 import { isRejoinScript, REJOIN_SCRIPT_NAME } from '../state/script-progress.ts';

@@ -1,6 +1,6 @@
 /** Compares each secondary with main, for everything that PostgreSQL does not replicate (docs/not-replicated.md). */
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { NodeParity } from '@proxpanel/contracts/parity';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { NodeParity } from '@proxpanel/contracts/health/parity';
 import type { StatusContext } from './context.ts';
 import { compareParity, type ParitySide } from '../parity/compare-parity.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterPath, WhatIsSeen } from '@proxpanel/contracts/paths';
+import type { ClusterPath, WhatIsSeen } from '@proxpanel/contracts/health/paths';
 import { expect, test } from 'vitest';
 import { contactWith } from '../state/peer-contact.ts';
 import { BOOT_MS, mainsPositions, NOW_MS, seenByMain, type SeenCluster } from '../testing/seen-cluster.ts';

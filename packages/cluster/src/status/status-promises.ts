@@ -1,5 +1,5 @@
 /** The status' `cluster.promises`: its `answers` as plain English texts, for programs that only print them. */
-import type { Answer } from '@proxpanel/contracts/verdict';
+import type { Answer } from '@proxpanel/contracts/health/verdict';
 
 const QUESTIONS: Readonly<Record<Answer['question'], string>> = {
   data_lost: 'Can data be lost?',

@@ -2,9 +2,9 @@
  * Describes the page's button "Promote to Main": whether it is enabled, and what the admin has to confirm
  * (docs/api.md#one-button-one-confirmation).
  */
-import type { ClusterStatus, Obstacle } from '@proxpanel/contracts/status';
+import type { ClusterStatus, Obstacle } from '@proxpanel/contracts/health/status';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { inFields, inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inFields, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { judgeSwitchover } from '../switchover/choose-candidate.ts';
 import type { StatusContext } from './context.ts';
 import { judgeOwnPromotion } from '../promotion/judge-promotion.ts';

@@ -1,4 +1,4 @@
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import { seenByMain } from '../testing/seen-cluster.ts';
 import { takesWrites } from './status-nodes.ts';

@@ -2,15 +2,15 @@
  * The candidate answers main's requests in a planned change. Main asks in stages: `rehearse` (could you take over?), `check`
  * (get ready), `take_over` (docs/safety.md#grant, docs/failover.md).
  */
-import type { PrepareBody, prepareReplySchema } from '@proxpanel/contracts/change-of-main';
-import { formatLsn } from '@proxpanel/failover/lsn';
-import { stepNames } from '@proxpanel/failover/plans';
+import type { PrepareBody, prepareReplySchema } from '@proxpanel/contracts/cluster/role-change';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { stepNames } from '@proxpanel/failover/operations/plans';
 import type { z } from 'zod';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say, inTurn } from '@proxpanel/failover/say';
+import { say, inTurn } from '@proxpanel/contracts/messages/say';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { areCompatible } from '@proxpanel/failover/versions';
-import type { PostgresLimits } from '@proxpanel/contracts/peer';
+import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
+import type { PostgresLimits } from '@proxpanel/contracts/cluster/peer';
 import type { SwitchoverContext } from './context.ts';
 import { isOpenHandover } from '../state/handover.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';

@@ -2,7 +2,7 @@
  * Tests the candidate's answer when main wants its grant back. Main takes writes again after "discarded", so this answer must
  * never come from a server that is or becomes main (docs/safety.md#grant).
  */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';

@@ -3,9 +3,9 @@
  * the grant (main's permission to be promoted), and never will. If the candidate sends it, the candidate gives up.
  */
 import type { z } from 'zod';
-import type { discardBodySchema, discardReplySchema } from '@proxpanel/contracts/change-of-main';
+import type { discardBodySchema, discardReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say, type Phrase } from '@proxpanel/failover/say';
+import { say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { candidateGaveUpSentence } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
 import { currentHandover, notifyHandoverChange, discardHandover, withUnknownDiscarded } from '../state/handover.ts';

@@ -1,5 +1,5 @@
 /** Tests when main lets a candidate promote itself (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';

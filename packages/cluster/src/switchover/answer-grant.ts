@@ -2,10 +2,10 @@
  * Main gives the grant: it allows the candidate to promote itself (docs/safety.md#grant). After that, main cannot take
  * writes again without the candidate's answer or the lease. Main writes the grant to its node.json before it sends it.
  */
-import { GRANT_MARGIN_MS, GRANT_VALID_MS } from '@proxpanel/failover/plans';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { GRANT_MARGIN_MS, GRANT_VALID_MS } from '@proxpanel/failover/operations/plans';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { z } from 'zod';
-import type { grantBodySchema, grantReplySchema } from '@proxpanel/contracts/change-of-main';
+import type { grantBodySchema, grantReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import type { SwitchoverContext } from './context.ts';
 import { changeHandover, grantGiven, remainingGrantMs, bootInstantAfter } from '../state/handover.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';

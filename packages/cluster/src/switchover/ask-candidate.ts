@@ -1,9 +1,9 @@
 /** Main's calls to the candidate, the secondary that takes over (docs/safety.md#grant). */
-import type { PrepareBody } from '@proxpanel/contracts/change-of-main';
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { PrepareBody } from '@proxpanel/contracts/cluster/role-change';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import { peerById, requireMembership, targetOf } from '../state/membership.ts';
 import { recordContact } from '../state/peer-contact.ts';

@@ -1,5 +1,5 @@
 /** Tests how a candidate reaches the end of main's WAL, and how it gets the grant (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';

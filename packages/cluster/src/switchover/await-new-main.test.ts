@@ -1,6 +1,6 @@
 /** Tests what a main does that has let a candidate promote itself, and then hears nothing good (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { GrantTakenBack } from '../operations/run-plan.ts';

@@ -1,5 +1,5 @@
 /** Tests how an old main begins to follow the new one after a planned change (docs/safety.md#following-main). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';

@@ -4,9 +4,9 @@
  * the promotion as soon as the secondary asks.
  */
 import { AUTOMATIC_ACTOR } from '../promotion/fail-over.ts';
-import { PLANS, stepNames } from '@proxpanel/failover/plans';
+import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { candidatePeer } from './ask-candidate.ts';
 import { awaitNewMain } from './await-new-main.ts';
 import type { SwitchoverContext } from './context.ts';

@@ -1,4 +1,4 @@
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { aSecondaryInMemory } from '../testing/secondary-in-memory.ts';

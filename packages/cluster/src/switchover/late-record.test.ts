@@ -2,8 +2,8 @@
  * Tests a panel that was killed while the file of its operation was behind node.json. node.json decides then
  * (docs/safety.md#grant).
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { stepNames } from '@proxpanel/failover/plans';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { stepNames } from '@proxpanel/failover/operations/plans';
 import { expect, test } from 'vitest';
 import type { Handover } from '../ports/handover-schema.ts';
 import { changeMembership } from '../state/change-membership.ts';

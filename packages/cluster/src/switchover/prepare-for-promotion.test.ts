@@ -1,8 +1,8 @@
 /** Tests what a candidate leaves behind that gives up (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { discardBodySchema } from '@proxpanel/contracts/change-of-main';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { discardBodySchema } from '@proxpanel/contracts/cluster/role-change';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
 import { reasonsInLog } from '../testing/node-file.ts';

@@ -3,8 +3,8 @@
  * when the candidate gives up.
  */
 import { messageOf, Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { inTurn, say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import { extendGuardDeadline, releaseLease } from '../lease/hold-lease.ts';
 import { commitsAwaitRecord, makeSlotsAndHbaForOthers } from '../promotion/promotion-steps.ts';

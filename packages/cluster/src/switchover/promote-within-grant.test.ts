@@ -1,5 +1,5 @@
 /** Tests that a candidate becomes main only if its promotion has ended while main's grant was valid (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';

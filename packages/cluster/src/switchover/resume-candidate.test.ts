@@ -1,5 +1,5 @@
 /** Tests what a restarted panel of the candidate does when it may not use the grant any more (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';

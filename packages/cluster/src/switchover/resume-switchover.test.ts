@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { membershipOf, peerOf, temporaryNodeFile } from '../testing/node-file.ts';
 import { listInterruptedOperations } from '../tick/resume-operations.ts';
 import { mayHaveShutItsDatabase } from './resume-switchover.ts';

@@ -2,8 +2,8 @@
  * Continues a planned change of main after a restart of main's or the candidate's panel. node.json says whether main has
  * given the grant (its permission to be promoted).
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { inTurn, say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import { handOverRun } from './hand-over-dead-main.ts';
 import {

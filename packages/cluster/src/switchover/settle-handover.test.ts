@@ -1,5 +1,5 @@
 /** Tests what a restarted panel does with a change of main whose operation has ended already (docs/safety.md#grant). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { Handover } from '../ports/handover-schema.ts';
 import { changeMembership } from '../state/change-membership.ts';

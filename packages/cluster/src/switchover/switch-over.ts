@@ -2,12 +2,12 @@
  * Main starts a planned change of main for an admin, or refuses it with reasons before it changes anything. If the admin
  * asks on a secondary, the secondary passes the request on to main (docs/failover.md#switchover).
  */
-import type { Operation, PromoteBody } from '@proxpanel/contracts/operations';
-import { isSameName } from '@proxpanel/contracts/names';
+import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operations';
+import { isSameName } from '@proxpanel/contracts/messages/names';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { stepNames } from '@proxpanel/failover/plans';
+import { stepNames } from '@proxpanel/failover/operations/plans';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { askToPrepare } from './ask-candidate.ts';
 import { judgeSwitchover } from './choose-candidate.ts';
 import type { SwitchoverContext } from './context.ts';

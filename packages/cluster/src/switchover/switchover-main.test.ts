@@ -1,6 +1,6 @@
 /** Tests main's half of a planned change: after a grant nothing is taken back, and before it everything is (docs/safety.md#grant). */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
 import { supersededFence } from '../testing/old-main-in-memory.ts';

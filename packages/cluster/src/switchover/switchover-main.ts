@@ -3,10 +3,10 @@
  * docs/failover.md#switchover). Main first ends its writes, and then gives the candidate the grant: the permission to be
  * promoted.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { PLANS } from '@proxpanel/failover/plans';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { PLANS } from '@proxpanel/failover/operations/plans';
 import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Phrase } from '@proxpanel/failover/say';
+import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { askToPrepare, candidatePeer } from './ask-candidate.ts';
 import { awaitNewMain, followNewMain } from './await-new-main.ts';
 import type { SwitchoverContext } from './context.ts';

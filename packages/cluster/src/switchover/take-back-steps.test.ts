@@ -1,6 +1,6 @@
 /** Tests when a main that has shut its writes for a planned change may take them again (docs/safety.md#terms). */
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import { probePeers } from '../peers/probe-peers.ts';
 import { changeMembership } from '../state/change-membership.ts';

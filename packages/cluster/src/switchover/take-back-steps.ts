@@ -3,9 +3,9 @@
  * main first needs the lease. Without an arbiter, it needs the candidate's confirmation that the grant was not used
  * (docs/failover.md#switchover).
  */
-import { writeDeadlineMs } from '@proxpanel/failover/lease';
+import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { askToDiscard } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
 import { changeHandover, endHandover, handoverOf, takenBackBeforeGrant } from '../state/handover.ts';

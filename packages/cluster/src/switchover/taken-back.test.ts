@@ -2,7 +2,7 @@
  * Tests what a change of main says after it was taken back: for how long nobody could write, and the candidate's own reason.
  */
 import { expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { answerDiscard } from './answer-discard.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';

@@ -1,5 +1,5 @@
 /** Tests the steps with which a main takes its writes back after a failed change (docs/failover.md#switchover). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { changeMembership } from '../state/change-membership.ts';

@@ -2,7 +2,7 @@
  * A server in memory that is to follow node 1, which was promoted at 0/3000000 in term 2. The test says which promotions the two
  * know, and where this server's WAL ends.
  */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import type { Membership } from '../ports/node-file.ts';

@@ -1,5 +1,5 @@
 /** Node 2, a secondary that has lost its main, node 1. Node 3 lives. All three had the same data. */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { observeReplication } from '../observing/observe-replication.ts';

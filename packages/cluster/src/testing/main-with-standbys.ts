@@ -1,6 +1,6 @@
 /** A main whose outside world is in memory, for the tests of whom its commits wait for (docs/safety.md#durability). */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { DurabilityRecord } from '../ports/arbiter-ports.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import { peerOf } from './node-file.ts';

@@ -2,10 +2,10 @@
  * An old main whose outside world is in memory. Node 1 took over from it, and its arbiter says so. It wrote 5632 bytes after that, and
  * has diverged.
  */
-import type { Divergence, Promotion } from '@proxpanel/contracts/change-of-main';
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
-import type { FoundRow, LostRow, LostRowList, MainsVersion } from '@proxpanel/contracts/lost-rows';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import type { Divergence, Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import type { FoundRow, LostRow, LostRowList, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import type { FoundRows, MissingRows, ReadRowsOptions } from '../ports/lost-row-ports.ts';
 import type { Membership } from '../ports/node-file.ts';

@@ -1,8 +1,8 @@
 /** A server of three whose PostgreSQL has the cluster's rows, and can be promoted to timeline 2. Node 1 is main of term 1. */
 import { randomUUID } from 'node:crypto';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Membership } from '../ports/node-file.ts';
 import { aServerInMemory, type OtherAnswers } from './server-in-memory.ts';
 

@@ -1,7 +1,7 @@
 /** A secondary whose outside world is in memory. Its clock goes on while a call is under way. */
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import type { HeartbeatReply, PeerStatusReply } from '@proxpanel/contracts/peer';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { HeartbeatReply, PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from './node-file.ts';
 import type { ArbiterView, EndRecord } from '../ports/arbiter-ports.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';

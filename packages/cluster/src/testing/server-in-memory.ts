@@ -3,7 +3,7 @@
  * Each call takes time, and the clock goes on meanwhile. The panel can be started again at any moment, also in the middle of
  * a call. All tests of what carries a decision out use this server.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import type { LeaseRequest, LeaseResult } from '../ports/arbiter-ports.ts';

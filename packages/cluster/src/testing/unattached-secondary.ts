@@ -1,5 +1,5 @@
 /** A secondary that is about to compare its history with main's. */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { attachToMain } from '../replication/attach-to-main.ts';

@@ -1,5 +1,5 @@
 /** What the code in `tick/` uses, and what it keeps in memory. The last decision is in the memory of `observing/`. */
-import type { ActionKind } from '@proxpanel/failover/decision';
+import type { ActionKind } from '@proxpanel/failover/decision/decision';
 import type { SteadyMs } from '../ports/clocks.ts';
 import type { MembershipContext } from '../membership/context.ts';
 import type { SwitchoverContext } from '../switchover/context.ts';

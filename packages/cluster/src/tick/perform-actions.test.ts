@@ -1,8 +1,8 @@
 /** Tests that each action of a decision does its work, does nothing else, and is not repeated too often. */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Action, Decision } from '@proxpanel/failover/decision';
-import { emptyMemory } from '@proxpanel/failover/observation';
-import { say } from '@proxpanel/failover/say';
+import type { Action, Decision } from '@proxpanel/failover/decision/decision';
+import { emptyMemory } from '@proxpanel/failover/decision/observation';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import { aMain, type Server } from '../testing/main-with-standbys.ts';

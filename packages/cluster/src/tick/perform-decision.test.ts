@@ -3,9 +3,9 @@
  * database.
  */
 import { expect, test } from 'vitest';
-import type { Action, Decision } from '@proxpanel/failover/decision';
-import { emptyMemory } from '@proxpanel/failover/observation';
-import { inTurn } from '@proxpanel/failover/say';
+import type { Action, Decision } from '@proxpanel/failover/decision/decision';
+import { emptyMemory } from '@proxpanel/failover/decision/observation';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import type { Membership } from '../ports/node-file.ts';

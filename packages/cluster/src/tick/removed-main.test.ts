@@ -1,6 +1,6 @@
 /** Tests a main that was replaced and removed while it was off (docs/safety.md#leavers). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { emptyMemory } from '@proxpanel/failover/observation';
+import { emptyMemory } from '@proxpanel/failover/decision/observation';
 import { expect, test } from 'vitest';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { performDecision, waitForStartedActions } from './perform-decision.ts';

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { PLANS } from '@proxpanel/failover/plans';
-import { say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { PLANS } from '@proxpanel/failover/operations/plans';
+import { say } from '@proxpanel/contracts/messages/say';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { createOperationLock } from '../state/operation-lock.ts';

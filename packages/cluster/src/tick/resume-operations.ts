@@ -3,8 +3,8 @@
  * (docs/safety.md#grant).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { TickContext } from './context.ts';
 import { endOperation, phaseOf, startOperation } from '../operations/operation-record.ts';
 import { promotionRun } from '../promotion/fail-over.ts';

@@ -1,10 +1,10 @@
 /** Tests which interrupted promotions go on after a restart of the panel, and from which step (docs/safety.md#promotion). */
 import { randomUUID } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { PLANS } from '@proxpanel/failover/plans';
-import { say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { PLANS } from '@proxpanel/failover/operations/plans';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { aServerWithRows } from '../testing/rows-in-memory.ts';

@@ -1,7 +1,7 @@
 /** Tests what a round of regular checks does on a main, on a secondary, and on a server that has left. */
 import { randomUUID } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { Membership, NodeFile } from '../ports/node-file.ts';
 import { peerOf, reasonsInLog, rejoinScriptOf } from '../testing/node-file.ts';

@@ -1,5 +1,5 @@
 /** The panel's loop has decided that this main is superseded. Then its writes must end (docs/safety.md#terms). */
-import type { Decision } from '@proxpanel/failover/decision';
+import type { Decision } from '@proxpanel/failover/decision/decision';
 import { expect, test, vi } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';

@@ -1,6 +1,6 @@
 /** Schemas of open sessions, and of what a secondary reports to main about sessions. */
 import { z } from 'zod';
-import { timestampSchema, uuidSchema } from './primitives.ts';
+import { timestampSchema, uuidSchema } from '../primitives.ts';
 
 /**
  * A session that somebody ended before its time. `jti` is its id, which all its tokens contain. `expires_at` is when it

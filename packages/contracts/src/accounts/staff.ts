@@ -1,8 +1,8 @@
 /** The panel's people: who may sign in, and with which role (docs/panel.md#people). */
 import { z } from 'zod';
 import { loginBodySchema } from './auth.ts';
-import { accountNameSchema, newPasswordSchema } from './panel-primitives.ts';
-import { userRoleSchema } from './roles.ts';
+import { accountNameSchema, newPasswordSchema } from '../panel/primitives.ts';
+import { userRoleSchema } from '../roles.ts';
 
 export const personSchema = z.object({
   username: z.string(),

@@ -1,23 +1,23 @@
 /** The named schemas of the OpenAPI description. Programs that generate a client make one type of each. */
 import { z } from 'zod';
-import { userSchema } from './auth.ts';
-import { checklistSchema } from './checklist.ts';
+import { userSchema } from '../accounts/auth.ts';
+import { checklistSchema } from '../cluster/checklist.ts';
 import type { Endpoint } from './endpoint.ts';
 import { endpoints, type EndpointName } from './endpoints.ts';
-import { clusterEventSchema } from './events.ts';
-import { errorReplySchema } from './fault.ts';
-import { nasSchema } from './nas.ts';
-import { statusNodeSchema } from './nodes.ts';
-import { operationSchema } from './operations.ts';
-import { personSchema } from './people.ts';
-import { reasonSchema, saidSchema } from './primitives.ts';
-import { auditEntrySchema, bandwidthRuleSchema, invoiceSchema, transactionSchema } from './records.ts';
-import { resellerSchema } from './resellers.ts';
-import { serviceSchema } from './services.ts';
-import { clusterSettingsSchema } from './settings.ts';
-import { clusterStatusSchema } from './status.ts';
-import { subscriberSchema } from './subscribers.ts';
-import { verdictSchema } from './verdict.ts';
+import { clusterEventSchema } from '../cluster/events.ts';
+import { errorReplySchema } from '../fault.ts';
+import { nasSchema } from '../panel/nas.ts';
+import { statusNodeSchema } from '../cluster/nodes.ts';
+import { operationSchema } from '../cluster/operations.ts';
+import { personSchema } from '../accounts/staff.ts';
+import { reasonSchema, saidSchema } from '../primitives.ts';
+import { auditEntrySchema, bandwidthRuleSchema, invoiceSchema, transactionSchema } from '../panel/records.ts';
+import { resellerSchema } from '../panel/resellers.ts';
+import { serviceSchema } from '../panel/services.ts';
+import { clusterSettingsSchema } from '../cluster/settings.ts';
+import { clusterStatusSchema } from '../health/status.ts';
+import { subscriberSchema } from '../panel/subscribers.ts';
+import { verdictSchema } from '../health/verdict.ts';
 
 export type JsonSchema = Record<string, unknown>;
 

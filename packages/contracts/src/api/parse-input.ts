@@ -3,7 +3,7 @@
  * place.
  */
 import type { ZodError, ZodType, z } from 'zod';
-import { Fault } from '@proxpanel/contracts/fault';
+import { Fault } from '../fault.ts';
 
 /**
  * Checks input against a schema.

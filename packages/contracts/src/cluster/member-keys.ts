@@ -1,9 +1,9 @@
 /** The logins of each member, and the few secrets that all members share (docs/safety.md#leavers). */
 import { z } from 'zod';
-import { promotionSchema } from './change-of-main.ts';
+import { promotionSchema } from './role-change.ts';
 import { loginSchema, peerSchema } from './peer.ts';
 import { rotationIdSchema } from './signed-calls.ts';
-import { nodeIdSchema, publicKeySchema, termSchema, uuidSchema } from './primitives.ts';
+import { nodeIdSchema, publicKeySchema, termSchema, uuidSchema } from '../primitives.ts';
 import { clusterSettingsSchema } from './settings.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** A row of the table cluster_nodes, and further facts for the page (docs/architecture.md#tables). */
 import { z } from 'zod';
-import { hostCommandsSchema } from './host-commands.ts';
+import { hostCommandsSchema } from '../messages/host-commands.ts';
 import { ownReplicationSchema } from './own-replication.ts';
 import {
   lsnSchema,
@@ -11,8 +11,8 @@ import {
   timestampSchema,
   uuidSchema,
   saidSchema,
-} from './primitives.ts';
-import { nodeStatusSchema, roleSchema } from './roles.ts';
+} from '../primitives.ts';
+import { nodeStatusSchema, roleSchema } from '../roles.ts';
 import { cloneProgressSchema } from './script.ts';
 
 /** Has the same names as the columns of cluster_nodes. */

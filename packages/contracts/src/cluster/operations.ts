@@ -3,8 +3,8 @@
  * docs/api.md).
  */
 import { z } from 'zod';
-import { nodeIdSchema, reasonTextSchema, timestampSchema, uuidSchema, saidSchema } from './primitives.ts';
-import { typedNameSchema } from './names.ts';
+import { nodeIdSchema, reasonTextSchema, timestampSchema, uuidSchema, saidSchema } from '../primitives.ts';
+import { typedNameSchema } from '../messages/names.ts';
 
 export const phaseStateSchema = z.enum(['pending', 'running', 'completed', 'failed', 'skipped']);
 export type PhaseState = z.infer<typeof phaseStateSchema>;

@@ -12,8 +12,8 @@ import {
   timestampSchema,
   uuidSchema,
   saidSchema,
-} from './primitives.ts';
-import { typedNameSchema } from './names.ts';
+} from '../primitives.ts';
+import { typedNameSchema } from '../messages/names.ts';
 
 /** One promotion, as stored in the table `cluster_promotions` and in node.json (docs/safety.md#promotions). */
 export const promotionSchema = z.object({

@@ -3,7 +3,7 @@
  * (docs/joining.md#the-script, docs/failover.md#the-old-main-returns).
  */
 import { z } from 'zod';
-import { timestampSchema } from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
 import { scriptPhases } from './script-phases.ts';
 
 export const scriptPhaseNameSchema = z.enum([...scriptPhases, 'source', 'copy', 'rewind', 'failed', 'rolled_back']);

@@ -1,6 +1,6 @@
 /** What servers sign when they call each other (docs/safety.md#signatures), and the number of a change of their secret. */
 import { z } from 'zod';
-import { termSchema } from './primitives.ts';
+import { termSchema } from '../primitives.ts';
 
 /** Identifies a rotation: a change of the shared values. The newest has the highest term, and there the highest number. */
 export const rotationIdSchema = z.object({ term: termSchema, number: z.int().nonnegative() });

@@ -3,8 +3,8 @@
  * copies them. This file has the facts of each server and the result of the comparison.
  */
 import { z } from 'zod';
-import { nodeIdSchema, timestampSchema, sentenceSchema } from './primitives.ts';
-import { sha256Schema } from './uploads.ts';
+import { nodeIdSchema, timestampSchema, sentenceSchema } from '../primitives.ts';
+import { sha256Schema } from '../panel/uploads.ts';
 
 /** The libraries by which a server sorts text in its indexes, with their versions. Empty: none, or an older panel. */
 export const textOrderSchema = z.record(z.string().max(20), z.string().max(50)).default({});

@@ -1,7 +1,7 @@
 /** The paths between main and a secondary, as each end sees them (docs/api.md#paths). */
 import { z } from 'zod';
-import { nodeIdSchema, timestampSchema } from './primitives.ts';
-import { redisStateSchema } from './roles.ts';
+import { nodeIdSchema, timestampSchema } from '../primitives.ts';
+import { redisStateSchema } from '../roles.ts';
 
 /** What a server sees of one other member. */
 export const memberSeenSchema = z.object({

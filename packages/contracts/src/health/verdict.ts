@@ -1,6 +1,6 @@
 /** The verdict: how the cluster is, what this means, and what to do next (docs/verdict.md). */
 import { z } from 'zod';
-import { timestampSchema, saidSchema, sentenceSchema } from './primitives.ts';
+import { timestampSchema, saidSchema, sentenceSchema } from '../primitives.ts';
 import { verdictLevels } from './verdict-levels.ts';
 
 /** The next thing that a person can do. The page has one button or link for each. */

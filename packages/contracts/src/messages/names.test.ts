@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { allowAsyncBodySchema, claimMainBodySchema, demoteBodySchema } from './change-of-main.ts';
+import { allowAsyncBodySchema, claimMainBodySchema, demoteBodySchema } from '../cluster/role-change.ts';
 import { isSameName } from './names.ts';
-import { promoteBodySchema } from './operations.ts';
+import { promoteBodySchema } from '../cluster/operations.ts';
 
 test.each([
   ['a right-to-left embedding', '\u202bبيروت 1\u202c', 'بيروت 1'],

@@ -1,6 +1,6 @@
 /** Data of the dashboard: counts, and the state of this server. */
 import { z } from 'zod';
-import { percentSchema, timestampSchema } from './primitives.ts';
+import { percentSchema, timestampSchema } from '../primitives.ts';
 
 export const dashboardReplySchema = z.object({
   /** When the rows were counted. The server keeps the result for 30 s. */

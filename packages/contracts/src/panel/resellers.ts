@@ -1,7 +1,7 @@
 /** Resellers: users who see only their own subscribers. */
 import { z } from 'zod';
-import { accountNameSchema, lineSchema, newPasswordSchema, rowVersionSchema } from './panel-primitives.ts';
-import { timestampSchema } from './primitives.ts';
+import { accountNameSchema, lineSchema, newPasswordSchema, rowVersionSchema } from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
 
 export const resellerSchema = z.object({
   id: z.int(),

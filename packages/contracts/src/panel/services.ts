@@ -1,7 +1,7 @@
 /** Services: the products that subscribers buy. */
 import { z } from 'zod';
-import { bytesSchema, lineSchema, priceSchema, rowVersionSchema, speedKbpsSchema } from './panel-primitives.ts';
-import { timestampSchema } from './primitives.ts';
+import { bytesSchema, lineSchema, priceSchema, rowVersionSchema, speedKbpsSchema } from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
 
 export const expiryUnitSchema = z.enum(['hour', 'day', 'week', 'month', 'year']);
 

@@ -1,7 +1,7 @@
 /** Which servers have heard each router (docs/routers.md#last-heard-by). */
 import { z } from 'zod';
-import { timestampSchema } from './primitives.ts';
-import { radiusStatusSchema } from './radius-status.ts';
+import { timestampSchema } from '../primitives.ts';
+import { radiusStatusSchema } from './status.ts';
 
 const heardBySchema = radiusStatusSchema.pick({ node_id: true, name: true, state: true }).extend({
   /** Exact to a minute. null: not yet seen, which is normal for a router's second entry. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { recipeServers, routerRecipe, routerRemovalLine, type RecipeServer } from './router-recipe.ts';
-import type { ClusterStatus } from './status.ts';
+import type { ClusterStatus } from '../health/status.ts';
 
 const ports = { authentication: 1645, accounting: 1646 };
 const first: RecipeServer = { name: 'DC1', address: '10.0.0.1', ports };

@@ -2,8 +2,8 @@
  * The RouterOS commands that give a router one RADIUS entry for each member (docs/routers.md). The page, the command line
  * and the API build them from the status, so no other server writes a command that an admin pastes.
  */
-import type { RadiusStatus } from './radius-status.ts';
-import type { ClusterStatus } from './status.ts';
+import type { RadiusStatus } from './status.ts';
+import type { ClusterStatus } from '../health/status.ts';
 
 export interface RecipeServer {
   readonly name: string;

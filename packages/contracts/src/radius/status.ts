@@ -1,6 +1,6 @@
 /** What each server measures of its own FreeRADIUS (docs/radius-monitoring.md). */
 import { z } from 'zod';
-import { nodeIdSchema, portSchema, sentenceSchema, timestampSchema } from './primitives.ts';
+import { nodeIdSchema, portSchema, sentenceSchema, timestampSchema } from '../primitives.ts';
 
 /** Keeps a report below the size limit of a reply between members. */
 export const MAX_HEARD_ROUTERS = 5_000;

@@ -3,12 +3,12 @@
  * differ in one fact.
  */
 import { describe, expect, test } from 'vitest';
-import type { Asker } from './block-row.ts';
-import { whyMainMayHaveMore } from './blocks-of-data.ts';
-import type { DiskRoom } from './disk-room.ts';
-import { noteCouldWrite, notePosition, unknownEnd } from './mains-end.ts';
-import { candidateView, MAINS_END, NOW_MS, type Changes } from './testing/test-observation.ts';
-import { whatBlocks, whatWarnsAdmin } from './what-blocks.ts';
+import type { Asker } from './rule.ts';
+import { whyMainMayHaveMore } from './data-blockers.ts';
+import type { DiskRoom } from '../health/disk-space.ts';
+import { noteCouldWrite, notePosition, unknownEnd } from '../replication/end-of-wal.ts';
+import { candidateView, MAINS_END, NOW_MS, type Changes } from '../testing/test-observation.ts';
+import { whatBlocks, whatWarnsAdmin } from './find-blockers.ts';
 
 const ASKERS: readonly Asker[] = ['automatic', 'hand_over', 'planned', 'emergency'];
 

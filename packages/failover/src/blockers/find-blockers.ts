@@ -3,13 +3,13 @@
  * server that would become main. Four askers use it: automatic failover, main's hand-over, a planned change, and an admin
  * in an emergency. Page and command line show the same reasons.
  */
-import { ROWS_OF_DATA } from './blocks-of-data.ts';
-import { ROWS_OF_MAIN } from './blocks-of-main.ts';
-import { ROWS_OF_OTHERS } from './blocks-of-others.ts';
-import { ROWS_OF_SELF } from './blocks-of-self.ts';
-import type { Asker, BlockRow, CandidateView } from './block-row.ts';
-import type { FailoverBlockerCode } from './decision.ts';
-import type { Reason } from './reason.ts';
+import { ROWS_OF_DATA } from './data-blockers.ts';
+import { ROWS_OF_MAIN } from './main-blockers.ts';
+import { ROWS_OF_OTHERS } from './peer-blockers.ts';
+import { ROWS_OF_SELF } from './own-blockers.ts';
+import type { Asker, BlockRow, CandidateView } from './rule.ts';
+import type { FailoverBlockerCode } from '../decision/decision.ts';
+import type { Reason } from '../reason.ts';
 
 /** Page and command line show the reasons in this order. */
 export const BLOCK_ROWS: readonly BlockRow[] = [...ROWS_OF_SELF, ...ROWS_OF_MAIN, ...ROWS_OF_DATA, ...ROWS_OF_OTHERS];

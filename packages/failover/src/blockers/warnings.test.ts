@@ -3,11 +3,11 @@
  * secondary has more of main's writes (docs/safety.md#the-other-secondaries).
  */
 import { describe, expect, test } from 'vitest';
-import { secondariesAhead } from './blocks-of-others.ts';
-import { notePosition, unknownEnd } from './mains-end.ts';
-import type { PeerFacts } from './observation.ts';
-import { candidateView, follower, MAINS_END, NOW_MS, WALL_MS, type Changes } from './testing/test-observation.ts';
-import { whatWarnsAdmin } from './what-blocks.ts';
+import { secondariesAhead } from './peer-blockers.ts';
+import { notePosition, unknownEnd } from '../replication/end-of-wal.ts';
+import type { PeerFacts } from '../decision/observation.ts';
+import { candidateView, follower, MAINS_END, NOW_MS, WALL_MS, type Changes } from '../testing/test-observation.ts';
+import { whatWarnsAdmin } from './find-blockers.ts';
 
 const names = new Map([
   [1, 'Beirut'],

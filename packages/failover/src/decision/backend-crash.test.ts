@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { asMain, kinds, NOW_MS, type Changes } from './testing/test-observation.ts';
+import { asMain, kinds, NOW_MS, type Changes } from '../testing/test-observation.ts';
 
 function afterCrash({ database, peer, self, ...rest }: Changes = {}) {
   return kinds(

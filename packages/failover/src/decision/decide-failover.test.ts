@@ -9,7 +9,7 @@ import {
   NOW_MS,
   WALL_MS,
   type Changes,
-} from './testing/test-observation.ts';
+} from '../testing/test-observation.ts';
 
 const HOUR_MS = 3_600_000;
 

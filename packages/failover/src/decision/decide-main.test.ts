@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { asMain, follower, kinds, MAINS_END, NOW_MS, WALL_MS, type Changes } from './testing/test-observation.ts';
+import { asMain, follower, kinds, MAINS_END, NOW_MS, WALL_MS, type Changes } from '../testing/test-observation.ts';
 
 const leaseOf = (ageMs: number, lost = false) => ({ renewedMs: NOW_MS - ageMs, ttlMs: 10_000, lost });
 const inRecovery = { state: 'recovery', sinceMs: NOW_MS - 1_000 } as const;

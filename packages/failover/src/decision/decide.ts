@@ -5,8 +5,8 @@ import type { ArbiterFacts, Memory, Observation, Policy } from './observation.ts
 import { isOnlyWaitingForSilence, key, SECONDARY_TRANSITIONS } from './secondary-transitions.ts';
 import { silenceOf } from './silence.ts';
 import type { Transition, View } from './transition.ts';
-import { CANDIDATE_UPKEEP_TRANSITIONS, UPKEEP_TRANSITIONS } from './upkeep-transitions.ts';
-import { whatBlocks } from './what-blocks.ts';
+import { CANDIDATE_UPKEEP_TRANSITIONS, UPKEEP_TRANSITIONS } from './reconcile-transitions.ts';
+import { whatBlocks } from '../blockers/find-blockers.ts';
 
 /** All transitions of the four tables, in the order of each table. */
 export const ALL_TRANSITIONS: readonly Transition[] = [

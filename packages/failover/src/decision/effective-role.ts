@@ -1,4 +1,4 @@
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** The role of this server in node.json. */
 export type ConfiguredRole = 'standalone' | 'main' | 'secondary';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { absenceWaitMs, leaseMarginMs, renewalIntervalMs, writeDeadlineMs } from './lease.ts';
-import { candidateView } from './testing/test-observation.ts';
+import { candidateView } from '../testing/test-observation.ts';
 
 test('safety.md#lease: main stops its writes a tenth of the TTL before the lease ends, and at least a second', () => {
   expect([5_000, 10_000, 10_009, 30_000].map(leaseMarginMs)).toEqual([1_000, 1_000, 1_000, 3_000]);

@@ -1,7 +1,7 @@
 /** What main does in one situation, and what it does when one fact is different. */
 import { expect, test } from 'vitest';
 import type { ActionKind } from './decision.ts';
-import { asMain, follower, kinds, NOW_MS, type Changes } from './testing/test-observation.ts';
+import { asMain, follower, kinds, NOW_MS, type Changes } from '../testing/test-observation.ts';
 
 type Situation = readonly [
   what: string,

@@ -13,7 +13,7 @@ import {
   MAINS_END,
   NOW_MS,
   type Changes,
-} from './testing/test-observation.ts';
+} from '../testing/test-observation.ts';
 
 const sync = { policy: { durability: 'sync' } } as const;
 const recorded = { durability: { state: 'sync', nodeIds: [2] } } as const;

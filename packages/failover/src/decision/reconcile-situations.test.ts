@@ -1,7 +1,7 @@
 /** The regular work of main, beside its decision. Each row differs from a neighbour in one fact. */
 import { describe, expect, test } from 'vitest';
 import type { ActionKind } from './decision.ts';
-import { asMain, asSecondary, follower, kinds, NOW_MS, type Changes } from './testing/test-observation.ts';
+import { asMain, asSecondary, follower, kinds, NOW_MS, type Changes } from '../testing/test-observation.ts';
 
 type Situation = readonly [what: string, changes: Changes, rules: readonly number[]];
 

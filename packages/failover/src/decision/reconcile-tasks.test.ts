@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SERVER_UPKEEP, type ServerFacts } from './server-upkeep.ts';
+import { SERVER_UPKEEP, type ServerFacts } from './reconcile-tasks.ts';
 
 const member = { isAlone: false, needsRepair: false };
 

@@ -3,7 +3,7 @@
  * every few seconds. They need no decision, so their rows are not in the tables of `decide`.
  */
 import type { DatabaseFacts } from './observation.ts';
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface ServerFacts {
   /** The role in node.json. `disbanded`: the cluster does not exist any more. */

@@ -1,7 +1,7 @@
 import { renewalIntervalMs } from './lease.ts';
-import { hasLostWalAndWaitsForAdmin, isWhole, waitsReadOnly } from './lost-wal.ts';
+import { hasLostWalAndWaitsForAdmin, isWhole, waitsReadOnly } from '../replication/lost-wal.ts';
 import { mayTakeLease } from './main-transitions.ts';
-import { say } from './say.ts';
+import { say } from '@proxpanel/contracts/messages/say';
 import { mayWrite, type Transition, type View } from './transition.ts';
 
 /**

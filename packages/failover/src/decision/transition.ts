@@ -1,7 +1,7 @@
 import type { Action, FailoverBlockerCode } from './decision.ts';
 import type { Memory, Observation, Policy } from './observation.ts';
-import type { Reason } from './reason.ts';
-import type { Sentence } from './say.ts';
+import type { Reason } from '../reason.ts';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
  * What a transition can read: the observation, the policy, the memory, and two values that `decide` calculates first

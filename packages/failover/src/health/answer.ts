@@ -1,6 +1,6 @@
-import type { Phrase, Said } from './say.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import type { Finding, VerdictParams } from './verdict-row.ts';
+import type { Phrase, Said } from '@proxpanel/contracts/messages/say';
+import type { VerdictFacts } from './facts.ts';
+import type { Finding, VerdictParams } from './rule.ts';
 
 /** The questions of the page Protection, in its order (docs/verdict.md#what-holds-now). */
 export type Question = 'data_lost' | 'two_writers' | 'without_writes' | 'who_decides' | 'not_covered';

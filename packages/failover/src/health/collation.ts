@@ -2,7 +2,7 @@
  * Two versions of a C library, or of ICU, may sort text differently. PostgreSQL's indexes are in the order of main's library. On
  * a server with another version, a search in such an index may miss rows, and a unique index may accept a text twice.
  */
-import { inTurn, say, type Sentence } from './say.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** The libraries that sort text, with their versions: `{ c: 'glibc 2.36', icu: 'ICU 153.120' }`. */
 export type TextOrder = Readonly<Record<string, string>>;

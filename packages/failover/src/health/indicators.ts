@@ -1,4 +1,4 @@
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** Limit of an indicator that the admin checks before a failover (docs/failover.md#at-3-am). */
 export const LAG_LIMIT_SECONDS = 5;

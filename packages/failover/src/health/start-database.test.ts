@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { majorVersionOf } from './postgres-versions.ts';
+import { majorVersionOf } from '../versions/postgres-versions.ts';
 import { sayCureOfDatabase } from './start-database.ts';
 
 test('a dead PostgreSQL without a secondary can only be started', () => {

@@ -1,6 +1,6 @@
 /** What an admin can do about a PostgreSQL that does not run. */
-import { inTurn, say, type Sentence } from './say.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { VerdictFacts } from './facts.ts';
 
 /** Names the command that starts this server's PostgreSQL. Empty: it is not known. */
 export function sayStart({ startCommand: command }: VerdictFacts): Sentence {

@@ -3,7 +3,7 @@
  * clock. The candidate's clock is 5 s ahead.
  */
 import { describe, expect, test } from 'vitest';
-import { mergeChange, sideOf, type ChangeStep, type HalfOfChange, type MergedChange } from './merge-change.ts';
+import { mergeChange, sideOf, type ChangeStep, type HalfOfChange, type MergedChange } from './merge-records.ts';
 import { stepNames } from './plans.ts';
 
 type Phase = HalfOfChange['phases'][number];

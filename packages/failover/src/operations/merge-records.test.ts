@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mergeChange, type HalfOfChange, type MergedChange } from './merge-change.ts';
+import { mergeChange, type HalfOfChange, type MergedChange } from './merge-records.ts';
 import { stepNames } from './plans.ts';
 
 const BEGIN_MS = 1_795_858_264_000;

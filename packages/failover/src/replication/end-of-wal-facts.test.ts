@@ -15,7 +15,7 @@ import {
   unknownEnd,
   type Absence,
   type MainsEnd,
-} from './mains-end.ts';
+} from './end-of-wal.ts';
 
 type Samples = readonly (readonly [lsn: number, atMs: number])[];
 

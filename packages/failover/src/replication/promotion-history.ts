@@ -1,5 +1,5 @@
 import { lsnDistanceBytes } from './lsn.ts';
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** One promotion, as stored in the table `cluster_promotions` and in node.json (docs/safety.md#promotions). */
 export interface PromotionRecord {

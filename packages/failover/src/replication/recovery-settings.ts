@@ -1,5 +1,5 @@
 /** Describes the settings that `standby.signal` activates (docs/safety.md#recovery-settings). */
-import { inTurn, say, type Sentence } from './say.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 interface Setting {
   readonly name: string;

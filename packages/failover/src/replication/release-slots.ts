@@ -1,5 +1,5 @@
 /** Decides when main gives up the WAL of absent members (docs/safety.md#absent-members). */
-import type { DiskRoom } from './disk-room.ts';
+import type { DiskRoom } from '../health/disk-space.ts';
 
 const MIN_RESERVE_BYTES = 256_000_000;
 const MAX_RESERVE_BYTES = 1_000_000_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ReplayFacts } from './observation.ts';
+import type { ReplayFacts } from '../decision/observation.ts';
 import { whyAndCure, whyReplayStopped } from './replay.ts';
-import { asSecondary, codes, kinds } from './testing/test-observation.ts';
+import { asSecondary, codes, kinds } from '../testing/test-observation.ts';
 
 const byHand: ReplayFacts = { state: 'paused_by_hand', lowerSettings: [] };
 const stopped: ReplayFacts = {

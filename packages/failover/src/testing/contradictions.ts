@@ -1,5 +1,5 @@
 /** What the verdict promises in words, and which answer on the page Protection then must stand beside it. */
-import type { Answer, Question } from '../answer.ts';
+import type { Answer, Question } from '../health/answer.ts';
 
 interface Promised {
   readonly said: RegExp;

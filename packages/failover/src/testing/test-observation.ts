@@ -1,8 +1,8 @@
 /** Observations for the tests. They describe a healthy server, and each test changes only the facts that it is about. */
-import type { CandidateView } from '../block-row.ts';
-import { decide } from '../decide.ts';
-import type { ActionKind, Decision } from '../decision.ts';
-import { notePosition, unknownEnd } from '../mains-end.ts';
+import type { CandidateView } from '../blockers/rule.ts';
+import { decide } from '../decision/decide.ts';
+import type { ActionKind, Decision } from '../decision/decision.ts';
+import { notePosition, unknownEnd } from '../replication/end-of-wal.ts';
 import {
   emptyMemory,
   type ArbiterFacts,
@@ -12,7 +12,7 @@ import {
   type PeerFacts,
   type Policy,
   type SelfFacts,
-} from '../observation.ts';
+} from '../decision/observation.ts';
 
 export const NOW_MS = 1_000_000;
 export const WALL_MS = 1_700_000_000_000;

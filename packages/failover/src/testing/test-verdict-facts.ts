@@ -1,5 +1,5 @@
 /** Facts for the tests of the verdict: a healthy pair, seen from either side. Each test changes what it is about. */
-import type { ChecklistFacts, CopyFacts, MainLossFacts, OperationFacts, VerdictFacts } from '../verdict-facts.ts';
+import type { ChecklistFacts, CopyFacts, MainLossFacts, OperationFacts, VerdictFacts } from '../health/facts.ts';
 
 export const AT = '2026-11-28T01:12:05Z';
 

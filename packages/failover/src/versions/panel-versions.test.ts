@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { areCompatible } from './versions.ts';
+import { areCompatible } from './panel-versions.ts';
 
 test.each([
   ['2.0.0', '2.0.0', true],

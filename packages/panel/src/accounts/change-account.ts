@@ -2,9 +2,9 @@
  * Lets users change their own password, and end their sessions on other devices (docs/panel.md#sessions). Both end all sessions
  * of the user. The caller gets a new one.
  */
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { OpenedSession } from '../../http/sessions/session.ts';
+import type { OpenedSession } from '../sessions/session.ts';
 import type { AccountStore, StoredUser } from '../ports.ts';
 import { hashPassword, passwordMatches } from './password.ts';
 import type { SignInDeps } from './sign-in.ts';

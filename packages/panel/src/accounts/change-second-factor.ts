@@ -1,7 +1,7 @@
 /** Lets people turn their own second factor on and off (docs/panel.md#second-factor). Both end all sessions of the person. */
-import type { BodyOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { OpenedSession } from '../../http/sessions/session.ts';
+import type { OpenedSession } from '../sessions/session.ts';
 import { openAgain, requirePassword, type ChangeAccountDeps } from './change-account.ts';
 
 interface Caller {

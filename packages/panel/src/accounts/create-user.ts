@@ -1,9 +1,9 @@
 /** Adds a user to the panel. The command line uses this, and also the panel when it starts for the first time. */
 import { randomBytes } from 'node:crypto';
-import { accountNameSchema, newPasswordSchema } from '@proxpanel/contracts/panel-primitives';
+import { accountNameSchema, newPasswordSchema } from '@proxpanel/contracts/panel/primitives';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import { z } from 'zod';
-import { parseInput } from '../../http/endpoints/validation.ts';
+import { parseInput } from '@proxpanel/contracts/api/parse-input';
 import { hashPassword } from './password.ts';
 import type { UserStore } from '../ports.ts';
 

@@ -1,6 +1,6 @@
 /** Adds and changes resellers. */
-import type { User } from '@proxpanel/contracts/auth';
-import type { CreateResellerBody, Reseller, ChangeResellerBody } from '@proxpanel/contracts/resellers';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { CreateResellerBody, Reseller, ChangeResellerBody } from '@proxpanel/contracts/panel/resellers';
 import { hashPassword } from './password.ts';
 import type { ResellerStore } from '../ports.ts';
 

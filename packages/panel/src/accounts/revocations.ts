@@ -9,13 +9,13 @@
  * again, until it finds them in its own copy of main's database. If a server's database was replaced by a copy of main's, it
  * gets its missing revocations back in the same way.
  */
-import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/sessions';
+import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/accounts/sessions';
 import type { Logger } from 'pino';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { RevocationList } from '../../http/sessions/revocation-list.ts';
-import type { SessionUser } from '../../http/sessions/session.ts';
+import type { RevocationList } from '../sessions/revocation-list.ts';
+import type { SessionUser } from '../sessions/session.ts';
 import type { RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
-import { withTimeLimit } from '../within.ts';
+import { withTimeLimit } from '../time-limit.ts';
 import { createAttempts, type Attempt } from './attempts.ts';
 
 export interface Revocations {

@@ -5,14 +5,14 @@
  * Only main writes to PostgreSQL. A secondary keeps its new sessions in a file, and sends them to main until they are in its
  * own copy of main's database. So the list is complete after a failover, too.
  */
-import { SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
-import { SIGN_INS_PER_CALL, type OpenSession, type SignIn } from '@proxpanel/contracts/sessions';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import { SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
+import { SIGN_INS_PER_CALL, type OpenSession, type SignIn } from '@proxpanel/contracts/accounts/sessions';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Logger } from 'pino';
-import type { SessionUser } from '../../http/sessions/session.ts';
+import type { SessionUser } from '../sessions/session.ts';
 import type { SignInFile, SignInStore } from '../ports.ts';
-import { withTimeLimit } from '../within.ts';
+import { withTimeLimit } from '../time-limit.ts';
 import { createAttempts, type Attempt } from './attempts.ts';
 
 /** A list has at most this many sessions. A program may sign in for each of its calls. */

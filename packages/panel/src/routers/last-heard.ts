@@ -1,6 +1,6 @@
 import ipaddr from 'ipaddr.js';
-import type { Nas } from '@proxpanel/contracts/nas';
-import type { RadiusReport } from '@proxpanel/contracts/radius-status';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
+import type { RadiusReport } from '@proxpanel/contracts/radius/status';
 
 /**
  * Returns the time of each router's last request, by its id. As in FreeRADIUS, a request belongs to the router with the

@@ -1,6 +1,6 @@
 /** Adds and changes routers. Their RADIUS secrets are encrypted before they are stored. */
-import type { User } from '@proxpanel/contracts/auth';
-import type { CreateNasBody, Nas, ChangeNasBody } from '@proxpanel/contracts/nas';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { CreateNasBody, Nas, ChangeNasBody } from '@proxpanel/contracts/panel/nas';
 import type { NasStore } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 

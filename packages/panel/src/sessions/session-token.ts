@@ -1,8 +1,8 @@
 /** Signs and checks the tokens of sessions (JWT, EdDSA). */
 import type { KeyObject } from 'node:crypto';
 import { userRoleSchema } from '@proxpanel/contracts/roles';
-import type { User } from '@proxpanel/contracts/auth';
-import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { SignJWT, errors, jwtVerify } from 'jose';
 import { z } from 'zod';
 import { privateKeyOf, type ServerKeys } from '@proxpanel/cluster/ports/server-keys';

@@ -1,5 +1,5 @@
 /** For tests of code above the database: subscribers in memory. */
-import type { Subscriber } from '@proxpanel/contracts/subscribers';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Owner, RowTarget, SubscriberStore, SubscriberValues } from '../ports.ts';
 

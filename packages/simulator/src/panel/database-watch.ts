@@ -1,7 +1,7 @@
 /** Watches the state of the simulated PostgreSQL, as often as the panel's real watch does. */
 import type { ClockPort, DatabaseView, DatabaseWatchPort } from '@proxpanel/cluster/ports/ports';
 import type { Service } from '@proxpanel/cluster/loops/service';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { localCallMs, type Server, type World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
 import { SYSTEM_ID } from './replication-port.ts';

@@ -1,7 +1,7 @@
 /** The rows that only an old main has, and the lists of them in STATE_DIR (docs/failover.md#rows-of-the-old-main). */
 import type { LostRowFilesPort, MissingRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
-import type { FoundRow, LostRowList, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type { FoundRow, LostRowList, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
 import { COLUMNS, originOf, placeOf, rowsAfter, type RowVersion } from '../postgres/panel-rows.ts';
 import { hasRecord, recordAt, type WalRecord } from '../postgres/wal.ts';
 import { membershipOf, nodeIdOf } from '../world/read-membership.ts';

@@ -4,7 +4,7 @@ import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { PeerAuthPort, PeerCallOptions, PeerPort, PeerTarget } from '@proxpanel/cluster/ports/peer-ports';
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { Panel, Sent, Server, World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';

@@ -1,7 +1,7 @@
 /** What the panel does to the simulated Redis beside it. */
 import type { RedisPort, RedisView } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { isMain } from '../world/admin.ts';
 import type { Server, World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';

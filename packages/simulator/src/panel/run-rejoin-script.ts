@@ -2,7 +2,7 @@
 import { reportScriptPhase } from '@proxpanel/cluster/membership/report-script-phase';
 import { standbySourceOf } from '@proxpanel/cluster/state/membership';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ScriptPhaseBody } from '@proxpanel/contracts/script';
+import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
 import { copyMain } from '../postgres/copy-main.ts';
 import type { Server, World } from '../world/world.ts';
 import { checkRowsAreKept } from './lost-rows-ports.ts';

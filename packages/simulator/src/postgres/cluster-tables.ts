@@ -1,8 +1,8 @@
 /** The tables of the cluster. They never change: a write makes new ones, and the WAL keeps the old ones. */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { AddedRow, RowValues } from '@proxpanel/contracts/lost-rows';
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { AddedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import type { MemberRow, RotationRow } from '@proxpanel/cluster/ports/member-ports';
 import type { ClusterConfigRow } from '@proxpanel/cluster/ports/ports';
 

@@ -6,7 +6,7 @@
  * - Some records also change or delete a row of `notes`. Two mains may change the same note.
  */
 import type { MainsColumn } from '@proxpanel/cluster/ports/lost-row-ports';
-import { HIDDEN } from '@proxpanel/contracts/lost-rows';
+import { HIDDEN } from '@proxpanel/contracts/cluster/lost-rows';
 import type { RowChange } from './cluster-tables.ts';
 import type { WalRecord } from './wal.ts';
 

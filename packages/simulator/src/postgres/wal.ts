@@ -2,8 +2,8 @@
  * The WAL of the simulated servers. Each record knows the record before it, so two servers have the same history exactly if they
  * have the same last record.
  */
-import type { TimelineFork } from '@proxpanel/contracts/change-of-main';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import type { TimelineFork } from '@proxpanel/contracts/cluster/role-change';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import type { ClusterTables } from './cluster-tables.ts';
 
 /** A timeline. PostgreSQL may use the same `number` for two timelines, after two promotions that did not know each other. */

@@ -1,6 +1,6 @@
 /** The faults of a schedule as data: what goes wrong, and what people do. */
-import type { StepName } from '@proxpanel/failover/plans';
-import { durationInWords } from '@proxpanel/failover/say';
+import type { StepName } from '@proxpanel/failover/operations/plans';
+import { durationInWords } from '@proxpanel/contracts/messages/say';
 
 export type Fault =
   /** Stops messages from server `from` to server `to`, or in both directions. 0 is the arbiter. */

@@ -1,6 +1,6 @@
 /** The world of one seed, and the faults that happen in it. */
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
-import type { StepName } from '@proxpanel/failover/plans';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { StepName } from '@proxpanel/failover/operations/plans';
 import { ARBITER } from '../world/network.ts';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';

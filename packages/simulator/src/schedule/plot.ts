@@ -1,6 +1,6 @@
 /** What every schedule with a plot is made of. */
-import type { StepName } from '@proxpanel/failover/plans';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { StepName } from '@proxpanel/failover/operations/plans';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';
 

@@ -1,5 +1,5 @@
 /** A world with a fixed script. Its transcript is in ../scenarios and shows people what the cluster does. */
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Fault, PlannedFault } from './fault.ts';
 
 export interface Scenario {

@@ -5,7 +5,7 @@ import { countOf } from '@proxpanel/cluster/replication/lost-rows/lost-row';
 import { pageOfRows, readerOf, rowsOf } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
 import { asSql } from '@proxpanel/cluster/replication/lost-rows/write-sql';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList, NumberedRow } from '@proxpanel/contracts/cluster/lost-rows';
 import { ADMIN } from './admin.ts';
 import type { Server, World } from './world.ts';
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { delimiter, dirname, isAbsolute, join } from 'node:path';
-import { TRIED_VERSIONS } from '@proxpanel/failover/postgres-versions';
+import { TRIED_VERSIONS } from '@proxpanel/failover/versions/postgres-versions';
 import { toolsDirectory } from '../paths.ts';
 import { postgresAccount } from '../placement.ts';
 

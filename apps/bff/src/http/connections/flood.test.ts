@@ -10,7 +10,7 @@ import { authoritiesOf, makePanelCertificate } from '@proxpanel/cluster/ports/sh
 import { REDIS_NAME } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { markAuthenticated } from './connections.ts';
 import { startHttpServer, type HttpServer } from './server.ts';
-import { makeCertificate } from '../testing/certificate.ts';
+import { makeCertificate } from '@proxpanel/adapters/testing/certificate';
 
 const HOST = '127.0.0.1';
 const LIMITS = { connections: 20, bodies: 5, pipelined: 20 };

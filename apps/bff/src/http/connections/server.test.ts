@@ -4,7 +4,7 @@ import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { startHttpServer } from './server.ts';
-import { makeCertificate } from '../testing/certificate.ts';
+import { makeCertificate } from '@proxpanel/adapters/testing/certificate';
 
 const HOST = '127.0.0.1';
 const sayHello: RequestListener = (_request, response) => {

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer as createHttpServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import type { Environment } from '../../environment/environment.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
 import type { MemberAnswers } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { Fault } from '@proxpanel/contracts/fault';
 import { beginConnections } from './begin-connections.ts';

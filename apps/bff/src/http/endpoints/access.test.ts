@@ -1,9 +1,8 @@
-import { isForPeople } from '@proxpanel/contracts/endpoint';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { FORWARDED_HEADER, isForPeople } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { decodeJwt } from 'jose';
 import { expect, test } from 'vitest';
 import { withMainsAccounts, withNewKeys } from '@proxpanel/cluster/state/member-keys';
-import { FORWARDED_HEADER } from '../../forwarded-header.ts';
 import { membershipOf } from '@proxpanel/cluster/testing/node-file';
 import { registerRemaining, startTestApp, type TestApp } from '../testing/test-app.ts';
 

@@ -1,5 +1,5 @@
 import { createHook } from 'node:async_hooks';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { expect, onTestFinished, test } from 'vitest';
 import { startTestApp } from '../testing/test-app.ts';
 import { RawReply } from './raw-reply.ts';

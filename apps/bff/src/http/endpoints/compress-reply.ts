@@ -1,6 +1,6 @@
 /** Compresses the JSON that signed-in people read (docs/api.md#compression). */
 import { gzipSync } from 'node:zlib';
-import type { Endpoint } from '@proxpanel/contracts/endpoint';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
 import type { Request } from 'express';
 import { RawReply } from './raw-reply.ts';
 

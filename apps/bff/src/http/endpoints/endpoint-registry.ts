@@ -1,7 +1,7 @@
 /**
  * Lists the endpoints that this process serves. The list is used for the reply 405 (wrong method) and for the OpenAPI page.
  */
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 
 export interface EndpointRegistry {
   add(name: EndpointName): void;

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json, text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { createUploadFiles } from '../../host/upload-files.ts';
-import { bombPng, noisePng } from '../../panel/testing/png.ts';
-import type { AuditedAct } from '../../panel/ports.ts';
+import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
+import { bombPng, noisePng } from '@proxpanel/panel/testing/png';
+import type { AuditedAct } from '@proxpanel/panel/ports';
 import { registerUploadRoutes } from '../../routes/upload-routes.ts';
 import { startTestApp, type TestApp } from '../testing/test-app.ts';
 

@@ -2,7 +2,7 @@ import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { once } from 'node:events';
 import { expect, test } from 'vitest';
-import { createBoundedStore } from './login-limiter.ts';
+import { createBoundedStore } from '@proxpanel/panel/accounts/attempt-store';
 import { PASSWORDS, startTestApp, type TestApp } from '../testing/test-app.ts';
 
 /** Signs in from this address. All addresses of 127.0.0.0/8 belong to this machine. */

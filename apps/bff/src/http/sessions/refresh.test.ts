@@ -1,4 +1,4 @@
-import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { PASSWORDS, startTestApp, type Answer, type TestApp } from '../testing/test-app.ts';

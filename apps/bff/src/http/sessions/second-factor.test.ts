@@ -1,6 +1,6 @@
 import { Secret, TOTP } from 'otpauth';
 import { expect, test } from 'vitest';
-import { PASSWORDS, startTestApp, type Answer, type TestApp } from '../../http/testing/test-app.ts';
+import { PASSWORDS, startTestApp, type Answer, type TestApp } from '../testing/test-app.ts';
 
 const KEY = 'ab'.repeat(32);
 /** The secret of RFC 6238, appendix B: the text 12345678901234567890. */

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { parseCookie, stringifySetCookie } from 'cookie';
-import { SESSION_COOKIE } from '@proxpanel/contracts/auth';
+import { SESSION_COOKIE } from '@proxpanel/contracts/accounts/auth';
 import { Fault } from '@proxpanel/contracts/fault';
 
 /** Browsers send the long-lived cookies to this path only, because only these routes need them. */

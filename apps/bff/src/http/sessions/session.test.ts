@@ -1,8 +1,8 @@
-import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { SignJWT } from 'jose';
 import { expect, test } from 'vitest';
 import { makeServerKeys, privateKeyOf } from '@proxpanel/cluster/ports/server-keys';
-import { signAsServer } from './session-token.ts';
+import { signAsServer } from '@proxpanel/panel/sessions/session-token';
 import { startTestApp } from '../testing/test-app.ts';
 import { sessionsWith } from '../testing/test-ports.ts';
 

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { PASSWORDS, startTestApp, type TestApp } from '../../http/testing/test-app.ts';
-import { nothing } from '../../http/testing/test-ports.ts';
+import { PASSWORDS, startTestApp, type TestApp } from '../testing/test-app.ts';
+import { nothing } from '../testing/test-ports.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { hashPassword, passwordMatches } from './password.ts';
-import type { SecondFactors } from './second-factor.ts';
-import { createSignInQueue } from './sign-in-queue.ts';
-import { signIn } from './sign-in.ts';
-import type { StoredUser } from '../ports.ts';
+import { hashPassword, passwordMatches } from '@proxpanel/panel/accounts/password';
+import type { SecondFactors } from '@proxpanel/panel/accounts/second-factor';
+import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
+import { signIn } from '@proxpanel/panel/accounts/sign-in';
+import type { StoredUser } from '@proxpanel/panel/ports';
 
 const WRONG = { error: 'The user name or the password is wrong.', code: 'BAD_CREDENTIALS' };
 

@@ -1,10 +1,10 @@
-import { SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
-import type { SignIn } from '@proxpanel/contracts/sessions';
+import { SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
+import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
-import { signInStore } from '../../http/testing/test-ports.ts';
-import { createLogger } from '../../log.ts';
-import { createSignIns } from './sign-ins.ts';
+import { signInStore } from '../testing/test-ports.ts';
+import { createLogger } from '@proxpanel/adapters/log';
+import { createSignIns } from '@proxpanel/panel/accounts/sign-ins';
 
 const NOW = Date.UTC(2026, 10, 1);
 const place = { begun_by: 'key', address: '10.0.0.9', browser: 'Firefox', system: 'Linux' };

@@ -1,12 +1,12 @@
 /** For tests: small fakes of what sessions and the panel need. */
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
-import type { SignIn } from '@proxpanel/contracts/sessions';
-import type { RevocationStore, SignInStore } from '../../panel/ports.ts';
+import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
+import type { RevocationStore, SignInStore } from '@proxpanel/panel/ports';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
-import { random } from '../../host/clock.ts';
-import { createRevocationList } from '../sessions/revocation-list.ts';
-import { createSessions } from '../sessions/session.ts';
+import { random } from '@proxpanel/adapters/host/clock';
+import { createRevocationList } from '@proxpanel/panel/sessions/revocation-list';
+import { createSessions } from '@proxpanel/panel/sessions/session';
 
 /** Of a server that never was in a cluster, but for what is given. */
 export function fakeNodeFile(parts: Partial<NodeFile> = {}) {

@@ -1,7 +1,7 @@
 import { i18n } from '@lingui/core';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import { afterEach, expect, test } from 'vitest';
-import { mainStatus } from '../../../testing/status-fixtures.ts';
+import { mainStatus } from '../../testing/status-fixtures.ts';
 import { bodyOf, firmBlockers } from './promote-facts.ts';
 
 afterEach(() => {

@@ -2,11 +2,11 @@
  * Reads facts for the button "Promote to Main" and its drawer from the cluster's status.
  */
 import { t } from '@lingui/core/macro';
-import type { PromoteBody } from '@proxpanel/contracts/operations';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { ApiError } from '../../../api/errors.ts';
-import { ARBITER_AWAY, firmReasons, names } from '../../../api/reasons.ts';
-import { saidText } from '../../../api/said.ts';
+import type { PromoteBody } from '@proxpanel/contracts/cluster/operations';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { ApiError } from '../../api/errors.ts';
+import { ARBITER_AWAY, firmReasons, names } from '../../api/reasons.ts';
+import { saidText } from '../../api/said.ts';
 
 type PromoteFacts = ClusterStatus['promote'];
 

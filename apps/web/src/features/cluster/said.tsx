@@ -2,8 +2,8 @@
  * Shows sentences that a server has written, in the reader's language and time zone. For the reasons of a disabled
  * button, see `blockedBy` in `api/reasons.ts`.
  */
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Said as SaidParts, Sentence } from '@proxpanel/contracts/primitives';
 import { saidText, translationOf, withoutMarks } from '../../api/said.ts';
 import { QuotedText } from '../../ui/quoted-text.tsx';

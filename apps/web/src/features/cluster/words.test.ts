@@ -1,6 +1,6 @@
-import { titleOfLine } from '@proxpanel/contracts/checklist';
-import { goodIndicatorWords, type Indicator } from '@proxpanel/contracts/status';
-import { verdictLevels, verdictLevelWords } from '@proxpanel/contracts/verdict-levels';
+import { titleOfLine } from '@proxpanel/contracts/cluster/checklist';
+import { goodIndicatorWords, type Indicator } from '@proxpanel/contracts/health/status';
+import { verdictLevels, verdictLevelWords } from '@proxpanel/contracts/health/verdict-levels';
 import { expect, test } from 'vitest';
 import { goodCheckText, levelText, lineText } from './words.ts';
 

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { OpenSession } from '@proxpanel/contracts/sessions';
+import type { OpenSession } from '@proxpanel/contracts/accounts/sessions';
 import { toast } from 'sonner';
 import { shownFault } from '../../api/faults.ts';
 import { notLoaded } from '../../api/not-loaded.ts';

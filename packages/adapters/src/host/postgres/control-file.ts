@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isWhole, latestCheckpointOf } from '@proxpanel/postgres-formats/control-file';
+import { isWhole, latestCheckpointOf } from '../../postgres/formats/control-file.ts';
 
 /**
  * Returns the LSN at which the record of the latest checkpoint begins, if PostgreSQL was shut down cleanly. Returns null if

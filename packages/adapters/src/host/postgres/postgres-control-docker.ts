@@ -1,9 +1,9 @@
 /** Starts and stops a PostgreSQL that runs in a docker container: POSTGRES_CONTROL=docker:<container>. */
 import { Fault } from '@proxpanel/contracts/fault';
 import { setTimeout as delay } from 'node:timers/promises';
-import { latestCheckpointIn, shutdownRecordIn } from '@proxpanel/postgres-formats/control-data';
+import { latestCheckpointIn, shutdownRecordIn } from '../../postgres/formats/control-data.ts';
 import type { PostgresControlMethod } from './control-way.ts';
-import { isStopping, STATUS_LINE } from '@proxpanel/postgres-formats/postmaster-files';
+import { isStopping, STATUS_LINE } from '../../postgres/formats/postmaster-files.ts';
 import { runChecked, runProgram } from '../run-program.ts';
 
 const ASK_LIMIT_MS = 30_000;

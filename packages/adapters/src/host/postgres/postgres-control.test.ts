@@ -2,8 +2,8 @@ import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
-import { latestCheckpointIn } from '@proxpanel/postgres-formats/control-data';
-import { parseLastStart } from '@proxpanel/postgres-formats/postmaster-files';
+import { latestCheckpointIn } from '../../postgres/formats/control-data.ts';
+import { parseLastStart } from '../../postgres/formats/postmaster-files.ts';
 import { createPostgresControl, type ControlMethod } from './postgres-control.ts';
 
 const controlData = (state: string): string => `pg_control version number:            1300

@@ -1,7 +1,7 @@
 /** Reads facts about PostgreSQL's processes and files on this machine, from /proc and from the data directory. */
 import { readdir, readlink, realpath, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { isStopping, parseLastStart, STATUS_LINE, type LastStart } from '@proxpanel/postgres-formats/postmaster-files';
+import { isStopping, parseLastStart, STATUS_LINE, type LastStart } from '../../postgres/formats/postmaster-files.ts';
 import { readPlainFile } from '../state/plain-file.ts';
 import { orNull } from '../state/state-directory.ts';
 

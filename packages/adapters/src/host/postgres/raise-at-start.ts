@@ -9,7 +9,7 @@
 import { constants } from 'node:fs';
 import { access, open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { neededSettingsIn } from '@proxpanel/postgres-formats/control-file';
+import { neededSettingsIn } from '../../postgres/formats/control-file.ts';
 import { readControlFile } from './control-file.ts';
 import type { PostgresControlMethod } from './control-way.ts';
 import { asOwner } from './postgres-control-local.ts';

@@ -3,7 +3,7 @@ import { mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
+import type { LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { LostRowFilesPort } from '@proxpanel/cluster/ports/lost-row-ports';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { openLostRowFiles } from './lost-row-files.ts';

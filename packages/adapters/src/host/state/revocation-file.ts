@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import type { KeptRevocation, RevocationFile } from '../../panel/ports.ts';
+import type { KeptRevocation, RevocationFile } from '@proxpanel/panel/ports';
 import { openListFile } from './list-file.ts';
 
 /**

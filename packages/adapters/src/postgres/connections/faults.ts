@@ -1,7 +1,7 @@
 /** Turns errors of PostgreSQL and its driver into Faults. Their codes come from a fixed list (CONTRIBUTING.md#style). */
 import pg from 'pg';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** Returns the SQLSTATE of an error that PostgreSQL itself reported; null for any other error. */
 export function sqlState(error: unknown): string | null {

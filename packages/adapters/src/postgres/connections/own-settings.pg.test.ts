@@ -1,12 +1,12 @@
 /** An admin's settings for the database replicate. On no server may they change what the panel's own connections do. */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { listSubscribersQuerySchema } from '@proxpanel/contracts/subscribers';
+import { listSubscribersQuerySchema } from '@proxpanel/contracts/panel/subscribers';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
-import { createSubscriberStore } from '../../panel/store/subscribers.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
+import { createSubscriberStore } from '../panel-store/subscribers.ts';
 import { createClusterRows } from '../rows/cluster-rows.ts';
-import { upstreamInRecovery } from '../server/ask-upstream.ts';
+import { upstreamInRecovery } from '../server/probe-upstream.ts';
 import { startPair, type Node, type Pair } from '../testing/standby.ts';
 import { connect, recordingLog } from '../testing/test-database.ts';
 import { createDatabaseWatch } from './database-watch.ts';

@@ -4,7 +4,7 @@ import pg from 'pg';
 import { expect, test } from 'vitest';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { nodeOf, startPair, waitForStreaming, type Pair } from '../testing/standby.ts';
 import { missingIds, startWriters } from '../testing/writers.ts';
 

@@ -3,8 +3,8 @@
  * wait for clients (docs/safety.md#fence). A demotion ends with the same steps (docs/safety.md#demote).
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { sqlCommand } from '@proxpanel/contracts/host-commands';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { pollUntil } from '../../poll-until.ts';
 import { isConnectionFault } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';

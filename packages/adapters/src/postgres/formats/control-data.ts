@@ -1,6 +1,6 @@
 /** Reads the output of pg_controldata, for a PostgreSQL that has stopped or is stopping. */
 import { Fault } from '@proxpanel/contracts/fault';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { ShutdownRecord } from '@proxpanel/cluster/ports/postgres-ports';
 
 /**

@@ -1,5 +1,5 @@
 /** Reads the bytes of PostgreSQL's control file, `global/pg_control`. No library does this. */
-import { CONTROL_LAYOUTS } from '@proxpanel/failover/postgres-versions';
+import { CONTROL_LAYOUTS } from '@proxpanel/failover/versions/postgres-versions';
 
 /**
  * Settings that must be at least as high on a standby as on main, in the order of PostgreSQL's control file. When a standby

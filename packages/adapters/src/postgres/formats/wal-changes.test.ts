@@ -1,5 +1,5 @@
 /** Tests which changes are found in the lines that pg_waldump of each supported version has printed. */
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { expect, test } from 'vitest';
 import { createWalChangeReader, type WalChanges } from './wal-changes.ts';
 

@@ -2,7 +2,7 @@
  * Finds what committed transactions have changed in the end: a row that was changed ten times is one change, and a row that was
  * created and deleted again is none. Reads the records of pg_waldump in their order.
  */
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { parseWalRecord, type RowPlace, type WalRecord } from './wal-records.ts';
 
 /** The end of the transaction that made a change. */

@@ -1,4 +1,4 @@
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { expect, test } from 'vitest';
 import { partsOfWal, segmentOf } from './wal-files.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the part of the WAL that lies on each timeline. */
 import type { TimelineHistory } from '@proxpanel/cluster/ports/postgres-ports';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 
 /**
  * Returns where a file of the WAL begins.

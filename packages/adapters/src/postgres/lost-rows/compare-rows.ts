@@ -1,6 +1,6 @@
 /** On main: finds its own versions of the rows that an old main has changed. */
 import pg from 'pg';
-import { HIDDEN, type FoundRow, type MainsVersion, type RowValues } from '@proxpanel/contracts/lost-rows';
+import { HIDDEN, type FoundRow, type MainsVersion, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import type { CompareOptions } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';

@@ -4,7 +4,7 @@
  */
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
 import { runOnServer, shellWord } from '../server/server-files.ts';

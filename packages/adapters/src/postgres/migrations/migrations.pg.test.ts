@@ -1,8 +1,8 @@
 import { Migrator } from 'kysely/migration';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
-import { createResellerStore } from '../../panel/store/users.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
+import { createResellerStore } from '../panel-store/users.ts';
 import { differencesForOlderPanel, readSchema } from '../testing/schema-differences.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
 import { migrate, migrations } from './migrations.ts';

@@ -1,13 +1,13 @@
 import { Migrator } from 'kysely/migration';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { listSubscribersQuerySchema } from '@proxpanel/contracts/subscribers';
+import { listSubscribersQuerySchema } from '@proxpanel/contracts/panel/subscribers';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { migrations } from './migrations.ts';
-import { createRecordStore } from '../../panel/store/records.ts';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
-import { createSettingsStore } from '../../panel/store/settings.ts';
-import { createSubscriberStore } from '../../panel/store/subscribers.ts';
-import { createResellerStore, createUserStore } from '../../panel/store/users.ts';
+import { createRecordStore } from '../panel-store/records.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
+import { createSettingsStore } from '../panel-store/settings.ts';
+import { createSubscriberStore } from '../panel-store/subscribers.ts';
+import { createResellerStore, createUserStore } from '../panel-store/users.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
 
 /** The last one that has been released. */

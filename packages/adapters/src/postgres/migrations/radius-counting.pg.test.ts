@@ -1,6 +1,6 @@
 /** Tests the traffic that the database counts from accounting, and what a used up quota changes (docs/radius.md). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createSubscriberStore } from '../../panel/store/subscribers.ts';
+import { createSubscriberStore } from '../panel-store/subscribers.ts';
 import { startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 const GIB_4 = 2 ** 32;

@@ -1,6 +1,6 @@
 /** Tests sessions whose Stop is lost or late (docs/accounting.md#lost-stops). */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { closeSilentSessions } from '../../panel/store/close-silent-sessions.ts';
+import { closeSilentSessions } from '../panel-store/close-silent-sessions.ts';
 import { onlyRow } from '../connections/session.ts';
 import { startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 

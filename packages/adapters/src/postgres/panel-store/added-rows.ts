@@ -3,11 +3,11 @@
  * server, and somebody else's trigger may run. The table `added_rows` is written in the same transaction, so no row is added twice.
  */
 import { CompiledQuery } from 'kysely';
-import type { AddedRow } from '@proxpanel/contracts/lost-rows';
+import type { AddedRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { AddedRowsPort } from '@proxpanel/cluster/ports/lost-row-ports';
-import type { Connections } from '../../postgres/connections/connection.ts';
-import type { Session } from '../../postgres/connections/session.ts';
-import { openMainsTable } from '../../postgres/lost-rows/mains-table.ts';
+import type { Connections } from '../connections/connection.ts';
+import type { Session } from '../connections/session.ts';
+import { openMainsTable } from '../lost-rows/mains-table.ts';
 import { withAuditRow } from './audit.ts';
 
 /** Advisory-lock key; it must be unique among our locks. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startPanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { startPanelDatabase } from '../testing/panel-database.ts';
 import { closeSilentSessions } from './close-silent-sessions.ts';
 
 test('after an outage of RADIUS, a session has its own interval to report', async () => {

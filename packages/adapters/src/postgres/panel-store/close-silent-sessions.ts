@@ -1,5 +1,5 @@
 /** Closes the sessions whose interims have stopped (docs/accounting.md#lost-stops). */
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 import { unlessTableMissing } from './before-migration.ts';
 
 const MAX_CLOSED = 5_000;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createCountStore } from './counts.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import { createResellerStore } from './users.ts';
-import { startPanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { startPanelDatabase } from '../testing/panel-database.ts';
 
 test('the counts agree with the lists behind them, and a reseller is told of his own alone', async () => {
   await using database = await startPanelDatabase();

@@ -1,8 +1,8 @@
 /** Counts subscribers and sessions for the dashboard. */
 import { sql } from 'kysely';
-import type { CountStore, DashboardCounts, Owner } from '../ports.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import { onlyRow } from '../../postgres/connections/session.ts';
+import type { CountStore, DashboardCounts, Owner } from '@proxpanel/panel/ports';
+import type { DatabasePool } from '../connections/pool.ts';
+import { onlyRow } from '../connections/session.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
 
 /** `open`: how many sessions are open now. */

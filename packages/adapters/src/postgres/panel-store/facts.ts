@@ -1,9 +1,9 @@
 /** Gives the cluster's code what it regularly needs from the panel: the number of subscribers. */
 import type { PanelFactsPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { sqlState } from '../../postgres/connections/faults.ts';
+import { sqlState } from '../connections/faults.ts';
 import { createSubscriberStore } from './subscribers.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 
 /**
  * Creates the port. It counts the subscribers with the panel's own PostgreSQL role. The result is null while the number is

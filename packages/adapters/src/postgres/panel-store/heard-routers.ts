@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Nas } from '@proxpanel/contracts/nas';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
+import type { DatabasePool } from '../connections/pool.ts';
 
 export interface HeardRouter extends Pick<Nas, 'id' | 'name' | 'address' | 'type'> {
   /** The time of the newest accounting record of its open sessions, by the router's own clock. null: there is none. */

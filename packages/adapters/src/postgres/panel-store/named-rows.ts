@@ -4,7 +4,7 @@
  */
 import { sql } from 'kysely';
 import type { z } from 'zod';
-import type { NamedRow, NamedRowStore } from '../ports.ts';
+import type { NamedRow, NamedRowStore } from '@proxpanel/panel/ports';
 import {
   differences,
   faultsOfConstraints,
@@ -15,7 +15,7 @@ import {
   type Changing,
   type Refusals,
 } from './audit.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 
 /** The fields that this file itself uses. The port's types contain all fields of each table. */
 type New = Pick<NamedRow, 'name'>;

@@ -1,8 +1,8 @@
 /** Tests the settings of RADIUS, and that no result depends on a machine's time zone (docs/accounting.md#settings). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
-import { RADIUS_SETTINGS } from '../../postgres/rows/radius-settings.ts';
-import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../../postgres/testing/panel-database.ts';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import { RADIUS_SETTINGS } from '../migrations/radius-settings.ts';
+import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
 import { createCountStore } from './counts.ts';
 import { createRadiusSettingsStore } from './radius-settings.ts';

@@ -1,9 +1,9 @@
 /** The business time zone and the other settings of RADIUS: one row, which the migration makes. */
 import { sql } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
-import { DEFAULT_INTERIM_INTERVAL_SECONDS } from '@proxpanel/contracts/radius-settings';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import type { RadiusSettingsStore } from '../ports.ts';
+import { DEFAULT_INTERIM_INTERVAL_SECONDS } from '@proxpanel/contracts/radius/settings';
+import type { DatabasePool } from '../connections/pool.ts';
+import type { RadiusSettingsStore } from '@proxpanel/panel/ports';
 import { differences, requireSameVersion, withAuditRow, type Changing } from './audit.ts';
 import { unlessTableMissing } from './before-migration.ts';
 import { readTimeZone } from './business-calendar.ts';

@@ -1,12 +1,17 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { auditPageReplySchema, invoiceSchema, transactionSchema, type PageQuery } from '@proxpanel/contracts/records';
-import type { RecordStore } from '../ports.ts';
-import { callerAddress } from '../../caller-address.ts';
+import {
+  auditPageReplySchema,
+  invoiceSchema,
+  transactionSchema,
+  type PageQuery,
+} from '@proxpanel/contracts/panel/records';
+import type { RecordStore } from '@proxpanel/panel/ports';
+import { callerAddress } from '@proxpanel/panel/caller-address';
 import { createAuditTrail } from './audit.ts';
 import { createRecordStore } from './records.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import { createResellerStore, createUserStore } from './users.ts';
-import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 let database: PanelDatabase;
 let records: RecordStore;

@@ -2,8 +2,8 @@
  * Stores revoked sessions in PostgreSQL (docs/panel.md#sessions). So no revoked session becomes valid again if Redis loses
  * its data.
  */
-import type { RevocationStore } from '../ports.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { RevocationStore } from '@proxpanel/panel/ports';
+import type { DatabasePool } from '../connections/pool.ts';
 
 /** Creates the store. It uses the panel's own PostgreSQL role. Faults: DATABASE_DOWN, READ_ONLY. */
 export function createRevocationStore(panel: DatabasePool): RevocationStore {

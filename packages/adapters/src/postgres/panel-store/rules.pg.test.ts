@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { bandwidthRuleSchema, panelSettingsReplySchema } from '@proxpanel/contracts/records';
-import { createServiceBodySchema } from '@proxpanel/contracts/services';
-import type { BandwidthRuleStore, SettingsStore } from '../ports.ts';
+import { bandwidthRuleSchema, panelSettingsReplySchema } from '@proxpanel/contracts/panel/records';
+import { createServiceBodySchema } from '@proxpanel/contracts/panel/services';
+import type { BandwidthRuleStore, SettingsStore } from '@proxpanel/panel/ports';
 import { createSettingsStore } from './settings.ts';
 import { createBandwidthRuleStore, createServiceStore } from './services.ts';
-import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 let database: PanelDatabase;
 let rules: BandwidthRuleStore;

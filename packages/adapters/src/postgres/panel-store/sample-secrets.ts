@@ -1,6 +1,6 @@
 /** Reads some of the encrypted values of each kind, to try a key on them. */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 
 const SEALED = {
   nas_devices: 'secret_sealed',

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createNasBodySchema, nasSchema } from '@proxpanel/contracts/nas';
-import { createServiceBodySchema, serviceSchema, type CreateServiceBody } from '@proxpanel/contracts/services';
-import type { NasStore, ServiceStore } from '../ports.ts';
-import { createColumnSeal } from '../seal-column.ts';
+import { createNasBodySchema, nasSchema } from '@proxpanel/contracts/panel/nas';
+import { createServiceBodySchema, serviceSchema, type CreateServiceBody } from '@proxpanel/contracts/panel/services';
+import type { NasStore, ServiceStore } from '@proxpanel/panel/ports';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { createNasStore, createServiceStore } from './services.ts';
 import { createSubscriberStore } from './subscribers.ts';
-import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 const KEY = 'b1'.repeat(32);
 const SECRET = 'radius-secret-1';

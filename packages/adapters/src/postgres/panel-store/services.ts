@@ -1,10 +1,10 @@
 /** Services, their speeds by the time of the day, and the routers that ask RADIUS. */
-import { nasSchema } from '@proxpanel/contracts/nas';
-import { bandwidthRuleSchema } from '@proxpanel/contracts/records';
-import { serviceSchema } from '@proxpanel/contracts/services';
-import type { BandwidthRuleStore, NasStore, ServiceStore } from '../ports.ts';
+import { nasSchema } from '@proxpanel/contracts/panel/nas';
+import { bandwidthRuleSchema } from '@proxpanel/contracts/panel/records';
+import { serviceSchema } from '@proxpanel/contracts/panel/services';
+import type { BandwidthRuleStore, NasStore, ServiceStore } from '@proxpanel/panel/ports';
 import { createNamedRows } from './named-rows.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 
 export function createServiceStore(panel: DatabasePool): ServiceStore {
   return createNamedRows(panel, {

@@ -1,7 +1,7 @@
 /** The panel's own settings. */
-import type { SettingsStore } from '../ports.ts';
+import type { SettingsStore } from '@proxpanel/panel/ports';
 import { withAuditRow, differences, requireSameVersion } from './audit.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 
 const SETTINGS = ['company_name', 'currency', 'support_contact', 'row_version'] as const;
 

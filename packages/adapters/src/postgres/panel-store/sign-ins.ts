@@ -1,7 +1,7 @@
 /** Stores in PostgreSQL which sessions began, and where (docs/panel.md#sessions). There is one write for each sign-in. */
-import { signInSchema } from '@proxpanel/contracts/sessions';
-import type { SignInStore } from '../ports.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import { signInSchema } from '@proxpanel/contracts/accounts/sessions';
+import type { SignInStore } from '@proxpanel/panel/ports';
+import type { DatabasePool } from '../connections/pool.ts';
 import { unlessTableMissing } from './before-migration.ts';
 
 /** Creates the store. It uses the panel's own PostgreSQL role. Faults: DATABASE_DOWN, READ_ONLY. */

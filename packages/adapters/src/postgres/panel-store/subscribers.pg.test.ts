@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { listSubscribersQuerySchema, subscriberSchema, type Subscriber } from '@proxpanel/contracts/subscribers';
-import { exportSubscribers } from '../subscribers/export-subscribers.ts';
-import type { Owner, SubscriberStore } from '../ports.ts';
-import { createColumnSeal } from '../seal-column.ts';
+import { listSubscribersQuerySchema, subscriberSchema, type Subscriber } from '@proxpanel/contracts/panel/subscribers';
+import { exportSubscribers } from '@proxpanel/panel/subscribers/export-subscribers';
+import type { Owner, SubscriberStore } from '@proxpanel/panel/ports';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { createServiceStore } from './services.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import { createResellerStore } from './users.ts';
-import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 const DAY_MS = 24 * 3_600_000;
 const inDays = (days: number): string => new Date(Date.now() + days * DAY_MS).toISOString();

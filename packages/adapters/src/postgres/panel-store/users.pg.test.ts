@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { resellerSchema } from '@proxpanel/contracts/resellers';
-import { changeReseller, createReseller } from '../accounts/resellers.ts';
-import { passwordMatches } from '../accounts/password.ts';
-import type { ResellerStore } from '../ports.ts';
+import { resellerSchema } from '@proxpanel/contracts/panel/resellers';
+import { changeReseller, createReseller } from '@proxpanel/panel/accounts/resellers';
+import { passwordMatches } from '@proxpanel/panel/accounts/password';
+import type { ResellerStore } from '@proxpanel/panel/ports';
 import { createRecordStore } from './records.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import { createResellerStore, createUserStore } from './users.ts';
-import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../../postgres/testing/panel-database.ts';
+import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 const ann = { username: 'ann', role: 'admin' } as const;
 

@@ -1,11 +1,11 @@
 /** The checklist after a failover in a real PostgreSQL, and which routers have sent accounting. */
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { checklistSchema, type Checklist } from '@proxpanel/contracts/checklist';
+import { checklistSchema, type Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { ClusterRowsPort } from '@proxpanel/cluster/ports/ports';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
-import { listHeardRouters } from '../../panel/store/heard-routers.ts';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
+import { listHeardRouters } from '../panel-store/heard-routers.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
 import { createClusterRows } from './cluster-rows.ts';
 

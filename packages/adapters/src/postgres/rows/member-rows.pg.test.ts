@@ -5,7 +5,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { closeMember, openMember, makeLogins, type LoginHalf } from '@proxpanel/cluster/state/member-keys';
 import type { ClusterRowsPort, NewNode } from '@proxpanel/cluster/ports/ports';
 import { createClusterRows } from './cluster-rows.ts';
-import { migrate } from './migrations.ts';
+import { migrate } from '../migrations/migrations.ts';
 import { connect, type TestConnections } from '../testing/test-database.ts';
 
 let server: PostgresServer;

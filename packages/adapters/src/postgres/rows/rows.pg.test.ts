@@ -1,18 +1,18 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { clusterNodeRowSchema } from '@proxpanel/contracts/nodes';
-import { clusterEventSchema, type ClusterEvent } from '@proxpanel/contracts/events';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
-import { listSubscribersQuerySchema } from '@proxpanel/contracts/subscribers';
+import { clusterNodeRowSchema } from '@proxpanel/contracts/cluster/nodes';
+import { clusterEventSchema, type ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { listSubscribersQuerySchema } from '@proxpanel/contracts/panel/subscribers';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { ClusterConfigRow, ClusterRowsPort, NewNode } from '@proxpanel/cluster/ports/ports';
 import { createClusterRows } from './cluster-rows.ts';
-import { migrate } from './migrations.ts';
-import { createPanelFacts } from '../../panel/store/facts.ts';
-import { createSubscriberStore } from '../../panel/store/subscribers.ts';
-import { createRevocationStore } from '../../panel/store/revocations.ts';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
-import { createUserStore } from '../../panel/store/users.ts';
+import { migrate } from '../migrations/migrations.ts';
+import { createPanelFacts } from '../panel-store/facts.ts';
+import { createSubscriberStore } from '../panel-store/subscribers.ts';
+import { createRevocationStore } from '../panel-store/revocations.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
+import { createUserStore } from '../panel-store/users.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
 
 let server: PostgresServer;

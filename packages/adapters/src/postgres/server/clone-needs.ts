@@ -1,5 +1,5 @@
 /** What a clone of this server needs on another machine, and what this machine lacks (docs/joining.md#locales). */
-import type { CloneNeeds } from '@proxpanel/contracts/peer';
+import type { CloneNeeds } from '@proxpanel/contracts/cluster/peer';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
 import { canRun, inNewSession, programOf, RECOVERY_COMMANDS } from './recovery-settings.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { startPostgres } from '@proxpanel/testbed/postgres-server';
 import { connect } from '../testing/test-database.ts';
-import { readTextOrder } from './text-order.ts';
+import { readTextOrder } from './collation.ts';
 
 test('the library of an index is told with its version, and an index of another version with its name', async () => {
   await using server = await startPostgres();

@@ -1,6 +1,6 @@
 /** Reads which libraries sort PostgreSQL's text, and which indexes another version of them has made. Works in recovery, too. */
 import type { TextOrderFacts } from '@proxpanel/cluster/ports/postgres-ports';
-import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
+import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 

@@ -1,11 +1,11 @@
 /** Reads what the doctor has to know of PostgreSQL, and what earlier joins have left beside it. Works in recovery, too. */
-import type { DatabaseFacts, OldData } from '@proxpanel/care/ports';
+import type { DatabaseFacts, OldData } from '@proxpanel/cluster/ports/diagnostics-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { dataAndWalUsage } from './disk-usage.ts';
 import { runOnServer } from './server-files.ts';
-import { readForeignOrders } from './text-order.ts';
+import { readForeignOrders } from './collation.ts';
 
 /** Large directories take long to measure and to delete. */
 const OLD_DATA_TIMEOUT_MS = 600_000;

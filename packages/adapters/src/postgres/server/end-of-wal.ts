@@ -3,7 +3,7 @@
  * the end (docs/safety.md#end-of-wal).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { isConnectionFault } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 

@@ -1,8 +1,8 @@
 /** Writes pg_hba.conf so that a mistake can lock nobody out (docs/joining.md#pg_hba). */
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { IS_IN_MAIN_HBA_FILE } from '@proxpanel/failover/postgres-versions';
-import { withHbaBlock } from '@proxpanel/postgres-formats/hba-block';
+import { IS_IN_MAIN_HBA_FILE } from '@proxpanel/failover/versions/postgres-versions';
+import { withHbaBlock } from '../formats/hba-block.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { reloadConfiguration } from '../connections/reload.ts';

@@ -4,7 +4,7 @@ import pg from 'pg';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { ReplicationPort } from '@proxpanel/cluster/ports/postgres-ports';
-import { withHbaBlock } from '@proxpanel/postgres-formats/hba-block';
+import { withHbaBlock } from '../formats/hba-block.ts';
 import { reloadConfiguration } from '../connections/reload.ts';
 import { createReplication } from '../replication.ts';
 import { clock, connect, type TestConnections } from '../testing/test-database.ts';

@@ -3,11 +3,11 @@
  * wait for a restart.
  */
 import pg from 'pg';
-import type { PostgresLimits } from '@proxpanel/contracts/peer';
+import type { PostgresLimits } from '@proxpanel/contracts/cluster/peer';
 import type { SettingPending } from '@proxpanel/cluster/ports/postgres-ports';
 import type { MainSettingsOptions } from '@proxpanel/cluster/ports/shared/report-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { NEEDED_SETTINGS } from '@proxpanel/postgres-formats/control-file';
+import { NEEDED_SETTINGS } from '../formats/control-file.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { reloadConfiguration } from '../connections/reload.ts';

@@ -4,7 +4,7 @@
  * certificates, variables and network as the receiver, and gets the same error.
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { RECEIVER_MESSAGE_LENGTH, type ReceiverError } from '@proxpanel/contracts/own-replication';
+import { RECEIVER_MESSAGE_LENGTH, type ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { runOnServer, shellWord } from './server-files.ts';

@@ -1,5 +1,5 @@
 /** Finds the settings that a primary ignores, and that `standby.signal` activates (docs/safety.md#recovery-settings). */
-import type { RecoverySetting } from '@proxpanel/contracts/own-replication';
+import type { RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { shellWord, succeedsOnServer } from './server-files.ts';

@@ -3,8 +3,8 @@
  * (docs/safety.md#access, docs/joining.md#configure-main).
  */
 import pg from 'pg';
-import type { Login } from '@proxpanel/contracts/peer';
-import { makeScramVerifier, scramVerifierMatches } from '@proxpanel/postgres-formats/scram-verifier';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
+import { makeScramVerifier, scramVerifierMatches } from '../formats/scram-verifier.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 

@@ -4,7 +4,7 @@ import pg from 'pg';
 import { expect, test } from 'vitest';
 import { startPostgres } from '@proxpanel/testbed/postgres-server';
 import { createReplication } from '../replication.ts';
-import { makeScramVerifier, scramVerifierMatches } from '@proxpanel/postgres-formats/scram-verifier';
+import { makeScramVerifier, scramVerifierMatches } from '../formats/scram-verifier.ts';
 import { clock, connect } from '../testing/test-database.ts';
 
 const password = `p'a"s\\s:w$o{rd} %&`;

@@ -7,11 +7,11 @@ import type { StandbySource } from '@proxpanel/cluster/ports/postgres-ports';
 import type { WallMs } from '@proxpanel/cluster/ports/clocks';
 import { pgpassLine } from '@proxpanel/cluster/ports/shared/pgpass';
 import { TLS_OWN_FILE } from '@proxpanel/cluster/ports/shared/tls-files';
-import { conninfoOf, matchesSource, PASSFILE } from '@proxpanel/postgres-formats/conninfo';
+import { conninfoOf, matchesSource, PASSFILE } from '../formats/conninfo.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 import { reloadConfiguration } from '../connections/reload.ts';
-import { isReachedByTls, upstreamInRecovery } from './ask-upstream.ts';
+import { isReachedByTls, upstreamInRecovery } from './probe-upstream.ts';
 import { runOnServerWithSecret, runOnServer } from './server-files.ts';
 
 const WRITE_PASSFILE = `umask 077; base64 -d > ${PASSFILE}.new && mv -f ${PASSFILE}.new ${PASSFILE}`;

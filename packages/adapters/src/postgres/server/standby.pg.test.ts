@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { messageOf } from '@proxpanel/contracts/fault';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { runChecked } from '@proxpanel/testbed/command';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { hbaLines, startPair, waitForStreaming, type Pair } from '../testing/standby.ts';

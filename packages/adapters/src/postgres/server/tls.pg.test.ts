@@ -14,7 +14,7 @@ import { startPair, waitForStreaming } from '../testing/standby.ts';
 import { createReplication } from '../replication.ts';
 import { clock, connect } from '../testing/test-database.ts';
 import { startTlsRelay } from '../testing/tls-relay.ts';
-import { refusesLogin, upstreamInRecovery } from './ask-upstream.ts';
+import { refusesLogin, upstreamInRecovery } from './probe-upstream.ts';
 import { keepTls } from './tls.ts';
 
 const DAY_MS = 24 * 3_600_000;

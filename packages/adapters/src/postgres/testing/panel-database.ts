@@ -1,7 +1,7 @@
 /** A throw-away PostgreSQL with the panel's tables and role, and what tests of the panel's stores read beside them. */
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { DatabasePool } from '../connections/pool.ts';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { connect, recordingLog } from './test-database.ts';
 
 export interface AuditedChange {

@@ -5,7 +5,7 @@ import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
 import type { ReplicationPort, StandbySource } from '@proxpanel/cluster/ports/postgres-ports';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { createReplication } from '../replication.ts';
 import { clock, connect, type TestConnections } from './test-database.ts';
 

@@ -3,8 +3,8 @@ import type { Logger } from 'pino';
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import { untilAborted } from '@proxpanel/cluster/ports/shared/until-aborted';
 import { messageOf } from '@proxpanel/contracts/fault';
-import type { RadiusReport, RadiusState } from '@proxpanel/contracts/radius-status';
-import { readRadiusInstallation, type RadiusInstallation } from '../radius-setup/installation.ts';
+import type { RadiusReport, RadiusState } from '@proxpanel/contracts/radius/status';
+import { readRadiusInstallation, type RadiusInstallation } from '../setup/installation.ts';
 import { probeRadius } from './probe-radius.ts';
 import { readHeardRouters, readSpool } from './read-spool.ts';
 

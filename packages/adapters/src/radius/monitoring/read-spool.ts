@@ -3,8 +3,8 @@ import type { Stats } from 'node:fs';
 import { lstat, readdir } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
-import { MAX_HEARD_ROUTERS, type RadiusReport, type Spool } from '@proxpanel/contracts/radius-status';
-import { orNull } from '../state/state-directory.ts';
+import { MAX_HEARD_ROUTERS, type RadiusReport, type Spool } from '@proxpanel/contracts/radius/status';
+import { orNull } from '../../host/state/state-directory.ts';
 
 /** Rejects if a directory cannot be listed: such a spool is unknown, not empty. */
 export async function readSpool(directory: string, nowMs: number): Promise<Spool> {

@@ -4,8 +4,8 @@ import { join, resolve } from 'node:path';
 import { z } from 'zod';
 import { Fault } from '@proxpanel/contracts/fault';
 import { refuseNewerFormat } from '@proxpanel/contracts/stored-format';
-import { writeFileAtomically } from '../state/atomic-file.ts';
-import { orNull } from '../state/state-directory.ts';
+import { writeFileAtomically } from '../../host/state/atomic-file.ts';
+import { orNull } from '../../host/state/state-directory.ts';
 
 const NAME = 'radius.json';
 

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Fault } from '@proxpanel/contracts/fault';
-import { minimalEnvironment } from '../run-program.ts';
+import { minimalEnvironment } from '../../host/run-program.ts';
 
 const CONFLICT = 1;
 

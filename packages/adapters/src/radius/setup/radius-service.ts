@@ -4,9 +4,9 @@ import { readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Account } from '../account-files.ts';
-import { endOf, runChecked, runProgram } from '../run-program.ts';
-import { orNull } from '../state/state-directory.ts';
+import type { Account } from '../../host/account-files.ts';
+import { endOf, runChecked, runProgram } from '../../host/run-program.ts';
+import { orNull } from '../../host/state/state-directory.ts';
 import { readUnitDirectories } from './installation.ts';
 
 export const CONTAINER_DIRECTORY = '/var/lib/proxpanel-radius/configuration';

@@ -2,8 +2,8 @@
  * Sends the newest shared values (the cluster secret) from this server to other members, and records which of them use it.
  * Encrypts the values with the public key of each receiver (docs/safety.md#leavers).
  */
-import type { RotationGrant } from '@proxpanel/contracts/member-keys';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { RotationGrant } from '@proxpanel/contracts/cluster/member-keys';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from '../context.ts';
 import { otherPeers, requireMembership, targetOf } from '../../state/membership.ts';

@@ -3,8 +3,8 @@
  * has a number. Main begins a rotation with one transaction. Every later step may be repeated. So if main dies, the new main
  * continues the rotation.
  */
-import type { RotationGrant } from '@proxpanel/contracts/member-keys';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import type { RotationGrant } from '@proxpanel/contracts/cluster/member-keys';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { requireStillMain, requireWritableMain } from '../answer-preflight.ts';
 import type { MembershipContext } from '../context.ts';
 import { sendSharedValues } from './hand-out.ts';

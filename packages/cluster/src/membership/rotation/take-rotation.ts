@@ -9,7 +9,7 @@
  * The last way needs no other server. Example: a server was removed while a member's panel was down. When this panel runs
  * again, it finds the removal in its own database, and refuses the removed server at once.
  */
-import { rotationGrantSchema, type RotationGrant } from '@proxpanel/contracts/member-keys';
+import { rotationGrantSchema, type RotationGrant } from '@proxpanel/contracts/cluster/member-keys';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from '../context.ts';
 import { copyMemberRows, databaseUsersOf } from '../../state/member-keys.ts';

@@ -2,7 +2,7 @@
  * Each second, every member looks for a change of the cluster secret in its own copy of the database, and helps the members
  * that have missed it (docs/safety.md#leavers).
  */
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from '../context.ts';
 import { confirmRotation, sendSharedValues } from './hand-out.ts';
 import type { RotationRow } from '../../ports/member-ports.ts';

@@ -1,5 +1,5 @@
 /** Where a page of events ends: time and id of its last event (docs/api.md#events). Journal and database use the same order. */
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { timestampSchema, uuidSchema } from '@proxpanel/contracts/primitives';
 import { Fault } from '@proxpanel/contracts/fault';
 

@@ -1,6 +1,6 @@
 /** How the panels of a cluster know each other when TLS is on (docs/security.md#tls). */
 import type { Duplex } from 'node:stream';
-import type { Sentence } from '@proxpanel/failover/say';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
  * The name that a member asks for in its TLS handshake. It is no name in DNS. The panel answers it with the cluster's certificate,

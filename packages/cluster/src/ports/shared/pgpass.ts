@@ -2,7 +2,7 @@
  * A line of libpq's password file. The generated script gets one from the panel, and a standby has one in its data
  * directory.
  */
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 
 /**
  * Returns `host:port:database:user:password`, with `:` and `\` escaped. The line is for any database, because pg_rewind uses

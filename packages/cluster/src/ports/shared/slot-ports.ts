@@ -1,5 +1,5 @@
 /** What PostgreSQL says about its replication slots, and about the slot from which it reads. */
-import type { ReceiverError } from '@proxpanel/contracts/own-replication';
+import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 
 /** One row of pg_replication_slots. */
 export interface Slot {

@@ -1,5 +1,5 @@
 /** How PostgreSQL servers connect to each other: the source of a standby, and TLS (docs/security.md#tls). */
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 
 /** How a secondary connects to main, as in primary_conninfo. */
 export interface StandbySource {

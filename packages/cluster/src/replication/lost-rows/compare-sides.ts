@@ -4,9 +4,9 @@
  */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import type { Peer } from '@proxpanel/contracts/peer';
-import { formatLsn, parseLsn } from '@proxpanel/failover/lsn';
-import { say } from '@proxpanel/failover/say';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { MissingRows } from '../../ports/lost-row-ports.ts';
 import type { Membership } from '../../ports/node-file.ts';
 import type { VerifiedPeer } from '../../ports/peer-ports.ts';

@@ -1,6 +1,6 @@
 /** An old main, whose outside world is in memory, keeps the rows that only it has (docs/failover.md#rows-of-the-old-main). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { FoundRow, LostRowList } from '@proxpanel/contracts/lost-rows';
+import type { FoundRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { MissingRows } from '../../ports/lost-row-ports.ts';
 import { peerOf } from '../../testing/node-file.ts';

@@ -2,11 +2,11 @@
  * An old main keeps the rows that only it has, before a repair removes them (docs/failover.md#rows-of-the-old-main). Main gets the same
  * list, so that the rows survive the loss of either server.
  */
-import type { Divergence } from '@proxpanel/contracts/change-of-main';
+import type { Divergence } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
-import { isListOf, type LostRowList } from '@proxpanel/contracts/lost-rows';
-import { parseLsn } from '@proxpanel/failover/lsn';
-import { say } from '@proxpanel/failover/say';
+import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
+import { say } from '@proxpanel/contracts/messages/say';
 import { mainPeer } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
 import { gapsOf } from './lost-row.ts';

@@ -1,5 +1,5 @@
 /** A server has diverged at 0/3000000, and then main is promoted again (docs/safety.md#rejoin). */
-import type { Divergence } from '@proxpanel/contracts/change-of-main';
+import type { Divergence } from '@proxpanel/contracts/cluster/role-change';
 import { expect, test } from 'vitest';
 import { observeReplication } from '../../observing/observe-replication.ts';
 import { rememberMainsPromotions } from '../../observing/promotions.ts';

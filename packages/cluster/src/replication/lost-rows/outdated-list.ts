@@ -1,6 +1,6 @@
 /** Finds out whether the list of a diverged server may lack rows, because something has changed since its comparison with main. */
-import { parseLsn } from '@proxpanel/failover/lsn';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { mainsPromotionsOf } from '../../observing/promotions.ts';
 import type { ReplicationContext } from '../context.ts';
 

@@ -1,5 +1,5 @@
 /** Tests how the page and a download read a kept list. */
-import type { LostRow, LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
+import type { LostRow, LostRowList, NumberedRow } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { LostRowFilesPort } from '../../ports/lost-row-ports.ts';
 import { pageOfRows, readerOf, rowsOf } from './read-lost-rows.ts';

@@ -1,7 +1,7 @@
 /** Compares the values of a listed row with main's table. Pure functions. */
 import { Fault } from '@proxpanel/contracts/fault';
-import { HIDDEN, type LostRowList, type RowValues } from '@proxpanel/contracts/lost-rows';
-import { say } from '@proxpanel/failover/say';
+import { HIDDEN, type LostRowList, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { MainsTable } from '../../ports/lost-row-ports.ts';
 
 type Table = Pick<MainsTable, 'columns'>;

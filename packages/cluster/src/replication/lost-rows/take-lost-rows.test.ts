@@ -1,6 +1,6 @@
 /** Main, whose outside world is in memory, gets the rows of the old main, node 2. */
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
-import type { FoundRow, LostRowList, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import type { FoundRow, LostRowList, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { CompareOptions } from '../../ports/lost-row-ports.ts';
 import { withMembership } from '../../state/membership.ts';

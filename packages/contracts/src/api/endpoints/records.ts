@@ -1,10 +1,10 @@
 /** Endpoints for money, bandwidth rules, settings, the audit log and uploads. */
-import type { Endpoint } from './endpoint.ts';
-import { okReplySchema } from './primitives.ts';
-import { changeRadiusSettingsBodySchema, radiusSettingsReplySchema } from './radius-settings.ts';
-import * as records from './records.ts';
-import * as subscribers from './subscribers.ts';
-import * as uploads from './uploads.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { okReplySchema } from '../../primitives.ts';
+import { changeRadiusSettingsBodySchema, radiusSettingsReplySchema } from '../../radius/settings.ts';
+import * as records from '../../panel/records.ts';
+import * as subscribers from '../../panel/subscribers.ts';
+import * as uploads from '../../panel/uploads.ts';
 
 const admins = { access: 'admin', runsOn: 'any' } as const;
 const viewers = { access: 'viewer', runsOn: 'any' } as const;

@@ -1,7 +1,7 @@
 /** Endpoints for new versions of the panel, from the index that root has set up on each server (docs/updating.md#from-an-index). */
 import { z } from 'zod';
-import type { Endpoint } from './endpoint.ts';
-import { okReplySchema } from './primitives.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { okReplySchema } from '../../primitives.ts';
 
 const versionSchema = z.string().regex(/^[0-9][0-9A-Za-z.+~]{0,99}$/);
 export const installUpdateBodySchema = z.object({ version: versionSchema });

@@ -1,7 +1,7 @@
 /** The failover in words, for the page and for the summary that an admin sends to others. */
 import { t } from '@lingui/core/macro';
-import type { Checklist, Takeover } from '@proxpanel/contracts/checklist';
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
+import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { bytesText, dateTimeText, durationText } from '../../../ui/format.ts';
 import { saidText, sentenceIn } from '../said.tsx';
 import { lineText } from '../words.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ShownOperation } from '@proxpanel/contracts/operations';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { durationText, measuredText } from '../../../ui/format.ts';
 import { TimeText } from '../../../ui/server-time.tsx';
 

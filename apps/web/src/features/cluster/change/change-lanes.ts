@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Change, ShownOperation } from '@proxpanel/contracts/operations';
+import type { Change, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { ReactNode } from 'react';
 import { measuredText } from '../../../ui/format.ts';
 import type { Band, Lane } from '../../../ui/swim-lanes.tsx';

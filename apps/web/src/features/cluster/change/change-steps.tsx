@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Change, ChangeStep, ShownOperation } from '@proxpanel/contracts/operations';
+import type { Change, ChangeStep, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { ReactNode } from 'react';
 import { durationText, measuredText } from '../../../ui/format.ts';
 import { PhaseList, type Step } from '../../../ui/phase-list.tsx';

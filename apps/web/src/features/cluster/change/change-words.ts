@@ -1,8 +1,8 @@
 /** Describes a change of main in words. The page never shows the codes of the steps. */
 import { t } from '@lingui/core/macro';
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
-import type { Change, ChangeStepName, Operation, ShownOperation } from '@proxpanel/contracts/operations';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import type { Change, ChangeStepName, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { localTime, saidText, sentenceIn } from '../said.tsx';
 import { actorText } from '../words.ts';
 

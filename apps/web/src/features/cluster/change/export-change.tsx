@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ShownOperation } from '@proxpanel/contracts/operations';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { buttonClass } from '../../../ui/button.tsx';
 
 /** Saves the record of a change as a JSON file, for a report to somebody else. */

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { spanText } from '../../../ui/format.ts';
 import { listText } from '../words.ts';
 import type { Places } from './timer-words.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { Wizard } from '../../../ui/wizard.tsx';

@@ -13,7 +13,7 @@ import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
-import { unlessEmpty } from '../../../ui/typed-fields.ts';
+import { unlessEmpty } from '../../../api/typed-fields.ts';
 import { StepFoot, StepNotes } from '../../../ui/wizard.tsx';
 
 const formSchema = z.object({ display_name: unlessEmpty(displayNameSchema), address: addressSchema });

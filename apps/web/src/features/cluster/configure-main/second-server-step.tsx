@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Check, Circle, CircleHelp, Info } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { isSameName } from '@proxpanel/contracts/names';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
 import { useClaimMain } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';

@@ -1,6 +1,6 @@
 /** Says in words what a listed row is, and what has happened to it. */
 import { t } from '@lingui/core/macro';
-import { HIDDEN, type LostRow, type LostTable } from '@proxpanel/contracts/lost-rows';
+import { HIDDEN, type LostRow, type LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 
 export const actText = (act: LostRow['act']): string =>
   ({ created: t`Created`, changed: t`Changed`, deleted: t`Deleted` })[act];

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';

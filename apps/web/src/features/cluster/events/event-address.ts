@@ -1,6 +1,6 @@
 /** Keeps the history's filters in the page's address. So a reload keeps them, and a link can be sent to a colleague. */
 import { t } from '@lingui/core/macro';
-import { exportEventsQuerySchema, type EventFilters } from '@proxpanel/contracts/events';
+import { exportEventsQuerySchema, type EventFilters } from '@proxpanel/contracts/cluster/events';
 import { locale } from '../../../stores/language.ts';
 import { actorText } from '../words.ts';
 import { groupText, severityText } from './event-words.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { Link } from 'react-router';
 import { changeAddress } from '../../../stores/cluster-address.ts';
 import { ownOrder } from '../../../stores/language.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { eventGroupSchema, type EventFilters as Filters } from '@proxpanel/contracts/events';
+import { eventGroupSchema, type EventFilters as Filters } from '@proxpanel/contracts/cluster/events';
 import { severitySchema } from '@proxpanel/contracts/roles';
 import { ChevronDown, Search } from 'lucide-react';
 import { eventFileAddress, useKnownActors } from '../../../api/cluster-history.ts';

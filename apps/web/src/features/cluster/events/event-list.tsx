@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { matchesFilters, type ClusterEvent, type EventFilters as Filters } from '@proxpanel/contracts/events';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { matchesFilters, type ClusterEvent, type EventFilters as Filters } from '@proxpanel/contracts/cluster/events';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { ArrowUp } from 'lucide-react';
 import { useRef } from 'react';
 import { useSearchParams } from 'react-router';

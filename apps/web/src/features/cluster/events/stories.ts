@@ -1,6 +1,6 @@
 /** Puts events together for the timeline: one row for each change of main, and a heading for each day. */
 import { t } from '@lingui/core/macro';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { EventType } from '@proxpanel/contracts/roles';
 import { locale } from '../../../stores/language.ts';
 

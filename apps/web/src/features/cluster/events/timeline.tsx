@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { groupOfEvent, type ClusterEvent, type EventGroup } from '@proxpanel/contracts/events';
+import { groupOfEvent, type ClusterEvent, type EventGroup } from '@proxpanel/contracts/cluster/events';
 import type { Severity } from '@proxpanel/contracts/roles';
 import { Activity, ArrowLeftRight, ChevronDown, Server, SlidersHorizontal, type LucideIcon } from 'lucide-react';
 import { useId, useState } from 'react';

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { SecretField, TextField } from '../../../ui/field.tsx';
-import { unlessEmpty } from '../../../ui/typed-fields.ts';
+import { unlessEmpty } from '../../../api/typed-fields.ts';
 import { StepFoot, StepNotes } from '../../../ui/wizard.tsx';
 
 const formSchema = z.object({

@@ -1,5 +1,9 @@
 import { t } from '@lingui/core/macro';
-import { connectionCheckNames, type ConnectionCheck, type ConnectionCheckName } from '@proxpanel/contracts/membership';
+import {
+  connectionCheckNames,
+  type ConnectionCheck,
+  type ConnectionCheckName,
+} from '@proxpanel/contracts/cluster/membership';
 import type { ConnectionTest } from '../../../api/connection-test.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CheckList, type Check } from '../../../ui/check-list.tsx';

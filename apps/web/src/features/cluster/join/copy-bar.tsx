@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { JoinProgress } from '@proxpanel/contracts/status';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
 import { percentText, spanText } from '../../../ui/format.ts';
 import { BareProgressBar } from '../../../ui/meter.tsx';
 import { copiedText, rateText } from '../words.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/status';
+import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
 import { useRenewScript } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { Button } from '../../../ui/button.tsx';

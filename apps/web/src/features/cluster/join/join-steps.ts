@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { JoinProgress } from '@proxpanel/contracts/status';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
 
 export const joinTitle = () => t`Join as Secondary`;
 

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/status';
+import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
 import { Wizard } from '../../../ui/wizard.tsx';
 import { CopyStep } from './copy-step.tsx';
 import { DoneStep } from './done-step.tsx';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { JoinProgress } from '@proxpanel/contracts/status';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
 import { useRenewRejoin } from '../../../api/cluster-actions.ts';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';

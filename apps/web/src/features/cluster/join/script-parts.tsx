@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { JoinProgress } from '@proxpanel/contracts/status';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
 import type { useRenewScript } from '../../../api/cluster-actions.ts';
 import { useScript } from '../../../api/cluster-history.ts';
 import { shownFault } from '../../../api/faults.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { JoinProgress } from '@proxpanel/contracts/status';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
 import { useRenewScript } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { rejoinPhases, scriptPhases } from '@proxpanel/contracts/script-phases';
-import type { JoinProgress } from '@proxpanel/contracts/status';
+import { rejoinPhases, scriptPhases } from '@proxpanel/contracts/cluster/script-phases';
+import type { JoinProgress } from '@proxpanel/contracts/health/status';
 import { measuredText, wordText } from '../../../ui/format.ts';
 import type { Step } from '../../../ui/phase-list.tsx';
 import { saidText } from '../said.tsx';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { useDisband } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import { routerRemovalLine } from '@proxpanel/contracts/router-recipe';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { routerRemovalLine } from '@proxpanel/contracts/radius/router-recipe';
 import { useState } from 'react';
 import { useLeave } from '../../../api/cluster-actions.ts';
 import { useStatus } from '../../../api/cluster-status.ts';

@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
-import { dropSlotCommand, sqlCommand } from '@proxpanel/contracts/host-commands';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ForeignSlot } from '@proxpanel/contracts/own-replication';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { dropSlotCommand, sqlCommand } from '@proxpanel/contracts/messages/host-commands';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ForeignSlot } from '@proxpanel/contracts/cluster/own-replication';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { bytesText, durationText } from '../../../ui/format.ts';

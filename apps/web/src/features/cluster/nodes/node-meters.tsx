@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { MetricPoint } from '@proxpanel/contracts/membership';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { MetricPoint } from '@proxpanel/contracts/cluster/membership';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useMemo } from 'react';
 import { useNodeMetrics } from '../../../api/cluster-history.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';

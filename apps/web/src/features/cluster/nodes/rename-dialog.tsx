@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Availability, StatusNode } from '@proxpanel/contracts/nodes';
+import type { Availability, StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { displayNameSchema } from '@proxpanel/contracts/primitives';
 import { useForm } from 'react-hook-form';
 import { toast } from 'sonner';

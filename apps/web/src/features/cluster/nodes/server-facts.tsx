@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Sentence } from '@proxpanel/contracts/primitives';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { countText, percentText } from '../../../ui/format.ts';

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { useStatus } from '../../../api/cluster-status.ts';
 
 /** Works on a machine that was set up as in docs/arbiter.md. */

@@ -1,5 +1,5 @@
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { useEffect, useRef } from 'react';
 import { useNavigate } from 'react-router';
 import { usePolledStatus } from '../../../api/cluster-status.ts';

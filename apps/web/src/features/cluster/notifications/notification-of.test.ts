@@ -1,4 +1,4 @@
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { expect, test } from 'vitest';
 import { verdict } from '../../../testing/status-fixtures.ts';
 import { notificationOf } from './notification-of.ts';

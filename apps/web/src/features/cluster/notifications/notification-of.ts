@@ -1,5 +1,5 @@
-import type { Verdict } from '@proxpanel/contracts/verdict';
-import { isOnlyLost } from '@proxpanel/contracts/verdict-levels';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
+import { isOnlyLost } from '@proxpanel/contracts/health/verdict-levels';
 import { findingText } from '../finding-text.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { clockText } from '../../../ui/format.ts';
 import { Said, sentenceOfEvent } from '../said.tsx';
 

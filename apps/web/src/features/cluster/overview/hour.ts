@@ -1,7 +1,7 @@
 /** What the small charts, the large charts and the table of the last hour have in common. */
 import { t } from '@lingui/core/macro';
-import type { FigurePoint } from '@proxpanel/contracts/figures';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { FigurePoint } from '@proxpanel/contracts/health/metrics';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { bytesText, secondsText } from '../../../ui/format.ts';
 import { rateText } from '../words.ts';
 

@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { EventType } from '@proxpanel/contracts/roles';
 
 /** Events that are not important enough for a short list. Most of them are only steps of a change that has its own event. */

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useMemo } from 'react';
 import { useNodeMetrics } from '../../../api/cluster-history.ts';
 import { Card } from '../../../ui/card.tsx';

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
-import { quoted, sqlCommand } from '@proxpanel/contracts/host-commands';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { quoted, sqlCommand } from '@proxpanel/contracts/messages/host-commands';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { runningChange } from '../../../api/cluster-status.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { isSameName } from '@proxpanel/contracts/names';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
 import { Navigate } from 'react-router';
 import { usePromote, useRehearse } from '../../../api/cluster-actions.ts';
@@ -16,7 +16,7 @@ import { NameField, ReasonField } from '../../../ui/confirm-fields.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { LossForecast } from './loss-forecast.tsx';
-import { bodyOf, candidateName, firmBlockers, mainName, ticksFor, type Tick } from './promote-facts.ts';
+import { bodyOf, candidateName, firmBlockers, mainName, ticksFor, type Tick } from '../promote-facts.ts';
 import { PromoteReadiness } from './promote-readiness.tsx';
 import { RehearsalResult } from './rehearsal.tsx';
 import { Ticks } from './ticks.tsx';

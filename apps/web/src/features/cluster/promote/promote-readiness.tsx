@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { ClusterStatus, Indicator, Obstacle } from '@proxpanel/contracts/status';
+import type { ClusterStatus, Indicator, Obstacle } from '@proxpanel/contracts/health/status';
 import { checksFor } from '../../../api/members.ts';
 import { firmReasons } from '../../../api/reasons.ts';
 import { CLUSTER_TAB, dialogPaths } from '../../../stores/cluster-address.ts';

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { measuredText } from '../../../ui/format.ts';
-import { candidateName, mainName } from './promote-facts.ts';
+import { candidateName, mainName } from '../promote-facts.ts';
 
 interface WhatHappensProps {
   status: ClusterStatus;

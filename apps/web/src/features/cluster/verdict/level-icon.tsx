@@ -1,4 +1,4 @@
-import type { VerdictLevel } from '@proxpanel/contracts/verdict-levels';
+import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import {
   ArrowLeftRight,
   CircleDashed,

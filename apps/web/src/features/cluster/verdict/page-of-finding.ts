@@ -1,4 +1,4 @@
-import type { Finding } from '@proxpanel/contracts/verdict';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { afterAddress, CLUSTER_TAB, serverAddress } from '../../../stores/cluster-address.ts';
 
 /** Returns the page on which an admin can act on this finding. null: there is no such page. */

@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { usePolledStatus } from '../../../api/cluster-status.ts';
 import { ServerChip } from './server-chip.tsx';
 import { placeOf, useShownVerdict } from './shown-verdict.ts';

@@ -2,8 +2,8 @@
  * The verdict as the page shows it: the server's own, or "no news" when the server's verdict is too old (docs/verdict.md).
  */
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { isStale, useLastReply, useStatus, useStatusError } from '../../../api/cluster-status.ts';
 import { isSilence } from '../../../api/errors.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { Verdict } from '@proxpanel/contracts/verdict';
-import type { VerdictLevel } from '@proxpanel/contracts/verdict-levels';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
+import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { useServerTime } from '../../../ui/server-time.tsx';
 import { useFavicon } from '../../../ui/use-favicon.ts';
 import { useTitleState } from '../../../ui/use-title.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { User } from '@proxpanel/contracts/auth';
+import type { User } from '@proxpanel/contracts/accounts/auth';
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { endOtherSessions } from '../../../api/account.ts';

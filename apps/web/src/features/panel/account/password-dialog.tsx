@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { changePasswordBodySchema } from '@proxpanel/contracts/auth';
+import { changePasswordBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { toast } from 'sonner';
 import { changePassword } from '../../../api/account.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { turnOffSecondFactorBodySchema } from '@proxpanel/contracts/auth';
+import { turnOffSecondFactorBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { toast } from 'sonner';
 import { useNewRowForm } from '../../../api/row-form.ts';
 import { turnOffSecondFactor } from '../../../api/second-factor.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { turnOnSecondFactorBodySchema } from '@proxpanel/contracts/auth';
+import { turnOnSecondFactorBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { useState } from 'react';
 import { usePanelSettings } from '../../../api/panel-settings.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';

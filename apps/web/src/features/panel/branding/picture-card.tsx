@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Upload, UploadKind } from '@proxpanel/contracts/uploads';
+import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { useId, useRef, useState } from 'react';
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';

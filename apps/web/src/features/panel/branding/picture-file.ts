@@ -1,6 +1,6 @@
 /** Checks a chosen file before the upload. The server also checks its content. */
 import { t } from '@lingui/core/macro';
-import { IMAGE_TYPES, UPLOAD_LIMIT_BYTES } from '@proxpanel/contracts/uploads';
+import { IMAGE_TYPES, UPLOAD_LIMIT_BYTES } from '@proxpanel/contracts/panel/uploads';
 import { bytesText } from '../../../ui/format.ts';
 
 export const acceptedTypes = IMAGE_TYPES.join(',');

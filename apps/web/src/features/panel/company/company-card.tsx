@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { changePanelSettingsBodySchema } from '@proxpanel/contracts/records';
+import { changePanelSettingsBodySchema } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { changeRadiusSettingsBodySchema } from '@proxpanel/contracts/radius-settings';
+import { changeRadiusSettingsBodySchema } from '@proxpanel/contracts/radius/settings';
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';
@@ -16,7 +16,7 @@ import { Card, Fact } from '../../../ui/card.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
-import { typedAmount } from '../../../ui/typed-fields.ts';
+import { typedAmount } from '../../../api/typed-fields.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
 
 const wire = changeRadiusSettingsBodySchema.shape;

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { createInvoiceBodySchema } from '@proxpanel/contracts/records';
+import { createInvoiceBodySchema } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';
@@ -11,7 +11,7 @@ import { leftToRight } from '../../../stores/language.ts';
 import { MONEY_DECIMALS } from '../../../ui/amounts.ts';
 import { SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { optionalTime, typedAmount } from '../../../ui/typed-fields.ts';
+import { optionalTime, typedAmount } from '../../../api/typed-fields.ts';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
 
 const invoiceSchema = z.object({

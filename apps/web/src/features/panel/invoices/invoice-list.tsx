@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Invoice } from '@proxpanel/contracts/records';
+import type { Invoice } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
 import { useSearchParams } from 'react-router';
 import { toast } from 'sonner';

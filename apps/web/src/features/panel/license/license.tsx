@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { bytesText, secondsText, unknownText } from '../../../ui/format.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { panelCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
+import { panelCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { shownFault } from '../../../api/faults.ts';
 import { useCheckForUpdates, useInstallUpdate } from '../../../api/updates.ts';
 import { useWrites } from '../../../api/writes.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { HeardBy } from '@proxpanel/contracts/heard-routers';
+import type { HeardBy } from '@proxpanel/contracts/radius/heard-routers';
 import { unknownText } from '../../../ui/format.ts';
 import { Ago } from '../../../ui/server-time.tsx';
 

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Nas } from '@proxpanel/contracts/nas';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { notLoaded } from '../../../api/not-loaded.ts';

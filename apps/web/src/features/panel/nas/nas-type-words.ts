@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Nas } from '@proxpanel/contracts/nas';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
 
 /** The makers of routers keep their names in every language. */
 export const nasTypeWords = (): Readonly<Record<Nas['type'], string>> => ({

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Nas } from '@proxpanel/contracts/nas';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { routerScriptAddress, useRouterLine } from '../../../api/nas.ts';
 import { Button, buttonClass } from '../../../ui/button.tsx';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Person } from '@proxpanel/contracts/people';
+import type { Person } from '@proxpanel/contracts/accounts/staff';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';

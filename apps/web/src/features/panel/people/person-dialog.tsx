@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { changePersonBodySchema, createPersonBodySchema, type Person } from '@proxpanel/contracts/people';
+import { changePersonBodySchema, createPersonBodySchema, type Person } from '@proxpanel/contracts/accounts/staff';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { changePerson, createPerson, readPerson } from '../../../api/people.ts';
@@ -7,7 +7,7 @@ import { useRowForm } from '../../../api/row-form.ts';
 import { userRoleText } from '../../../api/user-role.ts';
 import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { unlessEmpty } from '../../../ui/typed-fields.ts';
+import { unlessEmpty } from '../../../api/typed-fields.ts';
 
 const newSchema = createPersonBodySchema.extend({ is_active: z.boolean() });
 /** For an existing person: name and role cannot change, and an empty password field keeps the old password. */

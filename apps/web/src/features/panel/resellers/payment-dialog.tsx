@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { createTransactionBodySchema, type PanelSettings } from '@proxpanel/contracts/records';
-import type { Reseller } from '@proxpanel/contracts/resellers';
+import { createTransactionBodySchema, type PanelSettings } from '@proxpanel/contracts/panel/records';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { createTransaction } from '../../../api/resellers.ts';
@@ -9,7 +9,7 @@ import { MONEY_DECIMALS } from '../../../ui/amounts.ts';
 import { Choice, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { moneyText } from '../../../ui/format.ts';
-import { typedAmount } from '../../../ui/typed-fields.ts';
+import { typedAmount } from '../../../api/typed-fields.ts';
 
 const paymentSchema = z.object({
   kind: z.enum(['payment', 'charge']),

@@ -4,14 +4,14 @@ import {
   createResellerBodySchema,
   resellerSchema,
   type Reseller,
-} from '@proxpanel/contracts/resellers';
+} from '@proxpanel/contracts/panel/resellers';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { changeReseller, createReseller, readReseller } from '../../../api/resellers.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { CheckField, SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { unlessEmpty } from '../../../ui/typed-fields.ts';
+import { unlessEmpty } from '../../../api/typed-fields.ts';
 
 const passwordSchema = createResellerBodySchema.shape.password;
 const shared = {

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Reseller } from '@proxpanel/contracts/resellers';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';

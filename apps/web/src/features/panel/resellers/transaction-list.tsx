@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
 import { useTransactions } from '../../../api/resellers.ts';

@@ -1,5 +1,5 @@
-import type { BandwidthRule } from '@proxpanel/contracts/records';
-import type { Service } from '@proxpanel/contracts/services';
+import type { BandwidthRule } from '@proxpanel/contracts/panel/records';
+import type { Service } from '@proxpanel/contracts/panel/services';
 
 /** The open dialog of the services page, and the row that it is about. null: a new row. */
 export type OpenDialog =

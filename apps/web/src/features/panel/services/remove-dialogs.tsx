@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { BandwidthRule } from '@proxpanel/contracts/records';
-import type { Service } from '@proxpanel/contracts/services';
+import type { BandwidthRule } from '@proxpanel/contracts/panel/records';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';
 import { useRemoveRule, useRemoveService } from '../../../api/services.ts';

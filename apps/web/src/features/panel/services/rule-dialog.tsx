@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { bandwidthRuleSchema, type BandwidthRule } from '@proxpanel/contracts/records';
-import type { Service } from '@proxpanel/contracts/services';
+import { bandwidthRuleSchema, type BandwidthRule } from '@proxpanel/contracts/panel/records';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { useRowForm } from '../../../api/row-form.ts';
@@ -8,7 +8,7 @@ import { changeRule, createRule, readRule } from '../../../api/services.ts';
 import { scaledText, SPEED_DECIMALS } from '../../../ui/amounts.ts';
 import { CheckField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { typedAmount } from '../../../ui/typed-fields.ts';
+import { typedAmount } from '../../../api/typed-fields.ts';
 import { speedSentence } from './service-values.ts';
 
 const wire = bandwidthRuleSchema.shape;

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { BandwidthRule } from '@proxpanel/contracts/records';
-import type { Service } from '@proxpanel/contracts/services';
+import type { BandwidthRule } from '@proxpanel/contracts/panel/records';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useBandwidthRules } from '../../../api/services.ts';
 import { useWrites } from '../../../api/writes.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { expiryUnitSchema, type Service } from '@proxpanel/contracts/services';
+import { expiryUnitSchema, type Service } from '@proxpanel/contracts/panel/services';
 import type { UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { useCurrency } from '../../../api/panel-settings.ts';

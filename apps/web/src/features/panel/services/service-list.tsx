@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Service } from '@proxpanel/contracts/services';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';

@@ -2,11 +2,11 @@
  * The values of the service form: speeds in Mbit/s, quotas in GB, and the price in the currency's main unit, not in cents.
  */
 import { plural, t } from '@lingui/core/macro';
-import { serviceSchema, type Service } from '@proxpanel/contracts/services';
+import { serviceSchema, type Service } from '@proxpanel/contracts/panel/services';
 import { z } from 'zod';
 import { MONEY_DECIMALS, scaledText, SPEED_DECIMALS, TRAFFIC_DECIMALS } from '../../../ui/amounts.ts';
 import { unitWords } from '../../../ui/format.ts';
-import { optionalAmount, typedAmount } from '../../../ui/typed-fields.ts';
+import { optionalAmount, typedAmount } from '../../../api/typed-fields.ts';
 
 const wire = serviceSchema.shape;
 export const speedSentence = (): string => t`Type a speed in Mbit/s such as 10 or 0.512.`;

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { loginBodySchema } from '@proxpanel/contracts/auth';
+import { loginBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { useState } from 'react';
 import { useForm } from 'react-hook-form';
 import { isFactorNeeded, originalOf, sentenceOf } from '../../../api/errors.ts';

@@ -1,6 +1,6 @@
 /** Keeps the list's filters and order in the page's address. So people can bookmark or send a list, and go back to it. */
-import type { QueryInputOf } from '@proxpanel/contracts/endpoints';
-import { listSubscribersQuerySchema, type ListSubscribersQuery } from '@proxpanel/contracts/subscribers';
+import type { QueryInputOf } from '@proxpanel/contracts/api/endpoints';
+import { listSubscribersQuerySchema, type ListSubscribersQuery } from '@proxpanel/contracts/panel/subscribers';
 
 export type ListView = Omit<ListSubscribersQuery, 'cursor'>;
 export type ListChange = { [Name in keyof ListView]?: ListView[Name] | undefined };

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Subscriber } from '@proxpanel/contracts/subscribers';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { Badge } from '../../../ui/badge.tsx';
 
 const SOON_MS = 7 * 86_400_000;

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { QuotaUse } from '@proxpanel/contracts/records';
+import type { QuotaUse } from '@proxpanel/contracts/panel/records';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useUsage } from '../../../api/subscribers.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
