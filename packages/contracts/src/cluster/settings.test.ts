@@ -42,3 +42,12 @@ test('a lag limit of 0 bytes is the smallest limit, and goes to other members as
   expect(settingsPatchSchema.parse({ max_failover_lag_bytes: 0 })).toEqual({ max_failover_lag_bytes: 1 });
   expect(settingsPatchSchema.safeParse({ max_failover_lag_bytes: -1 }).success).toBe(false);
 });
+
+test('a setting of a newer release is ignored', () => {
+  expect(clusterSettingsSchema.parse({ ...defaultClusterSettings, newer: 1 })).toEqual(defaultClusterSettings);
+});
+
+test('a setting that an older release lacks gets its fallback, or else its default', () => {
+  const { auto_rejoin: _rejoin, tls: _tls, ...older } = defaultClusterSettings;
+  expect(clusterSettingsSchema.parse(older)).toEqual({ ...defaultClusterSettings, auto_rejoin: 'off' });
+});

@@ -3,90 +3,31 @@
  * them in the table cluster_config. Fields with `_ms` are milliseconds.
  */
 import { z } from 'zod';
+import {
+  limitlessBytes,
+  settingNames,
+  settingOf,
+  settingsTable,
+  type SettingName,
+  type SettingSchemas,
+} from './settings-table.ts';
 
-/** Means "no limit". In older versions null meant this, but today null means the default value. */
-const noLimit = z.literal('no_limit');
-const bytesLimit = z.union([z.int().positive(), noLimit]);
-const secondsLimit = z.union([z.int().positive('At least 1 s.'), noLimit]);
+function mapSettings(valueOf: (name: SettingName) => unknown): unknown {
+  return Object.fromEntries(settingNames.map((name) => [name, valueOf(name)]));
+}
 
-const DEFAULT_FAILOVER_LAG_BYTES = 64 * 1024 * 1024;
-/** PostgreSQL's documentation recommends a warning above this lag. */
-const DEFAULT_FAILOVER_LAG_SECONDS = 30;
+function storedSchema(name: SettingName): z.ZodType {
+  const { schema, isRequired, default: initial, fallback = initial } = settingOf(name);
+  return isRequired === true ? schema : schema.default(fallback);
+}
 
-/** Means "no limit" in messages to members with an older version, because they accept only a number here. */
-const limitlessBytes = Number.MAX_SAFE_INTEGER;
-
-/** 0 means the smallest limit. It is kept as 1, because members with version 2.0.0 refuse 0, also in their node.json. */
-const maxFailoverLagBytes = z
-  .union([z.int().nonnegative('At least 0.'), noLimit])
-  .nullable()
-  .transform((limit) => (limit === 0 ? 1 : limit))
-  .transform((limit) => (limit === limitlessBytes ? 'no_limit' : (limit ?? DEFAULT_FAILOVER_LAG_BYTES)))
-  .pipe(bytesLimit);
-const maxFailoverLagSeconds = secondsLimit
-  .nullable()
-  .transform((limit) => limit ?? DEFAULT_FAILOVER_LAG_SECONDS)
-  .pipe(secondsLimit);
-
-const interval = z.int().min(200, 'At least 200 ms.').max(3_600_000, 'At most one hour.');
-
-/**
- * Whether an old main that has diverged comes back by itself (docs/failover.md#the-old-main-comes-back). `always`: also if its
- * clients believe that its own rows are saved, or if these are very many. It is `on` in a new cluster. A cluster of an older
- * version keeps `off`, because an update must not begin to replace data by itself.
- */
-const autoRejoin = z.enum(['off', 'on', 'always']);
-
-/**
- * TLS between the servers (docs/security.md#tls). An admin asks for `on` or `off`. Main first sets `starting` or
- * `ending`, and the last value only when every member has followed.
- */
-const tls = z.enum(['off', 'starting', 'on', 'ending']);
-
-export const clusterSettingsSchema = z.object({
-  heartbeat_interval_ms: interval,
-  probe_interval_ms: interval,
-  late_after_ms: interval,
-  offline_after_ms: interval,
-  failover_after_ms: interval,
-  auto_failover: z.boolean(),
-  db_down_after_ms: interval,
-  durability: z.enum(['async', 'sync']),
-  auto_rejoin: autoRejoin.default('off'),
-  /** An old main that repairs itself keeps its whole old data directory if its disk has room, and not only the WAL. */
-  keep_old_data: z.boolean().default(false),
-  tls: tls.default('off'),
-  /**
-   * A secondary does not take over by itself if it lacks more of main's WAL than this. The same is true if any WAL has been
-   * missing for longer than `max_failover_lag_seconds` (docs/safety.md#fresh). null means the default. The limit is never
-   * under four WAL segments.
-   */
-  max_failover_lag_bytes: maxFailoverLagBytes,
-  max_failover_lag_seconds: maxFailoverLagSeconds.default(DEFAULT_FAILOVER_LAG_SECONDS),
-  /**
-   * null: after a restart, main promotes itself again only if a peer or an admin confirms that it is still main
-   * (docs/safety.md#only-main).
-   */
-  self_promote_after_ms: interval.nullable(),
-});
+/** Not strict, so that a member ignores the settings of a newer release. */
+export const clusterSettingsSchema = z.object(mapSettings(storedSchema) as SettingSchemas);
 export type ClusterSettings = z.infer<typeof clusterSettingsSchema>;
 
-export const defaultClusterSettings: Readonly<ClusterSettings> = Object.freeze({
-  heartbeat_interval_ms: 30_000,
-  probe_interval_ms: 30_000,
-  late_after_ms: 60_000,
-  offline_after_ms: 120_000,
-  failover_after_ms: 120_000,
-  auto_failover: true,
-  db_down_after_ms: 3_000,
-  durability: 'async',
-  auto_rejoin: 'on',
-  keep_old_data: false,
-  tls: 'off',
-  max_failover_lag_bytes: DEFAULT_FAILOVER_LAG_BYTES,
-  max_failover_lag_seconds: DEFAULT_FAILOVER_LAG_SECONDS,
-  self_promote_after_ms: null,
-});
+export const defaultClusterSettings: Readonly<ClusterSettings> = Object.freeze(
+  mapSettings((name) => settingOf(name).default) as ClusterSettings,
+);
 
 /**
  * Says which timer contradicts another one. The server refuses such settings, and the page says so while an admin types.
@@ -112,14 +53,10 @@ export function settingsForPeers(settings: ClusterSettings): ClusterSettings {
   return { ...settings, max_failover_lag_bytes: limit === 'no_limit' ? limitlessBytes : limit };
 }
 
-export const settingsPatchSchema = clusterSettingsSchema
+export const settingsPatchSchema = z
   // No default values here: a setting that is missing in the patch must not change.
-  .extend({
-    max_failover_lag_seconds: maxFailoverLagSeconds,
-    auto_rejoin: autoRejoin,
-    keep_old_data: z.boolean(),
-    tls: tls.extract(['off', 'on']),
-  })
+  .object(mapSettings((name) => settingOf(name).schema) as SettingSchemas)
+  .extend({ tls: settingsTable.tls.schema.extract(['off', 'on']) })
   .partial()
   .strict()
   .refine((patch) => Object.keys(patch).length > 0, 'Name at least one setting to change.');

@@ -1,6 +1,11 @@
-import { contradictionIn, defaultClusterSettings as saved, settingsPatchSchema } from '@proxpanel/contracts/settings';
+import {
+  contradictionIn,
+  defaultClusterSettings as saved,
+  settingsPatchSchema,
+} from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import { checkTyped, numberSettings, typedValue, type NumberName, type Typed } from './number-settings.ts';
+import { consequenceOf } from './timer-words.ts';
 
 /** Returns the sentence with which the server refuses this number. */
 function refusal(name: NumberName, typed: string): string | undefined {
@@ -38,4 +43,13 @@ test('a lag limit of 0 is accepted, and shown as 0 again', () => {
   const { settings, errors } = checkTyped(saved, { max_failover_lag_bytes: '0' });
   const fields = numberSettings.filter(({ name }) => name === 'max_failover_lag_bytes');
   expect([errors, fields.map((field) => typedValue(field, settings))]).toEqual([{}, ['0']]);
+});
+
+test('every number has a field and an explanation', () => {
+  const places = { main: 'A', other: 'B', leaseMs: null };
+  const explained = numberSettings.map(({ name }) => name).filter((name) => consequenceOf(name, saved, places) !== '');
+  const numbers = Object.entries(saved).filter(
+    ([, value]) => typeof value === 'number' || value === null || value === 'no_limit',
+  );
+  expect(explained.toSorted()).toEqual(numbers.map(([name]) => name).toSorted());
 });

@@ -7,19 +7,23 @@ import {
   settingsPatchSchema,
   type ClusterSettings,
   type SettingsPatch,
-} from '@proxpanel/contracts/settings';
-import { latinDigits } from '../../../ui/amounts.ts';
+} from '@proxpanel/contracts/cluster/settings';
+import {
+  settingNames,
+  settingOf,
+  type NumberField,
+  type SettingName,
+} from '@proxpanel/contracts/cluster/settings-table';
+import type { Sentence } from '@proxpanel/contracts/primitives';
+import { normalizeTyped } from '@proxpanel/contracts/values/text';
 import { saidText } from '../said.tsx';
 
-export type NumberName = Exclude<
-  keyof ClusterSettings,
-  'auto_failover' | 'durability' | 'auto_rejoin' | 'keep_old_data' | 'tls'
->;
+export type NumberName = { [Name in SettingName]: number extends ClusterSettings[Name] ? Name : never }[SettingName];
 
 export interface NumberSetting {
   name: NumberName;
-  label: MessageDescriptor;
-  unit: MessageDescriptor;
+  label: Sentence;
+  unit?: MessageDescriptor;
   /** How many units of the API are one unit of the page: 1000 (ms) for 1 s. */
   scale: number;
   /** The checkbox beside the number. If it is ticked, the setting has this `value` instead of a number. */
@@ -31,40 +35,34 @@ interface NumberGroup {
   settings: readonly NumberSetting[];
 }
 
-const inSeconds = { unit: msg`s`, scale: 1_000 } as const;
-const noLimit = { label: msg`No limit`, value: 'no_limit' } as const;
+const units = {
+  ms: { unit: msg`s`, scale: 1_000 },
+  seconds: { unit: msg`s`, scale: 1 },
+  bytes: { unit: msg`MiB`, scale: 1_048_576 },
+} as const;
 
-export const numberGroups: readonly NumberGroup[] = [
-  {
-    title: msg`When main is lost`,
-    settings: [
-      { name: 'failover_after_ms', label: msg`Lost after`, ...inSeconds },
-      { name: 'db_down_after_ms', label: msg`Database down after`, ...inSeconds },
-      {
-        name: 'self_promote_after_ms',
-        label: msg`Main writes again after`,
-        ...inSeconds,
-        without: { label: msg`Never`, value: null },
-      },
-    ],
-  },
-  {
-    title: msg`What may be missing at an automatic failover`,
-    settings: [
-      { name: 'max_failover_lag_bytes', label: msg`At most`, unit: msg`MiB`, scale: 1_048_576, without: noLimit },
-      { name: 'max_failover_lag_seconds', label: msg`For at most`, unit: msg`s`, scale: 1, without: noLimit },
-    ],
-  },
-  {
-    title: msg`How servers hear each other`,
-    settings: [
-      { name: 'probe_interval_ms', label: msg`Probe every`, ...inSeconds },
-      { name: 'heartbeat_interval_ms', label: msg`Heartbeat every`, ...inSeconds },
-      { name: 'late_after_ms', label: msg`Late after`, ...inSeconds },
-      { name: 'offline_after_ms', label: msg`Offline after`, ...inSeconds },
-    ],
-  },
-];
+const groupTitles: Record<NumberField['group'], MessageDescriptor> = {
+  failover: msg`Failover`,
+  limits: msg`Limits for automatic failover`,
+  health: msg`Health checks`,
+};
+
+function numberSetting(name: NumberName, { label, unit, without }: NumberField): NumberSetting {
+  const setting = { name, label, ...(unit === undefined ? { scale: 1 } : units[unit]) };
+  if (without === undefined) return setting;
+  return { ...setting, without: { label: without === null ? msg`Never` : msg`No limit`, value: without } };
+}
+
+export const numberGroups: readonly NumberGroup[] = Object.entries(groupTitles).map(([group, title]) => ({
+  title,
+  settings: settingNames
+    .flatMap((name) => {
+      const { field } = settingOf(name);
+      return field?.group === group ? [{ name, field }] : [];
+    })
+    .toSorted((one, other) => (one.field.order ?? 0) - (other.field.order ?? 0))
+    .map(({ name, field }) => numberSetting(name as NumberName, field)),
+}));
 
 export const numberSettings = numberGroups.flatMap(({ settings }) => settings);
 
@@ -98,7 +96,7 @@ export function withValue(typed: Typed, setting: NumberSetting, value: string | 
 
 function wireValue({ scale, without }: NumberSetting, typed: string | null): number | string | null {
   if (typed === null) return without?.value ?? null;
-  return typed.trim() === '' ? Number.NaN : Math.round(Number(latinDigits(typed).replace(',', '.')) * scale);
+  return typed.trim() === '' ? Number.NaN : Math.round(Number(normalizeTyped(typed).replace(/[,\u066b]/, '.')) * scale);
 }
 
 export interface Checked {
@@ -130,13 +128,7 @@ export function checkTyped(saved: ClusterSettings, typed: Typed): Checked {
 
 /** Returns a sentence of the settings' schema in the reader's language. */
 function refusalText(sentence = ''): string {
-  const sentences: Readonly<Record<string, string>> = {
-    'At least 0.': t`At least 0.`,
-    'At least 1 s.': t`At least 1 s.`,
-    'At least 200 ms.': t`At least 200 ms.`,
-    'At most one hour.': t`At most one hour.`,
-  };
-  return sentences[sentence] ?? (sentence === '' ? t`Not possible.` : saidText({ sentence }));
+  return sentence === '' ? t`Not possible.` : saidText({ sentence, said: [{ text: sentence, values: {} }] });
 }
 
 function contradictionText(field: 'late_after_ms' | 'offline_after_ms'): string {
