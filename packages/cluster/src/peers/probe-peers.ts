@@ -1,10 +1,10 @@
 /**
  * Asks the other members how they are. Every server sends a signed request for the status to all others. The replies bring
- * the members' terms, and show which members are alive (docs/glossary.md#being-heard). A secondary also checks whether
+ * the members' terms, and show which members are alive (docs/glossary.md#failure-detection). A secondary also checks whether
  * main's PostgreSQL answers, and whether it takes writes (docs/safety.md#silence).
  */
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { PeersContext } from './context.ts';
 import { leaveIfCopied } from './end-membership.ts';
 import { otherPeers, targetOf, mainPeer, requireMembership, standbySourceOf } from '../state/membership.ts';
@@ -26,6 +26,7 @@ import type { ObservingContext } from '../observing/context.ts';
 import { changeMembership, mergeHoldAndFailover } from '../state/change-membership.ts';
 import { withMainsVersion } from '../state/saved-facts.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
+import { mergePlacement } from '../state/merge-placement.ts';
 
 const PROBE_TIMEOUT_MS = 3_000;
 /** How old the LSN in the answer of an older panel may be: it reads its positions once a second. */
@@ -104,6 +105,7 @@ export async function probePeer(
       await saveMainsVersion(context, body.node_id, body.version);
     }
     await mergeHoldAndFailover(context, body);
+    if (body.placement != null) await mergePlacement(context, body.placement);
     await helpStuckFollower(context, peer.node_id, body);
     return true;
   } catch (error) {

@@ -9,7 +9,7 @@ import {
   authoritiesOf,
   makeServerCertificate,
 } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
-import { within } from '../../within.ts';
+import pTimeout from 'p-timeout';
 import { ownSettings } from '../connections/own-settings.ts';
 import { isConnectionFault, isLoginRefused } from '../connections/faults.ts';
 
@@ -62,7 +62,7 @@ export async function letsIn(config: pg.ClientConfig): Promise<boolean> {
     if (isConnectionFault(error) || error instanceof pg.DatabaseError) return false;
     throw error;
   } finally {
-    await within(LIMIT_MS, client.end(), () => undefined);
+    await pTimeout(client.end(), { milliseconds: LIMIT_MS, fallback: () => undefined });
   }
 }
 

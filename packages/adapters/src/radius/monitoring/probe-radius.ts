@@ -1,7 +1,7 @@
-/** Sends an Access-Request to this server's FreeRADIUS. Its other end is packages/radius/src/conf/monitoring.conf. */
+/** Sends an Access-Request to this server's FreeRADIUS. Its other end is packages/adapters/src/radius/conf/monitoring.conf. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { within } from '../../within.ts';
+import pTimeout from 'p-timeout';
 
 const SOURCE_ADDRESS = '127.18.12.1';
 const SECRET = 'proxpanel-local-probe';
@@ -44,7 +44,7 @@ export async function probeRadius(port: number, signal: AbortSignal): Promise<Pr
     signal.throwIfAborted();
     failure = 'silent';
     socket.send(request);
-    const result = await within(TIMEOUT_MS, answer.promise, () => null);
+    const result = await pTimeout(answer.promise, { milliseconds: TIMEOUT_MS, fallback: () => null });
     if (result !== null) return result;
   }
   return failure;

@@ -1,0 +1,14 @@
+import { t } from '@lingui/core/macro';
+import type { NodeReadiness } from '@proxpanel/contracts/health/readiness';
+import type { ShownCheck } from '../../ui/counted-checks.tsx';
+import { saidText } from './said.tsx';
+
+/** One line for each failed check of a secondary, or one line for all of them (docs/readiness.md). */
+export function readinessChecks({ node_id: nodeId, name, state, checks }: NodeReadiness): ShownCheck[] {
+  const key = `readiness ${String(nodeId)}`;
+  if (state === 'ready') return [{ key, ok: true, text: t`${name}: self-test passed` }];
+  if (state !== 'not_ready') return [{ key, ok: null, text: t`${name}: no self-test result` }];
+  return checks
+    .filter(({ ok }) => ok === false)
+    .map((check) => ({ key: `${key} ${check.name}`, ok: false, text: `${name}: ${saidText(check)}` }));
+}

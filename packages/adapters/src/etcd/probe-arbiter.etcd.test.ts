@@ -1,0 +1,30 @@
+import { X509Certificate } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { expect, onTestFinished, test } from 'vitest';
+import { startEtcd } from '@proxpanel/testbed/etcd-server';
+import { createArbiterProbe } from './probe-arbiter.ts';
+import { arbiterOn, CLUSTER_ID } from './testing/test-arbiter.ts';
+
+test('tries a write without changing anything, reads the expiry, and tells a refusal from silence', async () => {
+  await using etcd = await startEtcd({ authentication: true, tls: true });
+  const access = { urls: [etcd.url], username: etcd.username, password: etcd.password, caPath: etcd.caPath };
+  let nowMs = 0;
+  const clock = { steadyMs: () => nowMs };
+  const probe = await createArbiterProbe(access, clock);
+  const refused = await createArbiterProbe({ ...access, password: 'wrong' }, clock);
+  const arbiter = await arbiterOn(etcd);
+  for (const each of [probe, refused, arbiter]) onTestFinished(() => each.close());
+
+  const before = await arbiter.read(CLUSTER_ID);
+  expect(await probe.tryWrite(CLUSTER_ID)).toBe('writable');
+  expect(await arbiter.read(CLUSTER_ID)).toEqual(before);
+  await expect(refused.tryWrite(CLUSTER_ID)).rejects.toMatchObject({ code: 'BLOCKED' });
+  // The authority was made first, so it expires first.
+  const endsAt = new X509Certificate(await readFile(etcd.caPath ?? '')).validToDate.toISOString();
+  expect(await probe.certificateEndsAt()).toBe(endsAt);
+
+  await etcd.kill();
+  nowMs += 3_600_000;
+  await expect(probe.tryWrite(CLUSTER_ID)).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
+  expect(await probe.certificateEndsAt()).toBe(endsAt);
+}, 60_000);

@@ -1,0 +1,21 @@
+/** Measures what a takeover needs (docs/readiness.md). Each call uses connections of its own, changes nothing, and may throw. */
+import type { PostgresProbe, ProbeFailure, RedisProbe } from '@proxpanel/failover/health/readiness';
+
+export type { PostgresNeeds } from '@proxpanel/failover/health/readiness';
+export type { PostgresProbe, ProbeFailure, RedisProbe };
+
+export interface ArbiterProbePort {
+  /** Throws ARBITER_AWAY if the arbiter is silent, and BLOCKED if it refuses. */
+  tryWrite(clusterId: string): Promise<'writable' | 'full'>;
+  /** The earliest expiry in the certificate chains of its endpoints (ISO 8601). null: unknown, or no TLS. Never throws. */
+  certificateEndsAt(): Promise<string | null>;
+}
+
+export interface ReadinessPort {
+  /** @param slotNames the slots that this server needs as main. */
+  postgres(slotNames: readonly string[]): Promise<PostgresProbe | ProbeFailure>;
+  redis(): Promise<RedisProbe>;
+  stateDirectory(): Promise<'writable'>;
+  /** null: there is no arbiter. */
+  readonly arbiter: ArbiterProbePort | null;
+}

@@ -1,0 +1,65 @@
+/** Reads the results of the readiness checks from memory. */
+import type { NodeReadiness, ReadinessReport } from '@proxpanel/contracts/health/readiness';
+import { ROUNDS_TO_FAIL, stopsTakeover, type ReadinessFacts } from '@proxpanel/failover/health/readiness';
+import type { Reason } from '@proxpanel/failover/reason';
+import { inTurn } from '@proxpanel/contracts/messages/say';
+import { otherPeers } from '../state/membership.ts';
+import { bootMs } from '../state/peer-contact.ts';
+import type { ReadinessContext } from './context.ts';
+import { whyTakeoverFails } from './failing-takeover.ts';
+
+const MAX_REPORT_AGE_MS = 20_000;
+
+export function ownReadiness({ memory: { readiness } }: ReadinessContext): ReadinessReport {
+  return {
+    checks: readiness.checks.map(({ shown }) => shown),
+    connections_time_out: readiness.timeouts >= ROUNDS_TO_FAIL,
+  };
+}
+
+/** undefined: there is no current report. null: that member's panel is older, and makes none. */
+export function reportOf(context: ReadinessContext, nodeId: number): ReadinessReport | null | undefined {
+  if (nodeId === context.nodeFile.get().membership?.node_id) return ownReadiness(context);
+  const kept = context.memory.readiness.peers.get(nodeId);
+  return kept !== undefined && bootMs(context) - kept.askedMs <= MAX_REPORT_AGE_MS ? kept.report : undefined;
+}
+
+export function stateOf(report: ReadinessReport | null | undefined): NodeReadiness['state'] {
+  if (report === null) return 'unsupported';
+  const results = report?.checks.map(({ ok }) => ok) ?? [];
+  if (results.includes(false)) return 'not_ready';
+  return results.length === 0 || results.includes(null) ? 'unknown' : 'ready';
+}
+
+export function readinessFacts(context: ReadinessContext, mainNodeId: number): ReadinessFacts {
+  const main = reportOf(context, mainNodeId);
+  const failed = main?.checks.find(({ name, ok }) => name === 'connection' && ok === false);
+  const endsAt = context.memory.readiness.certificateEndsAt;
+  return {
+    secondaries: readReadiness(context),
+    mainConnection:
+      failed === undefined ? null : { cause: inTurn(failed), timesOut: main?.connections_time_out === true },
+    mainWriteFaults: main?.checks.filter(({ name, ok }) => ok === false && (name === 'writes' || name === 'redis')),
+    takeoverFailure: whyTakeoverFails(context),
+    arbiterCertificateLeftMs: endsAt === null ? null : Date.parse(endsAt) - context.clock.nowMs(),
+  };
+}
+
+/** Returns why a takeover by this server is going to fail. Only for the page: the server still tries. */
+export function readinessObstacles(context: ReadinessContext): Reason[] {
+  const failed = ownReadiness(context).checks.filter(stopsTakeover);
+  return failed.length === 0 ? [] : [{ code: 'not_ready', ...inTurn(...failed) }];
+}
+
+/** Returns the readiness of each secondary. */
+export function readReadiness(context: ReadinessContext): NodeReadiness[] {
+  const { membership } = context.nodeFile.get();
+  if (membership?.is_active !== true || !context.memory.readiness.isWatched) return [];
+  return [membership, ...otherPeers(membership)]
+    .filter(({ node_id: nodeId }) => nodeId !== membership.main_node_id)
+    .sort((one, other) => one.node_id - other.node_id)
+    .map(({ node_id: nodeId, display_name: name }) => {
+      const report = reportOf(context, nodeId);
+      return { node_id: nodeId, name, state: stateOf(report), checks: report?.checks ?? [] };
+    });
+}

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { copyFacts, lossFacts, mainFacts, operationFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
+import type { VerdictFacts } from './facts.ts';
+import type { ReadinessFacts, SecondaryReadiness } from './readiness.ts';
+import { evaluateVerdict } from './verdict.ts';
+
+const DAY_MS = 86_400_000;
+const cause = { sentence: 'The cause.' };
+
+function factsOf(state: SecondaryReadiness['state'], changes: Partial<ReadinessFacts> = {}): Partial<VerdictFacts> {
+  const checks = [{ name: 'arbiter', ok: state !== 'not_ready', sentence: 'The remedy.' }];
+  const secondaries = [{ node_id: 2, state, checks }];
+  return {
+    readiness: { secondaries, mainConnection: null, takeoverFailure: null, arbiterCertificateLeftMs: null, ...changes },
+  };
+}
+const verdictOn = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
+
+test.each<[string, string, Partial<VerdictFacts>]>([
+  ['protected', 'protected', factsOf('ready', { arbiterCertificateLeftMs: 14 * DAY_MS })],
+  ['protected', 'protected', factsOf('unsupported')],
+  ['readiness_unknown', 'changing', factsOf('unknown')],
+  ['not_ready', 'at_risk', factsOf('not_ready')],
+  ['main_refuses_writes', 'at_risk', factsOf('ready', { mainWriteFaults: [cause] })],
+  ['arbiter_certificate_expires', 'at_risk', factsOf('unknown', { arbiterCertificateLeftMs: 13 * DAY_MS })],
+  ['main_not_connectable', 'at_risk', factsOf('ready', { mainConnection: { cause, timesOut: false } })],
+  ['main_not_connectable', 'act_now', factsOf('ready', { mainConnection: { cause, timesOut: true } })],
+])('both servers say %s, %s', (code, level, changes) => {
+  expect(verdictOn(mainFacts(changes))).toMatchObject({ code, level });
+  expect(verdictOn(secondaryFacts(changes))).toMatchObject({ code, level });
+});
+
+test('a failed check is named, with no promise of a takeover beside it', () => {
+  expect(verdictOn(mainFacts(factsOf('not_ready')))).toMatchObject({ consequence: 'The remedy.', also: [] });
+});
+
+test('a server that is being copied raises no alarm', () => {
+  const copies = [copyFacts({ joining: 'copying' })];
+  expect(verdictOn(mainFacts({ ...factsOf('not_ready'), copies }))).toMatchObject({ code: 'cloning', also: [] });
+});
+
+test.each(['running', 'failed'] as const)('a failing takeover is the one finding while its attempt is %s', (state) => {
+  const operation = operationFacts({ kind: 'automatic_failover', state });
+  const failing = factsOf('not_ready', { takeoverFailure: cause });
+  const verdict = verdictOn(secondaryFacts({ ...failing, loss: lossFacts(), operation }));
+  expect(verdict).toMatchObject({ code: 'takeover_failing', level: 'act_now', also: [] });
+  expect(verdict.consequence).toContain('The cause. The remedy.');
+});
