@@ -1,4 +1,4 @@
-import type { AddedRow, Parting } from '@proxpanel/contracts/lost-rows';
+import type { AddedRow, Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -29,20 +29,20 @@ test('main shows the rows that the old main had, also after its repair', async (
       .getAllByRole('cell')
       .slice(0, 4)
       .map((cell) => cell.textContent),
-  ).toEqual(['subscribersCreated: 1 · Changed: 1', '1', '1', '0']);
+  ).toEqual(['SubscribersCreated: 1 · Changed: 1', '1', '1', '0']);
   expect(screen.getByText('7 changes are missing.')).toBeTruthy();
   expect(screen.getByRole('link', { name: 'SQL file' }).getAttribute('href')).toBe(
     '/api/cluster/lost-rows/44444444-4444-4444-8444-444444444444/rows.sql',
   );
-  await user.click(screen.getByRole('button', { name: 'Show Rows of subscribers' }));
-  const rows = within(await screen.findByRole('region', { name: 'Rows of subscribers (DC1 Primary)' }));
+  await user.click(screen.getByRole('button', { name: 'Show Rows of Subscribers' }));
+  const rows = within(await screen.findByRole('region', { name: 'Rows of Subscribers (DC1 Primary)' }));
   expect(rows.getByText('id: 12 · username: ranya → rania')).toBeTruthy();
   expect(rows.getByText('Main has changed this row too.')).toBeTruthy();
   expect(rows.getByText('id: 13 · username: omar · password_sealed: •••')).toBeTruthy();
   expect(queries).toEqual(['?table=subscribers&after=0']);
 });
 
-test('Rejoin waits until the admin has downloaded the rows, or does not need them', async () => {
+test('Rejoin waits until the admin has the rows, or does not need them', async () => {
   statusIs(() => divergedStatus());
   const bodies: unknown[] = [];
   server.use(
@@ -53,10 +53,9 @@ test('Rejoin waits until the admin has downloaded the rows, or does not need the
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('radio', { name: 'Keep DC2 Secondary’s rows' }));
-  await user.type(screen.getByLabelText('Type “DC1 Primary”: its rows leave'), 'DC1 Primary');
+  await screen.findByRole('region', { name: 'Rows that only “DC1 Primary” had' });
   const rejoin = screen.getByRole('button', { name: 'Rejoin' });
-  const tick = await screen.findByRole('checkbox', { name: 'I have these rows, or do not need them' });
+  const tick = await screen.findByRole('checkbox', { name: 'I have added or downloaded the rows that I need' });
   expect(rejoin).toHaveProperty('disabled', true);
   await user.click(tick);
   await user.click(rejoin);
@@ -76,8 +75,7 @@ test('without a list, Rejoin makes it first, unless the admin wants none', async
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('radio', { name: 'Keep DC2 Secondary’s rows' }));
-  await user.type(screen.getByLabelText('Type “DC1 Primary”: its rows leave'), 'DC1 Primary');
+  await screen.findByRole('region', { name: 'Rows that only “DC1 Primary” had' });
   await user.click(screen.getByRole('button', { name: 'Rejoin' }));
   expect(await screen.findByText('The list could not be made.')).toBeTruthy();
   await user.click(screen.getByRole('checkbox', { name: 'Repair it also without a list of these rows' }));
@@ -103,7 +101,7 @@ test('an admin adds a row to main, with a new number only after a second questio
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Show Rows of subscribers' }));
+  await user.click(await screen.findByRole('button', { name: 'Show Rows of Subscribers' }));
   await user.click(await screen.findByRole('button', { name: 'Add to main: id: 13 · username: omar' }));
   const dialog = within(await screen.findByRole('dialog'));
   await user.click(dialog.getByRole('button', { name: 'Add to main' }));
@@ -142,23 +140,20 @@ function partingIs(before: Partial<Parting>, compared: Parting['lists']) {
   );
 }
 
-const figure = (name: string) =>
-  [...(screen.getByRole('rowheader', { name }).parentElement?.children ?? [])].slice(1).map((cell) => cell.textContent);
+const side = (name: string) => screen.getByRole('region', { name }).textContent;
 
 test('main’s rows are listed on request, say what they cover, and are only for reading', async () => {
   statusIs(() => divergedStatus());
-  partingIs({ lists: [lostRowList()], mains_bytes: 9_000 }, [ofOther]);
+  partingIs({ lists: [lostRowList()], promoted: [{ node_id: 2, at: '2024-06-06T03:14:06.000Z' }] }, [ofOther]);
   const user = openPanel('/settings/cluster/repair');
-  const list = await screen.findByRole('button', { name: 'List main’s rows' });
-  expect(screen.getByText(/Their histories parted .*2026.*, at/)).toBeTruthy();
-  expect(figure('Written after they parted')).toEqual(['4.2 MB', '9.0 kB']);
-  expect(figure('Rows that only it has')).toEqual(['2 subscribers', 'not listed yet']);
-  expect(screen.getAllByRole('region', { name: 'Rows that only “DC1 Primary” had' })).toHaveLength(1);
+  const list = await screen.findByRole('button', { name: 'Compare' });
+  expect(side('DC1 Primary')).toContain('2 subscribers');
+  expect(side('DC2 Secondary')).toMatch(/Not compared yetBecame main.*2024/);
   await user.click(list);
   const card = within(await screen.findByRole('region', { name: 'Rows that only “DC2 Secondary” has' }));
-  expect(card.getByText(/between the parting and .* Later changes/)).toBeTruthy();
+  expect(card.getByText(/^Changes after/)).toBeTruthy();
   expect(card.getByText('It covers only the beginning.')).toBeTruthy();
-  await user.click(card.getByRole('button', { name: 'Show Rows of subscribers' }));
+  await user.click(card.getByRole('button', { name: 'Show Rows of Subscribers' }));
   expect(await card.findByText('The other server has changed this row too.')).toBeTruthy();
   expect(card.queryByRole('button', { name: /^Add/ })).toBeNull();
   expect(card.getAllByRole('link').map((link) => link.textContent)).toEqual(['CSV file']);
@@ -168,19 +163,47 @@ test('after a split, the admin sees the rows of both servers before the choice',
   statusIs(() => splitStatus());
   partingIs({}, [lostRowList({ bytes: 1_000, tables: [] }), ofOther]);
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'List the rows of both' }));
-  await user.click(await screen.findByRole('tab', { name: 'DC2 Secondary Own rows: 2' }));
-  expect(screen.getByRole('tab', { name: 'DC1 Primary Own rows: 0', selected: false })).toBeTruthy();
-  expect(figure('Wrote until')).toEqual(['–', expect.stringMatching(/ or later$/)]);
-  expect(figure('Written after they parted')).toEqual(['1.0 kB', '2.0 kB']);
-  expect(screen.getByText(/takes writes again at once.* Rows that leave: 2 subscribers\.$/)).toBeTruthy();
+  await user.click(await screen.findByRole('button', { name: 'Compare' }));
+  await expect.poll(() => side('DC2 Secondary')).toMatch(/At least 2 subscribers.* or later$/);
+  expect(side('DC1 Primary')).toContain('No rows');
 });
 
-test('main has a link to the page Repair while another server has diverged, and shows both sides there', async () => {
+test('if no row differs, main’s page Repair says so, and one click rejoins the other server', async () => {
   statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode({ status: 'diverged' })] }));
-  partingIs({ lists: [ofOther], mains_bytes: 9_000 }, []);
+  partingIs({ lists: [{ ...ofOther, tables: [], gaps: [] }] }, []);
+  server.use(
+    http.post(`/api/cluster/lost-rows/${ofOther.id}/rejoin`, () => HttpResponse.json({ script_command: null })),
+  );
   const user = openPanel('/settings/cluster/history');
   await user.click(await screen.findByRole('link', { name: 'Repair' }));
-  await screen.findByRole('button', { name: 'List main’s rows' });
-  expect(figure('Written after they parted')).toEqual(['9.0 kB', '2.0 kB']);
+  await screen.findByText('No row differs: DC1 Primary has everything that DC2 Secondary wrote.');
+  await user.click(screen.getByRole('button', { name: 'Rejoin' }));
+  expect(await screen.findByText('The rejoin was started.')).toBeTruthy();
+});
+
+test('an empty list with a gap does not say that no row differs', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList({ tables: [], gaps: ofOther.gaps })] }, []);
+  openPanel('/settings/cluster/repair');
+  await screen.findByText('It covers only the beginning.');
+  expect(side('DC1 Primary')).toContain('Unknown');
+  expect(screen.getByRole('button', { name: 'Rejoin' })).toHaveProperty('disabled', true);
+});
+
+test('Add all calls main until a long list is done, and shows the sum', async () => {
+  statusIs(() => mainStatus());
+  const bodies: unknown[] = [];
+  const part = { added: { subscribers: 2 }, renumbered: 0, without_secret: 0, skipped_count: 0, skipped: [] };
+  server.use(
+    listsAre(lostRowList()),
+    http.post('/api/cluster/lost-rows/:id/add-all', async ({ request }) =>
+      HttpResponse.json({ ...part, next: bodies.push(await request.json()) < 3 ? 7 : null }),
+    ),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
+  await screen.findByText(/covers only its first rows/);
+  await user.click(screen.getByRole('button', { name: 'Add all' }));
+  await screen.findByText('Added: 4 subscribers');
+  expect(bodies).toEqual([{ preview: true }, {}, { after: 7 }]);
 });

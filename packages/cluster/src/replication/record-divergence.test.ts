@@ -81,3 +81,11 @@ test('safety.md#histories: its own timeline counts, also if the last look found 
   server.mainAnswers();
   expect(await server.follow()).toBe('diverged');
 });
+
+test('a return without new rows is not critical', async () => {
+  await using server = await aFollower({ end: 0x300_0098n });
+  server.mainAnswers();
+  server.context.replication.countRowsSince = () => Promise.resolve([{ table: 'subscribers', rows: 0 }]);
+  await server.follow();
+  expect(server.events()).toMatchObject([{ type: 'node_diverged', severity: 'warning' }]);
+});

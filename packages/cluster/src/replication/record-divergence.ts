@@ -2,11 +2,11 @@
  * Records that this server has diverged: it holds writes that main does not have. Saves the terms, timelines and positions
  * of this server and of main. The server stays read-only (docs/safety.md#standings, docs/failover.md#the-old-main-returns).
  */
-import type { Divergence, Promotion } from '@proxpanel/contracts/change-of-main';
-import { formatLsn } from '@proxpanel/failover/lsn';
-import type { FollowVerdict } from '@proxpanel/failover/promotion-history';
+import type { Divergence, Promotion } from '@proxpanel/contracts/cluster/role-change';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import type { FollowVerdict } from '@proxpanel/failover/replication/promotion-history';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inFields, inTurn, say } from '@proxpanel/failover/say';
+import { inFields, inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ReplicationContext } from './context.ts';
 import { idsOf, divergingPromotion } from '../observing/promotions.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -36,7 +36,8 @@ export async function recordDivergence(
   await recordEvent(context, {
     type: 'node_diverged',
     actor: 'system',
-    severity: 'critical',
+    // Even an idle main leaves some WAL. Only the list, which comes later, can say that no row differs.
+    severity: rows.some(({ rows: count }) => count > 0) ? 'critical' : 'warning',
     nodeId: asked.node_id,
     message: inTurn(
       say('"{name}" does not follow main:', { name: asked.display_name }),

@@ -3,8 +3,8 @@
  * them (docs/failover.md#rows-of-the-old-main).
  */
 import { z } from 'zod';
-import { pageLimitSchema } from './paging.ts';
-import { lsnSchema, nodeIdSchema, reasonSchema, timestampSchema, uuidSchema } from './primitives.ts';
+import { pageLimitSchema } from '../api/paging.ts';
+import { lsnSchema, nodeIdSchema, reasonSchema, timestampSchema, uuidSchema } from '../primitives.ts';
 
 /** A row: each column with its value as PostgreSQL writes it. A secret is replaced by `hidden:` and a code that changes with it. */
 const valuesSchema = z.record(z.string(), z.string().nullable());
@@ -31,6 +31,36 @@ export const lostRowSchema = z.object({
 });
 export type LostRow = z.infer<typeof lostRowSchema>;
 
+/**
+ * A row as the servers keep it. `sealed` has the values that are encrypted with PANEL_ENCRYPTION_KEY, by column. No reply to a person
+ * has them, and an older panel ignores them.
+ */
+export const storedRowSchema = lostRowSchema.extend({ sealed: z.record(z.string(), z.string()).optional() });
+export type StoredRow = z.infer<typeof storedRowSchema>;
+
+/** Returns what a person calls this row. null: it has no name. */
+export function nameOfRow(row: RowValues | null): string | null {
+  return row?.['username'] ?? row?.['name'] ?? row?.['subscriber_name'] ?? null;
+}
+
+/** The tables whose new rows "Add all" inserts, parents first. Staff accounts give access, so an admin adds each one. */
+export const BUSINESS_TABLES: readonly string[] = [
+  'services',
+  'bandwidth_rules',
+  'nas_devices',
+  'subscribers',
+  'invoices',
+  'reseller_transactions',
+  'radacct',
+];
+
+/** A foreign key: the table to which it refers, and each own column with the column of that table. */
+const referenceSchema = z.object({
+  table: z.string(),
+  sql_name: z.string(),
+  columns: z.array(z.tuple([z.string(), z.string()])),
+});
+
 export const rowColumnSchema = z.object({
   name: z.string(),
   is_key: z.boolean(),
@@ -45,6 +75,9 @@ export const lostTableSchema = z.object({
   /** The quoted name for SQL. */
   sql_name: z.string(),
   columns: z.array(rowColumnSchema),
+  /** Its NOT NULL columns, and its foreign keys. Missing: a list of an older panel. */
+  required: z.array(z.string()).optional(),
+  references: z.array(referenceSchema).optional(),
   created: z.int().nonnegative(),
   changed: z.int().nonnegative(),
   deleted: z.int().nonnegative(),
@@ -86,6 +119,8 @@ export const partingSchema = z.object({
   /** When the promotion was made at which the histories part. null: nobody has recorded it. */
   at: timestampSchema.nullable(),
   other_node_id: nodeIdSchema,
+  /** When each of the two servers last took over, by its own record. Without such a record, it has no entry. */
+  promoted: z.array(z.object({ node_id: nodeIdSchema, at: timestampSchema })).optional(),
   /** The WAL that main has written since the fork. null: not known, or no server takes writes. */
   mains_bytes: z.number().nonnegative().nullable(),
   /**
@@ -132,14 +167,49 @@ export const addedRowSchema = z.object({
   by: z.string(),
   /** The key that the row has on main. null: it is the one in the list. */
   new_key: valuesSchema.nullable(),
-  /** Its secrets that are not on main, because no list has them. A person must set them again. */
+  /** Its secrets that are not on main, because the list does not have them. A person must set them again. */
   missing_secrets: z.array(z.string()),
 });
 export type AddedRow = z.infer<typeof addedRowSchema>;
-export const addedRowsReplySchema = z.object({ added: z.array(addedRowSchema) });
+export const addedRowsReplySchema = z.object({
+  added: z.array(addedRowSchema),
+  /** How many they are, by table. Missing: main has an older panel. */
+  counts: z.record(z.string(), z.int().positive()).optional(),
+});
+
+export const addAllRowsBodySchema = z
+  .object({
+    /** Only say what would be added and skipped. */
+    preview: z.boolean().default(false),
+    /** `next` of the last reply. A preview always begins at the first row. */
+    after: z.int().nonnegative().default(0),
+  })
+  .strict();
+
+export const addAllRowsReplySchema = z.object({
+  /** How many rows this call has added, by table. */
+  added: z.record(z.string(), z.int().positive()),
+  /** How many of them have a new key, and how many lack a password or secret. */
+  renumbered: z.int().nonnegative(),
+  without_secret: z.int().nonnegative(),
+  skipped_count: z.int().nonnegative(),
+  /** The first of the skipped rows. */
+  skipped: z.array(
+    z.object({ number: z.int().nonnegative(), table: z.string(), name: z.string().nullable(), reason: reasonSchema }),
+  ),
+  /** Where the call has stopped, because its time was up. null: at the end. */
+  next: z.int().nullable(),
+});
+export type AddAllResult = z.infer<typeof addAllRowsReplySchema>;
+
+export const takeRejoinBodySchema = z.object({ list_id: uuidSchema }).strict();
+export const rejoinMemberReplySchema = z.object({
+  /** What an admin must run on that server. null: its panel runs the script. */
+  script_command: z.string().nullable(),
+});
 
 /** A row of the old main, before main's version of it is known. */
-export const foundRowSchema = lostRowSchema.omit({ main: true, is_changed_on_main: true }).extend({
+export const foundRowSchema = storedRowSchema.omit({ main: true, is_changed_on_main: true }).extend({
   /**
    * Where the row was at the fork, such as `(3,1)`. Main's data were a copy of the old main's, so the same row was there too. null:
    * the row is new.

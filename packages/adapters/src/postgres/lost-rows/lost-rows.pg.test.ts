@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { FoundRows } from '@proxpanel/cluster/ports/lost-row-ports';
-import type { FoundRow, MainsVersion } from '@proxpanel/contracts/lost-rows';
-import { parseLsn } from '@proxpanel/failover/lsn';
-import { segmentOf } from '@proxpanel/postgres-formats/wal-files';
-import { createAddedRows } from '../../panel/store/added-rows.ts';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
-import { createSubscriberStore } from '../../panel/store/subscribers.ts';
+import type { FoundRow, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
+import { segmentOf } from '../formats/wal-files.ts';
+import { createAddedRows } from '../panel-store/added-rows.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
+import { createSubscriberStore } from '../panel-store/subscribers.ts';
 import { lsnOf, promoteSecondary, startPair, type Node, type Pair } from '../testing/standby.ts';
 import { createLostRows } from './lost-rows.ts';
 
@@ -270,7 +270,14 @@ test('no name of a list becomes SQL, and only the panel’s own tables take its 
   const { connections, server } = pair.secondary;
   await prepareDatabase({ connections, nodeFile: connections.nodeFile, log: connections.log, radius: null });
   await createAddedRows(connections).change(crypto.randomUUID(), async (adding) => {
-    for (const name of ['things', 'cluster_nodes', 'added_rows', 'pg_catalog.pg_authid', 'users; DROP TABLE things']) {
+    for (const name of [
+      'things',
+      'cluster_nodes',
+      'added_rows',
+      'idempotency_keys',
+      'pg_catalog.pg_authid',
+      'users; DROP TABLE things',
+    ]) {
       expect(await adding.table(name), name).toBeNull();
     }
     await (await adding.table('subscribers'))?.insert({ id: '900000', username: 'a', 'note) VALUES (1); --': '' });

@@ -4,9 +4,9 @@
  */
 import pg from 'pg';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { RowValues } from '@proxpanel/contracts/lost-rows';
-import type { MainsTable, Reference } from '@proxpanel/cluster/ports/lost-row-ports';
-import { say } from '@proxpanel/failover/say';
+import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { mayBeSecret, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
@@ -16,17 +16,25 @@ type Transaction = Pick<Session, 'query'>;
 const FACTS_SQL = `
   SELECT (SELECT bool_and(has_table_privilege($1::regclass, kind))
             FROM unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS kind) AS may_change,
-         ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = $1::regclass AND attnotnull) AS required,
          (SELECT coalesce(json_agg(json_build_object(
-                   'table', CASE WHEN nspname = 'public' THEN relname ELSE nspname || '.' || relname END,
-                   'columns', (SELECT json_agg(json_build_array(own.attname, theirs.attname))
+                   'rule', conname,
+                   'is_unique', contype = 'u',
+                   'table', (CASE contype WHEN 'u' THEN conrelid ELSE confrelid END)::regclass::text,
+                   'columns', (SELECT json_agg(json_build_array(own.attname, coalesce(theirs.attname, own.attname)))
                                  FROM unnest(conkey, confkey) AS pair (own_number, their_number)
                                  JOIN pg_attribute AS own ON own.attrelid = conrelid AND own.attnum = own_number
-                                 JOIN pg_attribute AS theirs ON theirs.attrelid = confrelid AND theirs.attnum = their_number))), '[]')
+                                 LEFT JOIN pg_attribute AS theirs ON theirs.attrelid = confrelid AND theirs.attnum = their_number))), '[]')
             FROM pg_constraint
-            JOIN pg_class ON pg_class.oid = confrelid
-            JOIN pg_namespace ON pg_namespace.oid = relnamespace
-           WHERE conrelid = $1::regclass AND contype = 'f') AS "references"`;
+           WHERE conrelid = $1::regclass
+             AND (contype = 'u' OR contype = 'f' AND has_table_privilege(confrelid, 'SELECT'))) AS keys`;
+
+/** A unique key, whose values must not be in `table`, or a foreign key, whose values must. */
+interface Key {
+  readonly rule: string;
+  readonly is_unique: boolean;
+  readonly table: string;
+  readonly columns: readonly (readonly [own: string, theirs: string])[];
+}
 
 /**
  * Returns null if there is no such table, or if the role of the transaction may not change it.
@@ -43,43 +51,59 @@ export async function openMainsTable(
   const { oid } = onlyRow(
     await superuser.query<{ oid: string }>('SELECT $1::regclass::oid::text AS oid', [table.sql_name]),
   );
-  const facts = onlyRow(
-    await transaction.query<{ may_change: boolean; required: string[]; references: Reference[] }>(FACTS_SQL, [oid]),
-  );
+  const facts = onlyRow(await transaction.query<{ may_change: boolean; keys: Key[] }>(FACTS_SQL, [oid]));
   if (!facts.may_change) return null;
   return {
     columns: table.columns.map((column) => ({
       ...column,
       may_be_secret: mayBeSecret(column.name),
-      is_required: facts.required.includes(column.name),
+      is_required: table.required.includes(column.name),
     })),
-    references: facts.references,
+    references: table.references,
+    check: (row) => checkKeys(transaction, facts.keys, row),
     ...statementsOf(transaction, superuser, table),
   };
+}
+
+async function checkKeys(transaction: Transaction, keys: readonly Key[], row: RowValues): Promise<void> {
+  for (const { rule, is_unique: isUnique, table, columns } of keys) {
+    const values = columns.map(([own]) => row[own] ?? null);
+    if (values.includes(null)) continue;
+    const equal = columns.map(([, theirs], index) => `${pg.escapeIdentifier(theirs)} = $${String(index + 1)}`);
+    const found = await transaction.query(`SELECT FROM ${table} WHERE ${equal.join(' AND ')}`, values);
+    if (isUnique && found.length > 0) throw duplicate(rule);
+    if (!isUnique && found.length === 0) throw missingParent(rule);
+  }
 }
 
 function statementsOf(
   transaction: Transaction,
   superuser: DatabasePool,
   table: TableOnDisk,
-): Omit<MainsTable, 'columns' | 'references'> {
+): Omit<MainsTable, 'columns' | 'references' | 'check'> {
   const columnsIn = (row: RowValues) => table.columns.filter(({ name }) => Object.hasOwn(row, name));
   const valuesIn = (row: RowValues) => columnsIn(row).map(({ name }) => row[name]);
   const equals = (row: RowValues, first = 1): string[] =>
     columnsIn(row).map(({ name }, index) => `${pg.escapeIdentifier(name)} = $${String(first + index)}`);
   const where = (key: RowValues): string => `WHERE ${equals(key).join(' AND ')}`;
   const run = async (text: string, values: readonly unknown[]): Promise<void> => {
-    await transaction.query(text, values).catch(refuse);
+    await transaction.query('SAVEPOINT one_row');
+    await transaction.query(text, values).catch(async (error: unknown) => {
+      const refusal = refusalOf(error);
+      await transaction.query('ROLLBACK TO one_row');
+      throw refusal;
+    });
+    await transaction.query('RELEASE one_row');
   };
   return {
-    async lock(key) {
+    async lock(key, hide = () => '') {
       // A list has its times in UTC.
       await transaction.query("SET LOCAL timezone = 'UTC'");
       const [found] = await transaction.query<{ values: (string | null)[] }>(
         `SELECT ${valuesSql(table, 'mains')} AS values FROM ONLY ${table.sql_name} AS mains ${where(key)} FOR UPDATE`,
         valuesIn(key),
       );
-      return found === undefined ? null : namedValues(table, found.values, () => '').row;
+      return found === undefined ? null : namedValues(table, found.values, hide).row;
     },
     async nextNumber(column) {
       const sql = 'SELECT nextval(pg_get_serial_sequence($1, $2))::text AS number';
@@ -116,15 +140,21 @@ const PASS_NUMBER_SQL = `
 const REFUSALS = /^(23...|P0001|428C9)$/;
 
 /** Says which rule of the database refuses the row. PostgreSQL's `detail` has the row's values, so it is left out. */
-function refuse(error: unknown): never {
+function refusalOf(error: unknown): Fault {
   if (!(error instanceof pg.DatabaseError) || !REFUSALS.test(error.code ?? '')) throw error;
-  const [details, rule] = [{ cause: error }, error.constraint ?? ''];
-  if (error.code === '23505') {
-    throw new Fault('DUPLICATE', say('Main has another row with the same value ({rule}).', { rule }), details);
-  }
-  if (error.code === '23503') {
-    const sentence = say('A row would then refer to a row that main does not have ({rule}).', { rule });
-    throw new Fault('IN_USE', sentence, details);
-  }
-  throw new Fault('NOT_AVAILABLE', say('Main’s database refuses this row: {fault}', { fault: error.message }), details);
+  if (error.code === '23505') return duplicate(error.constraint ?? '');
+  if (error.code === '23503') return missingParent(error.constraint ?? '');
+  return new Fault('NOT_AVAILABLE', say('Main’s database refuses this row: {fault}', { fault: error.message }), {
+    cause: error,
+  });
+}
+
+function duplicate(rule: string): Fault {
+  if (rule === 'subscribers_username_key')
+    return new Fault('DUPLICATE', say('Main has another subscriber with this name.'));
+  return new Fault('DUPLICATE', say('Main has another row with the same value ({rule}).', { rule }));
+}
+
+function missingParent(rule: string): Fault {
+  return new Fault('IN_USE', say('A row would then refer to a row that main does not have ({rule}).', { rule }));
 }

@@ -2,10 +2,10 @@
  * Reads the rows that only this server has, because it went on after the new main was promoted. PostgreSQL's WAL says which rows were
  * changed since then, and where they are. So no table is read as a whole, and changes by plain SQL are found too.
  */
-import type { FoundRow } from '@proxpanel/contracts/lost-rows';
+import type { FoundRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { FoundRows, MissingRows, ReadRowsOptions } from '@proxpanel/cluster/ports/lost-row-ports';
-import { createWalChangeReader, type RowChange, type WalChanges } from '@proxpanel/postgres-formats/wal-changes';
-import { partsOfWal, segmentOf } from '@proxpanel/postgres-formats/wal-files';
+import { createWalChangeReader, type RowChange, type WalChanges } from '../formats/wal-changes.ts';
+import { partsOfWal, segmentOf } from '../formats/wal-files.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { readTimelineHistory } from '../server/timeline-history.ts';
@@ -16,12 +16,13 @@ import {
   parentsFirst,
   readCatalogFiles,
   readTables,
+  sealedValues,
   valuesSql,
   type TableOnDisk,
 } from './row-tables.ts';
 
 /** Each change needs some 300 bytes of the panel's memory while the list is made. */
-const MOST_CHANGES = 200_000;
+const MAX_CHANGES = 200_000;
 const ROWS_AT_ONCE = 500;
 const STATEMENT_LIMIT_MS = 30_000;
 
@@ -44,12 +45,12 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
     const rows = await readVersions(pool, tables, changes, options.hide, counts);
     for (const { table } of rows) met.add(table);
     await options.take(
-      rows.map(({ table, change, old }) => describe(table, change, old, users)),
+      rows.map(({ table, change, old, ...secrets }) => ({ ...describe(table, change, old, users), ...secrets })),
       found.nextXidAtFork,
     );
   }
   return {
-    tables: parentsFirst([...met]).map(({ name, sql_name, columns }) => ({ name, sql_name, columns })),
+    tables: parentsFirst([...met]).map(({ file: _file, arrays: _arrays, ...table }) => table),
     missing: {
       ...counts,
       removedTables: found.removedFiles.length,
@@ -69,7 +70,7 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
 async function findChanges(
   pool: DatabasePool,
   isWanted: (file: number) => boolean,
-  { fork, end, signal, mostChanges = MOST_CHANGES }: ReadRowsOptions,
+  { fork, end, signal, mostChanges = MAX_CHANGES }: ReadRowsOptions,
 ): Promise<{ readonly found: WalChanges } & Pick<MissingRows, 'unreadable' | 'isStartRemoved'>> {
   const {
     database,
@@ -128,7 +129,7 @@ async function readUsers(
   return users;
 }
 
-interface Version {
+interface Version extends Pick<FoundRow, 'sealed'> {
   readonly table: TableOnDisk;
   readonly change: RowChange;
   readonly old: FoundRow['old'];
@@ -151,7 +152,10 @@ async function readVersions(
       for (const { change, values } of await readPlaces(session, table, ofTable)) {
         const { row, shortened } = namedValues(table, values, hide);
         counts.shortened += shortened;
-        versions.set(change, [...(versions.get(change) ?? []), { table, change, old: row }]);
+        versions.set(change, [
+          ...(versions.get(change) ?? []),
+          { table, change, old: row, ...sealedValues(table, values) },
+        ]);
       }
     }
   });

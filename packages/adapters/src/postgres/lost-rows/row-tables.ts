@@ -1,6 +1,6 @@
 /** The tables whose rows are compared between an old main and main, and how their rows are read as texts. */
 import pg from 'pg';
-import { HIDDEN, type RowValues } from '@proxpanel/contracts/lost-rows';
+import { HIDDEN, type RowValues, type StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { RowTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
@@ -9,8 +9,8 @@ export interface TableOnDisk extends RowTable {
   readonly file: number;
   /** For each column, the name of the type of an array of its values. */
   readonly arrays: Readonly<Record<string, string>>;
-  /** The tables to which its rows refer. */
-  readonly parents: readonly string[];
+  readonly required: string[];
+  readonly references: NonNullable<RowTable['references']>;
 }
 
 /** Longer values are left out: they would fill the list. */
@@ -21,10 +21,15 @@ const LONGEST_ROW = 50_000;
 const SECRET = /pass|secret|sealed|token|private_key|second_factor/i;
 /** FreeRADIUS' table `radcheck` has a password in the column `value` if `attribute` says so. */
 const SECRET_ATTRIBUTE = /pass|secret/i;
+const SEALED_COLUMNS: ReadonlyMap<string, string> = new Map([
+  ['subscribers', 'password_sealed'],
+  ['nas_devices', 'secret_sealed'],
+]);
 
 /**
  * Every table that keeps rows on disk. Left out are the cluster's own tables, which describe servers, `reseller_counts` and
- * `newest_sessions`, which the database fills by itself, and `added_rows`, which describes these lists.
+ * `newest_sessions`, which the database fills by itself, `added_rows`, which describes these lists, and `idempotency_keys`,
+ * because a lost write must stay repeatable.
  */
 const TABLES_SQL = `
   SELECT pg_relation_filenode(class.oid)::bigint AS file,
@@ -39,17 +44,25 @@ const TABLES_SQL = `
          (SELECT json_object_agg(attname, format_type(typarray, NULL))
             FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
            WHERE attrelid = class.oid AND attnum > 0 AND NOT attisdropped) AS arrays,
-         ARRAY(SELECT format('%I.%I', parent_space.nspname, parent.relname)
-                 FROM pg_constraint
-                 JOIN pg_class AS parent ON parent.oid = confrelid
-                 JOIN pg_namespace AS parent_space ON parent_space.oid = parent.relnamespace
-                WHERE conrelid = class.oid AND contype = 'f') AS parents
+         ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = class.oid AND attnum > 0 AND attnotnull) AS required,
+         (SELECT coalesce(json_agg(json_build_object(
+                   'table', CASE WHEN nspname = 'public' THEN relname ELSE nspname || '.' || relname END,
+                   'sql_name', format('%I.%I', nspname, relname),
+                   'columns', (SELECT json_agg(json_build_array(own.attname, theirs.attname))
+                                 FROM unnest(conkey, confkey) AS pair (own_number, their_number)
+                                 JOIN pg_attribute AS own ON own.attrelid = conrelid AND own.attnum = own_number
+                                 JOIN pg_attribute AS theirs ON theirs.attrelid = confrelid AND theirs.attnum = their_number))), '[]')
+            FROM pg_constraint
+            JOIN pg_class ON pg_class.oid = confrelid
+            JOIN pg_namespace ON pg_namespace.oid = relnamespace
+           WHERE conrelid = class.oid AND contype = 'f') AS "references"
     FROM pg_class AS class
     JOIN pg_namespace AS space ON space.oid = class.relnamespace
     LEFT JOIN pg_index AS key ON key.indrelid = class.oid AND key.indisprimary
    WHERE class.relkind = 'r' AND class.relpersistence = 'p'
      AND space.nspname NOT IN ('pg_catalog', 'information_schema')
-     AND NOT (space.nspname = 'public' AND (class.relname LIKE 'cluster\\_%' OR class.relname IN ('reseller_counts', 'newest_sessions', 'added_rows')))`;
+     AND NOT (space.nspname = 'public' AND (class.relname LIKE 'cluster\\_%' OR class.relname IN (
+       'reseller_counts', 'newest_sessions', 'added_rows', 'idempotency_keys')))`;
 
 export const readTables = (session: Pick<Session, 'query'>): Promise<TableOnDisk[]> =>
   session.query<TableOnDisk>(TABLES_SQL);
@@ -77,7 +90,7 @@ export function parentsFirst(tables: readonly TableOnDisk[]): TableOnDisk[] {
     // Two tables may refer to each other.
     if (met.has(table)) return;
     met.add(table);
-    for (const parent of tables) if (table.parents.includes(parent.sql_name)) add(parent);
+    for (const parent of tables) if (table.references.some((each) => each.table === parent.name)) add(parent);
     ordered.add(table);
   };
   for (const table of tables.toSorted((one, other) => (one.name < other.name ? -1 : 1))) add(table);
@@ -112,6 +125,16 @@ export function valuesSql({ columns }: RowTable, alias: string): string {
 
 /** Returns whether a list hides values of this column. */
 export const mayBeSecret = (column: string): boolean => SECRET.test(column) || column === 'value';
+
+/** Returns the row's encrypted password or secret. Other secrets may be in clear, so they never leave their server. */
+export function sealedValues(
+  { name, columns }: RowTable,
+  values: readonly (string | null)[],
+): Pick<StoredRow, 'sealed'> {
+  const column = SEALED_COLUMNS.get(name);
+  const value = values[columns.findIndex((each) => each.name === column)];
+  return column === undefined || value == null || value.length > LONGEST_VALUE ? {} : { sealed: { [column]: value } };
+}
 
 /** Names the values, hides the secrets, and leaves out what is too long. */
 export function namedValues(

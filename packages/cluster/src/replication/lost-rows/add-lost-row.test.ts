@@ -1,9 +1,11 @@
 /** Main, whose tables are in memory, takes rows of a list (docs/failover.md#add-a-row-to-main). */
-import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/lost-rows';
+import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { AddedDeed, Adding, MainsColumn, MainsTable } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
+import { addAllRows } from './add-all-rows.ts';
 import { addLostRow } from './add-lost-row.ts';
+import { readAddedRows } from './read-added-rows.ts';
 
 const AT = '2026-01-01T00:00:00.000Z';
 const column = (name: string, more: Partial<MainsColumn> = {}): MainsColumn => ({
@@ -39,6 +41,7 @@ const tables: Readonly<Record<string, Pick<MainsTable, 'columns' | 'references'>
       },
     ],
   },
+  invoices: { columns: [id, column('sum')], references: [] },
   notes: { columns: [column('note')], references: [] },
   tokens: {
     columns: [column('id', { is_key: true }), column('token', { is_key: true, may_be_secret: true })],
@@ -69,6 +72,7 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     return {
       ...found,
       lock: (key) => Promise.resolve(stored[name]?.find(fits(key)) ?? null),
+      check: () => Promise.resolve(),
       nextNumber: (counted) => Promise.resolve(`next ${counted}`),
       insert: (values) => write('insert', values),
       update: (key, values) => write('update', key, values),
@@ -83,14 +87,14 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
   const gate = { writesAllowed: true };
   const context = {
     roles: { view: () => gate },
-    clock: { nowMs: () => Date.parse(AT) },
+    clock: { nowMs: () => Date.parse(AT), timeout: () => new AbortController().signal },
     random: { uuid: () => 'a3f0c1de-0000-4000-8000-000000000009' },
     lostRowFiles: { list: () => [{ id: 'list', tables: [], ...head }], rows: () => listed.map((row) => [row]) },
     addedRows: { change: (_: string, work: (adding: Adding) => unknown) => work(adding) },
   } as unknown as ReplicationContext;
   const add = (number = 0, withNewKey = false) =>
     addLostRow(context, 'list', { number, with_new_key: withNewKey }, 'rania');
-  return { add, writes, deeds, gate };
+  return { add, writes, deeds, gate, context };
 }
 
 const anna = { id: '7', name: 'anna' };
@@ -250,5 +254,63 @@ test('a main that has shut its writes takes no row', async () => {
   const { add, writes, gate } = aMain([rowOf('people', anna, null)]);
   gate.writesAllowed = false;
   await expect(add()).rejects.toMatchObject({ code: 'READ_ONLY' });
+  expect(writes).toEqual([]);
+});
+
+test('a changed password is copied, unless main may have a newer one', async () => {
+  const row = { ...rowOf('people', withHash('hidden:new'), withHash('hidden:old')), sealed: { hash: 'sealed' } };
+  const { add, writes, deeds } = aMain([row], { people: [withHash('hidden:old')] });
+  expect(await add()).toMatchObject({ missing_secrets: [] });
+  expect([writes, deeds[0]?.changes]).toEqual([[['update', { id: '7' }, { hash: 'sealed' }]], { hash: 'changed' }]);
+  await expect(aMain([row], { people: [withHash('hidden:newer')] }).add()).rejects.toThrow(/Only a secret/);
+});
+
+/** Main has given the number 1 to another invoice. */
+function withInvoices(count: number) {
+  const rows = Array.from({ length: count }, (_, index) =>
+    rowOf('invoices', { id: String(count - index), sum: '5' }, null),
+  );
+  const table = {
+    name: 'invoices',
+    sql_name: '',
+    columns: [id],
+    created: count,
+    changed: 0,
+    deleted: 0,
+    newest_at: null,
+  };
+  const main = aMain(rows, { invoices: [{ id: '1', sum: '9' }] }, { tables: [table] });
+  return { ...main, addAll: (after = 0) => addAllRows(main.context, 'list', { preview: false, after }, 'rania') };
+}
+
+test('Add all goes on where its time was up, and renumbers only after all free numbers are taken', async () => {
+  const { context, addAll, writes } = withInvoices(120);
+  context.clock.timeout = () => AbortSignal.abort();
+  const counts: number[] = [];
+  for (let after: number | null = 0; after !== null;) {
+    const result = await addAll(after);
+    counts.push(result.added['invoices'] ?? 0);
+    after = result.next;
+  }
+  expect(counts).toEqual([49, 50, 20, 1, 0, 0]);
+  expect(writes.at(-1)).toEqual(['insert', { id: 'next id', sum: '5' }]);
+});
+
+test('a row that was added from an earlier list of the same divergence is not added again', async () => {
+  const { context, add, addAll, writes } = withInvoices(2);
+  const lists = context.lostRowFiles.list().flatMap((list) => [list, { ...list, id: 'earlier' }]);
+  context.lostRowFiles.list = () => lists;
+  context.addedRows.list = () =>
+    Promise.resolve([{ number: 1, at: AT, by: 'rania', new_key: { id: '40' }, missing_secrets: [] }]);
+  expect((await readAddedRows(context, 'list')).counts).toEqual({ invoices: 1 });
+  await addAll();
+  await add(1, true);
+  expect(writes).toEqual([['insert', { id: '2', sum: '5' }]]);
+});
+
+test('Add all writes nothing on a main that is read-only', async () => {
+  const { gate, addAll, writes } = withInvoices(2);
+  gate.writesAllowed = false;
+  await expect(addAll()).rejects.toMatchObject({ code: 'READ_ONLY' });
   expect(writes).toEqual([]);
 });

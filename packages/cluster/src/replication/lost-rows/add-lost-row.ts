@@ -1,11 +1,15 @@
 /** An admin puts one row of an old main onto main (docs/failover.md#add-a-row-to-main). */
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { AddedRow, LostRow, LostRowList, NumberedRow, RowValues } from '@proxpanel/contracts/lost-rows';
-import { say } from '@proxpanel/failover/say';
+import type { AddedRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { Adding, MainsTable } from '../../ports/lost-row-ports.ts';
+import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
-import { findRow, requireList } from './read-lost-rows.ts';
+import { addedElsewhere, withAdded } from './added-elsewhere.ts';
+import { codeOfSecret } from './make-list.ts';
+import { findRow, requireList, type ListedRow } from './read-lost-rows.ts';
+import { createRowIndex, type RowIndex } from './row-index.ts';
 import { differing, isHidden, keyOf, pick, requireWholeRow, writableIn } from './row-values.ts';
 import { COUNTED_TABLES } from './write-sql.ts';
 
@@ -14,7 +18,8 @@ interface Work {
   readonly list: LostRowList;
   readonly adding: Adding;
   readonly table: MainsTable;
-  readonly row: NumberedRow;
+  readonly row: ListedRow;
+  readonly find: RowIndex;
 }
 
 interface Done extends Pick<AddedRow, 'new_key' | 'missing_secrets'> {
@@ -44,20 +49,32 @@ export async function addLostRow(
   if (COUNTED_TABLES.has(row.table)) {
     throw new Fault('NOT_AVAILABLE', say('The database counts these rows by itself. Add the rows of radacct instead.'));
   }
-  return context.addedRows.change(list.id, async (adding) => {
+  const find = createRowIndex(context, list);
+  const known = await addedElsewhere(context, list, find);
+  return context.addedRows.change(list.id, async (own) => {
+    const adding = withAdded(own, known);
     const before = await adding.added(number);
     if (before !== null) return before;
-    const table = await adding.table(row.table);
-    if (table === null) {
-      const { table: name } = row;
-      throw new Fault('NOT_AVAILABLE', say('The panel cannot change the table "{name}". Use the SQL file.', { name }));
-    }
-    const { changes, ...done } = await apply({ context, list, adding, table, row }, withNewKey);
-    const added = { number, at: new Date(context.clock.nowMs()).toISOString(), by: actor, ...done };
-    const key = done.new_key ?? keyOf(table, row.old ?? row.main) ?? {};
-    await adding.record(added, { act: row.act, row: [row.table, ...Object.values(key)].join(' '), changes });
-    return added;
+    const work = { context, list, adding, row, find };
+    return addRow({ ...work, table: await requireTable(adding, row.table) }, withNewKey, actor);
   });
+}
+
+/** @throws Fault NOT_AVAILABLE. */
+export async function requireTable(adding: Adding, name: string): Promise<MainsTable> {
+  const table = await adding.table(name);
+  if (table !== null) return table;
+  throw new Fault('NOT_AVAILABLE', say('The panel cannot change the table "{name}". Use the SQL file.', { name }));
+}
+
+/** Adds a row that was not added before, in the caller's transaction. Throws as `addLostRow`. */
+export async function addRow(work: Work, withNewKey: boolean, actor: string): Promise<AddedRow> {
+  const { context, adding, table, row } = work;
+  const { changes, ...done } = await apply(work, withNewKey);
+  const added = { number: row.number, at: new Date(context.clock.nowMs()).toISOString(), by: actor, ...done };
+  const key = done.new_key ?? keyOf(table, row.old ?? row.main) ?? {};
+  await adding.record(added, { act: row.act, row: [row.table, ...Object.values(key)].join(' '), changes });
+  return added;
 }
 
 async function apply(work: Work, withNewKey: boolean): Promise<Done> {
@@ -80,8 +97,14 @@ async function create(work: Work, old: RowValues, withNewKey: boolean): Promise<
   const values = pick(await withMainsKeys(work, old, open), open);
   const key = keyOf(table, values);
   const other = key === null ? null : await table.lock(key);
-  // For example, somebody has run the SQL file.
-  if (other !== null && differing(table, values, other).length === 0) return { ...NOTHING, missing_secrets: secrets };
+  const sealed = pick(work.row.sealed ?? {}, secrets);
+  const missing = secrets.filter((name) => !Object.hasOwn(sealed, name));
+  // For example, somebody has run the SQL file, which has no passwords.
+  if (key !== null && other !== null && differing(table, values, other).length === 0) {
+    const unset = Object.keys(sealed).filter((name) => other[name] === null);
+    if (unset.length > 0) await table.update(key, pick(sealed, unset));
+    return { ...NOTHING, missing_secrets: missing };
+  }
   const newKey = other === null ? null : await countNewKey(table, withNewKey);
   // Nobody can guess this text. It is too short for an encrypted value, so RADIUS does not try to decrypt it.
   const unknown = (): string => context.random.uuid().slice(-23);
@@ -89,8 +112,8 @@ async function create(work: Work, old: RowValues, withNewKey: boolean): Promise<
     .filter(({ name }) => secrets.includes(name))
     .map(({ name, is_required: isRequired }) => [name, isRequired ? unknown() : null] as const);
   const changes = { ...values, ...newKey };
-  await table.insert({ ...changes, ...Object.fromEntries(placeholders) });
-  return { new_key: newKey, missing_secrets: secrets, changes };
+  await table.insert({ ...changes, ...Object.fromEntries(placeholders), ...sealed });
+  return { new_key: newKey, missing_secrets: missing, changes };
 }
 
 /** Both servers have given the same key to different rows. */
@@ -105,24 +128,32 @@ async function countNewKey(table: MainsTable, withNewKey: boolean): Promise<RowV
 }
 
 async function change(work: Work, key: RowValues, old: RowValues): Promise<Done> {
-  const { table, row } = work;
-  const now = await table.lock(key);
+  const { context, table, row } = work;
+  const now = await table.lock(key, (secret) =>
+    codeOfSecret(context, requireMembership(context.nodeFile.get()), secret),
+  );
   if (now === null) throw new Fault('ROW_CHANGED', say('Main has no such row any more.'));
   const listed = row.main ?? {};
   const secrets = writableIn(table, old).filter((name) => isHidden(table, old, name) && old[name] !== listed[name]);
+  // Another code may mean that main has a newer password, which must stay.
+  const sealed = pick(
+    row.sealed ?? {},
+    secrets.filter((name) => now[name] === listed[name]),
+  );
+  const missing = secrets.filter((name) => !Object.hasOwn(sealed, name));
   const changed = differing(table, old, listed);
-  if (changed.length === 0 && secrets.length > 0) {
-    throw new Fault('NOT_AVAILABLE', say('Only a secret differs, and no list has it. Set it again on the page.'));
+  if (changed.length === 0 && missing.length > 0) {
+    throw new Fault('NOT_AVAILABLE', say('Only a secret differs, and it cannot be copied. Set it again on the page.'));
   }
   const wanted = await withMainsKeys(work, old, changed);
-  const names = differing(table, wanted, now);
+  const names = [...differing(table, wanted, now), ...Object.keys(sealed)];
   if (names.length > 0) {
     requireUntouched(work, now);
-    await table.update(key, pick(wanted, names));
+    await table.update(key, { ...pick(wanted, names), ...sealed });
   }
   const changeOf = (name: string) =>
-    [name, isHidden(table, now, name) ? 'changed' : [now[name], wanted[name]]] as const;
-  return { new_key: null, missing_secrets: secrets, changes: Object.fromEntries(names.map(changeOf)) };
+    [name, secrets.includes(name) || isHidden(table, now, name) ? 'changed' : [now[name], wanted[name]]] as const;
+  return { new_key: null, missing_secrets: missing, changes: Object.fromEntries(names.map(changeOf)) };
 }
 
 async function remove(work: Work, key: RowValues): Promise<Done> {
@@ -130,7 +161,7 @@ async function remove(work: Work, key: RowValues): Promise<Done> {
   const now = await table.lock(key);
   if (now === null) return NOTHING;
   requireUntouched(work, now);
-  if ((await findInList(work, row.table, key)) !== undefined) {
+  if ((await work.find(row.table, key)) !== undefined) {
     throw new Fault('NOT_AVAILABLE', say('The old main has created this row again. Add that row of the list instead.'));
   }
   await table.remove(key);
@@ -151,8 +182,7 @@ async function withMainsKeys(work: Work, old: RowValues, names: readonly string[
   const values = { ...old };
   for (const { table: name, columns } of work.table.references) {
     if (!columns.some(([own]) => names.includes(own))) continue;
-    const parent = await findInList(
-      work,
+    const parent = await work.find(
       name,
       Object.fromEntries(columns.map(([own, theirs]) => [theirs, old[own] ?? null])),
     );
@@ -165,12 +195,4 @@ async function withMainsKeys(work: Work, old: RowValues, names: readonly string[
     for (const [own, theirs] of columns) values[own] = added.new_key?.[theirs] ?? old[own] ?? null;
   }
   return values;
-}
-
-/** Finds the row that has these values on the old main. As in SQL, null equals nothing. */
-function findInList({ context, list }: Work, name: string, values: RowValues): Promise<NumberedRow | undefined> {
-  const wanted = Object.entries(values);
-  const fits = ({ table, old }: LostRow): boolean =>
-    table === name && wanted.every(([column, value]) => value !== null && old?.[column] === value);
-  return findRow(context, list, fits);
 }

@@ -1,8 +1,8 @@
 /** Node 2, whose outside world is in memory, compares its rows with node 1's (docs/failover.md#rows-of-both-sides). */
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { LostRowList } from '@proxpanel/contracts/lost-rows';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { ReadRowsOptions } from '../../ports/lost-row-ports.ts';
 import type { Membership } from '../../ports/node-file.ts';
@@ -170,4 +170,10 @@ test('a server without a cluster has no parting', async () => {
   await using side = await aSide({});
   await side.context.nodeFile.update((file) => ({ ...file, membership: null }));
   expect(findParting(side.context)).toBeNull();
+});
+
+test('the other server took over when its own record says so, and not at its last restart', async () => {
+  const restart = { ...promotion, promotion_id: 'restart', timeline: 3, at: '2026-02-02T00:00:00.000Z' };
+  await using side = await aSide({}, { promotions: [promotion, restart] });
+  expect(findParting(side.context)?.promoted).toEqual([{ node_id: 1, at: AT }]);
 });

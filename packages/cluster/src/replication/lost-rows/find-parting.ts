@@ -1,7 +1,8 @@
 /** Finds the server whose rows differ from this server's now, and where the two histories part. Reads only memory. */
-import type { LostRowList, Parting } from '@proxpanel/contracts/lost-rows';
-import type { Peer } from '@proxpanel/contracts/peer';
-import { lsnDistanceBytes, parseLsn } from '@proxpanel/failover/lsn';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { lsnDistanceBytes, parseLsn } from '@proxpanel/failover/replication/lsn';
 import { divergingPromotion, ownPromotions } from '../../observing/promotions.ts';
 import type { Membership } from '../../ports/node-file.ts';
 import { isShutTwin } from '../../state/change-membership.ts';
@@ -63,9 +64,20 @@ export function findParting(context: ReplicationContext): Parting | null {
     fork_lsn: lsn,
     at: promotion?.fork_lsn === lsn ? promotion.at : null,
     other_node_id: other.node_id,
+    promoted: [
+      ...lastTakeover(ownPromotions(context), membership.node_id),
+      ...lastTakeover(replyOf(context, other)?.promotions ?? [], other.node_id),
+    ],
     mains_bytes: mainsEnd === null ? null : lsnDistanceBytes(mainsEnd, parseLsn(lsn)),
     lists: [membership.node_id, other.node_id].flatMap((nodeId) => listOf(nodeId) ?? []),
   };
+}
+
+/** Main is also promoted after each restart. Only the first promotion of a new term is a takeover. */
+function lastTakeover(promotions: readonly Promotion[], nodeId: number): NonNullable<Parting['promoted']> {
+  const own = promotions.filter((each) => each.node_id === nodeId && each.term > 1);
+  const first = own.find(({ term }) => term === own.at(-1)?.term);
+  return first === undefined ? [] : [{ node_id: nodeId, at: first.at }];
 }
 
 function mainsEndOf(context: ReplicationContext, { other, divergedNodeId }: Fork): bigint | null {

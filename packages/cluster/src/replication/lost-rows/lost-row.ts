@@ -1,15 +1,22 @@
 /** Puts both versions of a row together, and counts the rows of a list. Pure functions. */
-import type { FoundRow, LostRow, LostRowList, LostTable, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type {
+  FoundRow,
+  LostRow,
+  LostRowList,
+  LostTable,
+  MainsVersion,
+  StoredRow,
+} from '@proxpanel/contracts/cluster/lost-rows';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { MissingRows, RowTable } from '../../ports/lost-row-ports.ts';
 
 /** Returns null if there is nothing to tell: the row is the same on both servers, or main does not know it any more. */
-export function asLostRow(found: FoundRow, { act, main, is_changed_on_main }: MainsVersion): LostRow | null {
-  const { table, at, by, old } = found;
+export function asLostRow(found: FoundRow, { act, main, is_changed_on_main }: MainsVersion): StoredRow | null {
+  const { table, at, by, old, sealed } = found;
   if (old === null && main === null) return null;
   if (old !== null && main !== null && Object.keys(old).every((name) => old[name] === main[name])) return null;
-  return { table, act, at, by, old, main, is_changed_on_main };
+  return { table, act, at, by, old, main, is_changed_on_main, ...(sealed === undefined ? {} : { sealed }) };
 }
 
 export interface RowCounter {

@@ -1,9 +1,9 @@
 /** Lists the rows that this server has written since a fork. Another server adds its own versions, and keeps the list too. */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { FoundRow, LostRow, LostRowList, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type { FoundRow, LostRowList, MainsVersion, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import type { Peer } from '@proxpanel/contracts/peer';
-import { lsnDistanceBytes, parseLsn } from '@proxpanel/failover/lsn';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { lsnDistanceBytes, parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { LostRowFilesPort, MissingRows, ReadRowsOptions } from '../../ports/lost-row-ports.ts';
 import type { Membership } from '../../ports/node-file.ts';
 import { targetOf } from '../../state/membership.ts';
@@ -38,9 +38,11 @@ export async function makeList(
   await files.begin(id);
   const { tables, missing } = await context.lostRows.read({
     ...order.read,
-    hide: (secret) => context.seal.prove(membership.secret, secret).slice(0, 12),
+    hide: (secret) => codeOfSecret(context, membership, secret),
     async take(found, nextXid) {
-      for (const part of partsOf(found)) {
+      // Nobody adds the rows of a comparison, so they need no passwords.
+      const needed = order.route === 'takeLostRows' ? found : found.map(({ sealed: _sealed, ...row }) => row);
+      for (const part of partsOf(needed)) {
         const versions = await send({ rows: part, next_xid: nextXid, list: null });
         const rows = part.map((row, index) => lostRowOf(row, versions[index]));
         for (const [index, row] of part.entries()) counter.add(row, rows[index] ?? null);
@@ -67,7 +69,12 @@ export async function makeList(
   return list;
 }
 
-function lostRowOf(found: FoundRow, version: MainsVersion | undefined): LostRow | null {
+/** Returns what a list shows in place of a secret. */
+export function codeOfSecret({ seal }: ReplicationContext, membership: Membership, secret: string): string {
+  return seal.prove(membership.secret, secret).slice(0, 12);
+}
+
+function lostRowOf(found: FoundRow, version: MainsVersion | undefined): StoredRow | null {
   if (version === undefined)
     throw new Fault('BAD_REPLY', 'The other server has answered for fewer rows than it was sent.');
   return asLostRow(found, version);

@@ -1,7 +1,7 @@
 /** Reads the kept lists for the page and for downloads. */
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { LostRowList, NumberedRow } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList, NumberedRow, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
 
 type Reader = Pick<ReplicationContext, 'lostRowFiles'>;
@@ -22,12 +22,23 @@ export function requireList({ lostRowFiles }: Reader, id: string): LostRowList {
   return list;
 }
 
-/** Yields the rows of one table, or of all, newest first. */
+/** Yields the rows of one table, or of all, newest first, as a person may see them. */
 export async function* rowsOf(
-  { lostRowFiles }: Reader,
+  reader: Reader,
   list: LostRowList,
   table: string | undefined,
 ): AsyncGenerator<readonly NumberedRow[]> {
+  for await (const rows of storedRowsOf(reader, list, table)) yield rows.map(({ sealed: _sealed, ...row }) => row);
+}
+
+export type ListedRow = NumberedRow & StoredRow;
+
+/** As `rowsOf`, with the sealed passwords. */
+export async function* storedRowsOf(
+  { lostRowFiles }: Reader,
+  list: LostRowList,
+  table: string | undefined,
+): AsyncGenerator<readonly ListedRow[]> {
   let passed = 0;
   for await (const rows of lostRowFiles.rows(list.id)) {
     const numbered = rows.map((row, index) => ({ ...row, number: passed + index }));
@@ -41,8 +52,8 @@ export async function findRow(
   context: Reader,
   list: LostRowList,
   fits: (row: NumberedRow) => boolean,
-): Promise<NumberedRow | undefined> {
-  for await (const rows of rowsOf(context, list, undefined)) {
+): Promise<ListedRow | undefined> {
+  for await (const rows of storedRowsOf(context, list, undefined)) {
     const found = rows.find(fits);
     if (found !== undefined) return found;
   }

@@ -1,12 +1,13 @@
 /** Main compares the rows of an old main with its own, and keeps the list too (docs/failover.md#rows-of-the-old-main). */
-import type { BodyOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { LostRow, MainsVersion } from '@proxpanel/contracts/lost-rows';
+import type { MainsVersion, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { LostRowFilesPort } from '../../ports/lost-row-ports.ts';
 import type { VerifiedPeer } from '../../ports/peer-ports.ts';
 import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
 import { asLostRow } from './lost-row.ts';
+import { codeOfSecret } from './make-list.ts';
 
 /**
  * Takes one part of a list. The last part makes the list valid.
@@ -47,10 +48,10 @@ async function takePart(
     throw new Fault('DUPLICATE', 'This list of rows is complete already.');
   }
   if (body.is_first) await files.begin(id);
-  const hide = (secret: string): string => context.seal.prove(membership.secret, secret).slice(0, 12);
+  const hide = (secret: string): string => codeOfSecret(context, membership, secret);
   const versions: readonly MainsVersion[] =
     rows.length === 0 ? [] : await context.lostRows.compare(rows, { nextXid: body.next_xid, hide });
-  const lost = rows.flatMap((row, index): LostRow[] => {
+  const lost = rows.flatMap((row, index): StoredRow[] => {
     const version = versions[index];
     const both = version === undefined ? null : asLostRow(row, version);
     return both === null ? [] : [both];

@@ -1,5 +1,5 @@
 /** Tests the SQL for rows of an old main. `lost-rows.pg.test.ts` runs such a file on a real main. */
-import type { LostRow, LostRowList, LostTable } from '@proxpanel/contracts/lost-rows';
+import type { LostRow, LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import { asSql } from './write-sql.ts';
 
@@ -54,7 +54,7 @@ async function linesOf(...rows: LostRow[]): Promise<string[]> {
 
 test('a new row is inserted with quoted texts, without its secret, and without computed columns', async () => {
   expect(await linesOf(row)).toEqual([
-    `INSERT INTO public.users ("id", "odd ""name""", "password") OVERRIDING SYSTEM VALUE VALUES ('7', 'it''s \\', 'hidden');`,
+    `INSERT INTO public.users ("id", "odd ""name""", "password") OVERRIDING SYSTEM VALUE VALUES ('7', 'it''s \\', NULL);`,
   ]);
 });
 
@@ -101,6 +101,7 @@ test('the file says what is missing, and lets main count on after the new rows',
     expect.stringMatching(/^-- Lines that begin/),
     expect.stringMatching(/^-- Passwords/),
     '-- 3 newer changes are missing.',
+    `SET timezone = 'UTC';`,
     ...['SET standard_conforming_strings = on;', 'BEGIN;'],
     expect.stringMatching(/^INSERT INTO public.users /),
     `SELECT setval(pg_get_serial_sequence('public.users', 'id'), greatest((SELECT max("id") FROM public.users), ` +
@@ -130,4 +131,11 @@ test('a comment about a secret stays one line, and a key of two columns finds on
   const columns = [...table.columns, realm];
   const lines = await fileOf([{ ...table, columns }], [{ ...row, act: 'changed', old: { ...main, ...values }, main }]);
   expect(lines).toContain(`-- Only a secret differs in public.users WHERE "id" = '7' AND "realm" = 'a b'`);
+});
+
+test('a row whose secret is required is only a comment', async () => {
+  const lines = await fileOf([{ ...table, required: ['password'] }], [row]);
+  expect(lines.filter((line) => line.includes('INSERT'))).toEqual([
+    expect.stringMatching(/^-- This row needs a secret/),
+  ]);
 });

@@ -2,61 +2,121 @@
  * Writes SQL that brings the rows of an old main to main. A person reads it first, and runs it. So everything that main has changed too
  * is only a comment.
  */
-import { HIDDEN, type LostRow, type LostRowList, type LostTable, type RowValues } from '@proxpanel/contracts/lost-rows';
+import {
+  HIDDEN,
+  type LostRow,
+  type LostRowList,
+  type LostTable,
+  type RowValues,
+} from '@proxpanel/contracts/cluster/lost-rows';
 
 /** The database counts these rows from `radacct`, so they would count twice. */
 export const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);
+
+/** For a list of an older panel, which does not say which columns are required. */
+const REQUIRED_SECRETS: readonly string[] = ['password_hash', 'secret_sealed'];
+/** These tell a row from another one to which main has given the same key. */
+const IDENTIFYING: ReadonlySet<string> = new Set(['username', 'name', 'created_at']);
+
+type RowsIn = (table: LostTable) => AsyncIterable<readonly LostRow[]>;
+/** Returns the SQL conditions under which main has the rows to which these columns of a row refer. */
+type ParentChecks = (row: RowValues, names: readonly string[]) => string[];
 
 /**
  * Yields the file in pieces, one table after the other: a row can only be inserted after the rows to which it refers.
  *
  * @param rowsIn returns the rows of one table.
  */
-export async function* asSql(
-  list: LostRowList,
-  tables: readonly LostTable[],
-  rowsIn: (table: LostTable) => AsyncIterable<readonly LostRow[]>,
-): AsyncGenerator<string> {
+export async function* asSql(list: LostRowList, tables: readonly LostTable[], rowsIn: RowsIn): AsyncGenerator<string> {
   yield [
     `-- Rows that only ${inComment(list.node_name)} had. Read this file before you run it on main.`,
     '-- Lines that begin with -- do nothing: main has changed these rows too, or a person has to decide.',
-    '-- Passwords and other secrets are not in this file. Set them again on the page.',
+    '-- Passwords and other secrets are not in this file. "Add all" on the page Repair brings those of subscribers and routers.',
     ...list.gaps.map(({ sentence }) => `-- ${inComment(sentence)}`),
+    `SET timezone = 'UTC';`,
     ...['SET standard_conforming_strings = on;', 'BEGIN;', ''],
   ].join('\n');
   for (const table of tables) {
+    const checks = await parentChecksOf(list, table, rowsIn);
     for await (const rows of rowsIn(table)) {
-      if (rows.length > 0) yield `${rows.map((row) => statementFor(table, row)).join('\n')}\n`;
+      if (rows.length > 0) yield `${rows.map((row) => statementFor(table, row, checks)).join('\n')}\n`;
     }
     if (table.created > 0) yield sequencesOf(table).join('');
   }
   yield 'COMMIT;\n';
 }
 
-function statementFor(table: LostTable, row: LostRow): string {
-  const statement = sqlOf(table, row);
+/** A new parent may be skipped, and its key may belong to another row on main. Its invoices must not go to that row. */
+async function parentChecksOf(
+  list: LostRowList,
+  { references = [] }: LostTable,
+  rowsIn: RowsIn,
+): Promise<ParentChecks> {
+  const checks: ParentChecks[] = [];
+  for (const { table: name, sql_name: sqlName, columns } of references) {
+    const keyOf = (row: RowValues, side: 0 | 1): string =>
+      columns.map((pair) => `${identifier(pair[1])} = ${literal(row[pair[side]] ?? null)}`).join(' AND ');
+    const identities = new Map<string, string[]>();
+    const parent = list.tables.find((each) => each.name === name);
+    for await (const rows of parent === undefined ? [] : rowsIn(parent)) {
+      for (const { act, old } of rows)
+        if (act === 'created' && old !== null) identities.set(keyOf(old, 1), identityOf(old));
+    }
+    checks.push((row, names) => {
+      if (columns.some(([own]) => row[own] == null) || !columns.some(([own]) => names.includes(own))) return [];
+      const key = keyOf(row, 0);
+      return [`EXISTS (SELECT FROM ${sqlName} WHERE ${[key, ...(identities.get(key) ?? [])].join(' AND ')})`];
+    });
+  }
+  return (row, names) => checks.flatMap((check) => check(row, names));
+}
+
+function identityOf(row: RowValues): string[] {
+  const known = Object.entries(row).filter(([, value]) => value !== null && !isHidden(value));
+  const identifying = known.filter(([name]) => IDENTIFYING.has(name));
+  return (identifying.length > 0 ? identifying : known).map(
+    ([name, value]) => `${identifier(name)}::text = ${literal(value)}`,
+  );
+}
+
+function statementFor(table: LostTable, row: LostRow, checks: ParentChecks): string {
+  const statement = sqlOf(table, row, checks);
   const isComment = row.is_changed_on_main || row.act === 'deleted' || COUNTED_TABLES.has(table.name);
   // Equivalent mutant (Regex 1): It may match nothing, so it always matches at the beginning.
   return isComment || statement.startsWith('--') ? inComment(statement.replace(/^(-- )?/, '-- ')) : statement;
 }
 
-function sqlOf(table: LostTable, { act, old, main }: LostRow): string {
-  if (act === 'created' && old !== null) return insertOf(table, old);
+function sqlOf(table: LostTable, { act, old, main }: LostRow, checks: ParentChecks): string {
+  if (act === 'created' && old !== null) return insertOf(table, old, checks(old, Object.keys(old)));
   const where = whereOf(table, main ?? old ?? {});
   if (where === null) return `-- ${table.sql_name} has no key. Change this row by hand: ${JSON.stringify(old ?? main)}`;
   if (old === null) return `DELETE FROM ${table.sql_name} WHERE ${where};`;
   const changes = writableIn(table, old).filter(([name, value]) => main?.[name] !== value && !isHidden(value));
   if (changes.length === 0) return `-- Only a secret differs in ${table.sql_name} WHERE ${where}`;
   const sets = changes.map(([name, value]) => `${identifier(name)} = ${literal(value)}`);
-  return `UPDATE ${table.sql_name} SET ${sets.join(', ')} WHERE ${where};`;
+  const conditions = [
+    where,
+    ...checks(
+      old,
+      changes.map(([name]) => name),
+    ),
+  ];
+  return `UPDATE ${table.sql_name} SET ${sets.join(', ')} WHERE ${conditions.join(' AND ')};`;
 }
 
-function insertOf(table: LostTable, row: RowValues): string {
+function insertOf(table: LostTable, row: RowValues, conditions: readonly string[]): string {
   const values = writableIn(table, row);
   const names = values.map(([name]) => identifier(name)).join(', ');
-  // A secret may be required. This word is no valid password, and opens nothing.
-  const literals = values.map(([, value]) => literal(isHidden(value) ? 'hidden' : value)).join(', ');
-  return `INSERT INTO ${table.sql_name} (${names}) OVERRIDING SYSTEM VALUE VALUES (${literals});`;
+  const literals = values.map(([, value]) => literal(isHidden(value) ? null : value)).join(', ');
+  const source =
+    conditions.length === 0 ? `VALUES (${literals})` : `SELECT ${literals} WHERE ${conditions.join(' AND ')}`;
+  // Without the foreign keys, the dependants of a skipped row are unknown. Then a conflict must stop the whole file.
+  const onConflict = table.references === undefined ? '' : ' ON CONFLICT DO NOTHING';
+  const insert = `INSERT INTO ${table.sql_name} (${names}) OVERRIDING SYSTEM VALUE ${source}${onConflict};`;
+  const needsSecret = values.some(
+    ([name, value]) => isHidden(value) && (table.required ?? REQUIRED_SECRETS).includes(name),
+  );
+  return needsSecret ? `-- This row needs a secret: ${insert}` : insert;
 }
 
 /** Otherwise, main would give a number to its next new row that an inserted row has already. */

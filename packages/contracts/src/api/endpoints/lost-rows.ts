@@ -1,7 +1,8 @@
 /** Endpoints for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
-import type { Endpoint } from './endpoint.ts';
-import * as lostRows from './lost-rows.ts';
-import { emptyBodySchema, okReplySchema } from './primitives.ts';
+import type { Endpoint } from '../endpoint.ts';
+import * as lostRows from '../../cluster/lost-rows.ts';
+import { emptyBodySchema, okReplySchema } from '../../primitives.ts';
+import { bomSchema } from '../paging.ts';
 
 const people = { access: 'admin', runsOn: 'any' } as const;
 const onMain = { access: 'admin', runsOn: 'main' } as const;
@@ -38,6 +39,22 @@ export const lostRowEndpoints = {
     body: lostRows.addLostRowBodySchema,
     reply: lostRows.addedRowSchema,
   },
+  addAllRows: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/add-all',
+    summary: 'Add all new business rows to main, or preview that. No row is added twice',
+    body: lostRows.addAllRowsBodySchema,
+    reply: lostRows.addAllRowsReplySchema,
+  },
+  rejoinMember: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/rejoin',
+    summary: 'Rejoin the diverged server whose rows are in this list',
+    body: emptyBodySchema,
+    reply: lostRows.rejoinMemberReplySchema,
+  },
   addedRows: {
     ...onMain,
     method: 'GET',
@@ -50,7 +67,7 @@ export const lostRowEndpoints = {
     method: 'GET',
     path: '/api/cluster/lost-rows/:id/rows.csv',
     summary: 'These rows as CSV',
-    query: lostRows.someLostRowsQuerySchema,
+    query: lostRows.someLostRowsQuerySchema.extend({ bom: bomSchema }),
     replyType: 'text/csv',
   },
   lostRowsAsSql: {

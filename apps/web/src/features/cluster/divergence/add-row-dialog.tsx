@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { LostRow, LostRowList, LostTable, NumberedRow } from '@proxpanel/contracts/lost-rows';
+import type { LostRow, LostRowList, LostTable, NumberedRow } from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
 import { ApiError } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
@@ -16,7 +16,7 @@ interface AddRowDialogProps {
 
 const effectOf = (act: LostRow['act']): string =>
   ({
-    created: t`Main gets this new row. Its passwords and other secrets are not in the list.`,
+    created: t`Main gets this new row. A staff account needs a new password.`,
     changed: t`Main’s row gets these values, unless main has changed it too.`,
     deleted: t`Main deletes this row, unless main has changed it too. Rows that belong to it may leave with it.`,
   })[act];

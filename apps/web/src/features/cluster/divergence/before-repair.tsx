@@ -1,12 +1,12 @@
 import { t } from '@lingui/core/macro';
-import { isListOf, type LostRowList } from '@proxpanel/contracts/lost-rows';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { useLostRowLists } from '../../../api/lost-rows.ts';
 import { CheckField } from '../../../ui/field.tsx';
-import { Downloads } from './lost-rows.tsx';
+import { isEmpty } from './sides.ts';
 
-export interface BeforeRepair {
+interface BeforeRepair {
   /** The list of the rows that the repair removes. null: there is none yet. */
   list: LostRowList | null;
   isTicked: boolean;
@@ -17,40 +17,36 @@ export interface BeforeRepair {
   withoutList: boolean;
 }
 
-/** The admin must download the rows that the repair removes, or say that nobody needs them. */
-export function useBeforeRepair({ server, divergence }: ClusterStatus): BeforeRepair {
+/** The admin must have saved the rows that the repair removes, or say that nobody needs them. */
+export function useBeforeRepair({ server, divergence }: ClusterStatus, ofOther?: LostRowList | null): BeforeRepair {
   const [isTicked, tick] = useState(false);
   const { data } = useLostRowLists();
-  const list = data?.lists.find((each) => each.node_id === server.node_id && isListOf(each, divergence)) ?? null;
-  const mustTick = list !== null && list.tables.length + list.gaps.length > 0 && !isTicked;
+  const own = data?.lists.find((each) => each.node_id === server.node_id && isListOf(each, divergence)) ?? null;
+  const list = ofOther ?? own;
+  const mustTick = list !== null && !isEmpty(list) && !isTicked;
   return {
     list,
     isTicked,
     tick,
-    reasons: mustTick ? [t`Download the rows first, or say that you do not need them.`] : [],
+    reasons: mustTick ? [t`Confirm first that you have the rows that you need.`] : [],
     withoutList: list === null && isTicked,
   };
 }
 
 export function RowsBeforeRepair({ list, isTicked, tick }: BeforeRepair) {
-  if (list !== null && list.tables.length + list.gaps.length === 0) return null;
+  if (isEmpty(list)) return null;
   return (
     <div className="flex flex-col gap-2">
       {list === null ? (
         <p className="max-w-prose text-muted">
           {t`The rows that only this server has are not in a list yet. The repair first makes this list, and stops if that is not possible.`}
         </p>
-      ) : (
-        <Downloads
-          list={list}
-          onDownload={() => {
-            tick(true);
-          }}
-        />
-      )}
+      ) : null}
       <CheckField
         label={
-          list === null ? t`Repair it also without a list of these rows` : t`I have these rows, or do not need them`
+          list === null
+            ? t`Repair it also without a list of these rows`
+            : t`I have added or downloaded the rows that I need`
         }
         checked={isTicked}
         onChange={(event) => {

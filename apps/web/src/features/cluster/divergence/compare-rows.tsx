@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { Parting } from '@proxpanel/contracts/lost-rows';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { shownFault } from '../../../api/faults.ts';
 import { useCompareSides } from '../../../api/lost-rows.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -24,7 +24,7 @@ export function CompareRows({ status, parting }: { status: ClusterStatus; partin
             compare.mutate();
           }}
         >
-          {isSplit ? t`List the rows of both` : isListed ? t`List main’s rows again` : t`List main’s rows`}
+          {isListed ? t`Compare again` : t`Compare`}
         </Button>
         <p className="text-sm text-muted">{t`This only reads. It may take up to two minutes.`}</p>
       </div>

@@ -1,5 +1,12 @@
 import { t } from '@lingui/core/macro';
-import type { AddedRow, LostRow, LostRowList, LostTable, NumberedRow } from '@proxpanel/contracts/lost-rows';
+import {
+  nameOfRow,
+  type AddedRow,
+  type LostRow,
+  type LostRowList,
+  type LostTable,
+  type NumberedRow,
+} from '@proxpanel/contracts/cluster/lost-rows';
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
@@ -12,7 +19,7 @@ import { Table, type Column } from '../../../ui/table.tsx';
 import { listText } from '../words.ts';
 import { AddRowDialog } from './add-row-dialog.tsx';
 import { actText, valuesOf } from './row-words.ts';
-import { thingsIn } from './sides.ts';
+import { thingsIn } from './table-words.ts';
 
 const SHOWN_VALUES = 6;
 
@@ -90,7 +97,10 @@ function columnsFor(
           <span className="block text-sm text-muted md:hidden">
             {actText(row.act)} · {timeOf(row)}
           </span>
-          <bdi className="wrap-anywhere">{valuesOf(table, row).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
+          <span className="block font-medium wrap-anywhere">
+            <bdi>{nameOfRow(row.old ?? row.main)}</bdi>
+          </span>
+          <bdi className="text-sm wrap-anywhere">{valuesOf(table, row).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
           <Remark conflict={row.is_changed_on_main ? partOf(row) : null} added={addedAs(row)} />
         </>
       ),

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { LostRowList, LostTable } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
 import { lostRowsAddress, useLostRowLists } from '../../../api/lost-rows.ts';
 import { Button, buttonClass } from '../../../ui/button.tsx';
@@ -7,32 +7,38 @@ import { Card } from '../../../ui/card.tsx';
 import { countText, dateTimeText } from '../../../ui/format.ts';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { Said } from '../said.tsx';
+import { AddAll } from './add-all.tsx';
 import { LostRowPages } from './lost-row-pages.tsx';
 import { actText } from './row-words.ts';
-import { thingsIn } from './sides.ts';
+import { isEmpty } from './sides.ts';
+import { byImportance, thingsIn } from './table-words.ts';
 
-/** Shows the kept lists of rows that only an old main had. They stay here after its repair. Until then, `BothSides` has its list. */
-export function LostRows() {
+/** Shows the lists of a comparison, and the kept lists, which stay after a repair. `except`: the list that the steps show. */
+export function LostRows({ except }: { except: string | undefined }) {
   const { data } = useLostRowLists();
-  const earlier = data?.lists.filter(({ id }) => data.parting?.lists.some((list) => list.id === id) !== true);
-  return earlier?.map((list) => <ListCard key={list.id} list={list} />);
+  const lists = new Map([...(data?.parting?.lists ?? []), ...(data?.lists ?? [])].map((list) => [list.id, list]));
+  return [...lists.values()]
+    .filter((list) => list.id !== except && !isEmpty(list))
+    .map((list) => <ListCard key={list.id} list={list} />);
 }
 
 /** The rows of a kept list may be added to main. The list of a comparison is only for reading. */
-export function ListCard({ list }: { list: LostRowList }) {
+export function ListCard({ list, title }: { list: LostRowList; title?: string }) {
   const isKept = useLostRowLists().data?.lists.some(({ id }) => id === list.id) === true;
   const [shown, setShown] = useState<string | null>(null);
   const table = list.tables.find(({ name }) => name === shown);
   return (
     <Card
       title={
-        isKept
+        title ??
+        (isKept
           ? t`Rows that only “${{ name: list.node_name }}” had`
-          : t`Rows that only “${{ name: list.node_name }}” has`
+          : t`Rows that only “${{ name: list.node_name }}” has`)
       }
+      aside={list.tables.length === 0 ? null : <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />}
     >
       <div className="flex flex-col gap-3">
-        <p className="max-w-prose text-muted">{headOf(list, isKept)}</p>
+        {isKept ? <AddAll list={list} /> : null}
         {list.gaps.length === 0 ? null : (
           <ul className="list-disc ps-5">
             {list.gaps.map((gap) => (
@@ -47,23 +53,22 @@ export function ListCard({ list }: { list: LostRowList }) {
             <Table
               label={`${t`Rows by table`} (${list.node_name})`}
               columns={columnsOf(shown, setShown)}
-              rows={list.tables}
+              rows={byImportance(list)}
               rowKey={({ name }) => name}
             />
             {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} canAdd={isKept} />}
-            <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />
           </>
         )}
+        <p className="text-sm text-muted">{noteOf(list, isKept)}</p>
       </div>
     </Card>
   );
 }
 
-function headOf({ node_name: name, tables, made_at: madeAt }: LostRowList, isKept: boolean): string {
+function noteOf({ made_at: madeAt }: LostRowList, isKept: boolean): string {
   const time = dateTimeText(madeAt);
-  if (tables.length === 0) return t`No rows differ. This was checked ${time}.`;
   if (isKept) return t`Both servers keep this list from ${time}, also after a repair.`;
-  return t`${name} created, changed or deleted these rows between the parting and ${time}. Later changes, passwords and the cluster’s own tables are not in this list.`;
+  return t`Changes after ${time} are not in this list.`;
 }
 
 /** A narrow screen has no room for three columns of counts, so they stand below the name. */
@@ -116,21 +121,14 @@ const FORMATS = ['csv', 'sql'] as const;
 interface DownloadsProps {
   list: LostRowList;
   formats?: readonly (typeof FORMATS)[number][];
-  onDownload?: () => void;
 }
 
 /** The SQL is for a person who reads it before it runs on main. */
-export function Downloads({ list, formats = FORMATS, onDownload }: DownloadsProps) {
+export function Downloads({ list, formats = FORMATS }: DownloadsProps) {
   return (
     <div className="flex flex-wrap gap-2">
       {formats.map((format) => (
-        <a
-          key={format}
-          href={lostRowsAddress(format, list)}
-          download
-          className={buttonClass('plain')}
-          onClick={onDownload}
-        >
+        <a key={format} href={lostRowsAddress(format, list)} download className={buttonClass('plain')}>
           {t`${{ format: format.toUpperCase() }} file`}
         </a>
       ))}

@@ -1,11 +1,12 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useRejoin } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { RowsBeforeRepair, useBeforeRepair } from './before-repair.tsx';
+import { Downloads } from './lost-rows.tsx';
 
 /**
  * Asks for confirmation and then creates the repair script. After that the page shows the command that runs it, and its
@@ -35,6 +36,7 @@ export function RejoinDialog({ status }: { status: ClusterStatus }) {
           {t`A script is made, and where this panel runs scripts itself it is started. If a step fails, the old data is put back.`}
         </li>
       </ul>
+      {before.list === null || before.list.tables.length === 0 ? null : <Downloads list={before.list} />}
       {status.divergence === null ? null : <RowsBeforeRepair {...before} />}
     </ConfirmDialog>
   );

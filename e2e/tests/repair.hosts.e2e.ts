@@ -1,0 +1,66 @@
+/** Both servers took writes while their link was cut. An admin repairs that (docs/failover.md#the-old-main-returns). */
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { joinServers } from '@proxpanel/testbed/join-servers';
+import type { PanelClient } from '@proxpanel/testbed/panel-client';
+import { expect, test } from 'playwright/test';
+import { runInShell } from './steps/cluster-page.ts';
+import { card, findSubscriber, goToSubscribers, openClusterTab } from './steps/panel-page.ts';
+import { testbedOfFile } from './steps/servers.ts';
+
+const testbed = testbedOfFile({ mode: 'hosts' }, ['beirut', 'tripoli'], { environment: { AUTO_FAILOVER: 'off' } });
+
+async function sell(panel: PanelClient, names: readonly string[]): Promise<void> {
+  for (const username of names) {
+    const { id } = await panel.expectOk(
+      panel.post<{ id: number }>('/api/subscribers', { username, password: 'a-password' }),
+    );
+    await panel.expectOk(panel.post('/api/invoices', { subscriber_id: id, amount_minor: 2_500 }));
+  }
+}
+
+test.beforeAll(async () => {
+  const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
+  await joinServers(beirut, tripoli, { main: 'Beirut', secondary: 'Tripoli' });
+  const [old, main] = await Promise.all([beirut.panel().signIn(), tripoli.panel().signIn()]);
+  const status = () => main.expectOk(main.get<ClusterStatus>('/api/cluster/status'));
+  await testbed().cutLink(beirut, tripoli);
+  // The name to confirm changes once main counts as silent.
+  await expect(async () => {
+    const { promote } = await status();
+    expect(promote).toMatchObject({ allowed: true, mode: 'emergency' });
+    await main.expectOk(
+      main.post('/api/cluster/promote', { mode: 'emergency', confirm: promote.confirm_name ?? undefined }),
+    );
+  }).toPass({ timeout: 90_000 });
+  await expect.poll(async () => (await status()).writes.allowed, { timeout: 90_000 }).toBe(true);
+  await sell(old, ['rania', 'omar', 'lina', 'karim']);
+  await sell(main, ['karim', 'samir']);
+  await testbed().healLink(beirut, tripoli);
+});
+
+test('both pages lead through the repair of a split brain: compare, add all, rejoin', async ({ browser }) => {
+  const old = await openClusterTab(browser, testbed().server('beirut'));
+  const main = await openClusterTab(browser, testbed().server('tripoli'));
+  for (const page of [old, main]) {
+    await page.getByRole('link', { name: 'Repair', exact: true }).click({ timeout: 60_000 });
+    await expect(card(page, 'What differs')).toContainText('4 subscribers, 4 invoices', { timeout: 60_000 });
+  }
+  await main.getByRole('button', { name: 'Compare', exact: true }).click();
+  await expect(card(old, 'What differs')).toContainText('2 subscribers, 2 invoices');
+
+  await old.getByRole('button', { name: 'Add all…' }).click();
+  const preview = old.getByRole('dialog', { name: 'Add all' });
+  await expect(preview).toContainText('karim (Subscribers): Main has another subscriber with this name.');
+  await preview.getByRole('button', { name: 'Add all' }).click();
+  await expect(old.getByText('Added: 3 subscribers, 3 invoices')).toBeVisible();
+  await expect(card(old, 'What differs')).toContainText('1 subscriber, 1 invoice');
+
+  const rejoin = card(main, '2. Rejoin Beirut');
+  await rejoin.getByRole('checkbox').check();
+  await rejoin.getByRole('button', { name: 'Rejoin' }).click();
+  const end = await runInShell(testbed().server('beirut'), await rejoin.locator('code').innerText());
+  expect(end.exitCode, end.stderr).toBe(0);
+  for (const page of [old, main]) await expect(page.getByText('Nothing to repair on this server.')).toBeVisible();
+  await goToSubscribers(old);
+  await findSubscriber(old, 'rania');
+});

@@ -1,0 +1,35 @@
+/** Lets "Add all" run without writing. A transaction that is rolled back would use up invoice numbers. */
+import type { AddedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { Adding } from '../../ports/lost-row-ports.ts';
+
+/** Stands for the key of a row that is not on main yet. No value of PostgreSQL has this character. */
+const PENDING = '\0';
+
+/** @param added the rows that the preview has passed so far, by number. */
+export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding {
+  let pendingKey: RowValues | null = null;
+  return {
+    async table(name) {
+      const table = await adding.table(name);
+      if (table === null) return null;
+      return {
+        ...table,
+        nextNumber: () => Promise.resolve(PENDING),
+        async insert(values) {
+          await table.check(Object.fromEntries(Object.entries(values).filter(([, value]) => value !== PENDING)));
+          pendingKey = Object.fromEntries(
+            table.columns.filter((each) => each.is_key).map((each) => [each.name, PENDING]),
+          );
+        },
+        update: () => Promise.resolve(),
+        remove: () => Promise.resolve(),
+      };
+    },
+    added: async (number) => added.get(number) ?? (await adding.added(number)),
+    record(row) {
+      added.set(row.number, { ...row, new_key: pendingKey });
+      pendingKey = null;
+      return Promise.resolve();
+    },
+  };
+}

@@ -1,0 +1,30 @@
+/** Finds rows of a list by their values. Reads the list once for each kind of question, and keeps no values but those asked for. */
+import type { LostRowList, NumberedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ReplicationContext } from '../context.ts';
+import { rowsOf } from './read-lost-rows.ts';
+
+type Found = Pick<NumberedRow, 'number' | 'act'>;
+
+/** Returns the newest row that has these values on the old main. As in SQL, null equals nothing. */
+export type RowIndex = (table: string, values: RowValues) => Promise<Found | undefined>;
+
+export function createRowIndex(context: ReplicationContext, list: LostRowList): RowIndex {
+  const indexes = new Map<string, ReadonlyMap<string, Found>>();
+  const build = async (table: string, columns: readonly string[]): Promise<ReadonlyMap<string, Found>> => {
+    const index = new Map<string, Found>();
+    for await (const rows of rowsOf(context, list, table)) {
+      for (const { number, act, old } of rows) {
+        const key = JSON.stringify(columns.map((name) => old?.[name]));
+        if (!index.has(key)) index.set(key, { number, act });
+      }
+    }
+    return index;
+  };
+  return async (table, values) => {
+    if (Object.values(values).includes(null)) return undefined;
+    const kind = JSON.stringify([table, Object.keys(values)]);
+    const index = indexes.get(kind) ?? (await build(table, Object.keys(values)));
+    indexes.set(kind, index);
+    return index.get(JSON.stringify(Object.values(values)));
+  };
+}
