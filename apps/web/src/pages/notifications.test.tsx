@@ -187,7 +187,7 @@ test('a person who refuses reads why there are no notifications', async () => {
   statusIs(() => mainStatus());
   const user = openPanel(protection);
   await user.click(await screen.findByRole('button', { name: 'Switch on notifications' }));
-  expect(await screen.findByText(/^You have refused notifications of this page/)).toBeTruthy();
+  expect(await screen.findByText(/^Blocked in the browser’s settings/)).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Switch on notifications' })).toHaveProperty('disabled', true);
 });
 
@@ -195,7 +195,7 @@ test('a page that was opened with http says that browsers want https', async () 
   vi.stubGlobal('isSecureContext', false);
   statusIs(() => mainStatus());
   openPanel(protection);
-  expect(await screen.findByText(/only for a page that was opened with https/)).toBeTruthy();
+  expect(await screen.findByText(/Needs https/)).toBeTruthy();
 });
 
 test('if the browser has taken the permission back, the page does not say that notifications are on', async () => {

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { useNotificationChoices } from '../../../stores/notifications.ts';
 import { ActRow, ActRows } from '../../../ui/act-row.tsx';
@@ -9,9 +9,9 @@ import { Card } from '../../../ui/card.tsx';
 import { playTones } from '../../../ui/play-tones.ts';
 
 const reasons = (): Record<NonNullable<ReturnType<typeof whyNoNotifications>>, string> => ({
-  insecure: t`Browsers show notifications only for a page that was opened with https, or on localhost.`,
+  insecure: t`Needs https or localhost.`,
   unsupported: t`This browser has no notifications.`,
-  refused: t`You have refused notifications of this page. Allow them in the settings of your browser.`,
+  refused: t`Blocked in the browser’s settings.`,
 });
 
 /**
@@ -32,6 +32,7 @@ export function NotificationsCard({ status }: { status: ClusterStatus }) {
         />
         <ActRow
           title={t`Sound`}
+          help={t`Three short tones at the same moments.`}
           act={
             <Button
               onClick={() => {
@@ -44,7 +45,7 @@ export function NotificationsCard({ status }: { status: ClusterStatus }) {
             </Button>
           }
         >
-          {t`Three short tones at the same moments.`}
+          {hasSound ? t`On` : t`Off`}
         </ActRow>
       </ActRows>
     </Card>
@@ -72,6 +73,7 @@ function Notifications({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boo
   return (
     <ActRow
       title={t`Notifications`}
+      help={t`Shown when you need to act, or after a failover. Keep a tab open for each server: one that is down cannot notify you.`}
       act={
         isOn && mayNotify() ? (
           <Button
@@ -88,10 +90,7 @@ function Notifications({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boo
         )
       }
     >
-      <p>
-        {t`When somebody has to act, or when a server has taken over. A page of the panel must be open, also in another tab.`}
-      </p>
-      <p>{t`A server that is lost cannot tell you. So keep a page of another server open, too.`}</p>
+      <p>{isOn && mayNotify() ? t`On` : t`Off`}</p>
       {outcome === 'silent' ? (
         <p className="text-warn">{t`This browser has permission, but shows no notification.`}</p>
       ) : null}

@@ -1,0 +1,56 @@
+/** Connects the notification channels to their table, its copy on disk, and the senders. */
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { openListFile } from '@proxpanel/adapters/host/state/list-file';
+import { createChannelStore } from '@proxpanel/adapters/notifications/channel-store';
+import { createNotifier } from '@proxpanel/adapters/notifications/notifier';
+import { createTargetMirror } from '@proxpanel/adapters/notifications/target-mirror';
+import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import { createTargetTable } from '@proxpanel/adapters/postgres/panel-store/notification-targets';
+import { loadRenderer } from '@proxpanel/adapters/render-sentence';
+import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
+import { targetRowSchema } from '@proxpanel/cluster/ports/notifier-ports';
+import type { Ports } from '@proxpanel/cluster/ports/ports';
+import { waitAtMost } from '@proxpanel/cluster/ports/shared/wait-at-most';
+import type { ColumnSeal } from '@proxpanel/panel/seal-column';
+import type { ChannelDeps } from '../routes/channel-routes.ts';
+
+const MIRROR_INTERVAL_MS = 5_000;
+const MAX_READ_MS = 1_000;
+
+interface ChannelParts extends Pick<Ports, 'clock' | 'log' | 'nodeFile' | 'random'> {
+  readonly environment: Environment;
+  readonly connections: Connections;
+  readonly takesWrites: () => boolean;
+}
+
+export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promise<ChannelDeps> {
+  const { environment, connections, clock, log, nodeFile, random, takesWrites } = parts;
+  const table = createTargetTable(connections.panel);
+  const { stateDir } = environment;
+  const file = await openListFile({ stateDir, log, name: 'notification-targets', entry: targetRowSchema });
+  const mirror = createTargetMirror(table, file, log);
+  const clusterId = (): string | null => nodeFile.get().membership?.cluster_id ?? null;
+  const store = createChannelStore({ table, mirror, seal, takesWrites, clusterId, clock, random });
+  return {
+    notifier: createNotifier(store, environment.telegramApiUrl, clock.nowMs),
+    channels: { ...store, read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(store.settings) },
+    loadRenderer: (language) => loadRenderer(language, { directory: environment.webDist }),
+    ownUrl: environment.nodeApiUrl,
+    clock,
+    random,
+  };
+}
+
+export function createMirrorService(
+  channels: ChannelDeps['channels'],
+  ports: Pick<Ports, 'clock' | 'log'>,
+  canAsk: () => boolean,
+): Service {
+  return createTicker(ports, {
+    name: 'notification targets',
+    intervalMs: () => MIRROR_INTERVAL_MS,
+    async tick() {
+      if (canAsk()) await waitAtMost(ports.clock, MAX_READ_MS, channels.refresh());
+    },
+  });
+}

@@ -1,0 +1,60 @@
+/** Routes for notification channels and the heartbeat URL (docs/notifications.md). */
+import type { Ports } from '@proxpanel/cluster/ports/ports';
+import type { NotifierPort } from '@proxpanel/cluster/ports/notifier-ports';
+import type { Channel, ChannelBody, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
+import { Fault } from '@proxpanel/contracts/fault';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Register } from '../http/endpoints/call.ts';
+
+export interface ChannelDeps extends Pick<Ports, 'clock' | 'random'> {
+  readonly notifier: NotifierPort;
+  readonly channels: {
+    refresh(): Promise<void>;
+    /** From the database if it answers soon, otherwise from this server's copy. */
+    read(): Promise<NotificationSettings>;
+    save(id: string | null, body: ChannelBody, actor: string): Promise<Channel>;
+    remove(id: string, actor: string): Promise<void>;
+    setHeartbeat(url: string | null, actor: string): Promise<void>;
+  };
+  readonly loadRenderer: (language: Channel['language']) => Promise<(sentence: Sentence) => string>;
+  readonly ownUrl: string;
+}
+
+export function registerChannelRoutes(
+  register: Register,
+  { channels, notifier, loadRenderer, ownUrl, clock, random }: ChannelDeps,
+): void {
+  register('readNotifications', () => channels.read());
+  register('createChannel', ({ body, user }) => channels.save(null, body, user.username));
+  register('changeChannel', ({ params, body, user }) => channels.save(params.id, body, user.username));
+  const find = async (id: string): Promise<Channel> => {
+    const channel = (await channels.read()).channels.find((candidate) => candidate.id === id);
+    if (channel === undefined) throw new Fault('NOT_FOUND', 'There is no such channel.');
+    return channel;
+  };
+  register('removeChannel', async ({ params, user }) => {
+    await channels.remove((await find(params.id)).id, user.username);
+    return { ok: true };
+  });
+  register('setHeartbeatUrl', async ({ body, user }) => {
+    await channels.setHeartbeat(body.url, user.username);
+    return { ok: true };
+  });
+  register('testChannel', async ({ params, signal }) => {
+    const { id, name, language } = await find(params.id);
+    const render = await loadRenderer(language);
+    const message = {
+      id: random.uuid(),
+      type: 'test',
+      at: new Date(clock.nowMs()).toISOString(),
+      title: render(say('Test message from ProxPanel')),
+      text: render(say('The channel "{name}" works.', { name })),
+      link: `${ownUrl}/settings/cluster/notifications`,
+      data: {},
+    };
+    const result = await notifier.send(id, message, signal);
+    return result.outcome === 'delivered'
+      ? { delivered: true, cause: null }
+      : { delivered: false, cause: result.cause };
+  });
+}

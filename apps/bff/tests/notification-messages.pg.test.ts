@@ -1,0 +1,76 @@
+/** What a real pair sends through switchovers and a failover (docs/notifications.md#messages). */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { deliveriesReplySchema, type Delivery } from '@proxpanel/contracts/cluster/notifications';
+import { startHttpReceiver, startSmtpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
+import type { TestServer } from '@proxpanel/testbed/server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { promoteWhenLost } from './support/promotions.ts';
+import {
+  askToSwitch,
+  makePair,
+  panelOf,
+  waitForOperation,
+  waitUntilSettled,
+  type Pair,
+} from './support/switchovers.ts';
+
+const PATH = '/api/cluster/notifications';
+let pair: Pair;
+let receiver: HttpReceiver;
+let smtp: Awaited<ReturnType<typeof startSmtpReceiver>>;
+
+beforeAll(async () => {
+  [pair, receiver, smtp] = await Promise.all([makePair(), startHttpReceiver(), startSmtpReceiver()]);
+  const panel = panelOf(pair, pair.one);
+  const mail = { host: '127.0.0.1', port: smtp.port, security: 'none', from: 'a@example.com', to: ['b@example.com'] };
+  await panel.expectOk(panel.post(`${PATH}/channels`, { kind: 'webhook', name: 'Hook', url: `${receiver.url}/hook` }));
+  await panel.expectOk(panel.post(`${PATH}/channels`, { kind: 'email', name: 'Mail', language: 'ar', ...mail }));
+  await panel.expectOk(panel.put(`${PATH}/heartbeat`, { url: `${receiver.url}/alive` }));
+  await waitFor(() => receiver.requests.length >= 2, { describe: 'a heartbeat of each server', deadlineMs: 50_000 });
+}, 180_000);
+
+afterAll(() => Promise.all([pair.testbed.dispose(), receiver.stop(), smtp[Symbol.asyncDispose]()]));
+
+const received = () =>
+  receiver.requests
+    .filter(({ path }) => path === '/hook')
+    .map(({ headers, body }) => ({ id: headers['webhook-id'], body, ...(JSON.parse(body) as { type: string }) }));
+
+function waitForLog(server: TestServer, describe: string, until: (log: Delivery[]) => boolean): Promise<Delivery[]> {
+  const panel = panelOf(pair, server);
+  const read = async () =>
+    deliveriesReplySchema.parse(await panel.expectOk(panel.get(`${PATH}/deliveries`))).deliveries;
+  return waitFor(read, { describe, until, deadlineMs: 60_000 });
+}
+
+const isDelivered = ({ state }: Delivery): boolean => state === 'delivered';
+
+test('five good switchovers give five messages and no alarm', async () => {
+  for (let round = 0; round < 5; round += 1) {
+    const { secondary } = await waitUntilSettled(pair);
+    await waitForOperation(pair, secondary, await askToSwitch(pair, secondary));
+  }
+  for (const server of [pair.one, pair.other]) {
+    await waitForLog(server, 'ten deliveries', (log) => log.filter(isDelivered).length >= 10);
+  }
+  expect(received().map(({ type }) => type)).toEqual(Array.from({ length: 5 }, () => 'switchover.completed'));
+  expect(smtp.mails).toHaveLength(5);
+}, 240_000);
+
+test('the loss of main and the takeover arrive, although the receiver was down and the panel was killed', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  receiver.answerWith(503);
+  await main.kill();
+  const lost = () => received().filter(({ type, body }) => type === 'condition.began' && body.includes('main_lost'));
+  await waitFor(() => lost().length > 0, { describe: 'the first attempt', deadlineMs: 60_000 });
+  await secondary.bff.kill();
+  const [refused] = lost();
+  receiver.requests.length = 0;
+  receiver.answerWith(200);
+  await secondary.bff.start();
+  await secondary.waitUntilUsable();
+  await promoteWhenLost(panelOf(pair, secondary));
+  await waitFor(() => received().some(({ type }) => type === 'failover.completed'), { describe: 'the takeover' });
+  expect(lost()[0]?.id).toBe(refused?.id);
+  expect(refused?.body).toContain(`:${String(secondary.ports.bff)}/settings/cluster`);
+}, 180_000);

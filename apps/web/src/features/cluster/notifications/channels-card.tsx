@@ -1,0 +1,116 @@
+import { t } from '@lingui/core/macro';
+import type { Channel } from '@proxpanel/contracts/cluster/notifications';
+import { useState } from 'react';
+import { shownFault } from '../../../api/faults.ts';
+import { useRemoveChannel, useTestChannel } from '../../../api/notifications.ts';
+import { useViewerReasons } from '../../../api/viewer.ts';
+import { languageNames } from '../../../stores/language.ts';
+import { ActRows } from '../../../ui/act-row.tsx';
+import { Badge } from '../../../ui/badge.tsx';
+import { Card } from '../../../ui/card.tsx';
+import { FormFault } from '../../../ui/form-fault.tsx';
+import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
+import { WriteButton } from '../../../ui/write-button.tsx';
+import { ChannelDialog } from './channel-dialog.tsx';
+import { kindWords } from './channel-values.ts';
+import { DeliveryState } from './delivery-log.tsx';
+
+type OpenDialog = { kind: 'edit'; channel: Channel | null } | { kind: 'remove'; channel: Channel };
+
+export function ChannelsCard({ channels }: { channels: readonly Channel[] }) {
+  const [dialog, setDialog] = useState<OpenDialog | null>(null);
+  const reasons = useViewerReasons();
+  const close = (): void => {
+    setDialog(null);
+  };
+  return (
+    <Card
+      title={t`Channels`}
+      aside={
+        <WriteButton
+          kind="primary"
+          reasons={reasons}
+          onClick={() => {
+            setDialog({ kind: 'edit', channel: null });
+          }}
+        >{t`Add channel`}</WriteButton>
+      }
+    >
+      <ActRows>
+        {channels.some(({ enabled }) => enabled) ? null : (
+          <p className="text-muted">{t`No channel is on, so a failure sends no message.`}</p>
+        )}
+        {channels.map((channel) => (
+          <ChannelRow key={channel.id} channel={channel} onOpen={setDialog} />
+        ))}
+      </ActRows>
+      {dialog?.kind === 'edit' ? <ChannelDialog channel={dialog.channel} onClose={close} /> : null}
+      {dialog?.kind === 'remove' ? <RemoveChannel channel={dialog.channel} onClose={close} /> : null}
+    </Card>
+  );
+}
+
+function targetText(channel: Channel): string {
+  if (channel.kind === 'email') return channel.to.join(', ');
+  return channel.kind === 'telegram' ? channel.chat_id : channel.url_host;
+}
+
+function ChannelRow({ channel, onOpen }: { channel: Channel; onOpen: (dialog: OpenDialog) => void }) {
+  const reasons = useViewerReasons();
+  const test = useTestChannel();
+  const open = (kind: OpenDialog['kind']) => (): void => {
+    // The last result says nothing about the changed channel.
+    test.reset();
+    onOpen({ kind, channel });
+  };
+  return (
+    <div role="group" aria-label={channel.name}>
+      <div className="flex flex-wrap items-center gap-x-6 gap-y-1.5">
+        <div className="min-w-0 flex-1 basis-56 break-words">
+          <h3 className="font-medium">
+            <bdi>{channel.name}</bdi> {channel.enabled ? null : <Badge>{t`Off`}</Badge>}
+          </h3>
+          <p className="text-sm text-muted">
+            {kindWords()[channel.kind]} · <bdi dir="ltr">{targetText(channel)}</bdi> ·{' '}
+            <bdi lang={channel.language}>{languageNames[channel.language]}</bdi>
+          </p>
+        </div>
+        <div className="flex flex-wrap gap-2">
+          <WriteButton
+            compact
+            reasons={reasons}
+            busy={test.isPending}
+            onClick={() => {
+              test.mutate(channel.id);
+            }}
+          >{t`Send test`}</WriteButton>
+          <WriteButton compact reasons={reasons} onClick={open('edit')}>{t`Edit`}</WriteButton>
+          <WriteButton compact reasons={reasons} onClick={open('remove')}>{t`Remove`}</WriteButton>
+        </div>
+      </div>
+      <div role="status" className="not-empty:mt-1.5">
+        {test.data === undefined ? null : (
+          <DeliveryState state={test.data.delivered ? 'delivered' : 'failed'} cause={test.data.cause} />
+        )}
+      </div>
+      <FormFault fault={shownFault(test.error)} />
+    </div>
+  );
+}
+
+function RemoveChannel({ channel, onClose }: { channel: Channel; onClose: () => void }) {
+  const remove = useRemoveChannel(onClose);
+  return (
+    <RemoveDialog
+      what={channel.name}
+      description={t`It gets no more messages, and its secrets are deleted.`}
+      busy={remove.isPending}
+      reasons={[]}
+      fault={shownFault(remove.error)}
+      onRemove={() => {
+        remove.mutate(channel.id);
+      }}
+      onClose={onClose}
+    />
+  );
+}

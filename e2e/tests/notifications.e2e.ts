@@ -1,0 +1,47 @@
+import { joinServers } from '@proxpanel/testbed/join-servers';
+import { startHttpReceiver } from '@proxpanel/testbed/receivers';
+import { expect, test } from 'playwright/test';
+import { expectAccessible } from './steps/accessible.ts';
+import { card, openClusterTab } from './steps/panel-page.ts';
+import { testbedOfFile } from './steps/servers.ts';
+
+const environment = { AUTO_FAILOVER: 'false', PANEL_ENCRYPTION_KEY: 'cd'.repeat(32) };
+const testbed = testbedOfFile({ mode: 'ports' }, ['main', 'secondary'], { environment });
+
+test('on the server that has just joined, an admin adds, tests, changes and removes a channel', async ({ browser }) => {
+  await using receiver = await startHttpReceiver();
+  await joinServers(testbed().server('main'), testbed().server('secondary'));
+  const page = await openClusterTab(browser, testbed().server('secondary'));
+  const dialog = page.getByRole('dialog');
+  const row = page.getByRole('group', { name: 'Webhook' });
+  await page.getByRole('link', { name: 'Notifications', exact: true }).click();
+  await page.getByRole('button', { name: 'Add channel' }).click();
+  await dialog.getByLabel('Type').selectOption('webhook');
+  await dialog.getByLabel('URL').fill(`${receiver.url}/secret-path`);
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  receiver.answerWith(403);
+  await row.getByRole('button', { name: 'Send test' }).click();
+  await expect(row).toContainText('Not delivered');
+
+  await row.getByRole('button', { name: 'Edit' }).click();
+  await expect(dialog.getByLabel('URL')).toHaveValue('');
+  await dialog.getByLabel('Language').selectOption('ar');
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  await expect(row).toContainText('العربية');
+  receiver.answerWith(200);
+  await row.getByRole('button', { name: 'Send test' }).click();
+  await expect(row).toContainText('Delivered');
+  expect(receiver.requests.at(-1)?.path).toBe('/secret-path');
+  expect(receiver.requests.at(-1)?.body).toMatch(/\p{Script=Arabic}/u);
+
+  await page.getByRole('button', { name: 'Set URL' }).click();
+  await dialog.getByLabel('URL').fill(`${receiver.url}/secret-ping`);
+  await dialog.getByRole('button', { name: 'Save' }).click();
+  await expect(card(page, 'Outside monitor')).toContainText('127.0.0.1');
+  await expect(page.locator('body')).not.toContainText('secret-p');
+  await expectAccessible(page, 'Notifications', 'main');
+
+  await row.getByRole('button', { name: 'Remove' }).click();
+  await dialog.getByRole('button', { name: 'Remove' }).click();
+  await expect(card(page, 'Channels')).toContainText('No channel is on');
+});

@@ -1,0 +1,34 @@
+/** Why an attempt failed, in our own words: a receiver's text or a library's error may contain a secret. */
+import type { SendResult } from '@proxpanel/cluster/ports/notifier-ports';
+import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+
+const MAX_PAUSE_MS = 3_600_000;
+
+export const DELIVERED: SendResult = { outcome: 'delivered' };
+
+export function final(code: string, sentence: Sentence): SendResult {
+  return { outcome: 'final', cause: { code, ...sentence } };
+}
+
+export function retry(code: string, sentence: Sentence, afterMs = 0): SendResult {
+  return {
+    outcome: 'retry',
+    cause: { code, ...sentence },
+    afterMs: afterMs > 0 ? Math.min(afterMs, MAX_PAUSE_MS) : null,
+  };
+}
+
+export function resultOfError(error: unknown): SendResult {
+  if (error instanceof Fault) {
+    return error.code === 'INVALID_REQUEST'
+      ? final('forbidden_target', sentenceOf(error))
+      : retry('wrong_key', say('The PANEL_ENCRYPTION_KEY of this server does not open the stored secret.'));
+  }
+  const text = messageOf(error);
+  if (text.includes('getaddrinfo')) return retry('unknown_host', say('The host name cannot be resolved.'));
+  if (/certificate/i.test(text)) return retry('certificate', say('The certificate of the receiver is not trusted.'));
+  if (/TLS|SSL/.test(text)) return retry('tls', say('TLS failed. Check the port and the encryption.'));
+  if (/abort|timeout/i.test(text)) return retry('timeout', say('The receiver did not answer in time.'));
+  return retry('unreachable', say('The receiver cannot be reached.'));
+}

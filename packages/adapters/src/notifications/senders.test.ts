@@ -1,0 +1,100 @@
+import { randomBytes, randomUUID } from 'node:crypto';
+import { Webhook } from 'standardwebhooks';
+import { expect, test } from 'vitest';
+import { channelBodySchema } from '@proxpanel/contracts/cluster/notifications';
+import { startHttpReceiver, startSmtpReceiver, startTelegramStandIn } from '@proxpanel/testbed/receivers';
+import { checkedHostOf, splitSecrets } from './channel-secrets.ts';
+import { sendEmail } from './email/send-email.ts';
+import { checkedLookup } from './targets.ts';
+import { sendTelegram } from './telegram/send-telegram.ts';
+import { sendWebhook } from './webhook/send-webhook.ts';
+
+const { signal } = new AbortController();
+const at = '2026-01-01T00:00:00Z';
+const message = { id: 'm1', type: 'test', at, title: '<!channel> & co', text: 'بيروت', link: null, data: {} };
+const stored = { id: randomUUID(), updated_at: at };
+const mail = {
+  ...stored,
+  kind: 'email' as const,
+  name: 'mail',
+  language: 'en' as const,
+  enabled: true,
+  host: '127.0.0.1',
+  port: 587,
+  security: 'starttls' as const,
+  username: 'noc',
+  from: 'a@isp.test',
+  to: ['b@isp.test'],
+};
+
+test('a webhook verifies with the reference library', async () => {
+  await using receiver = await startHttpReceiver();
+  const signingSecret = `whsec_${randomBytes(32).toString('base64')}`;
+  await sendWebhook({ nowMs: Date.now(), url: receiver.url, format: 'standard', signingSecret }, message, signal);
+  const verified = receiver.requests.map(({ body, headers }) => new Webhook(signingSecret).verify(body, headers));
+  expect(verified).toMatchObject([{ type: 'test', timestamp: at, data: { id: 'm1', text: 'بيروت' } }]);
+});
+
+test.each([
+  [204, { outcome: 'delivered' }],
+  [307, { outcome: 'retry' }],
+  [410, { outcome: 'final' }],
+  [429, { outcome: 'retry', afterMs: 9_000 }],
+])('an escaped Slack message that gets %i is %o', async (status, expected) => {
+  await using receiver = await startHttpReceiver();
+  receiver.answerWith(status, { 'retry-after': '9', location: receiver.url });
+  const result = await sendWebhook(
+    { nowMs: Date.now(), url: receiver.url, format: 'slack', signingSecret: undefined },
+    message,
+    signal,
+  );
+  expect(result).toMatchObject(expected);
+  expect(JSON.stringify(result)).not.toContain('private');
+  expect(receiver.requests.map(({ body }) => body)).toEqual([expect.stringContaining('&lt;!channel&gt; &amp; co')]);
+});
+
+test.each([
+  ['1:a', '1', { outcome: 'delivered' }],
+  ['1:b', '1', { outcome: 'final', cause: { code: 'bad_token' } }],
+  ['1:a', '2', { outcome: 'final', cause: { code: 'bad_chat' } }],
+  ['1:a', '3', { outcome: 'retry', afterMs: 7_000 }],
+  ['1:a', '4', { outcome: 'delivered' }],
+  ['1:a', '5', { outcome: 'final', cause: { code: 'bad_chat' } }],
+])('a long Telegram message with token %s to chat %s is %o', async (token, chatId, expected) => {
+  await using telegram = await startTelegramStandIn('1:a');
+  const long = { ...message, text: '😀'.repeat(5_000) };
+  expect(await sendTelegram({ apiUrl: telegram.url, token, chatId }, long, signal)).toMatchObject(expected);
+});
+
+test('STARTTLS never falls back to clear text, and a title adds no header', async () => {
+  await using relay = await startSmtpReceiver();
+  const target = { ...mail, port: relay.port, password: 'secret' };
+  expect(await sendEmail(target, message, signal)).toMatchObject({ cause: { code: 'tls' } });
+  await sendEmail({ ...target, security: 'none', username: '' }, { ...message, title: 'a\r\nX-Added: 1' }, signal);
+  const headers = relay.mails[0]?.split('\r\n\r\n')[0];
+  expect(headers).toContain('Message-ID: <m1@isp.test>');
+  expect(headers).not.toMatch(/^X-Added/m);
+});
+
+test('a stored password stays with its server, and with TLS', () => {
+  const before = { channel: mail, secrets: () => ({ credential: 'secret' }) };
+  expect(splitSecrets({ ...mail, name: 'new' }, before).secrets).toEqual({ credential: 'secret' });
+  expect(() => splitSecrets({ ...mail, host: 'other.test' }, before)).toThrow('password again');
+  expect(() => splitSecrets({ ...mail, port: 25 }, before)).toThrow('password again');
+  expect(() => splitSecrets({ ...mail, security: 'none' }, before)).toThrow('needs TLS');
+});
+
+test('pasted values lose their spaces and direction marks', () => {
+  const body = channelBodySchema.parse({ kind: 'telegram', name: 'a', chat_id: '\u200e-100 ', bot_token: ' 1:a\n' });
+  expect(body).toMatchObject({ chat_id: '-100', bot_token: '1:a' });
+});
+
+// These two open no socket.
+test.each(['169.254.1.1', '0xa9fe0101', '[fe80::1]', '[::ffff:169.254.1.1]'])('%s is refused as a target', (host) => {
+  expect(() => checkedHostOf(`http://${host}/`)).toThrow('link-local');
+});
+
+test.each([true, false])('a lookup that finds a link-local address fails (all: %s)', async (all) => {
+  const error = await new Promise((resolve) => checkedLookup('169.254.1.1', { all }, resolve));
+  expect(error).toMatchObject({ code: 'INVALID_REQUEST' });
+});

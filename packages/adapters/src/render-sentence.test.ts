@@ -1,0 +1,38 @@
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { expect, test } from 'vitest';
+import { loadRenderer } from './render-sentence.ts';
+
+const backup = (since_ms: number, name = 'DC2') =>
+  say('"{name}" at {address} has been taking a backup of PostgreSQL for {since_ms}.', {
+    name,
+    address: '10.0.0.2',
+    since_ms,
+  });
+
+test('a time has its date and zone', async () => {
+  const render = await loadRenderer('en', { timeZone: 'Asia/Baghdad' });
+  expect(render({ sentence: 'Since 2026-03-01T22:30:00.000Z.' })).toBe('Since 2026-03-02 01:30:00 GMT+3.');
+});
+
+test.each([
+  [5_000, /منذ 5 ثوانٍ/],
+  [150_000, /منذ دقيقتين و30 ثانية/],
+  [7_200_000, /منذ ساعتين/],
+  [259_200_000, /منذ 3 أيام/],
+])('the built catalog gives %i ms its Arabic plural', async (ms, expected) => {
+  expect((await loadRenderer('ar'))(backup(ms))).toMatch(expected);
+});
+
+test('a name stays text, in its own direction', async () => {
+  expect((await loadRenderer('ar'))(backup(0, '{address} $& 20+'))).toContain('\u2068{address} $& 20+\u2069');
+});
+
+test('a text of another version stays English, and an empty one empty', async () => {
+  const render = await loadRenderer('ar');
+  expect(render(say('An unknown text.'))).toBe('\u2068An unknown text.\u2069');
+  expect(render(inTurn())).toBe('');
+});
+
+test('without the catalog the message is English', async () => {
+  expect((await loadRenderer('ar', { directory: '/nonexistent' }))(backup(0))).toBe(backup(0).sentence);
+});

@@ -1,0 +1,218 @@
+/** Runs the notification loops of two servers on one simulated clock. */
+import { randomUUID } from 'node:crypto';
+import { expect, test } from 'vitest';
+import type { Ledger } from '@proxpanel/contracts/cluster/notification-ledger';
+import { channelSchema } from '@proxpanel/contracts/cluster/notifications';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
+import { createNotificationsMemory, type NotificationPorts } from '../notifications/context.ts';
+import { ownNotificationReport } from '../notifications/exchange-reports.ts';
+import { listDeliveries } from '../notifications/ledger.ts';
+import type { SendResult } from '../ports/notifier-ports.ts';
+import { movingClock } from '../testing/moving-clock.ts';
+import { recordingLog } from '../testing/node-file.ts';
+import { BOOT_MS, NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
+import { createNotificationLoops } from './notification-loops.ts';
+import { startServices } from './service.ts';
+
+const MINUTE = 60_000;
+const CLUSTER_ID = randomUUID();
+const AT = new Date(NOW_MS).toISOString();
+const CHANNEL = channelSchema.parse({ id: randomUUID(), updated_at: AT, name: 'NOC', kind: 'telegram', chat_id: '1' });
+const cause = { code: 'down', sentence: 'Down.' };
+const DOWN: SendResult = { outcome: 'retry', cause, afterMs: null };
+const UP: SendResult = { outcome: 'delivered' };
+
+const condition = (code: Condition['code'], changes: Partial<Condition> = {}) =>
+  ({
+    code,
+    sentence: code,
+    consequence: '',
+    severity: 'warning',
+    node_id: null,
+    subject: null,
+    suppressed_by: null,
+    ...changes,
+  }) as Condition;
+const DISK = condition('disk_full');
+
+function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: string[]) {
+  const { context, membership } = seenByMain([{}], { node_id: nodeId, cluster_id: CLUSTER_ID });
+  Object.assign(context, { clock, log: recordingLog(), random: { uuid: randomUUID } });
+  Object.assign(context.own, { address: '127.0.0.1', apiUrl: 'http://127.0.0.1' });
+  const file = {
+    found: [] as readonly Ledger[],
+    save: (ledgers: readonly Ledger[]) => Promise.resolve(void (file.found = ledgers)),
+  };
+  const outside = { result: UP, answers: true };
+  const ports: NotificationPorts = {
+    file,
+    loadRenderer: () => Promise.resolve(({ sentence }) => sentence),
+    notifier: {
+      settings: () => ({ channels: [CHANNEL], heartbeat: null }),
+      pingHeartbeat: () => Promise.resolve(UP),
+      send(_id, { title }) {
+        if (outside.result === UP) sent.push(`${String(nodeId)} ${title}`);
+        return Promise.resolve(outside.result);
+      },
+    },
+  };
+  let running = startServices([], context.log);
+  return {
+    context,
+    membership,
+    file,
+    outside,
+    see: (...conditions: Condition[]) => Object.assign(context.memory, { conditions }),
+    start() {
+      Object.assign(context.memory, createNotificationsMemory());
+      Object.assign(context, {
+        own: { ...context.own, startId: randomUUID(), startedMs: clock.bootSeconds() * 1_000 },
+      });
+      outside.answers = true;
+      running = startServices(createNotificationLoops(context, ports), context.log);
+    },
+    stop() {
+      outside.answers = false;
+      return running.stop();
+    },
+  };
+}
+
+async function aPair() {
+  const clock = movingClock({ bootId: 'boot', bootMs: BOOT_MS, wallMs: NOW_MS });
+  const sent: string[] = [];
+  const [one, two] = [aServer(1, clock, sent), aServer(2, clock, sent)];
+  for (const server of [one, two]) {
+    const { context, outside } = server === one ? two : one;
+    const call = (name: string) => {
+      if (!outside.answers) return Promise.reject(new Fault('STARTING', 'No answer.'));
+      const body = name === 'notificationReport' ? ownNotificationReport(context) : context.memory.outbox.ledger;
+      return Promise.resolve({ body });
+    };
+    Object.assign(server.context, { peers: { call } });
+    server.start();
+  }
+  const sentIn = (ms: number) => clock.runFor(ms).then(() => sent.splice(0));
+  const bothSee = (...conditions: Condition[]) => [one, two].map((server) => server.see(...conditions));
+  await sentIn(MINUTE);
+  return { one, two, sentIn, bothSee };
+}
+
+test('one server sends the beginning and the end, also of what only the other one sees', async () => {
+  const { two, sentIn } = await aPair();
+  two.see(DISK);
+  expect(await sentIn(5 * MINUTE)).toEqual(['1 Warning: disk_full']);
+  two.see();
+  expect(await sentIn(MINUTE)).toEqual(['1 Resolved: disk_full']);
+  expect(listDeliveries(two.context)).toMatchObject([{ state: 'delivered' }, { state: 'delivered' }]);
+});
+
+test('in a split both send', async () => {
+  const { one, two, sentIn, bothSee } = await aPair();
+  one.outside.answers = two.outside.answers = false;
+  bothSee(DISK);
+  expect((await sentIn(MINUTE)).toSorted()).toEqual(['1 Warning: disk_full', '2 Warning: disk_full']);
+});
+
+test('a server that the sender cannot call sends for itself', async () => {
+  const { two, sentIn } = await aPair();
+  two.outside.answers = false;
+  two.see(DISK);
+  expect(await sentIn(MINUTE)).toEqual(['2 Warning: disk_full']);
+});
+
+test('a lost main is told at once, again if the takeover is blocked, and ends once', async () => {
+  const { one, two, sentIn } = await aPair();
+  await one.stop();
+  for (const code of ['main_lost_counting', 'main_lost_blocked'] as const) {
+    two.see(condition(code, { severity: 'critical', node_id: 1 }));
+    expect(await sentIn(2_000)).toEqual([`2 Critical: ${code}`]);
+  }
+  two.see(condition('took_over'), condition('failover_unseen'));
+  expect(await sentIn(MINUTE)).toEqual(['2 Resolved: The cluster has a main server again.']);
+});
+
+test('the other server finishes the work of a dead sender, which repeats nothing when it returns', async () => {
+  const { one, sentIn, bothSee } = await aPair();
+  one.outside.result = DOWN;
+  bothSee(DISK);
+  expect(await sentIn(40_000)).toEqual([]);
+  await one.stop();
+  bothSee();
+  expect(await sentIn(MINUTE)).toEqual(['2 Warning: disk_full', '2 Resolved: disk_full']);
+  one.outside.result = UP;
+  one.start();
+  expect(await sentIn(5 * MINUTE)).toEqual([]);
+});
+
+test.each<SendResult>([DOWN, { outcome: 'final', cause }])(
+  'the other server helps after "$outcome"',
+  async (result) => {
+    const { one, sentIn } = await aPair();
+    one.outside.result = result;
+    one.see(DISK);
+    expect(await sentIn(2 * MINUTE)).toEqual(['2 Warning: disk_full']);
+  },
+);
+
+test('a condition has not ended while it is suppressed, or its only witness is blind, away or starting', async () => {
+  const { two, sentIn } = await aPair();
+  two.see(DISK);
+  await sentIn(MINUTE);
+  two.see({ ...DISK, suppressed_by: 'cloning' });
+  expect(await sentIn(MINUTE)).toEqual([]);
+  two.see(condition('starting', { severity: 'info' }));
+  expect(await sentIn(MINUTE)).toEqual([]);
+  await two.stop();
+  two.see();
+  expect(await sentIn(MINUTE)).toEqual([]);
+  two.start();
+  expect(await sentIn(50_000)).toEqual([]);
+  expect(await sentIn(MINUTE)).toEqual(['1 Resolved: disk_full']);
+});
+
+test('a short warning, and an absent server under a hold, raise no alarm', async () => {
+  const { one, sentIn } = await aPair();
+  one.see(condition('no_wal'));
+  expect(await sentIn(20_000)).toEqual([]);
+  one.membership.hold = { set_at: AT, until: new Date(NOW_MS + 10 * MINUTE).toISOString(), actor: 'a', reason: '' };
+  one.see(condition('nobody_can_take_over'), DISK);
+  expect(await sentIn(5 * MINUTE)).toEqual(['1 Warning: disk_full']);
+  expect(await sentIn(5 * MINUTE)).toEqual(['1 Warning: nobody_can_take_over']);
+});
+
+test('a flapping condition stays open from its third beginning', async () => {
+  const { sentIn, bothSee } = await aPair();
+  const counts: number[] = [];
+  for (let minute = 0; minute < 10; minute += 1) {
+    bothSee(...(minute % 2 === 0 ? [DISK] : []));
+    counts.push((await sentIn(MINUTE)).length);
+  }
+  expect(counts).toEqual([1, 1, 1, 1, 1, 0, 0, 0, 0, 0]);
+  expect(await sentIn(15 * MINUTE)).toEqual(['1 Resolved: disk_full']);
+});
+
+test.each([
+  ['full', () => Promise.reject(new Error('ENOSPC'))],
+  ['hanging', () => new Promise<undefined>(() => undefined)],
+])('a %s disk stops no message', async (_, save) => {
+  const { one, sentIn } = await aPair();
+  one.file.save = save;
+  one.see(DISK);
+  expect(await sentIn(MINUTE)).toEqual(['1 Warning: disk_full']);
+});
+
+test('a failing channel is reported, and its bounded outbox survives a restart', async () => {
+  const { one, two, sentIn } = await aPair();
+  await two.stop();
+  one.outside.result = DOWN;
+  one.see(...Array.from({ length: 105 }, (_, index) => ({ ...DISK, subject: String(index) })));
+  await sentIn(2 * MINUTE);
+  expect(one.context.memory.failingChannels).toMatchObject([{ name: 'NOC', cause }]);
+  await one.stop();
+  one.outside.result = UP;
+  one.start();
+  expect(await sentIn(3 * MINUTE)).toHaveLength(100);
+  expect(one.context.memory.failingChannels).toEqual([]);
+});

@@ -1,0 +1,39 @@
+import type { Ledger, NotificationReport } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
+import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
+import type { View } from '@proxpanel/failover/notifications/sightings';
+import type { PeersContext } from '../peers/context.ts';
+import type { NotifierPort } from '../ports/notifier-ports.ts';
+
+export interface NotificationsMemory {
+  /** Outlasts a membership. */
+  readonly outbox: { ledger: Ledger; revision: number };
+  /** Attempts by outcome since the panel's start, and the pending entries. */
+  readonly deliveryCounts: { delivered: number; retry: number; final: number; queued: number };
+  failingChannels: ComponentFacts['failingChannels'];
+  sightings: { readonly view: View; readonly since: ReadonlyMap<string, number> };
+  /** By node id, of the members that answered the last call. */
+  readonly notificationReports: Map<number, NotificationReport>;
+}
+
+export function createNotificationsMemory(): NotificationsMemory {
+  return {
+    outbox: { ledger: { cluster_id: null, term: null, alarms: [], entries: [] }, revision: 0 },
+    deliveryCounts: { delivered: 0, retry: 0, final: 0, queued: 0 },
+    failingChannels: [],
+    sightings: { view: { due: [], present: [], is_complete: false }, since: new Map() },
+    notificationReports: new Map(),
+  };
+}
+
+export interface NotificationsContext extends PeersContext {
+  readonly memory: PeersContext['memory'] & NotificationsMemory & { readonly conditions: readonly Condition[] };
+}
+
+export interface NotificationPorts {
+  readonly notifier: NotifierPort;
+  /** Holds at most one ledger. */
+  readonly file: { readonly found: readonly Ledger[]; save(ledgers: readonly Ledger[]): Promise<void> };
+  readonly loadRenderer: (language: 'en' | 'ar') => Promise<(sentence: Sentence) => string>;
+}

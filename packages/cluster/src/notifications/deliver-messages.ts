@@ -1,0 +1,102 @@
+/** Sends the outbox. Each channel has one attempt at a time, and none waits for another. */
+import type { Channel } from '@proxpanel/contracts/cluster/notifications';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import {
+  expireEntries,
+  nextEntry,
+  retryPauseMs,
+  whyChannelFails,
+  type Entry,
+} from '@proxpanel/failover/notifications/outbox';
+import type { OutgoingMessage } from '../ports/notifier-ports.ts';
+import { ownEndpoints } from '../state/membership.ts';
+import { bootMs } from '../state/peer-contact.ts';
+import type { NotificationPorts, NotificationsContext } from './context.ts';
+import { isSender } from './exchange-reports.ts';
+import { identityOf, putEntries } from './ledger.ts';
+
+const STATES = { delivered: 'delivered', retry: 'pending', final: 'failed' } as const;
+
+interface Courier {
+  hasWork(channel: Channel): boolean;
+  /** Starts the channel's next attempt, if one is due. */
+  start(channel: Channel, signal: AbortSignal): void;
+  settled(): Promise<unknown>;
+}
+
+export function createCourier(context: NotificationsContext, ports: NotificationPorts): Courier {
+  const running = new Map<string, Promise<unknown>>();
+  const pauses = new Map<string, { untilMs: number; updatedAt: string }>();
+  const next = ({ id, updated_at: updatedAt }: Channel): Entry | undefined => {
+    const pause = pauses.get(id);
+    // A corrected channel is tried at once.
+    if (running.has(id) || (pause?.updatedAt === updatedAt && bootMs(context) < pause.untilMs)) return undefined;
+    const facts = { ...identityOf(context), isSender: isSender(context), nowMs: context.clock.nowMs() };
+    return nextEntry(context.memory.outbox.ledger.entries, id, facts);
+  };
+  const attempt = async (channel: Channel, entry: Entry, signal: AbortSignal): Promise<void> => {
+    const result = await ports.notifier.send(channel.id, await render(context, ports, channel, entry), signal);
+    if (signal.aborted && result.outcome !== 'delivered') return;
+    const { nodeId, name } = identityOf(context);
+    const attempts = entry.attempts + 1;
+    context.memory.deliveryCounts[result.outcome] += 1;
+    if (result.outcome === 'retry') {
+      const untilMs = bootMs(context) + retryPauseMs(attempts, result.afterMs);
+      pauses.set(channel.id, { untilMs, updatedAt: channel.updated_at });
+    }
+    const tried: Entry = {
+      ...entry,
+      attempts,
+      server_name: name,
+      state: STATES[result.outcome],
+      last_attempt_ms: context.clock.nowMs(),
+      cause: result.outcome === 'delivered' ? null : result.cause,
+      refused: result.outcome === 'final' ? [...entry.refused, nodeId] : entry.refused,
+    };
+    putEntries(context, [tried]);
+  };
+  return {
+    hasWork: (channel) => next(channel) !== undefined,
+    start(channel, signal) {
+      const entry = next(channel);
+      if (entry === undefined) return;
+      const run = attempt(channel, entry, signal)
+        .catch((error: unknown) => context.log.error({ err: error }, 'a notification could not be sent'))
+        .finally(() => running.delete(channel.id));
+      running.set(channel.id, run);
+    },
+    settled: () => Promise.all(running.values()),
+  };
+}
+
+async function render(
+  context: NotificationsContext,
+  { loadRenderer }: NotificationPorts,
+  { language }: Channel,
+  { message: { id, type, title, text, data, at_ms: atMs } }: Entry,
+): Promise<OutgoingMessage> {
+  const inWords = await loadRenderer(language);
+  const at = new Date(atMs).toISOString();
+  // The sender is the one server that is known to answer.
+  const link = new URL('/settings/cluster', ownEndpoints(context).api_url).href;
+  return { id, type, at, title: inWords(title), text: inWords(inTurn(text, say('Time: {at}', { at }))), link, data };
+}
+
+/** Gives up what cannot be sent any more, and renews the facts for the conditions and the metrics. */
+export function reviewOutbox(context: NotificationsContext, channels: readonly Channel[]): void {
+  const { memory, clock, roles } = context;
+  const pending = memory.outbox.ledger.entries.filter(({ state }) => state === 'pending');
+  memory.deliveryCounts.queued = pending.length;
+  if (pending.length > 0) {
+    // A secondary may only not know the channel yet.
+    const isOff = (entry: Entry): boolean =>
+      !channels.some(({ id }) => id === entry.channel_id) && (channels.length === 0 || roles.view().writesAllowed);
+    const cause = { code: 'channel_off', ...say('The channel was removed or switched off.') };
+    const cancelled = pending.filter(isOff).map((entry): Entry => ({ ...entry, state: 'failed', cause }));
+    putEntries(context, [...expireEntries(pending, clock.nowMs()), ...cancelled]);
+  }
+  memory.failingChannels = channels.flatMap(({ id, name, updated_at: updatedAt }) => {
+    const cause = whyChannelFails(memory.outbox.ledger.entries, id, Date.parse(updatedAt));
+    return cause === null ? [] : [{ id, name, cause }];
+  });
+}

@@ -1,0 +1,64 @@
+/** Reads and changes this server's copy of the alarms and the outbox. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Ledger } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Channel, Delivery } from '@proxpanel/contracts/cluster/notifications';
+import { mergeEntries, type Entry, type Message } from '@proxpanel/failover/notifications/outbox';
+import type { NotificationsContext } from './context.ts';
+
+export function changeLedger({ memory: { outbox } }: NotificationsContext, changes: Partial<Ledger>): void {
+  const ledger = { ...outbox.ledger, ...changes };
+  if (isDeepStrictEqual(ledger, outbox.ledger)) return;
+  outbox.ledger = ledger;
+  outbox.revision += 1;
+}
+
+export function putEntries(context: NotificationsContext, entries: readonly Entry[]): void {
+  changeLedger(context, { entries: mergeEntries(context.memory.outbox.ledger.entries, entries) });
+}
+
+/** A standalone server has the id 0. */
+export function identityOf({ nodeFile, own }: NotificationsContext): { nodeId: number; name: string } {
+  const { membership } = nodeFile.get();
+  return { nodeId: membership?.node_id ?? 0, name: membership?.display_name ?? own.address };
+}
+
+/** Alarms and terms belong to one cluster. Without a channel there are none, so that the first channel hears of all alarms. */
+export function scopeLedger(context: NotificationsContext, hasChannels: boolean): void {
+  const { membership } = context.nodeFile.get();
+  const { ledger } = context.memory.outbox;
+  const clusterId = hasChannels ? (membership?.cluster_id ?? null) : null;
+  if (ledger.cluster_id === clusterId && hasChannels === (ledger.term !== null)) return;
+  changeLedger(context, { cluster_id: clusterId, term: hasChannels ? (membership?.term ?? 0) : null, alarms: [] });
+  context.memory.notificationReports.clear();
+}
+
+export function enqueue(context: NotificationsContext, channels: readonly Channel[], message: Message): void {
+  if (context.memory.outbox.ledger.entries.some((entry) => entry.message.id === message.id)) return;
+  const entries = channels.map(({ id, name }): Entry => ({
+    message,
+    channel_id: id,
+    channel_name: name,
+    server_name: identityOf(context).name,
+    state: 'pending',
+    attempts: 0,
+    last_attempt_ms: null,
+    cause: null,
+    refused: [],
+  }));
+  putEntries(context, entries);
+}
+
+export function listDeliveries({ memory }: NotificationsContext): Delivery[] {
+  return memory.outbox.ledger.entries.toReversed().map(({ message, last_attempt_ms: lastMs, ...entry }) => ({
+    message_id: message.id,
+    channel_id: entry.channel_id,
+    channel_name: entry.channel_name,
+    server_name: entry.server_name,
+    title: message.title,
+    state: entry.state,
+    attempts: entry.attempts,
+    created_at: new Date(message.at_ms).toISOString(),
+    last_attempt_at: lastMs === null ? null : new Date(lastMs).toISOString(),
+    cause: entry.cause,
+  }));
+}

@@ -1,0 +1,133 @@
+/** Decides when an alarm begins and ends, from the views of all servers that answer (docs/notifications.md#messages). */
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import type { Message } from './outbox.ts';
+import type { Sighting, View } from './sightings.ts';
+
+export interface Alarm {
+  readonly sighting: Sighting;
+  /** Rises with each change, so that a merge needs no clock. */
+  readonly version: number;
+  readonly began_ms: number;
+  readonly absent_since_ms: number | null;
+  readonly ended_ms: number | null;
+  /** How often it has returned soon after its end. */
+  readonly flaps: number;
+  /** The servers that have seen it. Only they can tell that it has ended. */
+  readonly witnesses: readonly number[];
+  /** The critical codes that have had their message. */
+  readonly announced: readonly string[];
+}
+
+export interface AlarmFacts {
+  readonly nowMs: number;
+  readonly views: readonly (View & { readonly nodeId: number; readonly name: string })[];
+  readonly memberIds: readonly number[];
+  readonly silentIds: readonly number[];
+}
+
+interface Step {
+  readonly alarm: Alarm;
+  readonly message?: Omit<Message, 'id'>;
+}
+
+const END_AFTER_MS = 10_000;
+const FLAP_WINDOW_MS = 900_000;
+const MIN_FLAPS = 2;
+const MAX_ENDED_ALARMS = 200;
+
+export function decideAlarms(
+  before: readonly Alarm[],
+  facts: AlarmFacts,
+): { alarms: Alarm[]; messages: Omit<Message, 'id'>[] } {
+  const alarms = new Map(before.map((alarm) => [alarm.sighting.key, alarm]));
+  const messages: Omit<Message, 'id'>[] = [];
+  const apply = (step: Step | null): void => {
+    if (step === null) return;
+    alarms.set(step.alarm.sighting.key, { ...step.alarm, version: step.alarm.version + 1 });
+    if (step.message !== undefined) messages.push(step.message);
+  };
+  for (const { due, name } of facts.views) {
+    for (const sighting of due) apply(begin(alarms.get(sighting.key), sighting, name, facts.nowMs));
+  }
+  for (const alarm of alarms.values()) if (alarm.ended_ms === null) apply(follow(alarm, facts));
+  return { alarms: mergeAlarms([...alarms.values()], []), messages };
+}
+
+function begin(known: Alarm | undefined, sighting: Sighting, name: string, nowMs: number): Step | null {
+  const open = known?.ended_ms === null ? known : reopen(known, sighting, nowMs);
+  const isWorse = sighting.severity === 'critical' && !open.announced.includes(sighting.code);
+  if (open === known && !isWorse) return null;
+  const alarm = { ...open, sighting, announced: isWorse ? [...open.announced, sighting.code] : [] };
+  const flapping = say('This comes and goes. It counts as resolved after {quiet_ms} without it.', {
+    quiet_ms: FLAP_WINDOW_MS,
+  });
+  const { title } = sighting;
+  const message = {
+    type: 'condition.began',
+    at_ms: nowMs,
+    title: say(isWorse ? 'Critical: {title}' : 'Warning: {title}', { title }),
+    text: inTurn(sighting.text, alarm.flaps >= MIN_FLAPS ? flapping : null, say('Reported by {name}.', { name })),
+    data: dataOf(sighting),
+  };
+  return { alarm, message };
+}
+
+function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Alarm {
+  return {
+    sighting,
+    version: known?.version ?? 0,
+    began_ms: nowMs,
+    absent_since_ms: null,
+    ended_ms: null,
+    flaps: known?.ended_ms != null && nowMs - known.ended_ms < FLAP_WINDOW_MS ? known.flaps + 1 : 0,
+    witnesses: [],
+    announced: [],
+  };
+}
+
+function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
+  const { nowMs, views } = facts;
+  const { sighting, absent_since_ms: absentMs } = alarm;
+  const seenBy = views.filter(({ present }) => present.includes(sighting.key)).map(({ nodeId }) => nodeId);
+  if (seenBy.length > 0 || !isAbsenceKnown(alarm, facts)) {
+    const witnesses = [...new Set([...alarm.witnesses, ...seenBy])];
+    const isSame = absentMs === null && witnesses.length === alarm.witnesses.length;
+    return isSame ? null : { alarm: { ...alarm, witnesses, absent_since_ms: null } };
+  }
+  if (absentMs === null || absentMs > nowMs) return { alarm: { ...alarm, absent_since_ms: nowMs } };
+  if (nowMs - absentMs < (alarm.flaps >= MIN_FLAPS ? FLAP_WINDOW_MS : END_AFTER_MS)) return null;
+  const message = {
+    type: 'condition.ended',
+    at_ms: nowMs,
+    title: say('Resolved: {title}', { title: endTitleOf(sighting) }),
+    text: say('It ended {lasted_ms} after the first message.', { lasted_ms: Math.max(0, absentMs - alarm.began_ms) }),
+    data: dataOf(sighting),
+  };
+  return { alarm: { ...alarm, ended_ms: absentMs }, message };
+}
+
+/** After a takeover, the first title would suggest that the old main is back. */
+function endTitleOf({ key, title }: Sighting): Sighting['title'] {
+  return key === 'main_lost' ? say('The cluster has a main server again.') : title;
+}
+
+function isAbsenceKnown({ sighting, witnesses }: Alarm, { views, memberIds, silentIds }: AlarmFacts): boolean {
+  // A takeover ends the loss of main, although the old main stays silent.
+  if (sighting.key !== 'main_lost' && silentIds.some((id) => id === sighting.node_id)) return false;
+  const members = witnesses.filter((id) => memberIds.includes(id));
+  return views.some((view) => view.is_complete && (members.length === 0 || members.includes(view.nodeId)));
+}
+
+function dataOf({ key, code, node_id: nodeId, subject, severity }: Sighting): Message['data'] {
+  return { key, code, node_id: nodeId, subject, severity };
+}
+
+/** Ended alarms are kept, so that a returning server does not open them again. */
+export function mergeAlarms(own: readonly Alarm[], others: readonly Alarm[]): Alarm[] {
+  const oldestFirst = [...others, ...own].toSorted((a, b) => a.version - b.version || a.began_ms - b.began_ms);
+  const all = [...new Map(oldestFirst.map((alarm) => [alarm.sighting.key, alarm])).values()].toSorted(
+    (a, b) => a.began_ms - b.began_ms || (a.sighting.key < b.sighting.key ? -1 : 1),
+  );
+  const ended = all.filter((alarm) => alarm.ended_ms !== null);
+  return [...ended.slice(-MAX_ENDED_ALARMS), ...all.filter((alarm) => alarm.ended_ms === null)];
+}

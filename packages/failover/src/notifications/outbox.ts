@@ -1,0 +1,86 @@
+/** The outbox, which is also the delivery log: one entry for each message and channel (docs/notifications.md#delivery). */
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Reason } from '../reason.ts';
+
+export interface Message {
+  readonly id: string;
+  readonly type: string;
+  readonly at_ms: number;
+  readonly title: Sentence;
+  readonly text: Sentence;
+  readonly data: Readonly<Record<string, string | number | null>>;
+}
+
+export interface Entry {
+  readonly message: Message;
+  readonly channel_id: string;
+  readonly channel_name: string;
+  readonly server_name: string;
+  readonly state: 'pending' | 'delivered' | 'failed';
+  readonly attempts: number;
+  readonly last_attempt_ms: number | null;
+  readonly cause: Reason | null;
+  /** The servers that got a final refusal. */
+  readonly refused: readonly number[];
+}
+
+export const MAX_MESSAGE_AGE_MS = 3 * 86_400_000;
+const MAX_PENDING_PER_CHANNEL = 100;
+const MAX_FINISHED = 200;
+/** After this time every server tries, because the sender alone may be unable to reach the receiver. */
+const HELP_AFTER_MS = 30_000;
+const MAX_BACKOFF_MS = 300_000;
+const MAX_RETRY_AFTER_MS = 3_600_000;
+const MIN_FAILURES = 5;
+
+const idOf = (entry: Entry): string => `${entry.message.id} ${entry.channel_id}`;
+
+/** Returns the entries oldest first, each in its most advanced state. */
+export function mergeEntries(own: readonly Entry[], others: readonly Entry[]): Entry[] {
+  const rank = { pending: 0, failed: 1, delivered: 2 };
+  const byProgress = [...others, ...own].toSorted((a, b) => rank[a.state] - rank[b.state] || a.attempts - b.attempts);
+  const all = [...new Map(byProgress.map((entry) => [idOf(entry), entry])).values()].toSorted(
+    (a, b) => a.message.at_ms - b.message.at_ms || (idOf(a) < idOf(b) ? -1 : 1),
+  );
+  const dropped = new Set(all.filter(({ state }) => state !== 'pending').slice(0, -MAX_FINISHED));
+  return all.filter((entry) => !dropped.has(entry));
+}
+
+/** Gives up the entries that are too old, or the oldest of too many. */
+export function expireEntries(entries: readonly Entry[], nowMs: number): Entry[] {
+  const counts = new Map<string, number>();
+  const expire = (entry: Entry): Entry => {
+    if (entry.state !== 'pending') return entry;
+    const count = (counts.get(entry.channel_id) ?? 0) + 1;
+    counts.set(entry.channel_id, count);
+    if (count <= MAX_PENDING_PER_CHANNEL && nowMs - entry.message.at_ms < MAX_MESSAGE_AGE_MS) return entry;
+    const cause = { code: 'expired', ...say('The message waited too long, or the outbox was full.') };
+    return { ...entry, state: 'failed', cause };
+  };
+  return entries.toReversed().map(expire).toReversed();
+}
+
+/** Returns the oldest entry that this server should try, so that an end never overtakes its beginning. */
+export function nextEntry(
+  entries: readonly Entry[],
+  channelId: string,
+  { nodeId, isSender, nowMs }: { readonly nodeId: number; readonly isSender: boolean; readonly nowMs: number },
+): Entry | undefined {
+  return entries.find(({ channel_id: id, state, refused, message }) => {
+    if (id !== channelId || state === 'delivered') return false;
+    const ageMs = nowMs - message.at_ms;
+    if (state === 'pending') return isSender || ageMs >= HELP_AFTER_MS;
+    // A mail relay may refuse one server's address and accept another's.
+    return refused.length > 0 && !refused.includes(nodeId) && ageMs < HELP_AFTER_MS;
+  });
+}
+
+export function retryPauseMs(attempts: number, askedMs: number | null): number {
+  return Math.max(Math.min(1_000 * 2 ** attempts, MAX_BACKOFF_MS), Math.min(askedMs ?? 0, MAX_RETRY_AFTER_MS));
+}
+
+/** Attempts before the channel's last change do not count. */
+export function whyChannelFails(entries: readonly Entry[], channelId: string, changedMs: number): Reason | null {
+  const last = entries.findLast((entry) => entry.channel_id === channelId && (entry.last_attempt_ms ?? 0) > changedMs);
+  return last !== undefined && (last.state === 'failed' || last.attempts >= MIN_FAILURES) ? last.cause : null;
+}

@@ -1,0 +1,75 @@
+/** Turns one server's conditions into what it reports to the sender (docs/notifications.md#messages). */
+import { inTurn, type Sentence } from '@proxpanel/contracts/messages/say';
+import { consequenceOf, type Condition, type Severity } from '../health/rule.ts';
+
+export interface Sighting {
+  /** The same on every server, and for every stage of one problem. */
+  readonly key: string;
+  readonly code: string;
+  readonly node_id: number | null;
+  readonly subject: string | null;
+  readonly severity: Severity;
+  readonly title: Sentence;
+  readonly text: Sentence;
+}
+
+export interface View {
+  /** The conditions that have lasted long enough for a message. */
+  readonly due: readonly Sighting[];
+  /** The keys of all true conditions, because a suppressed one has not ended. */
+  readonly present: readonly string[];
+  /** False: a condition may be absent only because its facts are unknown. */
+  readonly is_complete: boolean;
+}
+
+/** A good join, switchover or restart raises some conditions for a moment. */
+const DELAY_MS = { critical: 10_000, warning: 30_000, update: 1_800_000 };
+/** After a start, the slowest checks need this long to find their conditions again. */
+const WARM_UP_MS = 60_000;
+
+const SECONDARY_LOST = new Set(['main_alone_cut_off', 'nobody_can_take_over', 'copy_away', 'node_offline']);
+const IN_FAILOVER_MESSAGE = new Set(['took_over', 'failover_unseen']);
+const HIDES_FACTS = /^(starting|switching|taking_over|resuming|database_down|copy_down|main_lost_|readiness_unknown)/;
+/** Warnings that the maintenance of a server does not explain. */
+const DESPITE_HOLD = /disk|slot|diverged|certificate|promoted_outside|channel|hook/;
+
+function keyOf({ code, node_id: nodeId, subject }: Condition): string {
+  if (code.startsWith('main_lost_')) return 'main_lost';
+  return [SECONDARY_LOST.has(code) ? 'secondary_lost' : code, nodeId, subject].join(':');
+}
+
+function delayMsOf({ code, severity }: Condition): number {
+  if (code.startsWith('main_lost_') || code === 'split_brain') return 0;
+  if (code === 'versions_differ') return DELAY_MS.update;
+  return severity === 'critical' ? DELAY_MS.critical : DELAY_MS.warning;
+}
+
+function isAlarm({ code, severity, suppressed_by: cause }: Condition, isHeld: boolean): boolean {
+  if (severity === 'info' || cause !== null || IN_FAILOVER_MESSAGE.has(code)) return false;
+  return severity === 'critical' || !isHeld || DESPITE_HOLD.test(code);
+}
+
+function sightingOf(condition: Condition): Sighting {
+  const { code, node_id: nodeId, subject, severity } = condition;
+  // The command stays on the page, because it can contain a token.
+  const text = consequenceOf(condition);
+  return { key: keyOf(condition), code, node_id: nodeId, subject, severity, title: inTurn(condition), text };
+}
+
+/** @param before the last result's `since`: the uptime at which each alarm began. */
+export function viewConditions(
+  conditions: readonly Condition[],
+  before: ReadonlyMap<string, number>,
+  { uptimeMs, isHeld }: { readonly uptimeMs: number; readonly isHeld: boolean },
+): { view: View; since: Map<string, number> } {
+  const alarms = conditions.filter((condition) => isAlarm(condition, isHeld));
+  const sinceMs = (condition: Condition): number => before.get(keyOf(condition)) ?? uptimeMs;
+  return {
+    since: new Map(alarms.map((alarm) => [keyOf(alarm), sinceMs(alarm)])),
+    view: {
+      due: alarms.filter((alarm) => uptimeMs - sinceMs(alarm) >= delayMsOf(alarm)).map(sightingOf),
+      present: conditions.map(keyOf),
+      is_complete: uptimeMs >= WARM_UP_MS && !conditions.some(({ code }) => HIDES_FACTS.test(code)),
+    },
+  };
+}
