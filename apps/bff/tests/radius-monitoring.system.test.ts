@@ -2,14 +2,14 @@
 import { rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { entryOf, StrictRouter } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
-import { readHeardRouters } from '../src/host/radius-monitoring/read-spool.ts';
+import { readHeardRouters } from '@proxpanel/adapters/radius/monitoring/read-spool';
 import { cli } from './support/command-line.ts';
 
 const secret = 'router-secret';
@@ -67,7 +67,7 @@ test("main's status and doctor report the secondary's stopped FreeRADIUS and its
   expect((await cli(main, 'doctor')).stdout).toMatch(/^FAULT +radius .* does not answer\.\n.*restart freeradius/m);
   const { stdout, exitCode } = await cli(main, 'status');
   expect(stdout).toMatch(/^radius .* does not answer\. Spool: 6 .* old\. Set aside: 1\./m);
-  expect(exitCode).toBe(1);
+  expect(exitCode).toBe(2);
 
   for (const path of files) await rm(path);
   await secondaryRadius.start();
