@@ -1,0 +1,26 @@
+/** Routes with which an admin manages API tokens (docs/tokens.md). */
+import { requirePassword } from '@proxpanel/panel/accounts/change-account';
+import type { SignInDeps } from '@proxpanel/panel/accounts/sign-in';
+import type { ApiTokens } from '@proxpanel/panel/tokens/api-tokens';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { Register } from '../http/endpoints/call.ts';
+
+interface TokenRouteDeps extends Pick<SignInDeps, 'users' | 'signInQueue'> {
+  readonly apiTokens: ApiTokens;
+}
+
+export function registerTokenRoutes(register: Register, deps: TokenRouteDeps): void {
+  register('listTokens', async () => ({ tokens: await deps.apiTokens.list() }));
+  register('createToken', async ({ body: { own_password, ...wanted }, user }) => {
+    // Main's account of the same name may belong to another person.
+    if (user.scope === 'cluster') {
+      throw new Fault('ADMIN_ONLY', "This session began before the join: sign in again with one of main's accounts.");
+    }
+    await requirePassword(deps, user.username, { own_password });
+    return deps.apiTokens.create(wanted, user.username);
+  });
+  register('revokeToken', async ({ params, user }) => {
+    await deps.apiTokens.revoke(params.id, user.username);
+    return { ok: true as const };
+  });
+}

@@ -1,0 +1,31 @@
+/** Stores the hashes of API tokens in PostgreSQL (docs/tokens.md). */
+import { sql } from 'kysely';
+import type { TokenStore } from '@proxpanel/panel/ports';
+import type { DatabasePool } from '../connections/pool.ts';
+import { faultsOfConstraints, withAuditRow } from './audit.ts';
+import { unlessTableMissing } from './before-migration.ts';
+
+const isSuspended = sql<boolean>`owner IS NOT NULL AND NOT EXISTS (
+  SELECT FROM users WHERE username = api_tokens.owner AND is_active AND role = 'admin')`;
+
+export function createTokenStore(panel: DatabasePool): TokenStore {
+  return {
+    list: () =>
+      panel.guard(() => {
+        const query = panel.db.selectFrom('api_tokens').selectAll().select(isSuspended.as('is_suspended'));
+        return unlessTableMissing(query.orderBy('name').execute(), []);
+      }),
+    insert: (row) =>
+      withAuditRow(panel, async (db, audit) => {
+        const duplicate = { name: `There is a token "${row.name}" already.` };
+        await db.insertInto('api_tokens').values(row).execute().catch(faultsOfConstraints({ duplicate }));
+        const changes = { name: row.name, scopes: row.scopes.join(', '), expires_at: row.expires_at };
+        await audit({ actor: row.created_by, action: 'create', entity: 'api_token', entityId: row.id, changes });
+      }),
+    remove: (id, actor) =>
+      withAuditRow(panel, async (db, audit) => {
+        const changes = await db.deleteFrom('api_tokens').where('id', '=', id).returning('name').executeTakeFirst();
+        if (changes !== undefined) await audit({ actor, action: 'remove', entity: 'api_token', entityId: id, changes });
+      }),
+  };
+}

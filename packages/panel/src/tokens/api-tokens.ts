@@ -1,0 +1,112 @@
+/**
+ * Checks, lists, creates and revokes API tokens (docs/tokens.md). A token is revoked like a session, so that works on every
+ * member, without the database, and through a failover.
+ */
+import type { ApiToken, NewToken, StoredToken } from '@proxpanel/contracts/accounts/api-tokens';
+import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import { scopesFor } from '@proxpanel/contracts/api/token-scopes';
+import { Fault } from '@proxpanel/contracts/fault';
+import { createAttempts } from '../accounts/attempts.ts';
+import type { Revocations } from '../accounts/revocations.ts';
+import type { AccountsView, SessionUser } from '../sessions/session.ts';
+import { DAY_MS, hashToken, makeToken } from './stored-token.ts';
+import { createTokenMirror, type TokenMirrorDeps } from './token-mirror.ts';
+
+export interface ApiTokens {
+  /** Returns as whom the token acts. Faults: NOT_SIGNED_IN; ADMIN_ONLY outside its scopes. */
+  admit(token: string, endpoint: EndpointName): Promise<SessionUser>;
+  list(): Promise<ApiToken[]>;
+  /** Faults: DUPLICATE, READ_ONLY, DATABASE_DOWN. */
+  create(wanted: NewToken, admin: string): Promise<ReplyOf<'createToken'>>;
+  /** Can be repeated. Fault: NOT_FOUND. */
+  revoke(id: string, actor: string): Promise<void>;
+  /** Reads other servers' changes. Main also deletes the rows of tokens that were revoked elsewhere. */
+  synchronize(): Promise<void>;
+}
+
+interface ApiTokenDeps extends TokenMirrorDeps {
+  readonly revocations: Pick<Revocations, 'revoke' | 'isSpent'>;
+  readonly accounts: Pick<AccountsView, 'roleOf'>;
+  readonly mayStore: () => boolean;
+  readonly random: { uuid(): string };
+  readonly nowMs: () => number;
+}
+
+export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
+  const { store, revocations, mayStore, nowMs, log } = deps;
+  const mirror = createTokenMirror(deps);
+  const attempt = createAttempts(log, {
+    fails: 'a revoked API token cannot be deleted now; it is refused all the same',
+    works: 'revoked API tokens are deleted again',
+  });
+  /** Who revoked the tokens whose rows still exist, for the audit log. */
+  const revokers = new Map<string, string>();
+
+  async function synchronize(): Promise<void> {
+    const revoked = mayStore() ? mirror.all().filter(({ id }) => revocations.isSpent(id)) : [];
+    for (const { id } of revoked)
+      await attempt('PostgreSQL', () => store.remove(id, revokers.get(id) ?? 'this server'));
+    await mirror.refresh();
+    for (const id of revokers.keys()) if (!mirror.all().some((token) => token.id === id)) revokers.delete(id);
+  }
+
+  return {
+    synchronize,
+    admit: async (token, endpoint) => callerOf(deps, await mirror.find(hashToken(token)), endpoint),
+    async list() {
+      await mirror.refresh();
+      return mirror.all().flatMap((token) => (revocations.isSpent(token.id) ? [] : [describe(deps, token)]));
+    },
+    async create(wanted, admin) {
+      if (!mayStore()) throw new Fault('READ_ONLY', 'This server takes no writes; create the token on main.');
+      // Frees the names of revoked tokens.
+      await synchronize();
+      const { token, row } = makeToken(wanted, { id: deps.random.uuid(), created_by: admin, owner: admin }, nowMs());
+      await store.insert(row);
+      await mirror.refresh();
+      return { ...describe(deps, { ...row, is_suspended: false }), token };
+    },
+    async revoke(id, actor) {
+      if (revocations.isSpent(id)) return;
+      await mirror.refresh();
+      const token = mirror.all().find((each) => each.id === id);
+      if (token === undefined) throw new Fault('NOT_FOUND', 'There is no such token.');
+      revokers.set(id, actor);
+      // The extra day covers clocks that differ, and lets main learn of a token that had already expired.
+      await revocations.revoke({ jti: id, sessionEndsAtMs: Math.max(Date.parse(token.expires_at), nowMs()) + DAY_MS });
+      log.info({ id, actor }, 'an API token was revoked');
+      await synchronize();
+    },
+  };
+}
+
+function callerOf(deps: ApiTokenDeps, token: StoredToken | undefined, endpoint: EndpointName): SessionUser {
+  if (token === undefined || deps.revocations.isSpent(token.id)) {
+    throw new Fault('NOT_SIGNED_IN', 'This API token is unknown or revoked.');
+  }
+  const state = stateOf(deps, token);
+  if (state === 'expired') throw new Fault('NOT_SIGNED_IN', `This API token expired at ${token.expires_at}.`);
+  if (state === 'suspended') throw new Fault('NOT_SIGNED_IN', 'The creator of this API token may no longer sign in.');
+  const needed = scopesFor(endpoint);
+  if (needed.length === 0) throw new Fault('ADMIN_ONLY', 'No API token may do this. Sign in instead.');
+  if (!needed.some((scope) => token.scopes.includes(scope))) {
+    throw new Fault('ADMIN_ONLY', `This API token lacks the scope ${needed.join(' or ')}.`);
+  }
+  const expiresAtMs = Date.parse(token.expires_at);
+  // No account has a colon in its name, so a token is never mistaken for a person.
+  const username = `token:${token.name}`;
+  return { username, role: 'admin', scope: 'all', jti: token.id, expiresAtMs, sessionEndsAtMs: expiresAtMs };
+}
+
+function stateOf({ accounts, nowMs }: ApiTokenDeps, token: StoredToken): ApiToken['state'] {
+  if (Date.parse(token.expires_at) <= nowMs()) return 'expired';
+  // Infinity: a new password ends the owner's sessions, but must not stop the monitoring.
+  const role = token.owner === null ? 'admin' : accounts.roleOf(token.owner, Infinity);
+  const isSuspended = role === undefined ? token.is_suspended : role !== 'admin';
+  return isSuspended ? 'suspended' : 'active';
+}
+
+function describe(deps: ApiTokenDeps, token: StoredToken): ApiToken {
+  const { id, name, scopes, created_by, created_at, expires_at } = token;
+  return { id, name, scopes, created_by, created_at, expires_at, state: stateOf(deps, token) };
+}
