@@ -1,0 +1,63 @@
+/** Connects write forwarding to the cluster's state, the database and the other members. */
+import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
+import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
+import { createRelayClient } from '@proxpanel/adapters/peer/relay-client';
+import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
+import { readFlushLsn, readReplayLsn } from '@proxpanel/adapters/postgres/server/visible-position';
+import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import { pullAfterUpload } from '@proxpanel/cluster/parity/pull-uploads';
+import { isAttached } from '@proxpanel/cluster/state/membership';
+import type { RoleView } from '@proxpanel/cluster/state/role-state';
+import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import type { RelayDeps } from '../http/forwarding/relay.ts';
+import { MAX_WAIT_MS } from '../http/forwarding/wait-queue.ts';
+import { writeRouteOf } from '@proxpanel/cluster/state/write-route';
+import type { Panel } from './panel.ts';
+
+export function connectForwarding(cluster: ClusterContext, panel: Panel, pool: DatabasePool): RelayDeps {
+  const { clock, nodeFile, roles, log } = cluster;
+  // Connections of its own: a heartbeat or a grant must never queue behind forwarded writes.
+  const http = createPeerHttp(clock, createPanelTls({ nodeFile, clock, log }));
+  cluster.ending.addEventListener('abort', () => void http.close());
+  const isSwitching = watchSwitching(cluster);
+  return {
+    ...createRelayClient(http, nodeFile),
+    clock,
+    nowMs: clock.nowMs,
+    makeKey: () => cluster.random.uuid(),
+    isSwitching,
+    route: () => writeRouteOf(nodeFile.get().membership, roles.view(), isSwitching()),
+    onRoleChange: (listener) => roles.onChange(listener),
+    flushPosition: () => readFlushLsn(pool).catch(nullOnFault),
+    async replayPosition() {
+      const { membership } = nodeFile.get();
+      // A position in another history says nothing about main's writes.
+      return membership !== null && isAttached(membership) ? readReplayLsn(pool).catch(nullOnFault) : null;
+    },
+    async refresh(path, isReplayed) {
+      try {
+        if (path.startsWith('/api/uploads/')) await pullAfterUpload(cluster);
+        if (isReplayed && /^\/api\/(auth|people|resellers)\b/.test(path)) await panel.accounts.look();
+        if (isReplayed && path.includes('/sessions/')) await panel.revocations.synchronize(true);
+      } catch (error) {
+        log.warn({ reason: messageOf(error) }, 'a forwarded write is saved, but shows here only later');
+      }
+    },
+  };
+}
+
+function watchSwitching({ roles, clock }: ClusterContext): () => boolean {
+  const isShut = ({ gateShutBy }: RoleView): boolean => gateShutBy === 'handover' || gateShutBy === 'promotion';
+  let last = roles.view();
+  let untilMs = -Infinity;
+  roles.onChange((view) => {
+    if (isShut(last) || view.mainApiUrl !== last.mainApiUrl) untilMs = clock.steadyMs() + MAX_WAIT_MS;
+    last = view;
+  });
+  return () => isShut(last) || clock.steadyMs() < untilMs;
+}
+
+function nullOnFault(error: unknown): null {
+  if (error instanceof Fault) return null;
+  throw error;
+}

@@ -1,0 +1,47 @@
+/** Gives each write an `Idempotency-Key`, and the same key to the repeat of a write that has failed. */
+import { ApiError } from './errors.ts';
+
+interface Write {
+  method: string;
+  url: string;
+  content: string | File | undefined;
+  /** False: the server ignores the key, so a repeat is not known to be safe. */
+  isKeyStored: boolean;
+}
+
+/** Only the latest write counts: after another one, the same request is meant as a new change. */
+let unconfirmed: (Write & { key: string; mayBeSaved: boolean }) | null = null;
+
+/** Call it when a form closes. The same values in a new form are a new write, such as a second payment. */
+export function forgetUnconfirmedWrite(): void {
+  unconfirmed = null;
+}
+
+/** A page on plain http has no `crypto.randomUUID`. */
+function newKey(): string {
+  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/** Calls `send` with the write's key. Rejects like `send`, and marks the error if the write may have been saved. */
+export async function withIdempotencyKey<Reply>(write: Write, send: (key: string) => Promise<Reply>): Promise<Reply> {
+  if (unconfirmed?.method !== write.method || unconfirmed.url !== write.url || unconfirmed.content !== write.content) {
+    unconfirmed = { ...write, key: newKey(), mayBeSaved: false };
+  }
+  const attempt = unconfirmed;
+  try {
+    const reply = await send(attempt.key);
+    if (unconfirmed === attempt) unconfirmed = null;
+    return reply;
+  } catch (error) {
+    if (write.isKeyStored && error instanceof ApiError) noteFailure(attempt, error);
+    throw error;
+  }
+}
+
+function noteFailure(attempt: { mayBeSaved: boolean }, error: ApiError): void {
+  if (error.code === 'ALREADY_DONE' && unconfirmed === attempt) unconfirmed = null;
+  if (error.status >= 400 && error.status < 500) return;
+  // A read-only server says nothing about an earlier attempt.
+  attempt.mayBeSaved ||= error.code !== 'READ_ONLY';
+  error.mayBeSaved = attempt.mayBeSaved;
+}

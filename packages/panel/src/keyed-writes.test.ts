@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import { Fault } from '@proxpanel/contracts/fault';
+import { pendingKey, type KeyStore } from './idempotency-ports.ts';
+import { createKeyedWrites } from './keyed-writes.ts';
+
+const store: KeyStore = {
+  untilReady: () => Promise.resolve(),
+  confirm: () => Promise.resolve({ fingerprint: 'of another request', reply: {} }),
+};
+const request = { key: '1', username: 'admin', endpoint: endpoints.createPerson, params: {}, body: {} };
+
+async function fingerprint(encryptionKey: string | null, body: object, params: object = {}): Promise<unknown> {
+  const read = () => Promise.resolve(pendingKey.getStore()?.fingerprint);
+  return (await createKeyedWrites(store, encryptionKey)({ ...request, body, params }, read)).reply;
+}
+
+test('a fingerprint cannot be computed without the encryption key', async () => {
+  expect(await fingerprint('a0', { password: 'x' })).not.toBe(await fingerprint('b1', { password: 'x' }));
+});
+
+test.each(['password', 'own_password', 'secret', 'code'])(
+  'without an encryption key, %s is left out',
+  async (field) => {
+    expect(await fingerprint(null, { [field]: 'x' })).toBe(await fingerprint(null, { [field]: 'y' }));
+  },
+);
+
+test('other fields and the row in the path always count', async () => {
+  expect(await fingerprint(null, { note: 'x' })).not.toBe(await fingerprint(null, { note: 'y' }));
+  expect(await fingerprint(null, {}, { id: '1' })).not.toBe(await fingerprint(null, {}, { id: '2' }));
+});
+
+test('a wrong password under a used key stays a wrong password', async () => {
+  const wrong = new Fault('BAD_CREDENTIALS', 'The present password is wrong.');
+  await expect(createKeyedWrites(store, 'a0')(request, () => Promise.reject(wrong))).rejects.toBe(wrong);
+});

@@ -1,0 +1,65 @@
+/** Runs a write at most once for each idempotency key (docs/api.md#idempotency-keys). */
+import { createHmac, hash } from 'node:crypto';
+import { Fault } from '@proxpanel/contracts/fault';
+import {
+  pendingKey,
+  type KeyedRequest,
+  type KeyedWrites,
+  type KeyStore,
+  type PendingKey,
+  type StoredKey,
+} from './idempotency-ports.ts';
+
+export function createKeyedWrites(store: KeyStore, encryptionKey: string | null): KeyedWrites {
+  return async (request, write) => {
+    const key: PendingKey = {
+      id: hash('sha256', JSON.stringify([request.username, request.key]), 'base64url'),
+      fingerprint: fingerprintOf(request, encryptionKey),
+      // The schema keeps out what the API would not show. Sessions are issued after the commit, so they never get here.
+      replyOf: (result) => request.endpoint.reply?.safeParse(result ?? { ok: true }).data ?? null,
+    };
+    await store.untilReady();
+    try {
+      return { reply: await pendingKey.run(key, write), isReplay: false };
+    } catch (error) {
+      // A repeat is always refused: by its transaction, or earlier by a check that sees the first write's effect.
+      if (!(error instanceof Fault) || error.status >= 500) throw error;
+      return { reply: replay(key, await store.confirm(key.id), error), isReplay: true };
+    }
+  };
+}
+
+/** Runs a write whose reply is neither its transaction's result nor `{ ok: true }`, so that a repeat gets the same reply. */
+export async function writeWithReply<Result, Reply>(
+  write: () => Promise<Result>,
+  toReply: (result: Result) => Reply,
+): Promise<Reply> {
+  const key = pendingKey.getStore();
+  if (key === undefined) return toReply(await write());
+  const replyOf = (result: unknown): unknown => key.replyOf(toReply(result as Result));
+  return toReply(await pendingKey.run({ ...key, replyOf }, write));
+}
+
+function replay(key: PendingKey, stored: StoredKey | null, refusal: Fault): unknown {
+  if (stored === null) throw refusal;
+  if (stored.fingerprint !== key.fingerprint) {
+    // A wrong password must still count towards the limit on guesses.
+    if (refusal.code === 'BAD_CREDENTIALS') throw refusal;
+    throw new Fault('KEY_REUSED', 'This Idempotency-Key was used for another request. Nothing was saved.');
+  }
+  if (stored.reply !== null) return stored.reply;
+  throw new Fault('ALREADY_DONE', 'This change was already saved. Its reply held a secret and cannot be repeated.');
+}
+
+const SECRET_FIELD = /(^|_)(password|secret|code)$/;
+
+/** A copy of the database must not help to guess a password. So the hash is keyed, or else leaves the secrets out. */
+function fingerprintOf({ key, endpoint, params, body }: KeyedRequest, encryptionKey: string | null): string {
+  const content = body instanceof Uint8Array ? hash('sha256', body) : body;
+  const text = JSON.stringify([key, endpoint.method, endpoint.path, params, content], (name, value: unknown) =>
+    encryptionKey === null && SECRET_FIELD.test(name) ? true : value,
+  );
+  return createHmac('sha256', `proxpanel/idempotency ${encryptionKey ?? ''}`)
+    .update(text)
+    .digest('base64url');
+}
