@@ -1,0 +1,115 @@
+/** Main begins a return or a scheduled switchover when it is due, and reports one that failed (docs/placement.md). */
+import type { Placement } from '@proxpanel/contracts/cluster/placement';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { decidePlacement, targetNodeId, type TargetFacts } from './decide-placement.ts';
+import { probePeers } from '../../peers/probe-peers.ts';
+import { isOpenHandover } from '../../state/handover.ts';
+import { configuredRole, requireMembership } from '../../state/membership.ts';
+import { bootMs } from '../../state/peer-contact.ts';
+import { judgeSwitchover } from '../choose-candidate.ts';
+import type { SwitchoverContext } from '../context.ts';
+import { switchOver } from '../switch-over.ts';
+import { PLACEMENT_ACTOR, savePlacement } from './save-placement.ts';
+
+const PROBE_LIMIT_MS = 4_000;
+
+/** Returns a fault that the switchover's own checks do not see, such as a silent RADIUS. */
+type FaultOf = (nodeId: number) => Sentence | null;
+
+export async function reconcilePlacement(context: SwitchoverContext, faultOf: FaultOf): Promise<void> {
+  if ((await findDue(context, faultOf)) === null) return;
+  // A hold or a pending reboot may be newer than the last probe.
+  await probePeers(context, context.clock.timeout(PROBE_LIMIT_MS));
+  const due = await findDue(context, faultOf);
+  if (due !== null) await attemptSwitchover(context, due);
+}
+
+interface Due {
+  readonly nodeId: number;
+  readonly placement: Placement;
+}
+
+async function findDue(context: SwitchoverContext, faultOf: FaultOf): Promise<Due | null> {
+  const { placement: memory } = context.memory;
+  if (context.lock.running() !== null) return null;
+  const placement = isSettledMain(context) ? await catchUp(context) : null;
+  const nodeId = placement === null ? null : targetNodeId(placement);
+  if (placement === null || nodeId === null) {
+    Object.assign(memory, { waiting: null, healthy: null });
+    return null;
+  }
+  const decision = decidePlacement(placement, observeTarget(context, nodeId, faultOf));
+  memory.waiting = decision.kind === 'wait' ? decision.why : null;
+  if (decision.kind === 'missed') {
+    await savePlacement(context, (now) => ({ ...now, scheduled: null, failure: decision.why }));
+  }
+  return decision.kind === 'switch' ? { nodeId, placement } : null;
+}
+
+function isSettledMain({ nodeFile, roles, database }: SwitchoverContext): boolean {
+  const { membership } = nodeFile.get();
+  if (membership?.is_active !== true || configuredRole(membership) !== 'main') return false;
+  return roles.view().writesAllowed && database.view().state === 'writable' && !isOpenHandover(membership.handover);
+}
+
+/** This server is still main and runs no operation, so an open attempt has failed. */
+async function catchUp(context: SwitchoverContext): Promise<Placement> {
+  const { placement, node_id: self } = requireMembership(context.nodeFile.get());
+  // The old main's last revision may not have arrived: it says whether this was the scheduled switchover.
+  if (placement?.scheduled != null && placement.main_node_id !== self) {
+    await probePeers(context, context.clock.timeout(PROBE_LIMIT_MS));
+    if (context.lock.running() !== null) throw new Fault('BUSY', 'Another operation has begun.');
+  }
+  const { operation } = context.memory;
+  const hasFailed = operation?.kind === 'switchover' && operation.state !== 'completed';
+  const cause = hasFailed ? { sentence: operation.outcome ?? '', said: operation.outcome_said } : null;
+  return savePlacement(context, (now) => withFailure(context, now, cause));
+}
+
+function withFailure(context: SwitchoverContext, placement: Placement, cause: Sentence | null): Placement {
+  const { attempt } = placement;
+  if (attempt?.is_open !== true) return placement;
+  const name = judgeSwitchover(context, attempt.node_id).candidate?.display_name ?? '';
+  const failure = inTurn(say('The switchover to "{name}" at {at} failed.', { name, at: attempt.at }), cause);
+  return { ...placement, attempt: { ...attempt, is_open: false }, failure };
+}
+
+function observeTarget(context: SwitchoverContext, nodeId: number, faultOf: FaultOf): TargetFacts {
+  const { placement: memory, probes } = context.memory;
+  const { hold, term } = requireMembership(context.nodeFile.get());
+  const { candidate, blockers, warnings } = judgeSwitchover(context, nodeId);
+  const name = candidate?.display_name ?? '';
+  const reply = probes.get(nodeId)?.reply;
+  const wallMs = context.clock.nowMs();
+  const [obstacle = faultOf(nodeId)] = [
+    ...(isInForce(hold, wallMs) ? [say('Automatic failover is paused.')] : []),
+    ...blockers,
+    ...warnings,
+    ...(reply?.reboot_pending === true ? [say('"{name}" needs a reboot.', { name })] : []),
+  ];
+  // A restart between two probes shows only in the start id.
+  const key = [nodeId, term, reply?.start_id].join();
+  const sinceMs = memory.healthy?.key === key ? memory.healthy.sinceMs : bootMs(context);
+  memory.healthy = obstacle === null ? { key, sinceMs } : null;
+  return {
+    wallMs,
+    name,
+    obstacle: obstacle && inTurn(obstacle),
+    healthyMs: bootMs(context) - sinceMs,
+  };
+}
+
+async function attemptSwitchover(context: SwitchoverContext, { nodeId, placement }: Due): Promise<void> {
+  const { scheduled } = placement;
+  const attempt = { at: new Date(context.clock.nowMs()).toISOString(), node_id: nodeId, is_open: true };
+  await savePlacement(context, (now) => ({ ...now, scheduled: null, attempt }));
+  const reason = scheduled === null ? 'Return of the main role' : 'Scheduled switchover';
+  try {
+    await switchOver(context, { mode: 'switchover', node_id: nodeId, reason }, scheduled?.actor ?? PLACEMENT_ACTOR);
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    await savePlacement(context, (now) => withFailure(context, now, sentenceOf(error)));
+  }
+}
