@@ -32,6 +32,17 @@ export function parseEnvFile(text: string): Record<string, string> {
   return Object.fromEntries(found.map((assignment) => [assignment.name, valueOf(assignment)]));
 }
 
+/** Returns the number and first word of each line, except blank lines, comments and the further lines of a value. */
+export function listStatements(text: string): { line: number; name: string; isAssignment: boolean }[] {
+  const whole = withLineFeeds(text);
+  const other = String.raw`^${BLANK}*(?=[^\s#;])(?:export${BLANK}+)?(?<word>[\w-]*).*`;
+  return [...whole.matchAll(new RegExp(`${ASSIGNMENT.source}|${other}`, 'gm'))].map(({ index, groups = {} }) => ({
+    line: whole.slice(0, index).split('\n').length,
+    name: groups['name'] ?? groups['word'] ?? '',
+    isAssignment: groups['name'] !== undefined,
+  }));
+}
+
 /** Returns lines that systemd reads as `parseEnvFile` does. */
 export function formatEnvFile(variables: Readonly<Record<string, string>>): string {
   return Object.entries(variables)

@@ -4,8 +4,8 @@
  */
 import { t } from '@lingui/core/macro';
 import { z } from 'zod';
-import { parseScaled } from './amounts.ts';
-import { isoOfTimeInput } from './format.ts';
+import { parseAmount } from '@proxpanel/contracts/values/amount';
+import { isoOfTimeInput } from '../ui/format.ts';
 
 function refuse(context: z.RefinementCtx, message: string): never {
   context.addIssue({ code: 'custom', message });
@@ -14,7 +14,7 @@ function refuse(context: z.RefinementCtx, message: string): never {
 
 /** A number with at most `decimals` decimals, converted to a whole number: with 2 decimals, "12.5" becomes 1250. */
 export function typedAmount(decimals: number, message: () => string) {
-  return z.string().transform((text, context) => parseScaled(text, decimals) ?? refuse(context, message()));
+  return z.string().transform((text, context) => parseAmount(text, decimals) ?? refuse(context, message()));
 }
 
 /** Like `typedAmount`, but an empty field becomes null. */
@@ -22,7 +22,7 @@ export function optionalAmount(decimals: number, message: () => string) {
   return z
     .string()
     .transform((text, context) =>
-      text.trim() === '' ? null : (parseScaled(text, decimals) ?? refuse(context, message())),
+      text.trim() === '' ? null : (parseAmount(text, decimals) ?? refuse(context, message())),
     );
 }
 
