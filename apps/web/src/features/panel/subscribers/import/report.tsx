@@ -1,0 +1,64 @@
+import { t } from '@lingui/core/macro';
+import type { ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
+import { Banner } from '../../../../ui/banner.tsx';
+import { Fact } from '../../../../ui/card.tsx';
+import { countText } from '../../../../ui/format.ts';
+import { ErrorTable, PreviewTable } from './row-tables.tsx';
+import { actionLabels, columnLabel } from './words.ts';
+
+/** What an import would do or has done: the answer first, then the counts and the rows. */
+export function Report({ report }: { report: ImportReport }) {
+  const { outcome, counts } = report;
+  if (outcome === 'question') return <p role="status">{t`Answer the question above to see the preview.`}</p>;
+  return (
+    <>
+      <Outcome report={report} />
+      <dl className="grid grid-cols-3 gap-3 md:grid-cols-6">
+        <Fact label={t`Rows`}>{countText(counts.rows)}</Fact>
+        {(['added', 'updated', 'unchanged', 'skipped'] as const).map((action) => (
+          <Fact key={action} label={actionLabels()[action]}>
+            {countText(counts[action])}
+          </Fact>
+        ))}
+        <Fact label={t`With errors`}>{countText(counts.invalid)}</Fact>
+      </dl>
+      <Omissions report={report} />
+      {outcome === 'invalid' ? <ErrorTable report={report} /> : null}
+      {outcome === 'checked' ? <PreviewTable rows={report.preview} /> : null}
+    </>
+  );
+}
+
+function Outcome({ report: { outcome, counts } }: { report: ImportReport }) {
+  if (outcome === 'invalid') {
+    return (
+      <Banner tone="bad" role="alert">{t`Nothing was saved. Correct these rows, and choose the file again.`}</Banner>
+    );
+  }
+  if (outcome === 'imported') return <Banner tone="good" role="alert">{t`The import is complete.`}</Banner>;
+  return (
+    <Banner tone="info" role="status">
+      {counts.added + counts.updated === 0
+        ? t`Nothing to import: these subscribers exist already.`
+        : t`Ready to import. Nothing is saved yet.`}
+    </Banner>
+  );
+}
+
+function Omissions({ report: { columns, counts } }: { report: ImportReport }) {
+  const unused = columns.flatMap(({ name, field }, index) => (field === null ? [columnLabel(name, index)] : []));
+  if (unused.length + counts.without_password + counts.skipped === 0) return null;
+  return (
+    <Banner tone="warn">
+      {unused.length === 0 ? null : (
+        <p className="wrap-anywhere">
+          {t`Columns that are not stored:`} <bdi>{unused.join(', ')}</bdi>
+        </p>
+      )}
+      {counts.without_password === 0 ? null : (
+        <p>{t`New subscribers without a password, who cannot connect: ${{ count: countText(counts.without_password) }}`}</p>
+      )}
+      {counts.skipped === 0 ? null : <p>{t`Skipped subscribers exist with other values, and keep them.`}</p>}
+    </Banner>
+  );
+}

@@ -1,0 +1,96 @@
+import { t } from '@lingui/core/macro';
+import type { ImportQuestion, ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
+import { useState } from 'react';
+import { useImport, type ImportChoices } from '../../../../api/subscriber-import.ts';
+import { useWrites } from '../../../../api/writes.ts';
+import { Card } from '../../../../ui/card.tsx';
+import { CheckField } from '../../../../ui/field.tsx';
+import { ColumnMapping } from './column-mapping.tsx';
+import { FileCard } from './file-card.tsx';
+import { Question } from './question.tsx';
+import { ResultCard } from './result-card.tsx';
+
+/** What the checks have found out about a file. Answered questions stay, so that a wrong answer can be changed. */
+interface Layout {
+  columns: ImportReport['columns'];
+  questions: Readonly<Record<string, ImportQuestion>>;
+}
+
+/** Each choice checks the whole file again, in a dry run. Only the button Import saves. */
+export function SubscriberImport() {
+  const { reasons } = useWrites();
+  const [layout, setLayout] = useState<Layout | null>(null);
+  const [choices, setChoices] = useState<ImportChoices>({});
+  const { request, progress } = useImport(({ columns, question }) => {
+    const asked = question === null ? {} : { [question.option]: question };
+    setLayout((known) => ({ columns, questions: { ...known?.questions, ...asked } }));
+  });
+  const file = request.variables?.file ?? null;
+  const isImporting = request.isPending && !request.variables.isDryRun;
+  const check = (checked: File, chosen: ImportChoices): void => {
+    setChoices(chosen);
+    request.mutate({ file: checked, choices: chosen, isDryRun: true });
+  };
+  return (
+    <div className="flex flex-col gap-5">
+      <FileCard
+        file={file}
+        reasons={reasons}
+        disabled={isImporting}
+        onChoose={(chosen) => {
+          setLayout(null);
+          check(chosen, {});
+        }}
+      />
+      {file === null || layout === null || request.data?.outcome === 'imported' ? null : (
+        <ChoicesCard
+          {...layout}
+          choices={choices}
+          disabled={isImporting}
+          onChange={(changed) => {
+            check(file, { ...choices, ...changed });
+          }}
+        />
+      )}
+      {file === null ? null : (
+        <ResultCard
+          request={request}
+          progress={progress}
+          onCheck={() => {
+            check(file, choices);
+          }}
+          onImport={() => {
+            request.mutate({ file, choices, isDryRun: false });
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+interface ChoicesCardProps extends Layout {
+  choices: ImportChoices;
+  disabled: boolean;
+  onChange: (changed: ImportChoices) => void;
+}
+
+function ChoicesCard({ columns, questions, choices, disabled, onChange }: ChoicesCardProps) {
+  return (
+    <Card title={t`Columns and options`}>
+      <fieldset disabled={disabled} className="flex min-w-0 flex-col gap-4">
+        {Object.values(questions).map((question) => (
+          <Question key={question.option} question={question} answer={choices[question.option]} onChange={onChange} />
+        ))}
+        {columns.length === 0 ? null : <ColumnMapping columns={columns} choices={choices} onChange={onChange} />}
+        <CheckField
+          label={t`Update existing subscribers`}
+          hint={t`The file’s values replace theirs. An empty cell clears a value, except Password and Active.`}
+          checked={choices.update === 'true'}
+          onChange={(event) => {
+            onChange({ update: String(event.currentTarget.checked) });
+          }}
+        />
+      </fieldset>
+    </Card>
+  );
+}

@@ -1,0 +1,67 @@
+/** An import's report for the terminal. */
+import type { ImportQuestion, ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
+
+/** Control characters in a cell must not reach the terminal. */
+const printable = (line: string): string => line.replaceAll(/\p{Cc}/gu, ' ').trimEnd();
+
+export function reportLines(report: ImportReport): string[] {
+  if (report.question !== null) return [...questionLines(report.question, true), 'Nothing was imported.'];
+  const details = report.outcome === 'invalid' ? errorLines(report) : resultLines(report);
+  return [...columnLines(report), ...details].map(printable);
+}
+
+export function questionLines({ sentence, option, choices }: ImportQuestion, asFlags: boolean): string[] {
+  const flag = option.endsWith('_column')
+    ? `--column ${option.replace(/_column$/, '')}=`
+    : `--${option.replace('_', '-')} `;
+  const rows = choices.map(({ value, example }) => [asFlags ? flag + value : value, example]);
+  return [sentence, ...aligned(rows)].map(printable);
+}
+
+function columnLines({ columns, header_row: headerRow }: ImportReport): string[] {
+  const named = columns.map(({ name, field }, index) => ({
+    name: name === '' ? `column ${String(index + 1)}` : name,
+    field,
+  }));
+  const stored = named.flatMap(({ name, field }) =>
+    field === null ? [] : [name === field ? name : `${name} as ${field}`],
+  );
+  const ignored = named.filter(({ field }) => field === null).map(({ name }) => name);
+  return [
+    ...(headerRow > 1 ? [`The header is row ${String(headerRow)}; the rows above it are left out.`] : []),
+    `Columns: ${stored.join(', ')}`,
+    ...(ignored.length > 0 ? [`Not stored: ${ignored.join(', ')}`] : []),
+  ];
+}
+
+function errorLines({ errors, counts }: ImportReport): string[] {
+  const more = counts.invalid - new Set(errors.map(({ row }) => row)).size;
+  return [
+    ...errors.map(({ row, field, sentence }) => `Row ${String(row)}${field === null ? '' : `, ${field}`}: ${sentence}`),
+    ...(more > 0 ? [`… and ${String(more)} more.`] : []),
+    `Nothing was imported. Rows with errors: ${String(counts.invalid)} of ${String(counts.rows)}.`,
+  ];
+}
+
+function resultLines({ outcome, counts, preview }: ImportReport): string[] {
+  const totals = (['added', 'updated', 'unchanged', 'skipped'] as const).map(
+    (name) => `${String(counts[name])} ${name}`,
+  );
+  const table = [
+    Object.keys(preview[0] ?? {}),
+    ...preview.map((row) => Object.values(row).map((value) => String(value ?? ''))),
+  ];
+  const lines =
+    outcome === 'imported'
+      ? [`Imported: ${totals.join(', ')}.`]
+      : [...aligned(table), `Dry run, nothing was saved: ${totals.join(', ')}.`];
+  if (counts.skipped > 0) lines.push('Skipped subscribers exist with other values. --update changes them.');
+  if (counts.without_password > 0)
+    lines.push(`New subscribers without a password, who cannot sign in yet: ${String(counts.without_password)}.`);
+  return lines;
+}
+
+function aligned(rows: readonly (readonly string[])[]): string[] {
+  const widthOf = (index: number): number => Math.max(...rows.map((row) => row[index]?.length ?? 0));
+  return rows.map((row) => `  ${row.map((cell, index) => cell.padEnd(widthOf(index))).join('  ')}`);
+}

@@ -1,0 +1,112 @@
+/** The import of subscribers from a CSV file (docs/import.md). Rows and columns count from 1, as in a spreadsheet. */
+import { z } from 'zod';
+import { flagSchema } from '../api/paging.ts';
+import { errorReplySchema } from '../fault.ts';
+import { sentenceSchema, timestampSchema } from '../primitives.ts';
+
+export const MAX_IMPORT_BYTES = 64_000_000;
+
+export const IMPORT_FIELDS = [
+  'username',
+  'password',
+  'service_name',
+  'reseller_name',
+  'expires_at',
+  'is_active',
+  'fixed_ip',
+  'note',
+] as const;
+export type ImportField = (typeof IMPORT_FIELDS)[number];
+
+/** A column's heading or number. `0`: the field is not imported. Missing: it is found by its heading. */
+const columnSchema = z.string().trim().min(1).max(200).optional();
+
+export const importQuerySchema = z
+  .object({
+    dry_run: flagSchema.default(false),
+    /** Also change the subscribers that exist. */
+    update: flagSchema.default(false),
+    encoding: z.string().trim().min(1).max(40).optional(),
+    date_order: z.enum(['dmy', 'mdy']).optional(),
+    /** `0`: the file has no header. */
+    header_row: z.coerce.number().int().min(0).max(50).optional(),
+    username_column: columnSchema,
+    password_column: columnSchema,
+    service_name_column: columnSchema,
+    reseller_name_column: columnSchema,
+    expires_at_column: columnSchema,
+    is_active_column: columnSchema,
+    fixed_ip_column: columnSchema,
+    note_column: columnSchema,
+  })
+  // A misspelt `dry_run` must not import.
+  .strict();
+export type ImportOptions = z.infer<typeof importQuerySchema>;
+
+/** To answer, repeat the call with the query parameter `option` set to a choice's `value`. */
+const questionSchema = sentenceSchema.extend({
+  option: z.enum(['encoding', 'date_order', 'header_row', ...IMPORT_FIELDS.map((field) => `${field}_column` as const)]),
+  choices: z.array(z.object({ value: z.string(), example: z.string() })),
+});
+export type ImportQuestion = z.infer<typeof questionSchema>;
+
+const rowErrorSchema = sentenceSchema.extend({ row: z.int(), field: z.enum(IMPORT_FIELDS).nullable() });
+export type ImportError = z.infer<typeof rowErrorSchema>;
+
+/** `skipped`: the subscriber exists with other values, and `update` is off. */
+const actionSchema = z.enum(['added', 'updated', 'unchanged', 'skipped']);
+export type ImportAction = z.infer<typeof actionSchema>;
+
+const reportSchema = z.object({
+  type: z.literal('report'),
+  /** Only `imported` has saved anything. `checked`: a dry run without errors. */
+  outcome: z.enum(['imported', 'checked', 'invalid', 'question']),
+  question: questionSchema.nullable(),
+  header_row: z.int(),
+  /** The file's columns in their order. `field` null: not stored. */
+  columns: z.array(z.object({ name: z.string(), field: z.enum(IMPORT_FIELDS).nullable() })),
+  counts: z.object({
+    rows: z.int(),
+    added: z.int(),
+    updated: z.int(),
+    unchanged: z.int(),
+    skipped: z.int(),
+    invalid: z.int(),
+    /** Added subscribers that cannot sign in yet. */
+    without_password: z.int(),
+  }),
+  /** The first 100. */
+  errors: z.array(rowErrorSchema),
+  /** The first 10 valid rows. */
+  preview: z.array(
+    z.object({
+      row: z.int(),
+      action: actionSchema,
+      username: z.string(),
+      has_password: z.boolean(),
+      service_name: z.string().nullable(),
+      reseller_name: z.string().nullable(),
+      expires_at: timestampSchema.nullable(),
+      is_active: z.boolean(),
+      fixed_ip: z.string().nullable(),
+      note: z.string(),
+    }),
+  ),
+});
+export type ImportReport = z.infer<typeof reportSchema>;
+
+const progressSchema = z.object({
+  type: z.literal('progress'),
+  phase: z.enum(['checking', 'saving']),
+  done: z.int(),
+  total: z.int(),
+});
+export type ImportProgress = z.infer<typeof progressSchema>;
+
+/** One line of the reply. The last one is the report, or a fault that came after the reply had begun. */
+export const importLineSchema = z.discriminatedUnion('type', [
+  progressSchema,
+  reportSchema,
+  errorReplySchema.extend({ type: z.literal('fault') }),
+]);
+export type ImportLine = z.infer<typeof importLineSchema>;

@@ -1,0 +1,61 @@
+/** What the import of subscribers needs from the database. */
+import type { ImportAction } from '@proxpanel/contracts/panel/subscriber-import';
+import type { Owner } from './ports.ts';
+
+export interface NamedRow {
+  readonly id: number;
+  readonly name: string;
+}
+
+export interface ImportCatalog {
+  readonly timeZone: string;
+  /** `expiresAt`: when a subscriber who begins now expires. */
+  readonly services: readonly (NamedRow & { readonly expiresAt: string | null })[];
+  readonly resellers: readonly NamedRow[];
+}
+
+export interface ImportedValues {
+  username: string;
+  service_id: number | null;
+  reseller_id: number | null;
+  expires_at: string | null;
+  is_active: boolean;
+  fixed_ip: string | null;
+  note: string;
+}
+
+export interface StoredSubscriber extends ImportedValues {
+  readonly id: number;
+  readonly row_version: number;
+  readonly password_sealed: Buffer | null;
+}
+
+/** A subscriber as it will be after the import. */
+export interface PlannedRow extends Omit<StoredSubscriber, 'id'> {
+  readonly id: number | null;
+  readonly row: number;
+  readonly action: ImportAction;
+}
+
+export interface Conflict {
+  readonly row: number;
+  readonly field: 'username' | 'fixed_ip';
+  readonly value: string;
+  /** The row of the file that has the same value. null: a stored subscriber has it. */
+  readonly earlier: number | null;
+}
+
+export interface ImportTransaction {
+  find(usernames: readonly string[]): Promise<readonly StoredSubscriber[]>;
+  /** Keeps rows for `save`, in the file's order. Locks and changes no subscriber. */
+  stage(rows: readonly PlannedRow[]): Promise<readonly Conflict[]>;
+  /** Faults: BUSY while another import saves; DUPLICATE or ROW_CHANGED if somebody was faster. */
+  save(actor: string, onSaved: (rows: number) => void): Promise<void>;
+}
+
+/** Faults: READ_ONLY, DATABASE_DOWN. */
+export interface ImportStore {
+  /** A reseller's catalog has no other reseller. */
+  readCatalog(owner: Owner): Promise<ImportCatalog>;
+  transaction<Result>(work: (transaction: ImportTransaction) => Promise<Result>): Promise<Result>;
+}
