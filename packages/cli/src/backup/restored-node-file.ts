@@ -1,7 +1,7 @@
 /** Reads the node.json of a backup, and says what a restored server keeps of it (docs/safety.md#restores). */
 import { firstFile } from '@proxpanel/cluster/ports/shared-node-file';
 import { nodeFileSchema, type NodeFile } from '@proxpanel/cluster/ports/node-file';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 
 export interface Member {
   readonly name: string;
@@ -19,6 +19,7 @@ export function restoredNodeFile(old: NodeFile, serverId: string, nowMs: number)
   const { cluster_database, panel_database, former_logins } = old;
   const told = say('This server was restored from a backup. It is in no cluster.');
   return {
+    // eslint-disable-next-line proxpanel/node-file-changes -- This makes a new file, and changes none.
     ...firstFile(serverId),
     cluster_database,
     panel_database,

@@ -1,6 +1,13 @@
 /** Remembers when a tool has last made a backup of the database (docs/backup.md). */
-import { backupSchema, type Backup, type BackupDoneBody } from '@proxpanel/contracts/backup';
-import { say } from '@proxpanel/failover/say';
+import {
+  backupSchema,
+  nightlyBackupSchema,
+  type Backup,
+  type BackupDoneBody,
+  type NightlyBackup,
+  type NightlyBackupBody,
+} from '@proxpanel/contracts/cluster/backup';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Ports } from '../ports/ports.ts';
 import { makeEvent } from './record-event.ts';
 
@@ -30,4 +37,37 @@ export async function readLastBackup({ rows }: Pick<BackupContext, 'rows'>, from
   const [last] = events;
   const read = backupSchema.safeParse({ ...last?.details, at: last?.at });
   return read.success ? read.data : null;
+}
+
+/** As `recordBackup`, for a result of the nightly backup. */
+export async function recordNightlyBackup(
+  context: BackupContext,
+  body: NightlyBackupBody,
+  actor: string,
+): Promise<void> {
+  const verifiedAt =
+    body.state === 'verified'
+      ? new Date(context.clock.nowMs()).toISOString()
+      : (await readNightlyBackup(context))?.verified_at;
+  const event = makeEvent(context, {
+    type: 'nightly_backup',
+    severity: body.state === 'failed' ? 'warning' : 'info',
+    message: sayResult(body),
+    actor,
+    details: { ...body, verified_at: verifiedAt ?? null },
+  });
+  await context.rows.appendEvents([event]);
+}
+
+function sayResult({ state, server, reason }: NightlyBackupBody): Sentence {
+  if (state === 'failed') return say('The backup on "{server}" failed: {reason}', { server, reason });
+  return state === 'off'
+    ? say('Nightly backups are off on "{server}".', { server })
+    : say('The backup on "{server}" passed its test restore.', { server });
+}
+
+/** null: none has ever run. Faults: those of the database. */
+export async function readNightlyBackup({ rows }: Pick<BackupContext, 'rows'>): Promise<NightlyBackup | null> {
+  const { events } = await rows.listEvents({ type: 'nightly_backup', limit: 1 });
+  return nightlyBackupSchema.safeParse(events[0]?.details).data ?? null;
 }

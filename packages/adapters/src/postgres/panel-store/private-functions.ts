@@ -1,0 +1,32 @@
+/** `pg_restore --no-acl` lets every role run every function, and the migrations that forbid it do not run again. */
+import type { Session } from '../connections/session.ts';
+
+/** The functions that the migrations revoke from PUBLIC. */
+const PRIVATE_FUNCTIONS = [
+  'panel_open(bytea)',
+  'panel_correct_sessions()',
+  'panel_count_moves()',
+  'panel_count_session()',
+  'panel_end_sessions_of_nas()',
+  'panel_follow_router_login()',
+  'panel_keep_postauth()',
+  'panel_part_sessions()',
+  'panel_receive_record()',
+  'panel_recount_sessions()',
+  'panel_write_nas()',
+  'panel_write_radcheck()',
+  'panel_write_radgroupreply()',
+  'panel_write_radreply()',
+  'panel_write_radusergroup()',
+].map((signature) => `public.${signature}`);
+
+/** Acts only if one of them has lost its list of privileges, so an admin's own GRANT stays. */
+export async function restrictPrivateFunctions(session: Session): Promise<void> {
+  const functions = await session.query<{ signature: string; is_lost: boolean }>(
+    `SELECT signature, proacl IS NULL AS is_lost
+       FROM unnest($1::text[]) AS signature JOIN pg_proc ON pg_proc.oid = to_regprocedure(signature)`,
+    [PRIVATE_FUNCTIONS],
+  );
+  if (!functions.some((row) => row.is_lost)) return;
+  await session.query(`REVOKE ALL ON FUNCTION ${functions.map((row) => row.signature).join(', ')} FROM public`);
+}

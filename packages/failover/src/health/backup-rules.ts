@@ -1,0 +1,47 @@
+/** A cluster replaces no backup: a mistake is on all servers at once (docs/backup.md). */
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { check } from './check.ts';
+import type { VerdictFacts } from './facts.ts';
+import type { VerdictRow } from './rule.ts';
+
+/** A day, and time for a slow run. One missed night is reported in the morning. */
+const MAX_AGE_MS = 30 * 3_600_000;
+
+export function sayLastBackup(facts: VerdictFacts): Sentence | null {
+  const { backup } = facts;
+  if (backup === undefined) return null;
+  if (backup === null) return say('No backup is known.');
+  return inTurn(say('The last backup was made {ago_ms} ago.', { ago_ms: backup.agoMs }), sayLastRestore(facts));
+}
+
+export function sayLastRestore({ nightlyBackup }: VerdictFacts): Sentence | null {
+  const agoMs = nightlyBackup?.verifiedAgoMs ?? null;
+  return agoMs === null ? null : say('A test restore last succeeded {ago_ms} ago.', { ago_ms: agoMs });
+}
+
+export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
+  check({
+    code: 'backup_failed',
+    notice: null,
+    when: (_components, facts) => {
+      if (facts.nightlyBackup?.state !== 'failed') return null;
+      const { server, reason } = facts.nightlyBackup;
+      return {
+        nodeId: null,
+        message: say('The backup on "{server}" failed: {reason}', { server, reason }),
+        remedy: inTurn(say('Fix the cause, and back up again.'), sayLastRestore(facts)),
+      };
+    },
+  }),
+  check({
+    code: 'backup_overdue',
+    notice: null,
+    when: (_components, facts) =>
+      facts.nightlyBackup?.state === 'verified' &&
+      (facts.nightlyBackup.verifiedAgoMs ?? 0) > MAX_AGE_MS && {
+        nodeId: null,
+        message: say('The nightly backup is overdue.'),
+        remedy: inTurn(say('Check that it is turned on for every server.'), sayLastRestore(facts)),
+      },
+  }),
+];

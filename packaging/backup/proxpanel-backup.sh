@@ -1,0 +1,71 @@
+#!/bin/bash
+# Makes, verifies and restores whole backups (docs/backup.md). Root runs it on the host, also where the server is in containers.
+# shellcheck disable=SC2034 # the files that it reads use its names
+set -euo pipefail
+export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/snap/bin LC_ALL=C.UTF-8
+umask 077
+
+LIBRARY=$(dirname "$(realpath "$0")")
+ENV_FILE=/etc/proxpanel/panel.env
+# The time limit of each step that reads or writes the whole database.
+MAX_STEP_SECONDS=21600
+# here.sh is on-debian.sh or on-docker.sh.
+for part in here database archive verify make schedule restore; do
+  # shellcheck source=/dev/null
+  source "$LIBRARY/$part.sh"
+done
+
+usage() {
+  cat <<'USAGE'
+usage: proxpanel-backup on DIRECTORY          backs up now and every night; run it on each server
+       proxpanel-backup off                   ends the nightly backups, and keeps the files
+       proxpanel-backup run DIRECTORY         backs up now, if this server is main
+       proxpanel-backup verify FILE           restores into a temporary PostgreSQL, and checks it
+       proxpanel-backup restore FILE ADDRESS  makes this new server main of a new cluster
+
+  --keep COUNT     on: how many of this server's backups stay; 7 at first
+  --no-timer       on: your own scheduler calls `run`
+  --apart          restore: although the old cluster still answers
+  --no-radius      restore: does not set up FreeRADIUS
+USAGE
+}
+
+say() { printf '%s\n' "$*"; }
+
+fail() {
+  FAILURE=$*
+  printf 'proxpanel-backup: %s\n' "$*" >&2
+  exit 1
+}
+
+COMMAND=${1:-} OPERANDS=() KEEP='' TIMER=yes RESTORE_OPTIONS=() SETUP_OPTIONS=()
+if [[ " $* " =~ \ (--help|-h)\  ]]; then usage && exit; fi
+while shift && (($# > 0)); do
+  case $COMMAND,$1 in
+    on,--keep | on,--keep=*)
+      if [[ $1 == *=* ]]; then KEEP=${1#*=}; else KEEP=${2:-} && shift; fi
+      [[ $KEEP =~ ^0*([1-9][0-9]{0,3})$ ]] || fail "--keep is a number from 1 to 9999, not \"$KEEP\"."
+      KEEP=${BASH_REMATCH[1]}
+      ;;
+    on,--no-timer) TIMER=no ;;
+    restore,--apart) RESTORE_OPTIONS+=("$1") ;;
+    restore,--no-radius) SETUP_OPTIONS+=("$1") ;;
+    "$COMMAND",-*) fail "$COMMAND has no option $1; see --help." ;;
+    *) OPERANDS+=("$1") ;;
+  esac
+done
+case $COMMAND,${#OPERANDS[@]} in
+  on,1) action=turn_on ;;
+  off,0) action=turn_off ;;
+  run,1) action=make_backup ;;
+  verify,1) action=verify_backup ;;
+  restore,2) action=restore_backup ;;
+  *)
+    if [[ -f ${OPERANDS[1]:-} ]]; then fail 'Name one backup, not several.'; fi
+    usage >&2
+    exit 2
+    ;;
+esac
+((EUID == 0)) || fail 'Run this as root.'
+trap 'fail "It was interrupted."' INT TERM HUP
+"$action" "${OPERANDS[@]}" </dev/null

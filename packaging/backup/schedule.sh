@@ -1,0 +1,86 @@
+# shellcheck shell=bash disable=SC2154 # a part of proxpanel-backup
+# Turns the nightly backup on and off.
+UNITS=/etc/systemd/system/proxpanel-backup
+
+refuse_missing_mount() { # directory
+  local path
+  path=$(realpath --canonicalize-missing "$1")
+  while [[ -n $path ]]; do
+    if findmnt --fstab --mountpoint "$path" &>/dev/null && ! mountpoint --quiet "$path"; then
+      fail "$path is in /etc/fstab, and is not mounted."
+    fi
+    path=${path%/*}
+  done
+}
+
+prepare_directory() { # directory
+  [[ $1 != *[[:cntrl:]]* ]] || fail 'The name of the directory has a control character.'
+  refuse_missing_mount "$1"
+  mkdir --parents "$1" || fail "$1 cannot be created."
+  enter_directory "$1"
+  KEEP=${KEEP:-$(grep -sxE '[1-9][0-9]*' "$MARKER" || echo 7)}
+  say "$KEEP" | dd of="$MARKER" oflag=nofollow conv=fsync status=none || fail "$1 cannot be written."
+  if [[ $(stat --format=%a "$MARKER") != ?00 ]]; then
+    rm "$MARKER"
+    fail "Other users could read the backups in $1. Mount it so that files have mode 0600."
+  fi
+}
+
+# No RequiresMountsFor: without its disk, the backup must run and report that.
+start_timer() { # directory
+  local quoted
+  quoted=$(sed 's/[\\"]/\\&/g; s/[%$]/&&/g' <<<"$1")
+  install_program
+  install --mode=0644 /dev/stdin $UNITS.service <<UNIT
+[Unit]
+Description=ProxPanel's backup
+After=remote-fs.target proxpanel.service docker.service
+ConditionPathExists=$PROGRAM
+
+[Service]
+Type=oneshot
+ExecStart=$PROGRAM run "$quoted"
+TimeoutStartSec=20h
+UNIT
+  install --mode=0644 /dev/stdin $UNITS.timer <<UNIT
+[Unit]
+Description=ProxPanel's nightly backup
+
+[Timer]
+OnCalendar=04:00
+RandomizedDelaySec=30min
+Persistent=true
+
+[Install]
+WantedBy=timers.target
+UNIT
+  systemctl daemon-reload
+  systemctl enable --now --quiet proxpanel-backup.timer
+}
+
+turn_on() { # directory
+  local directory
+  directory=$(realpath --canonicalize-missing --no-symlinks -- "$1")
+  in_panel test -e "$ENV_FILE" || fail "First set up this server: $SETUP ADDRESS"
+  [[ $TIMER == no || -d /run/systemd/system ]] || fail 'This host has no systemd. Add --no-timer, and schedule "run" yourself.'
+  prepare_directory "$directory"
+  if [[ $TIMER == yes ]]; then
+    start_timer "$directory"
+    say "Nightly backups are on: soon after 04:00, into $directory. The newest $KEEP stay."
+  fi
+  say 'Run this command on each server, so that backups continue after a failover.'
+  if [[ -e /etc/cron.daily/proxpanel-backup ]]; then say 'You no longer need /etc/cron.daily/proxpanel-backup.'; fi
+  make_backup "$directory"
+}
+
+turn_off() {
+  if [[ -e $UNITS.timer ]]; then
+    systemctl disable --now --quiet proxpanel-backup.timer
+    systemctl stop proxpanel-backup.service
+    rm -f $UNITS.service $UNITS.timer
+    systemctl daemon-reload
+    remove_program
+  fi
+  say 'Nightly backups are off on this server. The files stay.'
+  tell_panel backup-failed --clear || fail 'The panel still expects backups. Repeat this command when main answers.'
+}
