@@ -2,18 +2,18 @@
 import type { ArbiterEndpointFacts } from '@proxpanel/cluster/ports/arbiter-ports';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
-export function judgeArbiter(endpoints: readonly ArbiterEndpointFacts[], leaseTtlMs: number): Finding[] {
-  return endpoints.flatMap((endpoint) => judgeEndpoint(endpoint, leaseTtlMs));
+export function evaluateArbiter(endpoints: readonly ArbiterEndpointFacts[], leaseTtlMs: number): Finding[] {
+  return endpoints.flatMap((endpoint) => evaluateEndpoint(endpoint, leaseTtlMs));
 }
 
 /** @param isLacking null: there is no arbiter, or it does not answer, which another finding reports. */
-export function judgeCompaction(isLacking: boolean | null): Finding[] {
+export function evaluateCompaction(isLacking: boolean | null): Finding[] {
   if (isLacking !== true) return [];
   const sentence = "Nobody compacts the arbiter's history. When its space is full, no server can take over.";
   return [warning('compaction', sentence, 'Turn on its auto-compaction: docs/arbiter.md#compaction')];
 }
 
-function judgeEndpoint(facts: ArbiterEndpointFacts, leaseTtlMs: number): Finding[] {
+function evaluateEndpoint(facts: ArbiterEndpointFacts, leaseTtlMs: number): Finding[] {
   const { url, isHere, isOpen, writeMs } = facts;
   const findings: Finding[] = [];
   if (facts.fault === null) {

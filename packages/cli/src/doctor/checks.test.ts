@@ -1,10 +1,10 @@
-import { usualCommands as commands } from '@proxpanel/contracts/host-commands';
+import { usualCommands as commands } from '@proxpanel/contracts/messages/host-commands';
 import { expect, test } from 'vitest';
 import { describeFindings, exitCodeOf } from './finding.ts';
-import type { DatabaseFacts } from '../ports.ts';
-import { judgeDatabaseFacts } from './judge-database.ts';
-import { judgeHost } from './judge-host.ts';
-import { parseUnits, type HostFacts } from './look-at-host.ts';
+import type { DatabaseFacts } from '@proxpanel/cluster/ports/diagnostics-ports';
+import { evaluateDatabaseFacts } from './database-checks.ts';
+import { evaluateHost } from './host-checks.ts';
+import { parseUnits, type HostFacts } from './inspect-host.ts';
 
 const disk = { usedPercent: 40, freeBytes: 50_000_000_000 };
 const database: DatabaseFacts = {
@@ -25,10 +25,10 @@ const host: HostFacts = {
   container: null,
   units: [{ name: 'proxpanel.service', startsAtBoot: true, runs: true, restarts: true, stopSeconds: 150 }],
 };
-const badOf = (findings: ReturnType<typeof judgeHost>) => findings.filter(({ state }) => state !== 'ok');
+const badOf = (findings: ReturnType<typeof evaluateHost>) => findings.filter(({ state }) => state !== 'ok');
 
 test('a healthy server has no fault', () => {
-  expect(badOf([...judgeDatabaseFacts(database, commands), ...judgeHost(host, commands)])).toEqual([]);
+  expect(badOf([...evaluateDatabaseFacts(database, commands), ...evaluateHost(host, commands)])).toEqual([]);
 });
 
 const kept = { active: false, lost: false, keptBytes: 5_000_000_000 };
@@ -44,14 +44,14 @@ test.each<[string, Partial<DatabaseFacts>, string]>([
   ['fault', { foreignCollations: [{ database: 'shop', collations: ['"a; b"'] }] }, 'COLLATION NAME'],
   ['warning', { oldData: [{ path: '/data.before-join-1', bytes: 3_000_000_000 }] }, '3.0 GB'],
 ])('PostgreSQL: a %s for %j', (state, changes, text) => {
-  const bad = badOf(judgeDatabaseFacts({ ...database, ...changes }, commands));
+  const bad = badOf(evaluateDatabaseFacts({ ...database, ...changes }, commands));
   expect(bad).toMatchObject([{ state }]);
   expect(describeFindings(bad)).toContain(text);
 });
 
 test('a secondary keeps slots for a change of main, and nobody reads them', () => {
   const slots = [{ name: 'replica_1', ...kept }];
-  expect(badOf(judgeDatabaseFacts({ ...database, slots, inRecovery: true }, commands))).toEqual([]);
+  expect(badOf(evaluateDatabaseFacts({ ...database, slots, inRecovery: true }, commands))).toEqual([]);
 });
 
 const container = { name: 'proxpanel-db', hasInit: true, restarts: true, stopSeconds: 300 };
@@ -64,7 +64,7 @@ test.each<[string, Partial<HostFacts>, string]>([
   ['fault', { container: { ...container, restarts: false } }, 'docker update'],
   ['warning', { container: { ...container, stopSeconds: 10 } }, 'stop_grace_period'],
 ])('the host: a %s for %j', (state, changes, text) => {
-  const bad = badOf(judgeHost({ ...host, ...changes }, commands));
+  const bad = badOf(evaluateHost({ ...host, ...changes }, commands));
   expect(bad).toMatchObject([{ state }]);
   expect(describeFindings(bad)).toContain(text);
 });
@@ -93,7 +93,7 @@ UnitFileState=disabled
     { name: 'proxpanel.service', startsAtBoot: true, runs: true, restarts: true, stopSeconds: 150 },
     { name: 'postgresql.service', startsAtBoot: false, runs: false, restarts: false, stopSeconds: null },
   ]);
-  const findings = judgeHost({ ...host, units }, commands);
+  const findings = evaluateHost({ ...host, units }, commands);
   expect(badOf(findings).map(({ fix }) => fix)).toEqual([
     'systemctl enable postgresql.service',
     'systemctl start postgresql.service',

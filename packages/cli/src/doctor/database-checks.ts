@@ -1,20 +1,25 @@
 /** Judges what only a superuser of the local PostgreSQL can see. */
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
-import { remakeIndexesCommand } from '@proxpanel/contracts/remake-indexes';
-import { dropSlotCommand, panelCommand, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
-import { FULL_PERCENT, WARN_PERCENT } from '@proxpanel/failover/disk-room';
-import { bytesInWords } from '@proxpanel/failover/say';
-import type { DatabaseFacts } from '../ports.ts';
+import { remakeIndexesCommand } from '@proxpanel/contracts/messages/reindex';
+import {
+  dropSlotCommand,
+  panelCommand,
+  sqlCommand,
+  type HostCommands,
+} from '@proxpanel/contracts/messages/host-commands';
+import { FULL_PERCENT, WARN_PERCENT } from '@proxpanel/failover/health/disk-space';
+import { bytesInWords } from '@proxpanel/contracts/messages/say';
+import type { DatabaseFacts } from '@proxpanel/cluster/ports/diagnostics-ports';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
 /** So much WAL is normal after a short break of the reader. */
 const MUCH_WAL_BYTES = 1_000_000_000;
 
-export function judgeDatabaseFacts(facts: DatabaseFacts, commands: HostCommands): Finding[] {
+export function evaluateDatabaseFacts(facts: DatabaseFacts, commands: HostCommands): Finding[] {
   return [
-    judgeDisk('the data', facts.dataDisk),
-    judgeDisk('WAL', facts.walDisk),
-    ...judgeSlots(facts, commands),
+    evaluateDisk('the data', facts.dataDisk),
+    evaluateDisk('WAL', facts.walDisk),
+    ...evaluateSlots(facts, commands),
     facts.hbaErrors.length === 0
       ? ok('pg_hba', 'PostgreSQL understands every line of pg_hba.conf.')
       : fault(
@@ -22,12 +27,12 @@ export function judgeDatabaseFacts(facts: DatabaseFacts, commands: HostCommands)
           facts.hbaErrors.join('; '),
           `Correct the line, then: ${sqlCommand(commands, 'SELECT pg_reload_conf()')}`,
         ),
-    judgeCollations(facts, commands),
-    judgeOldData(facts.oldData, commands),
+    evaluateCollations(facts, commands),
+    evaluateOldData(facts.oldData, commands),
   ];
 }
 
-export function judgeDisk(what: string, usage: DiskUsage | null): Finding {
+export function evaluateDisk(what: string, usage: DiskUsage | null): Finding {
   if (usage === null) return warning('disk', `The disk of ${what} could not be measured.`, null);
   const { usedPercent, freeBytes } = usage;
   const sentence = `The disk of ${what} is ${String(Math.floor(usedPercent))} % full; ${bytesInWords(freeBytes)} are free.`;
@@ -36,7 +41,7 @@ export function judgeDisk(what: string, usage: DiskUsage | null): Finding {
   return usedPercent < FULL_PERCENT ? warning('disk', sentence, fix) : fault('disk', sentence, fix);
 }
 
-function judgeSlots({ slots, inRecovery }: DatabaseFacts, commands: HostCommands): Finding[] {
+function evaluateSlots({ slots, inRecovery }: DatabaseFacts, commands: HostCommands): Finding[] {
   const bad = slots.flatMap(({ name, active, lost, keptBytes }): Finding[] => {
     const isOurs = /^replica_\d+$/.test(name);
     const drop = `If nothing needs it: ${dropSlotCommand(commands, name)}`;
@@ -54,7 +59,7 @@ function judgeSlots({ slots, inRecovery }: DatabaseFacts, commands: HostCommands
   return [ok('slots', `${String(slots.length)} replication slots, and none keeps too much WAL.`)];
 }
 
-function judgeCollations({ foreignCollations: orders, inRecovery }: DatabaseFacts, commands: HostCommands): Finding {
+function evaluateCollations({ foreignCollations: orders, inRecovery }: DatabaseFacts, commands: HostCommands): Finding {
   const names = orders.map(({ database }) => database);
   if (names.length === 0) return ok('libraries', 'The C library sorts text as it did when the indexes were made.');
   const sentence = `Another version of the C library has made the indexes of ${names.join(', ')}: a search may miss rows.`;
@@ -64,7 +69,7 @@ function judgeCollations({ foreignCollations: orders, inRecovery }: DatabaseFact
   return fault('libraries', sentence, fix);
 }
 
-function judgeOldData(oldData: DatabaseFacts['oldData'], commands: HostCommands): Finding {
+function evaluateOldData(oldData: DatabaseFacts['oldData'], commands: HostCommands): Finding {
   if (oldData === null) return warning('old data', 'What earlier joins have kept could not be measured.', null);
   if (oldData.length === 0) return ok('old data', 'No join has left old data.');
   const bytes = oldData.reduce((sum, directory) => sum + directory.bytes, 0);

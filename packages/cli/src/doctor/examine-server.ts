@@ -2,16 +2,16 @@
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import type { PostgresControl } from '@proxpanel/cluster/ports/postgres-control';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { HostCommands } from '@proxpanel/contracts/host-commands';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { DatabaseFacts, KeyFacts } from '../ports.ts';
+import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { DatabaseFacts, KeyFacts } from '@proxpanel/cluster/ports/diagnostics-ports';
 import { fault, type Finding } from './finding.ts';
-import { judgeCompaction } from './judge-arbiter.ts';
-import { judgeDatabaseFacts } from './judge-database.ts';
-import { judgeHost } from './judge-host.ts';
-import { judgeKey } from './judge-key.ts';
-import { judgeStatus } from './judge-status.ts';
-import type { HostFacts } from './look-at-host.ts';
+import { evaluateCompaction } from './arbiter-checks.ts';
+import { evaluateDatabaseFacts } from './database-checks.ts';
+import { evaluateHost } from './host-checks.ts';
+import { evaluateKey } from './key-checks.ts';
+import { evaluateStatus } from './status-checks.ts';
+import type { HostFacts } from './inspect-host.ts';
 
 export interface PanelsAnswer {
   readonly status: ClusterStatus;
@@ -51,15 +51,15 @@ export async function examineServer(questions: Questions, host: HostFacts): Prom
     }
   };
   const panel = await orFault('panel', questions.askPanel());
-  if (panel !== null) findings.push(...judgeStatus(panel.status, panel.runs));
+  if (panel !== null) findings.push(...evaluateStatus(panel.status, panel.runs));
   const commands = panel?.status.server.commands ?? questions.commands;
   const database = await orFault('postgresql', questions.askDatabase());
-  if (database !== null) findings.push(...judgeDatabaseFacts(database, commands));
+  if (database !== null) findings.push(...evaluateDatabaseFacts(database, commands));
   const key = database === null ? null : await orFault('key', questions.tryKey());
-  if (key !== null) findings.push(judgeKey(key));
-  findings.push(...judgeCompaction(await orFault('arbiter', questions.lacksCompaction())));
+  if (key !== null) findings.push(evaluateKey(key));
+  findings.push(...evaluateCompaction(await orFault('arbiter', questions.lacksCompaction())));
   const directory = (await orFault('node.json', questions.readNodeFile()))?.postgres_data_directory ?? null;
   const control = host.control ?? questions.detectControl(directory)?.kind ?? null;
-  findings.push(...judgeHost({ ...host, control }, commands));
+  findings.push(...evaluateHost({ ...host, control }, commands));
   return { findings, status: panel?.status ?? null };
 }

@@ -1,18 +1,18 @@
 /** Judges what `lookAtHost` has found. */
-import type { HostCommands } from '@proxpanel/contracts/host-commands';
+import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { fault, ok, warning, type Finding } from './finding.ts';
-import { judgeDisk } from './judge-database.ts';
-import type { ContainerFacts, HostFacts, UnitFacts } from './look-at-host.ts';
+import { evaluateDisk } from './database-checks.ts';
+import type { ContainerFacts, HostFacts, UnitFacts } from './inspect-host.ts';
 
 /** Before a planned restart, the panel extends main's lease to 120 s. It needs some seconds more to end. */
 const PANEL_STOP_SECONDS = 130;
 /** A fast stop of a large PostgreSQL writes a long checkpoint first. */
 const POSTGRES_STOP_SECONDS = 300;
 
-export function judgeHost(facts: HostFacts, { in_panel: inPanel }: HostCommands): Finding[] {
+export function evaluateHost(facts: HostFacts, { in_panel: inPanel }: HostCommands): Finding[] {
   const { stateDisk, openFiles, clockIsSet, units, container } = facts;
   return [
-    judgeDisk('node.json', stateDisk),
+    evaluateDisk('node.json', stateDisk),
     openFiles.length === 0
       ? ok('permissions', 'No other user can read the secrets of the panel.')
       : fault(
@@ -23,13 +23,13 @@ export function judgeHost(facts: HostFacts, { in_panel: inPanel }: HostCommands)
     ...(clockIsSet === false
       ? [warning('clock', 'No time server sets the clock of this machine.', 'timedatectl set-ntp true')]
       : []),
-    judgeControl(facts),
-    ...units.flatMap(judgeUnit),
-    ...(container === null ? [] : judgeContainer(container)),
+    evaluateControl(facts),
+    ...units.flatMap(evaluateUnit),
+    ...(container === null ? [] : evaluateContainer(container)),
   ];
 }
 
-function judgeControl({ control, runScripts }: HostFacts): Finding {
+function evaluateControl({ control, runScripts }: HostFacts): Finding {
   if (control === null) {
     const fix = 'Set POSTGRES_CONTROL (docs/settings.md), and restart the panel.';
     return fault('control', 'The panel does not know how to stop and start PostgreSQL, so no join can run here.', fix);
@@ -39,7 +39,7 @@ function judgeControl({ control, runScripts }: HostFacts): Finding {
   return warning('control', sentence, 'Set RUN_SCRIPTS=true, and restart the panel.');
 }
 
-function judgeUnit({ name, startsAtBoot, runs, restarts, stopSeconds }: UnitFacts): Finding[] {
+function evaluateUnit({ name, startsAtBoot, runs, restarts, stopSeconds }: UnitFacts): Finding[] {
   const isPanel = name === 'proxpanel.service';
   const bad: Finding[] = [];
   if (!startsAtBoot) bad.push(fault('units', `${name} does not start at boot.`, `systemctl enable ${name}`));
@@ -54,7 +54,7 @@ function judgeUnit({ name, startsAtBoot, runs, restarts, stopSeconds }: UnitFact
   return bad.length > 0 ? bad : [ok('units', `${name} runs, and starts at boot.`)];
 }
 
-function judgeContainer({ name, hasInit, restarts, stopSeconds }: ContainerFacts): Finding[] {
+function evaluateContainer({ name, hasInit, restarts, stopSeconds }: ContainerFacts): Finding[] {
   const bad: Finding[] = [];
   if (!hasInit) {
     const sentence = `In "${name}", PostgreSQL is the first process. So a health check that takes too long can crash it.`;

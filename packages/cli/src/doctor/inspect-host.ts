@@ -2,7 +2,6 @@
 import { stat } from 'node:fs/promises';
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 import type { PostgresControl } from '@proxpanel/cluster/ports/postgres-control';
-import { parseSeconds } from './parse-seconds.ts';
 
 /** Runs a program and returns what it prints. null: it is missing, has failed or takes too long. */
 export type Ask = (command: readonly string[]) => Promise<string | null>;
@@ -117,4 +116,13 @@ function parseContainer(name: string, text: string): ContainerFacts {
     restarts: restart === 'always' || restart === 'unless-stopped',
     stopSeconds: Number.isNaN(stopSeconds) ? DOCKER_STOP_SECONDS : stopSeconds,
   };
+}
+
+const SECONDS = { ms: 0.001, s: 1, min: 60, h: 3_600, d: 86_400 } as const;
+
+/** Reads a length of time as systemd writes it: `2min 30s`. null: it is `infinity`. */
+function parseSeconds(text: string): number | null {
+  if (text === 'infinity') return null;
+  const parts = [...text.matchAll(/(\d+)(ms|s|min|h|d)\b/g)];
+  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * SECONDS[unit as keyof typeof SECONDS], 0);
 }

@@ -1,8 +1,8 @@
 /** Judges whether PANEL_ENCRYPTION_KEY belongs to the database (docs/backup.md#a-wrong-or-lost-key). */
-import type { KeyFacts } from '../ports.ts';
+import type { KeyFacts } from '@proxpanel/cluster/ports/diagnostics-ports';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
-export function judgeKey({ hasKey, tried, opened }: KeyFacts): Finding {
+export function evaluateKey({ hasKey, tried, opened }: KeyFacts): Finding {
   if (tried === 0) return ok('key', 'The database has no encrypted password or secret yet.');
   const count = `PANEL_ENCRYPTION_KEY opens ${String(opened)} of ${String(tried)} sampled passwords and secrets.`;
   if (opened === tried) return ok('key', count);

@@ -1,10 +1,15 @@
 import type { ChecklistContext } from '../checklist/context.ts';
-import type { Backup } from '@proxpanel/contracts/backup';
-import type { Rehearsal } from '@proxpanel/contracts/change-of-main';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Backup, NightlyBackup } from '@proxpanel/contracts/cluster/backup';
+import type { Rehearsal } from '@proxpanel/contracts/cluster/role-change';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
 import type { HeartbeatContext } from '../heartbeat/context.ts';
-import type { FigurePoint } from '@proxpanel/contracts/figures';
+import type { FigurePoint } from '@proxpanel/contracts/health/metrics';
 import type { BootMs, WallMs } from '../ports/clocks.ts';
+import type { SettingPending } from '../ports/postgres-ports.ts';
+import type { NotificationsMemory } from '../notifications/context.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { RadiusContext } from '../radius/context.ts';
 import type { SwitchoverContext } from '../switchover/context.ts';
@@ -27,11 +32,18 @@ export interface StatusMemory {
   rehearsal: Rehearsal | null;
   /** The last backup of the database. null: none is known. undefined: the database was not asked yet. */
   backup: Backup | null | undefined;
+  nightlyBackup: NightlyBackup | null;
   /** When this server last looked for both in the database (boot clock, ms). null: not since the panel started. */
   pastReadMs: BootMs | null;
+  /** As last read from the database. */
+  nodeRows: readonly ClusterNodeRow[];
+  failedHooks: ComponentFacts['failedHooks'];
+  pendingRestart: readonly SettingPending[];
+  /** The last evaluation. A loop renews it every second. */
+  conditions: readonly Condition[];
   /** Earlier findings, which the verdict (the headline of the page) needs (docs/verdict.md). */
   readonly verdict: {
-    /** Key: the code of a finding. Value: when this server first and last saw this finding (wall clock, ms). */
+    /** Key: the identity of a condition. Value: when this server first and last saw it (wall clock, ms). */
     readonly seen: Map<string, { readonly firstMs: WallMs; readonly lastMs: WallMs }>;
     /**
      * Since when the secondary may not take over because too much of main's WAL is missing there, or nobody knows how much
@@ -44,7 +56,7 @@ export interface StatusMemory {
      */
     notSavedMs: BootMs | null;
   };
-  /** The figures of the last hour (docs/api.md#figures). */
+  /** The figures of the last hour (docs/api.md#metrics). */
   readonly figures: {
     points: readonly FigurePoint[];
     /** The end of main's WAL at the last point. null: it was not known. */
@@ -57,7 +69,12 @@ export function createStatusMemory(): StatusMemory {
     heardParts: new Map(),
     rehearsal: null,
     backup: undefined,
+    nightlyBackup: null,
     pastReadMs: null,
+    nodeRows: [],
+    failedHooks: [],
+    pendingRestart: [],
+    conditions: [],
     verdict: { seen: new Map(), staleSinceMs: null, notSavedMs: null },
     figures: { points: [], end: null },
   };
@@ -70,5 +87,6 @@ export interface StatusContext
     SwitchoverContext['memory'] &
     ChecklistContext['memory'] &
     RadiusContext['memory'] &
+    NotificationsMemory &
     StatusMemory;
 }

@@ -1,11 +1,11 @@
 /**
- * Keeps the figures of the last hour in memory, for the charts on the page (docs/api.md#figures). An unknown value is null.
+ * Keeps the figures of the last hour in memory, for the charts on the page (docs/api.md#metrics). An unknown value is null.
  * So the chart has a gap there, and no line at 0.
  */
-import type { FigurePoint, FiguresReply, Heartbeats, KeptWal } from '@proxpanel/contracts/figures';
-import { judgeBeats } from '@proxpanel/failover/beats';
-import { lsnDistanceBytes } from '@proxpanel/failover/lsn';
-import { diskFullInMs } from '@proxpanel/failover/wal-fills-disk';
+import type { FigurePoint, FiguresReply, Heartbeats, KeptWal } from '@proxpanel/contracts/health/metrics';
+import { evaluateBeats } from '@proxpanel/failover/health/heartbeats';
+import { lsnDistanceBytes } from '@proxpanel/failover/replication/lsn';
+import { diskFullInMs } from '@proxpanel/failover/health/wal-fills-disk';
 import { lagSeenByMain, ownLag, receiverStreams } from '../observing/observe-replication.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -107,7 +107,7 @@ function heartbeatsOf(context: StatusContext, membership: Membership): Heartbeat
         node_id: nodeId,
         interval_ms: intervalMs,
         last_at: last === undefined ? null : wallTimeOf(context, last),
-        beats: judgeBeats(times, bootMs(context), intervalMs),
+        beats: evaluateBeats(times, bootMs(context), intervalMs),
       };
     });
 }

@@ -1,6 +1,6 @@
 /** What a secondary says while its main is silent: the decision's own countdown and blockers. */
 import { expect, test } from 'vitest';
-import { decide } from '@proxpanel/failover/decide';
+import { decide } from '@proxpanel/failover/decision/decide';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -54,17 +54,17 @@ test('the countdown of the decision is the countdown of the verdict', async () =
     code: 'main_lost_counting',
     level: 'act_now',
     params: { silent_ms: 41_000, takes_over_at: `${takesOverAt}Z` },
-    sentence: `Node 1 has been silent for 41 s. DC1 Primary takes over by itself at ${takesOverAt}Z.`,
+    sentence: `Node 1 is silent. DC1 Primary takes over by itself at ${takesOverAt}Z.`,
   });
 });
 
-test('main is silent since its last WAL, though its panel was asked long before', async () => {
+test('the verdict shows the silence that the decision counts', async () => {
   await using second = await whoseMainIsSilent({}, 32_000);
   decideNow(second.context);
-  const { sentence, since } = readVerdict(second.context);
-  expect(sentence).toMatch(/^Node 1 has been silent for 9 s\./);
-  expect(Date.parse(since ?? '')).toBe(Math.floor((second.outside.wallMs - 9_000) / 1_000) * 1_000);
-  expect(second.context.memory.decision?.sentence).toContain('silent for 9 s; in 79 s');
+  const { params, since } = readVerdict(second.context);
+  expect(params['silent_ms']).toBe(41_000);
+  expect(Date.parse(since ?? '')).toBe(Math.floor((second.outside.wallMs - 41_000) / 1_000) * 1_000);
+  expect(second.context.memory.decision?.sentence).toContain('silent for 41 s; in 79 s');
 });
 
 test('a hold of the decision is the reason of the verdict', async () => {
@@ -81,4 +81,15 @@ test('while one path to main lives, it is not lost', async () => {
   contactWith(second.context, 1).databaseFailedMs = null;
   decideNow(second.context);
   expect(readVerdict(second.context).code).not.toContain('main_lost');
+});
+
+test('WAL from a main that waits read-only is no protection', async () => {
+  await using second = await whoseMainIsSilent();
+  const { context, outside } = second;
+  second.receives();
+  await observeReplication(context);
+  const reply = { ...outside.status, database_state: 'recovery' } as const;
+  context.memory.probes.set(1, { lastGoodAtMs: outside.wallMs, lastFailedAtMs: null, lastFailure: null, reply });
+  decideNow(context);
+  expect(readVerdict(context)).toMatchObject({ code: 'main_waiting', level: 'act_now' });
 });

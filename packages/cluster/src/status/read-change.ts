@@ -1,10 +1,10 @@
 /**
- * Shows a change of main with the steps of both servers (docs/api.md#changes-of-main). Each server records only its own
+ * Shows a change of main with the steps of both servers (docs/api.md#switchover-and-failover). Each server records only its own
  * steps, so this server asks the other one for the rest.
  */
-import type { Change, Operation, ShownOperation } from '@proxpanel/contracts/operations';
+import type { Change, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Peer } from '@proxpanel/contracts/peer';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import {
   mergeChange,
   sideOf,
@@ -12,7 +12,7 @@ import {
   type HalfOfChange,
   type MergedChange,
   type Side,
-} from '@proxpanel/failover/merge-change';
+} from '@proxpanel/failover/operations/merge-records';
 import type { Membership } from '../ports/node-file.ts';
 import { otherPeers, peerById, targetOf } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -72,6 +72,13 @@ export async function readOperation(context: StatusContext, id: string): Promise
   const operation = own ?? context.memory.heardParts.get(id)?.operation ?? null;
   if (operation === null) throw new Fault('NOT_FOUND', 'No server of this cluster knows an operation with this id.');
   return showOperation(context, operation, (_context, asked) => asked);
+}
+
+/** Returns how long writes paused in this server's last completed switchover, as its report shows it. null: not known. */
+export async function readLastGapMs(context: StatusContext): Promise<number | null> {
+  const all = await context.operationFiles.list();
+  const last = all.find(({ kind, state }) => kind === 'switchover' && state === 'completed');
+  return last === undefined ? null : ((await readOperation(context, last.id)).change?.writes_shut_ms ?? null);
 }
 
 async function showOperation(

@@ -1,17 +1,15 @@
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import { ownReplicationSchema } from '@proxpanel/contracts/own-replication';
+import { ownReplicationSchema } from '@proxpanel/contracts/cluster/own-replication';
 import { expect, test } from 'vitest';
 import type { WalPositions } from '../ports/postgres-ports.ts';
 import { BOOT_MS, mainsPositions, NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
-import { replicationNotices } from './replication-notices.ts';
-import { readNodes } from './status-nodes.ts';
+import { readHealth } from './status-verdict.ts';
 
 const GB = 1_000_000_000;
 const unread = { name: 'barman', active: false, restartLsn: 0n };
 
 /** Returns the notices of a main that has written 2 GB in the last hour. */
 function noticesOf(changes: Partial<WalPositions>, freeBytes = 500 * GB) {
-  const { context, membership } = seenByMain();
+  const { context } = seenByMain();
   const end = BigInt(2 * GB);
   Object.assign(context.memory, {
     positions: mainsPositions({ currentLsn: end, ...changes }),
@@ -21,7 +19,7 @@ function noticesOf(changes: Partial<WalPositions>, freeBytes = 500 * GB) {
     ],
     disks: [{ name: 'wal', usedPercent: 50, freeBytes, lastsMs: null }],
   });
-  return replicationNotices(readNodes(context, membership, []), usualCommands);
+  return readHealth(context).notices.filter(({ code }) => code === 'foreign_slot');
 }
 
 test('a slot that nobody reads is named with its bytes, the time that is left, and the command that drops it', () => {
@@ -59,8 +57,8 @@ test('our own slots, temporary ones and slots without WAL have no notice', () =>
 const told = { name: 'barman', is_logical: false, active: false, kept_bytes: 5, full_in_ms: null };
 
 test('the slot of another member is named only while this member answers', () => {
-  const { context, membership } = seenByMain([{ foreign_slots: [told] }]);
-  const notices = () => replicationNotices(readNodes(context, membership, []), usualCommands);
+  const { context } = seenByMain([{ foreign_slots: [told] }]);
+  const notices = () => readHealth(context).notices.filter(({ code }) => code === 'foreign_slot');
   expect(notices()).toMatchObject([{ sentence: expect.stringContaining('A slot does not move with main.') }]);
   Object.assign(context.memory.probes.get(2) ?? {}, { lastFailedAtMs: NOW_MS });
   expect(notices()).toEqual([]);

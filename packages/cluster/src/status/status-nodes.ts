@@ -2,11 +2,11 @@
  * Lists the nodes of the cluster for the page, as this server sees them. Reads them from the database, or from node.json if
  * the database cannot be read.
  */
-import type { ClusterNodeRow, StatusNode } from '@proxpanel/contracts/nodes';
-import type { OwnReplication } from '@proxpanel/contracts/own-replication';
-import type { Peer } from '@proxpanel/contracts/peer';
-import { formatLsn } from '@proxpanel/failover/lsn';
-import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import type { ClusterNodeRow, StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { OwnReplication } from '@proxpanel/contracts/cluster/own-replication';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
 import { commandsOfMember } from '../ports/host-commands.ts';
 import { judgeNode } from '../heartbeat/judge-nodes.ts';
@@ -14,6 +14,8 @@ import { configuredRole, peerById, slotNameOf, standingOf } from '../state/membe
 import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { ownReplication } from '../observing/own-replication.ts';
+import { isAttaching } from '../peers/settling.ts';
+import { lastHeardAtMs } from '../state/peer-contact.ts';
 import type { ProbeMemory } from '../state/context.ts';
 import {
   lagSeenByMain,
@@ -70,7 +72,7 @@ function readNode(context: StatusContext, membership: Membership, row: ClusterNo
   const probe = context.memory.probes.get(row.id);
   const lag = lagOf(context, membership, row);
   const health = healthOf(context, membership, row, isSelf, isMain);
-  const own = isSelf ? ownFigures(context) : {};
+  const own = isSelf ? ownFigures(context) : outdatedFigures(membership);
   const probedVersion = isSelf ? context.own.version : (probe?.reply?.version ?? row.version);
   return {
     ...row,
@@ -104,6 +106,12 @@ export function toldReplication({ memory }: StatusContext, nodeId: number): OwnR
   };
 }
 
+/** A server that does not follow main has only old rows about the others. */
+function outdatedFigures(membership: Membership): Partial<StatusNode> {
+  if (standingOf(membership) === 'following') return {};
+  return { cpu_percent: null, memory_percent: null, disk_percent: null, subscriber_count: null };
+}
+
 function ownFigures(context: StatusContext): Partial<StatusNode> {
   const { cpuPercent, memoryPercent, diskPercent, subscriberCount } = context.memory.resources;
   return {
@@ -132,14 +140,15 @@ function healthOf(
   const probe = context.memory.probes.get(row.id);
   if (probe === undefined) return { status: row.status, reason: say('Not probed yet.') };
   if (probe.lastFailedAtMs === null) {
-    const state = probe.reply?.database_state;
+    // WAL that arrives now outranks the last probe.
+    const state = receiverStreams(context.memory.positions) ? null : probe.reply?.database_state;
     if (state === 'down')
       return { status: 'offline', reason: say("Main's panel answers, but its PostgreSQL is down.") };
     if (state === 'starting') return { status: 'unreachable', reason: say("Main's PostgreSQL is starting.") };
     return { status: 'online', reason: say('Main answered the last probe.') };
   }
-  const silentMs = context.clock.nowMs() - (probe.lastGoodAtMs ?? 0);
-  const offline = probe.lastGoodAtMs === null || silentMs >= membership.settings.offline_after_ms;
+  const silentMs = context.clock.nowMs() - (lastHeardAtMs(context, row.id) ?? 0);
+  const offline = silentMs >= membership.settings.offline_after_ms;
   return { status: offline ? 'offline' : 'unreachable', reason: probe.lastFailure ?? say('The last probe failed.') };
 }
 
@@ -182,10 +191,13 @@ function lagOf(context: StatusContext, membership: Membership, row: ClusterNodeR
 
 function lastSeen(context: StatusContext, row: ClusterNodeRow, isSelf: boolean): string | null {
   if (isSelf) return new Date(context.clock.nowMs()).toISOString();
-  const heartbeat = row.last_heartbeat_at === null ? null : Date.parse(row.last_heartbeat_at);
-  const probe = context.memory.probes.get(row.id)?.lastGoodAtMs ?? null;
-  const latest = Math.max(heartbeat ?? 0, probe ?? 0);
-  return latest === 0 ? null : new Date(latest).toISOString();
+  const heardAtMs = lastHeardAtMs(context, row.id);
+  // Only main hears the heartbeats of another secondary.
+  const { membership } = context.nodeFile.get();
+  const isOwnPath = membership?.main_node_id === row.id || configuredRole(membership) === 'main';
+  if (heardAtMs === null) return row.last_heartbeat_at;
+  const storedAtMs = isOwnPath || row.last_heartbeat_at === null ? 0 : Date.parse(row.last_heartbeat_at);
+  return new Date(Math.max(heardAtMs, storedAtMs)).toISOString();
 }
 
 function walOf(context: StatusContext, membership: Membership, row: ClusterNodeRow): StatusNode['wal'] {
@@ -250,7 +262,7 @@ export function takesWrites(context: StatusContext, membership: Membership, node
     return isOpen && context.database.view().state === 'writable';
   }
   const reply = lastReply(context, nodeId);
-  if (reply === null) return null;
+  if (reply === null || (reply.term < membership.term && isAttaching(context, membership, nodeId))) return null;
   const { effective_role: role, gate_open: isGateOpen, database_state: state, standing } = reply;
   return state === 'writable' && (isMain ? role === 'main' && isGateOpen : standing !== 'following');
 }

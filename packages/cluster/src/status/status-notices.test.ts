@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { JoinScript, Membership } from '../ports/node-file.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
-import { readNotices } from './status-notices.ts';
+import { readHealth } from './status-verdict.ts';
 
 /** Returns the notices of a main whose database is read-only. */
 function noticesOf(changes: Partial<Membership> = {}) {
@@ -11,19 +11,21 @@ function noticesOf(changes: Partial<Membership> = {}) {
   Object.assign(context.database, { view: () => ({ state: 'recovery', sentence: 'PostgreSQL is in recovery.' }) });
   Object.assign(context, { postgresControl: { kind: null } });
   context.memory.probes.clear();
-  return readNotices(context, []).map(({ code, sentence }) => ({ code, sentence }));
+  return readHealth(context).notices.map(({ code, sentence }) => ({ code, sentence }));
 }
 
 test('a main that is read-only after a restart says that it takes writes again by itself', () => {
   expect(noticesOf()).toEqual([
-    { code: 'main_waiting', sentence: expect.stringContaining('it promotes itself again') },
+    { code: 'main_waiting', sentence: expect.stringContaining('it waits until it is certain') },
   ]);
 });
 
 test('a main that an admin has shut says who did that, and promises nothing', () => {
   const reason = 'admin shut the writes of this main.';
   const fence = { kind: 'ordered', at: new Date(NOW_MS).toISOString(), reason, term: 1 } as const;
-  expect(noticesOf({ fence })).toEqual([{ code: 'fenced', sentence: reason }]);
+  expect(noticesOf({ fence })).toEqual([
+    { code: 'fenced', sentence: `DC1 Primary's writes are shut by an admin: nobody can save. ${reason}` },
+  ]);
 });
 
 test('safety.md#leavers: an old main that had removed the new one does not promise to follow it', () => {
@@ -32,16 +34,18 @@ test('safety.md#leavers: an old main that had removed the new one does not promi
   const removed = [{ node_id: 9, secret: 'ab'.repeat(32), until: at }];
   expect(noticesOf({ fence, main_node_id: 9, removed_nodes: removed })).toContainEqual({
     code: 'fenced',
-    sentence: 'Superseded. This server had removed the new main from the cluster. Leave the cluster, and join again.',
+    sentence: expect.stringMatching(/cannot follow the new main.*Leave the cluster/),
   });
 });
 
 test('safety.md#root: a package says its own program for the script; root never runs a file of the panel', async () => {
   const { context } = seenByMain([{}], { main_node_id: 2 });
   Object.assign(context.own, { scriptRunner: '/usr/bin/proxpanel-script' });
-  const script = { script_path: '/scripts/setup_replica.sh', finished: false } as JoinScript;
+  Object.assign(context, { postgresControl: { kind: null } });
+  context.memory.probes.clear();
+  const script = { script_path: '/scripts/setup_replica.sh', finished: false, phases: [] } as unknown as JoinScript;
   await context.nodeFile.update((file) => ({ ...file, join_script: script }));
-  const notice = readNotices(context, []).find(({ code }) => code === 'not_cloned');
+  const notice = readHealth(context).notices.find(({ code }) => code === 'not_cloned');
   expect(notice?.command).toBe('/usr/bin/proxpanel-script /scripts/setup_replica.sh');
 });
 
@@ -52,7 +56,7 @@ test('safety.md#arbiter-away: a server that never takes over by itself is offere
   Object.assign(context, { postgresControl: { kind: null } });
   const silence = { lastGoodAtMs: null, lastFailedAtMs: NOW_MS, lastFailure: 'No answer.' };
   context.memory.probes.set(2, { ...silence, reply: null });
-  const offered = () => readNotices(context, []).find(({ code }) => code === 'promote_offered')?.command;
+  const offered = () => readHealth(context).notices.find(({ code }) => code === 'promote_offered')?.command;
   expect(offered()).toBe('proxpanel-cluster promote --emergency');
   Object.assign(context.arbiter, { configured: true });
   expect(offered()).toBe('proxpanel-cluster promote --emergency --without-arbiter');
@@ -64,7 +68,7 @@ test('commits that an unknown standby holds up are told for a minute, and not if
   Object.assign(context, { roles });
   const codesWith = (names: string, nodeIds: number[]) => {
     Object.assign(context.memory.synchronous ?? {}, { names, nodeIds });
-    return readNotices(context, []).map(({ code }) => code);
+    return readHealth(context).notices.map(({ code }) => code);
   };
   expect(codesWith('reports', [])).toEqual([]);
   context.memory.commitsHeldMs = bootMs(context);
@@ -81,20 +85,20 @@ test('each disk that is nearly full is told once, with the time that is left', (
   const state = { name: 'state', usedPercent: 97, freeBytes: 1_000, lastsMs: null } as const;
   // WAL is on the disk of the data, and was measured a moment later.
   context.memory.disks = [data, { ...data, name: 'wal', usedPercent: 91.25, freeBytes: 3_995_000_000 }, state];
-  expect(readNotices(context, [])).toMatchObject([
+  expect(readHealth(context).notices).toMatchObject([
+    { code: 'disk_full', severity: 'critical', sentence: expect.stringContaining("The disk of the panel's own files") },
     {
       code: 'disk_full',
       severity: 'warning',
       sentence: expect.stringContaining('4.0 GB are left. At the present rate'),
     },
-    { code: 'disk_full', severity: 'critical', sentence: expect.stringContaining("The disk of the panel's own files") },
   ]);
   // Enough is left: below 85 %, and on a large disk that does not fill.
   const large = { ...data, usedPercent: 96, freeBytes: 80_000_000_000, lastsMs: null };
   context.memory.disks = [{ ...data, usedPercent: 84 }, large];
-  expect(readNotices(context, [])).toEqual([]);
+  expect(readHealth(context).notices).toEqual([]);
   context.memory.disks = [{ ...large, lastsMs: 3_000_000 }];
-  expect(readNotices(context, [])).toMatchObject([{ code: 'disk_full', severity: 'critical' }]);
+  expect(readHealth(context).notices).toMatchObject([{ code: 'disk_full', severity: 'critical' }]);
 });
 
 test('safety.md#access: an arbiter that strangers can use is named, unless only this machine reaches it', () => {
@@ -102,7 +106,7 @@ test('safety.md#access: an arbiter that strangers can use is named, unless only 
   Object.assign(context.arbiter, { configured: true });
   const said = (changes: object) => {
     Object.assign(context.own, changes);
-    return readNotices(context, []).find(({ code }) => code === 'arbiter_open')?.sentence ?? null;
+    return readHealth(context).notices.find(({ code }) => code === 'arbiter_open')?.sentence ?? null;
   };
   expect(said({ arbiterHosts: ['10.0.0.9'], arbiterGap: 'no_login' })).toContain('asks for no login');
   expect(said({ arbiterGap: 'no_tls' })).toContain('sent unencrypted');
@@ -115,11 +119,11 @@ test('safety.md#access: a member that is called without TLS is named, but not wh
   const codes = (tls: 'on' | 'off') => {
     const { context, membership } = seenByMain();
     Object.assign(membership, { settings: { ...membership.settings, tls } });
-    return readNotices({ ...context, panelTls: { ...context.panelTls, whyInClear: () => why } }, []);
+    return readHealth({ ...context, panelTls: { ...context.panelTls, whyInClear: () => why } }).notices;
   };
   expect(codes('off')).toEqual([]);
   const [notice] = codes('on');
-  expect(notice).toMatchObject({ code: 'tls_calls', severity: 'warning' });
+  expect(notice).toMatchObject({ code: 'tls_calls', node_id: 2 });
   expect(notice?.sentence).toContain('without TLS, because at http');
   expect(notice?.sentence).toContain('the handshake did not end in time');
 });

@@ -2,10 +2,11 @@
  * Describes each path between main and a secondary: the panels' API, WAL and Redis. Combines what both servers report about
  * the path (docs/api.md#paths).
  */
-import type { ClusterPath, PathEnd, WhatIsSeen } from '@proxpanel/contracts/paths';
-import { SLOW_ANSWER_MS } from '@proxpanel/contracts/slow-answer';
-import { pathState } from '@proxpanel/failover/path-state';
+import type { ClusterPath, PathEnd, WhatIsSeen } from '@proxpanel/contracts/health/paths';
+import { SLOW_ANSWER_MS } from '@proxpanel/contracts/health/slow-answer';
+import { pathState } from '@proxpanel/failover/health/path-state';
 import { whatIsSeen } from '../peers/answer-peer-status.ts';
+import { isSettling } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { StatusContext } from './context.ts';
 
@@ -24,12 +25,21 @@ export function readPaths(context: StatusContext, membership: Membership): Clust
     .filter(({ node_id: id, status }) => id !== mainId && status !== 'removed')
     .flatMap(({ node_id: id }) => {
       const secondary = reportOf(context, membership, id);
-      return [
-        apiPath(context, membership, id, { main, secondary }),
+      const isNew = isSettling(context, membership, id === membership.node_id ? mainId : id);
+      const replication = [
         path('wal', id, { main: walEnd(main, id), secondary: walEnd(secondary, mainId) }),
         redisPath(id, { main: redisEnd(main, 'main'), secondary: redisEnd(secondary, 'replica') }),
       ];
+      return [
+        apiPath(context, membership, id, { main, secondary }),
+        ...(isNew ? replication.map(withoutFault) : replication),
+      ];
     });
+}
+
+/** A path that is still being set up is not broken. */
+function withoutFault(seen: ClusterPath): ClusterPath {
+  return seen.state === 'ok' ? seen : { ...seen, state: 'unknown' };
 }
 
 function reportOf(context: StatusContext, membership: Membership, nodeId: number): Report | null {

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import { promisesOf } from './status-promises.ts';
 import { readPromote } from './status-promote.ts';
-import { readVerdictAndAnswers } from './status-verdict.ts';
+import { readHealth } from './status-verdict.ts';
 
 test('each promise can be read without the page', async () => {
   await using lost = await afterLossOfMain({ hasArbiter: false });
   Object.assign(lost.context.redis, { view: () => ({ state: 'replica', linkUp: false, sentence: 'No link.' }) });
-  const promises = promisesOf(readVerdictAndAnswers(lost.context, null).answers);
+  const promises = promisesOf(readHealth(lost.context).answers);
   expect(promises).toHaveLength(5);
   expect(promises[1]).toMatch(/^Can two servers take writes\? Yes, if the link between them is cut\. \w/);
 });

@@ -31,7 +31,7 @@ test('a WAL receiver that has stopped is said at once, though the last probe sai
 test('a new main beside a diverged secondary is at risk', () => {
   const main = seenByMain([{ standing: 'diverged', receiver_streaming: false }]);
   main.context.memory.positions = mainsPositions({ senders: [] });
-  expect(verdictOf(main)).toEqual(['no_candidate_diverged', 'at_risk', 'look_at_server']);
+  expect(verdictOf(main)).toEqual(['no_candidate_diverged', 'at_risk', 'compare']);
 });
 
 test('a secondary that is far behind is at risk', () => {

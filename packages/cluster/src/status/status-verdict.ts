@@ -1,14 +1,23 @@
 /**
  * Judges the state of the cluster as this server sees it, and remembers since when this state has lasted (docs/verdict.md).
  */
-import type { Answer, Verdict } from '@proxpanel/contracts/verdict';
-import { answerQuestions } from '@proxpanel/failover/answer-questions';
-import { judgeVerdict } from '@proxpanel/failover/verdict';
-import type { VerdictFacts } from '@proxpanel/failover/verdict-facts';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { ClusterStatus, Notice } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
+import { answerQuestions } from '@proxpanel/failover/health/answer-questions';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
+import { evaluateConditions } from '@proxpanel/failover/health/conditions';
+import { verdictOf } from '@proxpanel/failover/health/verdict';
+import type { VerdictFacts } from '@proxpanel/failover/health/facts';
+import { consequenceOf } from '@proxpanel/failover/health/rule';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import { changeMembership } from '../state/change-membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
+import { readNightlyBackup } from '../state/record-backup.ts';
 import { withVerdict } from '../state/saved-facts.ts';
 import type { StatusContext } from './context.ts';
+import { readComponentFacts, readEvidence, type Evidence } from './component-facts.ts';
+import { restartCommand } from './pending-restart.ts';
 import { readVerdictFacts } from './verdict-facts.ts';
 
 /**
@@ -21,31 +30,79 @@ const GRACE_MS = 30_000;
  */
 const LASTING_MS = 60_000;
 
-interface Judged {
-  readonly verdict: Verdict;
-  /** The answers to the questions of the page Protection. */
-  readonly answers: Answer[];
-}
+type Health = Evidence & Pick<ClusterStatus, 'verdict' | 'answers' | 'notices'> & { conditions: Condition[] };
 
-/** @param restart set if changed settings wait for a restart of PostgreSQL. Contains the command for this restart. */
-export function readVerdictAndAnswers(context: StatusContext, restart: VerdictFacts['restart']): Judged {
-  const facts = readVerdictFacts(context, restart);
-  const verdict = judge(context, facts);
-  return { verdict, answers: answerQuestions(facts, verdict) };
+/** Evaluates the conditions, and returns them with their evidence and their views. Asks no server. */
+export function readHealth(context: StatusContext): Health {
+  const evidence = readEvidence(context);
+  const facts = readFacts(context, evidence);
+  const conditions = evaluate(context, facts);
+  const verdict = verdictOf(conditions);
+  return {
+    ...evidence,
+    conditions,
+    verdict,
+    answers: answerQuestions(facts, verdict),
+    notices: conditions.flatMap(noticeOf),
+  };
 }
 
 export function readVerdict(context: StatusContext): Verdict {
-  return judge(context, readVerdictFacts(context, null));
+  return verdictOf(evaluate(context, readFacts(context, readEvidence(context))));
 }
 
-function judge(context: StatusContext, facts: VerdictFacts): Verdict {
+/** Reads the facts that no other loop keeps in memory. */
+export async function refreshHealthFacts({ memory, database, rows, replication }: StatusContext): Promise<void> {
+  const { state } = database.view();
+  const isReadable = state === 'writable' || state === 'recovery';
+  [memory.nodeRows, memory.pendingRestart, memory.nightlyBackup] = await Promise.all([
+    isReadable ? rows.listNodes().catch(onFault([])) : [],
+    state === 'writable' ? replication.pendingRestart().catch(onFault([])) : [],
+    // A restart of PostgreSQL must not end the warning about a failed backup.
+    isReadable ? readNightlyBackup({ rows }).catch(onFault(memory.nightlyBackup)) : memory.nightlyBackup,
+  ]);
+}
+
+function onFault<Value>(fallback: Value): (error: unknown) => Value {
+  return (error) => {
+    if (!(error instanceof Fault)) throw error;
+    return fallback;
+  };
+}
+
+function readFacts(context: StatusContext, evidence: Evidence): VerdictFacts {
+  const command = restartCommand(context);
+  const facts = readVerdictFacts(context, command === null ? null : { command });
+  return { ...facts, components: readComponentFacts(context, evidence) };
+}
+
+/** A suppressed condition stays a notice for programs that look for its code, with the severity of its cause. */
+function noticeOf(condition: Condition, _index: number, all: readonly Condition[]): Notice[] {
+  const { notice: code, command, node_id: nodeId, suppressed_by: cause } = condition;
+  if (code === null) return [];
+  const source = cause === null ? condition : all.find((other) => other.code === cause && other.suppressed_by === null);
+  const severity = source?.severity ?? 'info';
+  return [{ code, severity, ...inTurn(condition, consequenceOf(condition)), command, node_id: nodeId ?? undefined }];
+}
+
+function evaluate(context: StatusContext, facts: VerdictFacts): Condition[] {
   const nowMs = context.clock.nowMs();
   const { seen } = context.memory.verdict;
-  const firstMs = (code: string): number => seen.get(code)?.firstMs ?? keptMs(context, code) ?? nowMs;
-  const verdict = judgeVerdict(facts, (code) => new Date(firstMs(code)).toISOString());
-  for (const { code } of [verdict, ...verdict.also]) seen.set(code, { firstMs: firstMs(code), lastMs: nowMs });
-  for (const [code, { lastMs }] of seen) if (nowMs - lastMs > GRACE_MS) seen.delete(code);
-  return { ...verdict, also: [...verdict.also] };
+  const keyOf = (...identity: unknown[]): string => JSON.stringify(identity);
+  const firstMs = (code: string, nodeId: number | null, subject: string | null): number =>
+    seen.get(keyOf(code, nodeId, subject))?.firstMs ?? keptMs(context, code) ?? nowMs;
+  // The core cannot import the list of codes. A test compares it with the table.
+  const conditions = evaluateConditions(facts, (...identity) =>
+    new Date(firstMs(...identity)).toISOString(),
+  ) as Condition[];
+  for (const { code, node_id: nodeId, subject, suppressed_by: cause } of conditions) {
+    // The time under a suppression does not count: a delayed warning must not fire the moment that a clone ends.
+    if (cause === null)
+      seen.set(keyOf(code, nodeId, subject), { firstMs: firstMs(code, nodeId, subject), lastMs: nowMs });
+  }
+  for (const [key, { lastMs }] of seen) if (nowMs - lastMs > GRACE_MS) seen.delete(key);
+  context.memory.conditions = conditions;
+  return conditions;
 }
 
 /** Returns since when `code` has been the headline, as node.json remembers it from before the last restart of the panel. */
@@ -63,15 +120,12 @@ export async function saveVerdict(context: StatusContext): Promise<void> {
   const { code, since } = readVerdict(context);
   const kept = context.nodeFile.get().membership?.verdict;
   const boot = context.clock.bootId();
-  const firstMs = context.memory.verdict.seen.get(code)?.firstMs ?? null;
-  if (since === null || firstMs === null || context.clock.nowMs() - firstMs < LASTING_MS) return;
+  if (since === null || context.clock.nowMs() - Date.parse(since) < LASTING_MS) return;
   if (kept?.code === code && kept.boot_id === boot) return;
   const { verdict: memory } = context.memory;
   if (memory.notSavedMs !== null && bootMs(context) - memory.notSavedMs < AGAIN_AFTER_MS) return;
   // Set the time first, and remove it after the write: a write that fails throws.
   memory.notSavedMs = bootMs(context);
-  await changeMembership(context, (now) =>
-    withVerdict(now, { code, since: new Date(firstMs).toISOString(), boot_id: boot }),
-  );
+  await changeMembership(context, (now) => withVerdict(now, { code, since, boot_id: boot }));
   memory.notSavedMs = null;
 }

@@ -1,3 +1,4 @@
+import { defaultPlacement } from '@proxpanel/contracts/cluster/placement';
 import { expect, test } from 'vitest';
 import { mainsPositions, seenByMain, WELL, type SeenCluster } from '../testing/seen-cluster.ts';
 import { readChangeOfMain } from './status-failover.ts';
@@ -42,4 +43,16 @@ test('the verdict and the failover card never contradict each other', () => {
   const main = seenByMain();
   main.context.memory.positions = mainsPositions({ senders: [] });
   expect(readChangeOfMain(main.context).failover?.armed).toBe(false);
+});
+
+test.each([
+  ['async', 'protected'],
+  ['sync', 'manual_only'],
+] as const)('with %s and a third member that only an admin may promote, the verdict is %s', (durability, code) => {
+  const placement = { ...defaultPlacement, manual_only_node_ids: [3] };
+  const settings = { ...seenByMain().membership.settings, durability };
+  const { context } = seenByMain([{}, { placement }], { placement, settings });
+  const nodeIds = durability === 'sync' ? [2, 3] : [];
+  Object.assign(context.memory.synchronous ?? {}, { nodeIds, caughtUpNodeIds: nodeIds });
+  expect(readVerdict(context).code).toBe(code);
 });

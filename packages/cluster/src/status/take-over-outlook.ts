@@ -3,11 +3,11 @@
  * so that they never contradict each other.
  */
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { isInForce } from '@proxpanel/contracts/change-of-main';
-import { isFlapping } from '@proxpanel/failover/blocks-of-self';
-import { isSignOfLife } from '@proxpanel/failover/what-blocks';
-import { quoteServer, say, type Sentence } from '@proxpanel/failover/say';
-import { areCompatible } from '@proxpanel/failover/versions';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import { isFlapping } from '@proxpanel/failover/blockers/own-blockers';
+import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
+import { quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import type { StatusContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -64,7 +64,9 @@ function ownBlockers({ memory: { decision } }: StatusContext): readonly Reason[]
  * enough.
  */
 function blockersSeenByMain(context: StatusContext, membership: Membership): readonly Reason[] {
-  const candidates = otherPeers(membership).map((peer): readonly Reason[] => {
+  const peers = otherPeers(membership);
+  const eligible = peers.filter((peer) => membership.placement?.manual_only_node_ids.includes(peer.node_id) !== true);
+  const candidates = (eligible.length > 0 ? eligible : peers).map((peer): readonly Reason[] => {
     const name = peer.display_name;
     const probe = context.memory.probes.get(peer.node_id);
     const { positions } = context.memory;

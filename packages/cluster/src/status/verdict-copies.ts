@@ -1,13 +1,14 @@
 /** Collects facts about each copy of main's data, for the verdict: the headline of the page (docs/verdict.md). */
-import type { Peer } from '@proxpanel/contracts/peer';
-import type { CloneProgress } from '@proxpanel/contracts/script';
-import type { CopyFacts } from '@proxpanel/failover/verdict-facts';
-import { diskFullInMs } from '@proxpanel/failover/wal-fills-disk';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
+import type { CopyFacts } from '@proxpanel/failover/health/facts';
+import { diskFullInMs } from '@proxpanel/failover/health/wal-fills-disk';
 import { judgeNode } from '../heartbeat/judge-nodes.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { lagSeenByMain, ownLag, receiverStreams, senderOf, cloneOf } from '../observing/observe-replication.ts';
 import { LEAST_KEPT_BYTES } from '../observing/own-replication.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
+import { isAttaching } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { isComingBack } from '../replication/come-back.ts';
 import { scriptCommand } from '../scripts/join-script.ts';
@@ -17,10 +18,15 @@ import { configuredRole, otherPeers, peerById, slotNameOf } from '../state/membe
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import { rowOfPeer } from './status-nodes.ts';
 
+/** A copy that attaches to main is neither good nor faulty yet. */
+const ATTACHING = { streams: null, isCatchingUp: true, lagSeconds: null, lagBytes: null } as const;
+
 /** Returns the secondaries as main sees them. On a secondary, returns only this server. */
 export function readCopies(context: StatusContext, membership: Membership): CopyFacts[] {
-  if (configuredRole(membership) !== 'main') return [ownCopy(context, membership)];
-  return otherPeers(membership).map((peer) => copySeenByMain(context, membership, peer));
+  const settled = (copy: CopyFacts, otherId: number): CopyFacts =>
+    isAttaching(context, membership, otherId) ? { ...copy, ...ATTACHING } : copy;
+  if (configuredRole(membership) !== 'main') return [settled(ownCopy(context, membership), membership.main_node_id)];
+  return otherPeers(membership).map((peer) => settled(copySeenByMain(context, membership, peer), peer.node_id));
 }
 
 function copySeenByMain(context: StatusContext, membership: Membership, peer: Peer): CopyFacts {
@@ -39,6 +45,7 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
   return {
     nodeId: peer.node_id,
     name: peer.display_name,
+    isManualOnly: membership.placement?.manual_only_node_ids.includes(peer.node_id),
     answers,
     streams,
     silentMs: streams === true ? 0 : silentMs,
@@ -96,6 +103,7 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
   return {
     nodeId: membership.node_id,
     name: membership.display_name,
+    isManualOnly: membership.placement?.manual_only_node_ids.includes(membership.node_id),
     answers,
     silentMs: 0,
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
@@ -120,7 +128,7 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
 /** One minute, with one point every 10 s. */
 const TREND_POINTS = 7;
 
-/** Returns how the lag of this copy has been in the last hour (docs/api.md#figures). */
+/** Returns how the lag of this copy has been in the last hour (docs/api.md#metrics). */
 function lastHour({ memory }: StatusContext, nodeId: number): Pick<CopyFacts, 'lagTrend' | 'worstLagSeconds'> {
   let worstLagSeconds: number | null = null;
   let knownMs: number | null = null;

@@ -2,10 +2,9 @@
  * Collects the facts for the verdict, the headline of the page (docs/verdict.md): what the panel's loop last saw and
  * decided, and the reasons against a failover. Reads only what is in memory and in node.json.
  */
-import { isInForce } from '@proxpanel/contracts/change-of-main';
-import { isFlapping } from '@proxpanel/failover/blocks-of-self';
-import { isHarmful } from '@proxpanel/failover/recovery-settings';
-import { silenceOf } from '@proxpanel/failover/silence';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import { isFlapping } from '@proxpanel/failover/blockers/own-blockers';
+import { silenceOf } from '@proxpanel/failover/decision/silence';
 import type {
   ArbiterVerdictFacts,
   ChecklistFacts,
@@ -14,8 +13,8 @@ import type {
   StandingFacts,
   TakeOverFacts,
   VerdictFacts,
-} from '@proxpanel/failover/verdict-facts';
-import { isSignOfLife } from '@proxpanel/failover/what-blocks';
+} from '@proxpanel/failover/health/facts';
+import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import type { Fence } from '../ports/fence-schema.ts';
@@ -24,15 +23,17 @@ import { fenceFaultOf } from '../peers/fence-database.ts';
 import { judgeLeave } from '../membership/leave-cluster.ts';
 import { judgeOwnPromotion } from '../promotion/judge-promotion.ts';
 import { readEnd } from '../peers/end-membership.ts';
+import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, isMainRemoved, mainPeer, otherPeers } from '../state/membership.ts';
 import { isShutTwin, reasonOf } from '../state/change-membership.ts';
 import { readArbiterStatus, readDurability } from './status-failover.ts';
-import { arbiterNeighbour } from './status-notices.ts';
+import { arbiterNeighbour } from './component-facts.ts';
 import { currentOperation, mergedChange } from './read-change.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
-import { takesWrites, toldReplication } from './status-nodes.ts';
+import { takesWrites } from './status-nodes.ts';
 import { inFuture, nameOf, readCopies } from './verdict-copies.ts';
+import { listOf } from '../replication/lost-rows/keep-lost-rows.ts';
 import { isComingBack } from '../replication/come-back.ts';
 
 /** @param restart set if changed settings wait for a restart of PostgreSQL. Contains the command for this restart. */
@@ -52,7 +53,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     },
     restart,
     ended: ended === null ? null : { ...ended, mayLeave: judgeLeave(membership).length === 0 },
-    backup: backupFacts(context),
+    ...backupFacts(context),
   };
   if (membership === null || configuredRole(membership) === 'standalone') {
     return { ...alone(membership?.display_name ?? 'This server'), ...general, mainsDatabase: state };
@@ -65,6 +66,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     role,
     self: membership.display_name,
     main: nameOf(membership, membership.main_node_id),
+    nodeIds: { self: membership.node_id, main: membership.main_node_id },
     isStarting: decision === null || state === 'starting',
     mainsDatabase: role === 'main' ? state : mainsDatabaseAsHeard(context, membership),
     mainTakesWrites: takesWrites(context, membership, membership.main_node_id),
@@ -75,7 +77,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     rehearsal: rehearsalFacts(context),
     loss: role === 'main' || mainPeer(membership) === null ? null : lossFacts(context, membership),
     copies,
-    recoverySettings: recoverySettingFacts(context, membership),
+    readiness: readinessFacts(context, membership.main_node_id),
     takeOver: takeOverFacts(context, membership),
     arbiter: arbiterFacts(context, membership),
     durability: readDurability(context, membership).state,
@@ -112,13 +114,14 @@ function alone(self: string): VerdictFacts {
 }
 
 /**
- * Returns the state of main's database from the last probe. Returns null while WAL arrives: this proves that main's database
- * is alive, and a probe may be half a minute old.
+ * Returns the state of main's database from the last probe, which may be half a minute old. WAL that arrives proves that this
+ * database runs, but not that it takes writes: a read-only main sends WAL too.
  */
 function mainsDatabaseAsHeard({ memory }: StatusContext, membership: Membership): VerdictFacts['mainsDatabase'] {
   const probe = memory.probes.get(membership.main_node_id);
-  if (receiverStreams(memory.positions) || probe?.reply?.role !== 'main' || probe.lastFailedAtMs !== null) return null;
-  return probe.reply.database_state;
+  if (probe?.reply?.role !== 'main' || probe.lastFailedAtMs !== null) return null;
+  const { database_state: state } = probe.reply;
+  return receiverStreams(memory.positions) && state !== 'recovery' ? null : state;
 }
 
 const withoutFaults: StandingFacts = {
@@ -141,11 +144,13 @@ function standingFacts(context: StatusContext, membership: Membership, isRepaire
     fence === null;
   // While this server is repaired, only the progress matters.
   if (isRepaired || isComingBack(context)) return withoutFaults;
+  const lost = divergence === null ? undefined : listOf(context, membership.node_id, divergence);
+  const hasSameRows = lost?.tables.length === 0 && lost.gaps.length === 0;
   return {
     divergence:
       divergence === null
         ? null
-        : { at: divergence.at, bytes: divergence.bytes_past_fork, waits: context.memory.comesBack },
+        : { at: divergence.at, bytes: divergence.bytes_past_fork, waits: context.memory.comesBack, hasSameRows },
     fence:
       fence === null ? null : { at: fence.at, kind: fenceKind(context, membership, fence), reason: reasonOf(fence) },
     unproved: unproved === null || fence !== null ? null : { at: unproved.since, reason: reasonOf(unproved) },
@@ -197,6 +202,7 @@ function checklistFacts({ memory }: StatusContext, membership: Membership): Chec
   const list = memory.newestChecklist;
   if (list === null || list.closed_at !== null || list.lines.length === 0) return null;
   const { takeover, lines, promotion_id: promotionId } = list;
+  if (takeover.to_node_id !== membership.main_node_id) return null;
   const { heard_at: heardAt, writing_at: at } = takeover;
   const oldMain = lines.find(({ kind }) => kind === 'old_main');
   const heardMs = memory.probes.get(takeover.from_node_id ?? 0)?.lastGoodAtMs ?? 0;
@@ -217,18 +223,13 @@ function checklistFacts({ memory }: StatusContext, membership: Membership): Chec
   };
 }
 
-function recoverySettingFacts(context: StatusContext, membership: Membership): VerdictFacts['recoverySettings'] {
-  const others = otherPeers(membership).map((peer) => ({
-    server: peer.display_name,
-    settings: toldReplication(context, peer.node_id).recovery_settings ?? [],
-  }));
-  return [{ server: membership.display_name, settings: context.memory.recoverySettings }, ...others]
-    .map(({ server, settings }) => ({ server, names: settings.filter(isHarmful).map(({ name }) => name) }))
-    .find(({ names }) => names.length > 0);
-}
-
-function backupFacts({ clock, memory: { backup } }: StatusContext): VerdictFacts['backup'] {
-  return backup == null ? backup : { agoMs: ageMs(clock.nowMs(), backup.at) };
+function backupFacts({ clock, memory }: StatusContext): Pick<VerdictFacts, 'backup' | 'nightlyBackup'> {
+  const { backup, nightlyBackup: nightly } = memory;
+  const verifiedAgoMs = nightly?.verified_at == null ? null : ageMs(clock.nowMs(), nightly.verified_at);
+  return {
+    backup: backup == null ? backup : { agoMs: ageMs(clock.nowMs(), backup.at) },
+    nightlyBackup: nightly === null ? undefined : { ...nightly, verifiedAgoMs },
+  };
 }
 
 function rehearsalFacts({ clock, memory: { rehearsal } }: StatusContext): VerdictFacts['rehearsal'] {
@@ -246,14 +247,15 @@ function lossFacts(context: StatusContext, membership: Membership): MainLossFact
   const main = seen.peers.find(({ nodeId }) => nodeId === membership.main_node_id);
   if (decision === null || main?.apiSilent !== true || seen.database.walFlows) return null;
   if (seen.arbiter === null && !main.databaseSilent) return null;
-  const { lastSignMs: silentMs } = silenceOf(seen, policyOf(context, membership));
+  const { silentMs } = silenceOf(seen, policyOf(context, membership));
   const { countdownMs, blockers } = decision;
+  const obstacles = readinessObstacles(context);
   const leftMs = countdownMs ?? (blockers.length === 0 ? 0 : null);
   return {
     silentMs,
     heardAt: main.heardMs === null ? null : inFuture(context, -silentMs),
-    takesOverAt: leftMs === null ? null : inFuture(context, leftMs),
-    blockers: blockers.filter((blocker) => !isSignOfLife(blocker)),
+    takesOverAt: leftMs === null || obstacles.length > 0 ? null : inFuture(context, leftMs),
+    blockers: [...blockers.filter((blocker) => !isSignOfLife(blocker)), ...obstacles],
     forecast: judgeOwnPromotion(context).forecast,
   };
 }
@@ -263,8 +265,12 @@ function takeOverFacts(context: StatusContext, membership: Membership): TakeOver
   const { failoverAfterMs, leaseTtlMs } = policyOf(context, membership);
   const nowMs = context.clock.nowMs();
   const { blockers } = takeOverOutlook(context, membership);
+  const manual = otherPeers(membership).find(
+    ({ node_id: id }) => id !== membership.main_node_id && membership.placement?.manual_only_node_ids.includes(id),
+  );
   return {
     blockers,
+    manualSyncStandby: settings.durability === 'sync' ? manual?.display_name : undefined,
     afterMs: context.arbiter.configured ? leaseTtlMs : failoverAfterMs,
     isOn: settings.auto_failover,
     hold:

@@ -1,9 +1,9 @@
 /**
- * The figures of the last hour that the Overview draws (docs/api.md#figures). They are only in memory, so they are lost at a
+ * The figures of the last hour that the Overview draws (docs/api.md#metrics). They are only in memory, so they are lost at a
  * restart.
  */
 import { z } from 'zod';
-import { nodeIdSchema, timestampSchema } from './primitives.ts';
+import { nodeIdSchema, timestampSchema } from '../primitives.ts';
 
 export const figurePointSchema = z.object({
   at: timestampSchema,

@@ -1,10 +1,10 @@
 /** Reply of GET /api/cluster/status: everything that the Cluster tab shows. The page asks for it about every 5 s. */
 import { z } from 'zod';
-import { divergenceSchema, holdSchema, lastFailoverSchema, rehearsalSchema } from './change-of-main.ts';
-import { clusterEventSchema } from './events.ts';
-import { hostCommandsSchema, usualCommands } from './host-commands.ts';
-import { availabilitySchema, statusNodeSchema } from './nodes.ts';
-import { shownOperationSchema } from './operations.ts';
+import { divergenceSchema, holdSchema, lastFailoverSchema, rehearsalSchema } from '../cluster/role-change.ts';
+import { clusterEventSchema } from '../cluster/events.ts';
+import { hostCommandsSchema, usualCommands } from '../messages/host-commands.ts';
+import { availabilitySchema, statusNodeSchema } from '../cluster/nodes.ts';
+import { shownOperationSchema } from '../cluster/operations.ts';
 import { nodeParitySchema } from './parity.ts';
 import { clusterPathSchema } from './paths.ts';
 import {
@@ -16,12 +16,15 @@ import {
   uuidSchema,
   saidSchema,
   sentenceSchema,
-} from './primitives.ts';
-import { radiusStatusSchema } from './radius-status.ts';
-import { databaseStateSchema, redisStateSchema, roleSchema, severitySchema } from './roles.ts';
-import { cloneProgressSchema, scriptRunPhaseSchema } from './script.ts';
-import { clusterSettingsSchema } from './settings.ts';
+} from '../primitives.ts';
+import { conditionSchema } from './conditions.ts';
+import { radiusStatusSchema } from '../radius/status.ts';
+import { nodeReadinessSchema } from './readiness.ts';
+import { databaseStateSchema, redisStateSchema, roleSchema, severitySchema } from '../roles.ts';
+import { cloneProgressSchema, scriptRunPhaseSchema } from '../cluster/script.ts';
+import { clusterSettingsSchema } from '../cluster/settings.ts';
 import { answerSchema, verdictSchema } from './verdict.ts';
+import { placementStatusSchema } from '../cluster/placement.ts';
 
 export const noticeSchema = reasonSchema.extend({
   severity: severitySchema,
@@ -51,7 +54,7 @@ export type Indicator = z.infer<typeof indicatorSchema>;
 export const goodIndicatorWords: Readonly<Record<Indicator['name'], string>> = {
   main_heartbeat: 'Main is heard',
   secondary_heartbeat: 'The secondary is heard',
-  replication_lag: 'Nothing left to replay',
+  replication_lag: 'Replication lag is low',
   slot_active: 'Replication slot in use',
   in_recovery: 'Database in recovery',
   versions_equal: 'Both run the same version',
@@ -173,6 +176,8 @@ export const clusterStatusSchema = z.object({
   /** When the page should ask again. The time is shorter while an operation or a clone runs. */
   poll_after_ms: z.int(),
   verdict: verdictSchema,
+  /** Missing: an older panel. A reader that does not know a newer panel's code still gets the rest of the status. */
+  conditions: z.array(conditionSchema).optional().catch(undefined),
   /**
    * The answers of the page Protection, from the same facts as the verdict. Empty: this server is in no cluster, or its
    * panel is older.
@@ -230,6 +235,10 @@ export const clusterStatusSchema = z.object({
   parity: z.array(nodeParitySchema),
   /** Each server's FreeRADIUS. Empty: no server is known to have one. Missing: an older panel. */
   radius: z.array(radiusStatusSchema).optional(),
+  /** Whether each secondary has all that a takeover needs. Missing: an older panel. */
+  readiness: z.array(nodeReadinessSchema).optional(),
+  /** Missing: no cluster, or an older panel. */
+  placement: placementStatusSchema.optional(),
   join: joinProgressSchema.nullable(),
   /**
    * On a main without a second server: whether other servers can reach its PostgreSQL and its Redis. `null` inside: not known

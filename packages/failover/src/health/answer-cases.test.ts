@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import type { Question } from './answer.ts';
 import { answerQuestions } from './answer-questions.ts';
-import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from './testing/test-verdict-facts.ts';
-import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './verdict-facts.ts';
-import { judgeVerdict } from './verdict.ts';
+import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
+import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './facts.ts';
+import { evaluateVerdict } from './verdict.ts';
 
 type Case = readonly [what: string, facts: VerdictFacts, code: string, says: string, params?: object];
 
 function answerTo(question: Question, facts: VerdictFacts) {
-  const verdict = judgeVerdict(facts, () => null);
+  const verdict = evaluateVerdict(facts, () => null);
   const answer = answerQuestions(facts, verdict).find((each) => each.question === question);
   return { code: answer?.code, says: `${answer?.answer ?? ''}: ${answer?.reason ?? ''}`, params: answer?.params };
 }
@@ -155,7 +155,7 @@ test('a server without a cluster has no such answers', () => {
   expect(
     answerQuestions(
       facts,
-      judgeVerdict(facts, () => null),
+      evaluateVerdict(facts, () => null),
     ),
   ).toEqual([]);
 });

@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import type { Question } from './answer.ts';
 import { answerQuestions } from './answer-questions.ts';
-import { copyFacts, mainFacts } from './testing/test-verdict-facts.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import { judgeVerdict } from './verdict.ts';
+import { copyFacts, mainFacts } from '../testing/test-verdict-facts.ts';
+import type { VerdictFacts } from './facts.ts';
+import { evaluateVerdict } from './verdict.ts';
 
 function answerTo(question: Question, facts: VerdictFacts): string | undefined {
   const answers = answerQuestions(
     facts,
-    judgeVerdict(facts, () => null),
+    evaluateVerdict(facts, () => null),
   );
   return answers.find((answer) => answer.question === question)?.code;
 }

@@ -3,11 +3,11 @@
  * its facts, so they never contradict the headline of the page.
  */
 import type { Answer, Judged, Question, Reply } from './answer.ts';
-import { whoDecides, withoutWrites } from './answers-of-take-over.ts';
-import { inFields, inTurn, say, type Phrase } from './say.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import { goodCopy } from './verdict-of-copies.ts';
-import { consequenceOf, type Finding, type VerdictParams } from './verdict-row.ts';
+import { whoDecides, withoutWrites } from './takeover-answers.ts';
+import { inFields, inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
+import type { VerdictFacts } from './facts.ts';
+import { goodCopy } from './secondary-rules.ts';
+import { consequenceOf, type Finding, type VerdictParams } from './rule.ts';
 
 const ANSWERS: Readonly<Record<Question, (judged: Judged) => Reply>> = {
   data_lost: canDataBeLost,
@@ -17,7 +17,7 @@ const ANSWERS: Readonly<Record<Question, (judged: Judged) => Reply>> = {
   not_covered: whatIsNotCovered,
 };
 
-/** @param verdict what `judgeVerdict` made from the same facts. */
+/** @param verdict what `evaluateVerdict` made from the same facts. */
 export function answerQuestions(facts: VerdictFacts, verdict: Finding & { also: readonly Finding[] }): Answer[] {
   // A standalone server is in no cluster, so the questions do not apply to it.
   if (facts.role === 'standalone') return [];

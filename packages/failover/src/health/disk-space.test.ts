@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasRoomToTakeOver, isSameDisk, judgeDisk, type DiskRoom } from './disk-room.ts';
+import { hasRoomToTakeOver, isSameDisk, evaluateDisk, type DiskRoom } from './disk-space.ts';
 
 const HOUR_MS = 3_600_000;
 const room: DiskRoom = { name: 'wal', usedPercent: 90, freeBytes: 100_000_000_000, lastsMs: null };
@@ -12,7 +12,7 @@ test('a new main needs room for its first WAL and for its notes', () => {
   }
 });
 
-test.each<readonly [what: string, changes: Partial<DiskRoom>, urgency: ReturnType<typeof judgeDisk>]>([
+test.each<readonly [what: string, changes: Partial<DiskRoom>, urgency: ReturnType<typeof evaluateDisk>]>([
   ['a large disk with much room', {}, null],
   ['full in less than an hour', { lastsMs: HOUR_MS - 1 }, 'critical'],
   ['full in an hour', { lastsMs: HOUR_MS }, 'warning'],
@@ -26,7 +26,7 @@ test.each<readonly [what: string, changes: Partial<DiskRoom>, urgency: ReturnTyp
   ['at 85 %, and full soon', { usedPercent: 85, lastsMs: 1 }, 'critical'],
   ['under 85 %, although it may be full soon', { usedPercent: 84.9, freeBytes: 1, lastsMs: 1 }, null],
 ])('a disk, %s: %s', (_what, changes, urgency) => {
-  expect(judgeDisk({ ...room, ...changes })).toBe(urgency);
+  expect(evaluateDisk({ ...room, ...changes })).toBe(urgency);
 });
 
 test('two directories are on one disk if size and room are the same, measured a moment apart', () => {

@@ -1,5 +1,5 @@
 /** Judges how full the disks of a server are. A full disk ends PostgreSQL, and the panel can write nothing down. */
-import { inTurn, say, type Sentence } from './say.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** `data` and `wal` are PostgreSQL's. `state`: the panel's own files (STATE_DIR). */
 export type DiskName = 'data' | 'wal' | 'state';
@@ -23,14 +23,14 @@ const LITTLE_BYTES = 20_000_000_000;
 const VERY_LITTLE_BYTES = 5_000_000_000;
 
 /** What a new main needs at least: room for its first WAL files, and for its notes about the change. */
-const LEAST_BYTES: Readonly<Record<DiskName, number>> = { data: 16_000_000, wal: 64_000_000, state: 1_000_000 };
+const MIN_BYTES: Readonly<Record<DiskName, number>> = { data: 16_000_000, wal: 64_000_000, state: 1_000_000 };
 
 export function hasRoomToTakeOver({ name, freeBytes }: DiskRoom): boolean {
-  return freeBytes >= LEAST_BYTES[name];
+  return freeBytes >= MIN_BYTES[name];
 }
 
 /** Returns how urgent it is to make room on this disk. null: there is enough. */
-export function judgeDisk({ usedPercent, freeBytes, lastsMs }: DiskRoom): 'warning' | 'critical' | null {
+export function evaluateDisk({ usedPercent, freeBytes, lastsMs }: DiskRoom): 'warning' | 'critical' | null {
   if (usedPercent < WARN_PERCENT) return null;
   const leftMs = lastsMs ?? Number.POSITIVE_INFINITY;
   if (leftMs < HOUR_MS || (usedPercent >= FULL_PERCENT && freeBytes < VERY_LITTLE_BYTES)) return 'critical';
@@ -45,7 +45,7 @@ export function isSameDisk(one: DiskRoom, other: DiskRoom): boolean {
   if (one.usedPercent === 100 || other.usedPercent === 100) return differsBy === 0;
   // Equivalent mutant (EqualityOperator 3): A number near 1 has too few binary digits to differ from 1 by exactly this
   // 0.001.
-  return differsBy < LEAST_BYTES.wal && Math.abs(size(one) / size(other) - 1) < 0.001;
+  return differsBy < MIN_BYTES.wal && Math.abs(size(one) / size(other) - 1) < 0.001;
 }
 
 export function sayHowFull({ name, usedPercent, freeBytes, lastsMs }: DiskRoom): Sentence {

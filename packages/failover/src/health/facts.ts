@@ -1,6 +1,8 @@
-import type { ConfiguredRole, LocalDatabaseState } from './effective-role.ts';
-import type { Reason } from './reason.ts';
-import type { Phrase, Sentence } from './say.ts';
+import type { ConfiguredRole, LocalDatabaseState } from '../decision/effective-role.ts';
+import type { ComponentFacts } from './component-facts.ts';
+import type { Reason } from '../reason.ts';
+import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
+import type { ReadinessFacts } from './readiness.ts';
 
 /**
  * What one server knows when it judges the cluster. The panel builds it from its last tick: the observation, the decision
@@ -11,8 +13,12 @@ export interface VerdictFacts {
   /** The display name of this server, and that of main. On main both are the same. */
   readonly self: string;
   readonly main: string;
+  /** Missing: this server is in no cluster. */
+  readonly nodeIds?: { readonly self: number; readonly main: number };
   /** This process has not decided anything yet, or its database is still starting. */
   readonly isStarting: boolean;
+  /** Missing: this server is in no cluster. */
+  readonly readiness?: ReadinessFacts;
   readonly databaseState: LocalDatabaseState;
   readonly mainsDatabase: MainsDatabase;
   /** The command that starts this server's PostgreSQL. null: it is not down. */
@@ -29,8 +35,9 @@ export interface VerdictFacts {
   readonly rehearsal: { readonly agoMs: number; readonly ok: boolean; readonly gapMs: number | null } | null;
   /** The last backup of the database. null: none is known. Missing: the database was not asked yet. */
   readonly backup?: { readonly agoMs: number } | null | undefined;
-  /** The first server with settings that break a standby, and their names. */
-  readonly recoverySettings?: { readonly server: string; readonly names: readonly string[] } | undefined;
+  readonly nightlyBackup?: NightlyBackupFacts | undefined;
+  /** Missing: nothing is known of disks, RADIUS and the other parts. */
+  readonly components?: ComponentFacts;
   /** Set on a secondary while main is silent on every path (API, PostgreSQL's port, WAL). */
   readonly loss: MainLossFacts | null;
   /** On main: every secondary. On a secondary: only itself. */
@@ -57,7 +64,7 @@ export interface VerdictFacts {
 
 /**
  * The state of main's PostgreSQL. A secondary knows it from the last reply of main's panel. While WAL flows, it is null on a
- * secondary.
+ * secondary, unless main is read-only.
  */
 export type MainsDatabase = LocalDatabaseState | null;
 
@@ -67,7 +74,13 @@ export interface StandingFacts {
    * `bytes`: what this server wrote after it had left main's history. `waits`: why it does not come back by itself. null: not known
    * yet.
    */
-  readonly divergence: { readonly at: string; readonly bytes: number | null; readonly waits: Phrase | null } | null;
+  readonly divergence: {
+    readonly at: string;
+    readonly bytes: number | null;
+    readonly waits: Phrase | null;
+    /** The comparison is complete, and found no row. */
+    readonly hasSameRows?: boolean;
+  } | null;
   readonly fence: { readonly at: string; readonly kind: FenceKind; readonly reason: Phrase } | null;
   readonly unproved: { readonly at: string; readonly reason: Phrase } | null;
   /** Somebody promoted this secondary's PostgreSQL without the panel. */
@@ -137,6 +150,8 @@ export interface MainLossFacts {
 export interface CopyFacts {
   readonly nodeId: number;
   readonly name: string;
+  /** Only an admin may promote it. */
+  readonly isManualOnly?: boolean | undefined;
   /** How long the server has been silent on every path. 0: it was heard since this server last called it. */
   readonly silentMs: number;
   /** When this copy will take over, if its server runs but hears nothing from main. */
@@ -191,6 +206,8 @@ export interface TakeOverFacts {
   readonly hold: { readonly actor: string; readonly reason: string; readonly leftMs: number } | null;
   /** The last automatic failover was less than an hour ago, and nobody has acknowledged it. */
   readonly isFlapping: boolean;
+  /** The name of a secondary that only an admin may promote, if `sync` lets it acknowledge writes. It can block the others. */
+  readonly manualSyncStandby?: string | undefined;
 }
 
 export interface ArbiterVerdictFacts {
@@ -199,4 +216,13 @@ export interface ArbiterVerdictFacts {
   readonly guardAlive: boolean | null;
   /** The cluster's server that shares its machine with the arbiter. null: the arbiter has its own machine. */
   readonly beside: string | null;
+}
+
+/** The last result of the nightly backup. */
+interface NightlyBackupFacts {
+  readonly state: 'verified' | 'failed' | 'off';
+  readonly server: string;
+  readonly reason: string;
+  /** null: no test restore has succeeded yet. */
+  readonly verifiedAgoMs: number | null;
 }

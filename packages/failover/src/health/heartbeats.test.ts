@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judgeBeats } from './beats.ts';
+import { evaluateBeats } from './heartbeats.ts';
 
 /** Heartbeats are due each 10 ms. */
-const judge = (times: number[], nowMs: number): string => judgeBeats(times, nowMs, 10).join(' ');
+const judge = (times: number[], nowMs: number): string => evaluateBeats(times, nowMs, 10).join(' ');
 
 test('heartbeats that come in time are good, also a little later', () => {
   expect(judge([0, 10, 22, 32], 40)).toBe('ok ok ok ok');
@@ -26,8 +26,8 @@ test('heartbeats that come more often than they must count once', () => {
 test('a server that was never heard has missed nothing, and a long silence has an end', () => {
   expect(judge([], 1_000)).toBe('');
   const monthMs = 30 * 86_400_000;
-  expect(judgeBeats([0], monthMs, 1_000)).toHaveLength(48);
-  expect(judgeBeats([0, monthMs], monthMs, 1_000)).toHaveLength(48);
+  expect(evaluateBeats([0], monthMs, 1_000)).toHaveLength(48);
+  expect(evaluateBeats([0, monthMs], monthMs, 1_000)).toHaveLength(48);
 });
 
 test('a heartbeat may come a quarter of the interval too early or too late', () => {
@@ -35,4 +35,10 @@ test('a heartbeat may come a quarter of the interval too early or too late', () 
   expect(judge([0, 7.4], 8)).toBe('ok');
   expect(judge([0, 12.5], 13)).toBe('ok ok');
   expect(judge([0, 12.6], 13)).toBe('ok late');
+});
+
+test('an extra heartbeat does not make the next one late or missed', () => {
+  expect(judge([0, 6], 15)).toBe('ok');
+  expect(judge([0, 6, 16], 17)).toBe('ok ok');
+  expect(judge([0, 3, 13], 14)).toBe('ok ok');
 });

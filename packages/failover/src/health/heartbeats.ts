@@ -10,16 +10,18 @@ const TOLERANCE = 0.25;
  * @param nowMs the present time, by the same clock.
  * @param shown the highest number of intervals.
  */
-export function judgeBeats(times: readonly number[], nowMs: number, intervalMs: number, shown = 48): Beat[] {
+export function evaluateBeats(times: readonly number[], nowMs: number, intervalMs: number, shown = 48): Beat[] {
   const beats: Beat[] = [];
   let last: number | null = null;
+  let counted = -Infinity;
   for (const time of times) {
     const intervals: number = last === null ? 1 : (time - last) / intervalMs;
-    // While a server is cloned, it sends several heartbeats in each interval. They count as one.
-    if (intervals < 1 - TOLERANCE) continue;
+    // An extra heartbeat, as after a join, gets no entry. But the next one is due an interval after it.
+    last = time;
+    if ((time - counted) / intervalMs < 1 - TOLERANCE) continue;
     const missed = Math.round(intervals) - 1;
     beats.push(...missedBeats(missed, shown), missed > 0 || intervals <= 1 + TOLERANCE ? 'ok' : 'late');
-    last = time;
+    counted = time;
   }
   if (last !== null) beats.push(...missedBeats(Math.floor((nowMs - last) / intervalMs - TOLERANCE), shown));
   return beats.slice(-shown);

@@ -1,6 +1,6 @@
 /** Sentences of the verdict about how far a copy is behind main, and what would be lost with main. */
-import { LAG_ALARM_SECONDS } from './promotion-blockers.ts';
-import { say, type Sentence } from './say.ts';
+import { LAG_ALARM_SECONDS } from '../blockers/promotion-blockers.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** `since`: when the copy last received WAL. null: not known. */
 export function sayUnknownLoss(params: { main: string; is_by_hand: 0 | 1 }, since: string | null): Sentence {
@@ -51,7 +51,7 @@ export function sayLossByLag(lag: { main: string; other: string; lost_seconds: n
 }
 
 /** If the lag changes by less than this each second, it is neither better nor worse. */
-const LEAST_TREND = 0.05;
+const MIN_TREND = 0.05;
 
 /**
  * Says whether the copy comes closer to main, and how long that takes. `lag_trend`: by how many seconds the lag changes in each
@@ -60,7 +60,7 @@ const LEAST_TREND = 0.05;
 export function sayTrend(lag: { other: string; lag_ms: number; lag_trend: number | null }): Sentence | null {
   const { other, lag_ms: lagMs, lag_trend: trend } = lag;
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
-  if (trend === null || Math.abs(trend) < LEAST_TREND) return null;
+  if (trend === null || Math.abs(trend) < MIN_TREND) return null;
   // Equivalent mutant (EqualityOperator 1): A trend of 0 has returned before.
   return trend > 0
     ? say('{other} falls further behind.', { other })

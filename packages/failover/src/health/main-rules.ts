@@ -2,22 +2,23 @@
  * Rows of the verdict about main. They say whether exactly one server takes writes. If no server does, they say what this
  * server will do.
  */
-import type { Reason } from './reason.ts';
-import { inTurn, say } from './say.ts';
+import type { Reason } from '../reason.ts';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { sayCureOfDatabase, sayStart } from './start-database.ts';
-import type { MainLossFacts, VerdictFacts } from './verdict-facts.ts';
-import { waitsForChecklist } from './verdict-of-changes.ts';
-import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './verdict-of-old-main.ts';
-import { row, type VerdictAct, type VerdictRow } from './verdict-row.ts';
+import type { MainLossFacts, VerdictFacts } from './facts.ts';
+import { waitsForChecklist } from './switchover-rules.ts';
+import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
+import { row, type VerdictAct, type VerdictRow } from './rule.ts';
 
 /** Says whether this blocker comes from an admin's decision. All other blockers are problems. */
-const isChoice = ({ code }: Reason): boolean => code === 'switched_off' || code === 'hold';
+const isChoice = ({ code }: Reason): boolean => ['switched_off', 'manual_only', 'hold'].includes(code);
 
 const isRunning = ({ operation }: VerdictFacts): boolean => operation?.state === 'running';
 
 export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   row({
     code: 'split_brain',
+    notice: 'fenced',
     level: 'act_now',
     topic: 'main',
     act: 'compare',
@@ -31,6 +32,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   ROW_OF_DIVERGENCE,
   row({
     code: 'promoted_outside',
+    node: 'self',
+    notice: 'promoted_outside',
     level: 'at_risk',
     topic: 'main',
     act: null,
@@ -43,6 +46,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'commits_wait',
+    node: 'main',
     level: 'act_now',
     topic: 'main',
     act: 'allow_async',
@@ -62,6 +66,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_lost_counting',
+    node: 'main',
     level: 'act_now',
     topic: 'main',
     act: null,
@@ -72,7 +77,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     },
     since: heardAt,
     words: (params) => [
-      say('{main} has been silent for {silent_ms}. {self} takes over by itself at {takes_over_at}.', params),
+      say('{main} is silent. {self} takes over by itself at {takes_over_at}.', params),
       inTurn(
         say('You need not do anything. When {main} runs again, it follows {self}, or its page says why not.', params),
         params.forecast,
@@ -81,6 +86,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_lost_blocked',
+    node: 'main',
     level: 'act_now',
     topic: 'main',
     // Equivalent mutant (ConditionalExpression 2): This row is true only if main is lost.
@@ -94,12 +100,13 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     },
     since: heardAt,
     words: (params) => [
-      inTurn(say('{main} has been silent for {silent_ms}, and {self} does not take over.', params), params.reason),
+      inTurn(say('{main} is silent, and {self} does not take over.', params), params.reason),
       params.forecast,
     ],
   }),
   row({
     code: 'main_lost_by_hand',
+    node: 'main',
     level: 'act_now',
     topic: 'main',
     act: ({ loss }) => actAgainst(loss?.blockers.find(isChoice)),
@@ -112,12 +119,13 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     },
     since: heardAt,
     words: (params) => [
-      inTurn(say('{main} has been silent for {silent_ms}, and nobody takes over by itself.', params), params.reason),
+      inTurn(say('{main} is silent, and nobody takes over by itself.', params), params.reason),
       params.forecast,
     ],
   }),
   row({
     code: 'main_lost_arbiter',
+    node: 'main',
     level: 'at_risk',
     topic: 'main',
     act: null,
@@ -159,6 +167,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_waiting',
+    node: 'main',
+    notice: ({ role }) => (role === 'main' ? 'main_waiting' : null),
     level: 'act_now',
     topic: 'main',
     act: ({ role }) => (role === 'main' ? 'claim_main' : null),
@@ -176,6 +186,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   ROW_OF_FENCE,
   row({
     code: 'not_compared',
+    node: 'self',
+    notice: 'unproved',
     level: 'at_risk',
     topic: 'main',
     act: null,
@@ -189,6 +201,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'demoted_by_admin',
+    node: 'self',
+    notice: 'fenced',
     level: 'act_now',
     topic: 'main',
     act: 'claim_main',
@@ -199,6 +213,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'database_down',
+    node: 'main',
+    notice: ({ role }) => (role === 'secondary' ? 'main_database_down' : 'database_down'),
     level: 'act_now',
     topic: 'main',
     act: null,

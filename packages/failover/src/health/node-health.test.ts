@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { judgeNodeHealth, type NodeHealthFacts, type NodeHealthStatus } from './node-health.ts';
+import { evaluateNodeHealth, type NodeHealthFacts, type NodeHealthStatus } from './node-health.ts';
 
 const healthy: NodeHealthFacts = {
   storedStatus: 'online',
@@ -48,7 +48,7 @@ const CASES: readonly [what: string, facts: Partial<NodeHealthFacts>, status: No
 ];
 
 test.each(CASES)('%s', (_what, facts, status, rule) => {
-  expect(judgeNodeHealth({ ...healthy, ...facts })).toMatchObject({ status, rule });
+  expect(evaluateNodeHealth({ ...healthy, ...facts })).toMatchObject({ status, rule });
 });
 
 test('every row is reached by a case above', () => {
@@ -73,7 +73,7 @@ test.each<readonly [what: string, facts: Partial<NodeHealthFacts>, sentence: str
   ['never heard', { heartbeatAgeMs: null }, 'No heartbeat of the node is known.'],
   ['silent', { heartbeatAgeMs: 180_000 }, 'The last heartbeat came 3 min ago; after 2 min a node is offline.'],
 ])('the reason for a node, %s', (_what, facts, sentence) => {
-  expect(judgeNodeHealth({ ...healthy, ...facts }).reason.sentence).toBe(sentence);
+  expect(evaluateNodeHealth({ ...healthy, ...facts }).reason.sentence).toBe(sentence);
 });
 
 const anyFacts: fc.Arbitrary<NodeHealthFacts> = fc.record({
@@ -92,7 +92,7 @@ const anyFacts: fc.Arbitrary<NodeHealthFacts> = fc.record({
 test('online is said only with flowing WAL, an answered probe, and a young heartbeat or a young main', () => {
   fc.assert(
     fc.property(anyFacts, (facts) => {
-      const { status, reason } = judgeNodeHealth(facts);
+      const { status, reason } = evaluateNodeHealth(facts);
       expect(reason.sentence).toMatch(/^[A-Z].*\.$/);
       if (status !== 'online') return;
       expect(Math.min(facts.heartbeatAgeMs ?? Infinity, facts.listeningMs ?? Infinity)).toBeLessThan(60_000);
@@ -104,10 +104,10 @@ test('online is said only with flowing WAL, an answered probe, and a young heart
 test('judging again with the judged status changes nothing', () => {
   fc.assert(
     fc.property(anyFacts, (facts) => {
-      const { status } = judgeNodeHealth(facts);
+      const { status } = evaluateNodeHealth(facts);
       // An earlier main called the node offline, although its heartbeat was young. Then the first judgement corrects that.
       fc.pre(facts.storedStatus !== 'offline' || status !== 'late');
-      expect(judgeNodeHealth({ ...facts, storedStatus: status }).status).toBe(status);
+      expect(evaluateNodeHealth({ ...facts, storedStatus: status }).status).toBe(status);
     }),
   );
 });

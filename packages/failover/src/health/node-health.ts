@@ -1,4 +1,4 @@
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** Values of the column `status` in the table cluster_nodes (docs/architecture.md#tables). */
 export type NodeHealthStatus =
@@ -167,10 +167,10 @@ const ROWS: readonly Row[] = [
 ];
 
 /**
- * Judges the status of a secondary from main's point of view (docs/glossary.md#being-heard). "Late" and "offline" depend on
+ * Judges the status of a secondary from main's point of view (docs/glossary.md#failure-detection). "Late" and "offline" depend on
  * the age of the last heartbeat. "Unreachable" means one failed probe. "Online" needs a recent heartbeat and flowing WAL.
  */
-export function judgeNodeHealth(facts: NodeHealthFacts): NodeHealth {
+export function evaluateNodeHealth(facts: NodeHealthFacts): NodeHealth {
   for (const { rule, status, when, reason } of ROWS) {
     if (when(facts)) return { status, rule, reason: reason(facts) };
   }

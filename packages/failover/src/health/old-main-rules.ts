@@ -1,33 +1,37 @@
-/** Rows of the verdict about a server that another main has left behind. `verdict-of-main.ts` says where they stand in the table. */
-import { inTurn, say, type Sentence } from './say.ts';
-import type { StandingFacts } from './verdict-facts.ts';
-import { row } from './verdict-row.ts';
+/** Rows of the verdict about a server that another main has left behind. `main-rules.ts` says where they stand in the table. */
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { StandingFacts } from './facts.ts';
+import { row } from './rule.ts';
 
 export const ROW_OF_DIVERGENCE = row({
   code: 'diverged_here',
-  level: 'act_now',
+  node: 'self',
+  notice: 'diverged',
+  level: 'at_risk',
   topic: 'main',
   act: ({ standing }) => (standing.isMainRemoved ? 'leave' : 'compare'),
-  when: ({ standing: { divergence, isMainRemoved }, self, main }) => {
+  when: ({ standing: { divergence, isMainRemoved }, self, main, copies }) => {
     if (divergence === null) return null;
     return {
       self,
       main,
       bytes: divergence.bytes,
+      rows_differ: Number(divergence.hasSameRows !== true),
+      command: copies[0]?.scriptCommand ?? null,
       waits: inTurn(divergence.waits),
       main_removed: Number(isMainRemoved),
     };
   },
+  isUrgent: ({ rows_differ: rowsDiffer, main_removed: mainRemoved }) => rowsDiffer === 1 || mainRemoved === 1,
   since: ({ standing: { divergence } }) => divergence?.at ?? null,
-  words: ({ self, main, bytes, waits, main_removed: mainRemoved }) => {
+  words: ({ self, main, rows_differ: rowsDiffer, waits, main_removed: mainRemoved }) => {
     if (mainRemoved === 1) {
       const [what, cure] = sayOfRemovedMain(self);
       return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), cure)];
     }
+    if (rowsDiffer === 0) return [say('{self} must rejoin {main}. No row differs.', { self, main })];
     return [
-      bytes === null
-        ? say('{self} holds writes that {main} does not have.', { self, main })
-        : say('{self} holds {bytes} of writes that {main} does not have.', { self, main, bytes }),
+      say('{self} has data that {main} does not have.', { self, main }),
       inTurn(say('It stays read-only, and nothing is thrown away.'), waits),
     ];
   },
@@ -35,6 +39,8 @@ export const ROW_OF_DIVERGENCE = row({
 
 export const ROW_OF_FENCE = row({
   code: 'fenced',
+  node: 'self',
+  notice: 'fenced',
   level: 'at_risk',
   topic: 'main',
   act: ({ standing: { fenceFault, isMainRemoved, isMainUnknown }, mainTakesWrites }) => {

@@ -1,33 +1,33 @@
 /** The last rows of the verdict. They apply only if nothing is wrong now, and say what would happen if main were lost. */
-import { headlineAndRest, inTurn, say, type Sentence } from './say.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import { goodCopy } from './verdict-of-copies.ts';
-import { row, type VerdictRow } from './verdict-row.ts';
+import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayLastBackup, sayLastRestore } from './backup-rules.ts';
+import type { VerdictFacts } from './facts.ts';
+import { isTakeoverInDoubt } from './readiness-rules.ts';
+import { goodCopy } from './secondary-rules.ts';
+import { row, type VerdictRow } from './rule.ts';
 
-/** Blockers that have their own rows in the verdict, each with its own next step for the admin. */
-const TOLD_ELSEWHERE: ReadonlySet<string> = new Set([
-  'switched_off',
-  'hold',
-  'flapping',
-  'versions_differ',
-  'arbiter_away',
-  'arbiter_forgot',
-]);
+/** Whether another row names this blocker. Only a secondary may miss the arbiter, and then no row on main does. */
+function hasOwnRow(blocker: string, { arbiter }: VerdictFacts): boolean {
+  if (blocker === 'arbiter_away' || blocker === 'arbiter_forgot') return arbiter?.state !== 'ok';
+  return ['switched_off', 'manual_only', 'hold', 'flapping', 'versions_differ'].includes(blocker);
+}
 
 type Outlook = 'protected' | 'protected_sync' | 'protected_arbiter';
 
-/** A cluster replaces no backup: a mistake is on all servers at once. */
-function sayLastBackup({ backup }: VerdictFacts): Sentence | null {
-  if (backup === undefined) return null;
-  return backup === null
-    ? say('No backup is known.')
-    : say('The last backup was made {ago_ms} ago.', { ago_ms: backup.agoMs });
+/** Names the member whose setting leaves the failover to an admin: always, or if it has more WAL than the others. */
+function manualOnlyOf(facts: VerdictFacts): { main: string; other: string; if_ahead: number } | null {
+  const copy = goodCopy(facts);
+  if (copy === undefined) return null;
+  if (copy.isManualOnly === true) return { main: facts.main, other: copy.name, if_ahead: 0 };
+  const other = facts.takeOver.manualSyncStandby;
+  return other === undefined ? null : { main: facts.main, other, if_ahead: 1 };
 }
 
 function outlookOf(facts: VerdictFacts, code: Outlook) {
   const { isStarting, main, takeOver, durability, arbiter, rehearsal } = facts;
   const copy = goodCopy(facts);
-  if (isStarting || copy === undefined || takeOver.blockers.length > 0) return null;
+  if (isStarting || copy === undefined || takeOver.blockers.length > 0 || isTakeoverInDoubt(facts)) return null;
+  if (manualOnlyOf(facts) !== null) return null;
   // If the arbiter does not answer or has lost data, no secondary takes over now. But a secondary reports this only in its
   // next reply. Do not promise a failover before that reply.
   if (arbiter !== null && arbiter.state !== 'ok') return null;
@@ -42,6 +42,7 @@ function outlookOf(facts: VerdictFacts, code: Outlook) {
     // If main's panel hangs and its guard does not run, main takes writes even after its lease has ended.
     never_two: arbiter === null || arbiter.guardAlive === false ? 0 : 1,
     rehearsed_ago_ms: rehearsal?.agoMs ?? null,
+    rehearsal: sayLastRehearsal(facts),
     rehearsed_gap_ms: rehearsal?.ok === true ? rehearsal.gapMs : null,
     backup: sayLastBackup(facts),
   };
@@ -49,10 +50,12 @@ function outlookOf(facts: VerdictFacts, code: Outlook) {
 
 type Protection = NonNullable<ReturnType<typeof outlookOf>>;
 
-function sayLastRehearsal({ rehearsed_ago_ms: agoMs, rehearsed_gap_ms: gapMs }: Protection): Sentence | null {
-  if (agoMs === null) return null;
+function sayLastRehearsal({ rehearsal }: VerdictFacts): Sentence | null {
+  if (rehearsal === null) return null;
+  const { agoMs, gapMs, ok } = rehearsal;
+  if (!ok) return say('Last rehearsed {ago_ms} ago: a change would have been refused.', { ago_ms: agoMs });
   return gapMs === null
-    ? say('Last rehearsed {ago_ms} ago: a change would have been refused.', { ago_ms: agoMs })
+    ? say('Last rehearsed {ago_ms} ago.', { ago_ms: agoMs })
     : say('Last rehearsed {ago_ms} ago: writes would pause for {pause_ms}.', { ago_ms: agoMs, pause_ms: gapMs });
 }
 
@@ -85,16 +88,16 @@ function protectedRow(code: Outlook): VerdictRow {
       inTurn(
         say('Automatic failover is armed.'),
         params.worst_lag_ms === 0
-          ? say('{other} has all that {main} wrote.', params)
+          ? say('{other} keeps up with {main}.', params)
           : say('In the last hour, {other} was at most {worst_lag_ms} behind.', params),
-        sayLastRehearsal(params),
+        params.rehearsal,
         params.backup,
       ),
     ],
   });
 }
 
-export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
+export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
   row({
     code: 'restart_needed',
     level: 'unprotected',
@@ -109,14 +112,28 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'copy',
     act: 'look_at_server',
-    when: ({ isStarting, copies, takeOver, main }) => {
-      const blocker = takeOver.blockers.find(({ code }) => !TOLD_ELSEWHERE.has(code));
+    when: (facts) => {
+      const { isStarting, copies, takeOver, main } = facts;
+      const blocker = takeOver.blockers.find(({ code }) => !hasOwnRow(code, facts));
       const [copy] = copies;
       if (isStarting || copy === undefined || blocker === undefined) return null;
       return { main, node_id: copy.nodeId, blocker: blocker.code, reason: inTurn(blocker) };
     },
     words: (params) => [say('If {main} is lost now, nobody takes over by itself.', params), params.reason],
   }),
+  row({
+    code: 'membership_ended',
+    notice: 'membership_ended',
+    level: 'unprotected',
+    topic: 'copy',
+    act: ({ ended }) => (ended?.mayLeave === true ? 'leave' : null),
+    when: ({ ended }) => (ended === null ? null : { reason: inTurn(ended) }),
+    since: ({ ended }) => ended?.at ?? null,
+    words: ({ reason }) => headlineAndRest(reason),
+  }),
+];
+
+export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   row({
     code: 'held',
     level: 'by_hand',
@@ -127,7 +144,7 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
       return { main, actor: hold.actor, reason: hold.reason, left_ms: hold.leftMs };
     },
     words: (params) => [
-      say('{actor} holds automatic failover for another {left_ms}: “{reason}”.', params),
+      say('{actor} paused automatic failover for another {left_ms}: “{reason}”.', params),
       say('If {main} is lost meanwhile, you decide.', params),
     ],
   }),
@@ -138,12 +155,27 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
     act: 'switch_on',
     when: (facts) => {
       const { takeOver, copies, main } = facts;
-      if (takeOver.isOn || copies.length === 0) return null;
-      return { main, others: copies.map(({ name }) => name), backup: sayLastBackup(facts) };
+      // A diverged server cannot be promoted.
+      const others = copies.filter(({ standing }) => standing !== 'diverged').map(({ name }) => name);
+      if (takeOver.isOn || others.length === 0) return null;
+      return { main, others, backup: sayLastBackup(facts) };
     },
     words: (params) => [
       say('If {main} is lost now, writes stop until somebody makes {others} main.', params),
       inTurn(say('Automatic failover is switched off.'), params.backup),
+    ],
+  }),
+  row({
+    code: 'manual_only',
+    level: 'by_hand',
+    topic: 'failover',
+    act: 'promote',
+    when: manualOnlyOf,
+    words: (params) => [
+      params.if_ahead === 1
+        ? say('If {main} is lost and only {other} has its last writes, nobody takes over by itself.', params)
+        : say('If {main} is lost now, {other} does not take over by itself.', params),
+      say('Only an admin may promote {other}.', params),
     ],
   }),
   protectedRow('protected'),
@@ -162,21 +194,15 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
     ],
   }),
   row({
-    code: 'membership_ended',
-    level: 'unprotected',
-    topic: 'copy',
-    act: ({ ended }) => (ended?.mayLeave === true ? 'leave' : null),
-    when: ({ ended }) => (ended === null ? null : { reason: inTurn(ended) }),
-    since: ({ ended }) => ended?.at ?? null,
-    words: ({ reason }) => headlineAndRest(reason),
-  }),
-  row({
     code: 'standalone',
     level: 'unprotected',
     topic: 'copy',
     act: 'set_up',
-    when: ({ role }) => (role === 'standalone' ? {} : null),
-    words: () => [say('This server stands alone.'), say('A second one can hold a live copy and take over.')],
+    when: (facts) => (facts.role === 'standalone' ? { restore: sayLastRestore(facts) ?? inTurn() } : null),
+    words: ({ restore }) => [
+      say('This server stands alone.'),
+      inTurn(say('A second one can hold a live copy and take over.'), restore),
+    ],
   }),
 ];
 

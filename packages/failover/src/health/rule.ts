@@ -1,5 +1,5 @@
-import { inFields, withoutCommand, type Phrase, type Said, type Sentence } from './say.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
+import { inFields, withoutCommand, type Phrase, type Said, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { VerdictFacts } from './facts.ts';
 
 /** How urgent the state of the cluster is (docs/verdict.md#levels). */
 export type VerdictLevel = 'protected' | 'by_hand' | 'at_risk' | 'act_now' | 'unprotected' | 'changing' | 'no_news';
@@ -38,37 +38,56 @@ export interface Finding extends Sentence {
   readonly act: { readonly code: VerdictAct } | null;
 }
 
+export type Severity = 'info' | 'warning' | 'critical';
+
+/** One thing that is true of the cluster now. `code`, `node_id` and `subject` identify it while it lasts. */
+export interface Condition extends Omit<Finding, 'level'> {
+  readonly severity: Severity;
+  /** null: a hint, which the verdict leaves out. */
+  readonly level: VerdictLevel | null;
+  /** null: the whole cluster, or a server that is in none. */
+  readonly node_id: number | null;
+  /** Which disk, slot or setting, if a server can have several. */
+  readonly subject: string | null;
+  readonly command: string | null;
+  /** Its code in the status' `notices`. null: it is not listed there. */
+  readonly notice: string | null;
+  /** The code of the condition that explains this one. */
+  readonly suppressed_by: string | null;
+}
+
 /**
- * What a row is about. While main itself has a problem or a change of main runs, the verdict leaves out the topics `copy`
- * and `failover`. Those problems follow from main's problem, or the sentence about main already names them.
+ * Of the topics `main` and `copy`, only the first true row counts. `main` also suppresses `copy` and `failover`, because their
+ * problems follow from main's.
  */
 export type Topic = 'main' | 'copy' | 'failover' | 'rest';
 
+/** Returns when this server first saw a condition (ISO 8601). null: not known. */
+export type FirstSeen = (code: string, nodeId: number | null, subject: string | null) => string | null;
+
 export interface VerdictRow {
   readonly code: string;
-  /** One level, or two: the usual one, and `protected` for a note or `act_now` for the worst case. */
-  readonly levels: readonly VerdictLevel[];
   readonly topic: Topic;
-  /**
-   * Returns what the row says about these facts. null: the row does not apply now. `since` returns when this server first
-   * saw that the row with this code applies (ISO 8601).
-   */
-  readonly find: (facts: VerdictFacts, since: (code: string) => string | null) => Finding | null;
+  /** Codes that explain this condition, unless they are about another secondary. `main` stands for that whole topic. */
+  readonly suppressedBy?: readonly string[] | undefined;
+  readonly find: (facts: VerdictFacts, firstSeen: FirstSeen) => Condition[];
 }
 
 /** What the sentences of a row need: its params, and sentences of other parts. */
 type RowValues = Readonly<Record<string, VerdictParams[string] | Sentence>>;
 
-interface RowParts<Params extends RowValues> {
-  readonly code: string;
+interface RowParts<Params extends RowValues> extends Omit<VerdictRow, 'find'> {
   readonly level: VerdictLevel;
   /** If this returns true, the level is `act_now`, and `level` is not used. */
   readonly isUrgent?: (params: Params) => boolean;
   /** If this returns true, the row is only a note: its level is `protected`, and it is never the headline. */
   readonly isNote?: (params: Params) => boolean;
-  readonly topic: Topic;
+  /** The server that the condition is about, if the param `node_id` does not name it. */
+  readonly node?: 'self' | 'main';
+  readonly notice?: string | ((facts: VerdictFacts) => string | null);
   readonly act: VerdictAct | null | ((facts: VerdictFacts) => VerdictAct | null);
-  readonly when: (facts: VerdictFacts) => Params | null;
+  /** A list gives one condition for each `node_id`. */
+  readonly when: (facts: VerdictFacts) => Params | Params[] | null;
   /**
    * Returns when the problem began, if a fact tells that. If this is missing or returns null, the time when this server
    * first saw the problem is used.
@@ -82,36 +101,43 @@ interface RowParts<Params extends RowValues> {
  * act, unless the row has a better one. So no sentence of the verdict contains a command.
  */
 export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictRow {
-  const { code, level, isUrgent, isNote, topic, act } = parts;
-  const others = [
-    ...(isNote === undefined ? [] : (['protected'] as const)),
-    ...(isUrgent === undefined ? [] : (['act_now'] as const)),
-  ];
+  const { code, isUrgent, isNote, topic, suppressedBy, node, act, notice = null } = parts;
+  const conditionOf = (params: Params, facts: VerdictFacts, firstSeen: FirstSeen): Condition => {
+    const { node_id: namedId, command: namedCommand } = params as RowValues;
+    const nodeId = typeof namedId === 'number' ? namedId : ((node && facts.nodeIds?.[node]) ?? null);
+    const since = parts.since?.(facts) ?? firstSeen(code, nodeId, null);
+    const level = isUrgent?.(params) === true ? 'act_now' : isNote?.(params) === true ? 'protected' : parts.level;
+    const [headline, meaning] = parts.words(params, since);
+    const sentence = withoutCommand(headline);
+    const consequence = withoutCommand(meaning ?? '');
+    const command = sentence.command ?? consequence.command;
+    const wanted = typeof act === 'function' ? act(facts) : act;
+    // The page always has the button "Promote to Main", too.
+    const isSolvedByCommand = command !== null && (wanted === null || wanted === 'promote');
+    const next = isSolvedByCommand ? 'copy_command' : wanted;
+    return {
+      code,
+      params: { ...withoutSentences(params), ...(isSolvedByCommand ? { command } : {}) },
+      since,
+      ...sentence.rest,
+      ...inFields('consequence', consequence.rest),
+      level,
+      severity: level === 'act_now' ? 'critical' : level === 'at_risk' ? 'warning' : 'info',
+      act: next === null ? null : { code: next },
+      node_id: nodeId,
+      subject: null,
+      command: command ?? (typeof namedCommand === 'string' ? namedCommand : null),
+      notice: typeof notice === 'function' ? notice(facts) : notice,
+      suppressed_by: null,
+    };
+  };
   return {
     code,
-    levels: [level, ...others],
     topic,
+    suppressedBy,
     find: (facts, firstSeen) => {
-      const params = parts.when(facts);
-      if (params === null) return null;
-      const since = parts.since?.(facts) ?? firstSeen(code);
-      const [headline, meaning] = parts.words(params, since);
-      const sentence = withoutCommand(headline);
-      const consequence = withoutCommand(meaning ?? '');
-      const command = sentence.command ?? consequence.command;
-      const wanted = typeof act === 'function' ? act(facts) : act;
-      // The page always has the button "Promote to Main", too.
-      const isSolvedByCommand = command !== null && (wanted === null || wanted === 'promote');
-      const next = isSolvedByCommand ? 'copy_command' : wanted;
-      return {
-        code,
-        params: { ...withoutSentences(params), ...(isSolvedByCommand ? { command } : {}) },
-        since,
-        ...sentence.rest,
-        ...inFields('consequence', consequence.rest),
-        level: isUrgent?.(params) === true ? 'act_now' : isNote?.(params) === true ? 'protected' : level,
-        act: next === null ? null : { code: next },
-      };
+      const found = parts.when(facts) ?? [];
+      return (Array.isArray(found) ? found : [found]).map((params) => conditionOf(params, facts, firstSeen));
     },
   };
 }
@@ -123,6 +149,6 @@ function withoutSentences(values: RowValues): VerdictParams {
 }
 
 /** Returns the consequence of a finding as a sentence of its own. */
-export function consequenceOf({ consequence, consequence_said: said }: Finding): Sentence {
+export function consequenceOf({ consequence, consequence_said: said }: Omit<Finding, 'level'>): Sentence {
   return { sentence: consequence, said };
 }

@@ -1,9 +1,9 @@
 /** Tests what the verdict says of the copies, and of what runs beside them. Neighbouring rows of a table differ in one fact. */
 import { describe, expect, test } from 'vitest';
-import { copyFacts, mainFacts, operationFacts, secondaryFacts } from './testing/test-verdict-facts.ts';
-import type { ArbiterVerdictFacts, CopyFacts, VerdictFacts } from './verdict-facts.ts';
-import type { Finding } from './verdict-row.ts';
-import { judgeVerdict } from './verdict.ts';
+import { copyFacts, mainFacts, operationFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
+import type { ArbiterVerdictFacts, CopyFacts, VerdictFacts } from './facts.ts';
+import type { Finding } from './rule.ts';
+import { evaluateVerdict } from './verdict.ts';
 
 type Case = readonly [what: string, facts: VerdictFacts, expected: Partial<Finding>];
 const copies = (...all: readonly Partial<CopyFacts>[]) => ({
@@ -50,7 +50,7 @@ describe('who could take over', () => {
       { code: 'cloning', sentence: "Copying Beirut DC1's database to S2: 42 %." },
     ],
   ])('%s', (_what, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 });
 
@@ -64,7 +64,7 @@ describe('how far a copy is behind', () => {
     ],
     ['without a size', mainFacts(copies({ lagSeconds: 31, lagBytes: null })), { sentence: 'S2 is far behind: 31 s.' }],
   ])('%s', (_what, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 
   test.each([
@@ -73,7 +73,7 @@ describe('how far a copy is behind', () => {
     [-0.04, /^If Beirut DC1 is lost/],
     [-0.05, /^S2 is catching up, about 3 min left\./],
   ])('a lag that changes by %d s in each second', (lagTrend, says) => {
-    const { consequence } = judgeVerdict(mainFacts(copies({ lagSeconds: 9, lagTrend })), () => null);
+    const { consequence } = evaluateVerdict(mainFacts(copies({ lagSeconds: 9, lagTrend })), () => null);
     expect(consequence).toMatch(says);
   });
 });
@@ -100,7 +100,7 @@ describe('the disk of main', () => {
     ['does so for less than a day: its own finding says that', kept(DAY_MS - 1), { params: { full_in_ms: null } }],
     ['is in no known danger', kept(null), { params: { full_in_ms: null } }],
   ])('%s', (_, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 });
 
@@ -116,7 +116,7 @@ describe('the database of a copy is down', () => {
       { code: 'starting' },
     ],
   ])('%s', (_what, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 });
 
@@ -134,7 +134,7 @@ describe('versions', () => {
     ['that of main is not known', mainFacts(copies({ version: '3.0.0', mainsVersion: null })), { code: 'protected' }],
     ['that of the copy is not known', mainFacts(copies({ version: null })), { code: 'protected' }],
   ])('%s', (_, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 });
 
@@ -175,7 +175,7 @@ describe('the next step', () => {
       { code: 'starting', act: null, params: { other: 'Tripoli DC2', waits_for: 'others' } },
     ],
   ])('%s', (_, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 });
 
@@ -201,6 +201,6 @@ describe('the arbiter', () => {
       { code: 'main_without_second' },
     ],
   ])('%s', (_what, facts, expected) => {
-    expect(judgeVerdict(facts, () => null)).toMatchObject(expected);
+    expect(evaluateVerdict(facts, () => null)).toMatchObject(expected);
   });
 });

@@ -3,13 +3,13 @@
  * data would be missing there.
  */
 import { LAG_LIMIT_SECONDS } from './indicators.ts';
-import { nextToUpdate } from './next-update.ts';
-import { inTurn, say, type Sentence } from './say.ts';
+import { nextToUpdate } from '../versions/next-update.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { sayStart } from './start-database.ts';
-import type { CopyFacts, VerdictFacts } from './verdict-facts.ts';
-import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './verdict-of-lag.ts';
-import { row, type VerdictRow } from './verdict-row.ts';
-import { areCompatible } from './versions.ts';
+import type { CopyFacts, VerdictFacts } from './facts.ts';
+import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
+import { row, type VerdictRow } from './rule.ts';
+import { areCompatible } from '../versions/panel-versions.ts';
 
 const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
@@ -29,7 +29,8 @@ function troubleOf(copy: CopyFacts, { offlineAfterMs }: VerdictFacts): Trouble |
 
 /** Returns a copy that could replace main now and lacks almost nothing. */
 export function goodCopy(facts: VerdictFacts): CopyFacts | undefined {
-  return facts.copies.find((copy) => troubleOf(copy, facts) === null);
+  const good = facts.copies.filter((copy) => troubleOf(copy, facts) === null);
+  return good.find((copy) => copy.isManualOnly !== true) ?? good[0];
 }
 
 /** Returns the first copy with this trouble, if no other copy is good. */
@@ -42,7 +43,7 @@ function onlyCopyThatIs(facts: VerdictFacts, trouble: Trouble): CopyFacts | unde
  * Only on main: if every copy is silent or has diverged, returns the first copy with this trouble. A secondary cannot judge
  * this, because it knows only its own copy.
  */
-function awayForAll(facts: VerdictFacts, trouble: 'diverged' | 'silent'): CopyFacts | undefined {
+export function awayForAll(facts: VerdictFacts, trouble: 'diverged' | 'silent'): CopyFacts | undefined {
   const away: ReadonlySet<Trouble | null> = new Set(['diverged', 'silent']);
   const all = facts.copies.every((copy) => away.has(troubleOf(copy, facts)));
   return facts.role === 'main' && all ? onlyCopyThatIs(facts, trouble) : undefined;
@@ -58,14 +59,14 @@ const away: readonly VerdictRow[] = [
     code: 'no_candidate_diverged',
     level: 'at_risk',
     topic: 'copy',
-    act: 'look_at_server',
+    act: 'compare',
     when: (facts) => {
       const copy = awayForAll(facts, 'diverged');
       return copy === undefined ? null : { main: facts.main, other: copy.name, node_id: copy.nodeId };
     },
     words: (params) => [
-      say('Nobody can take over: {other} holds other rows and waits for you.', params),
-      say('{main} goes on alone. Open {other} to compare both sides and to have it repaired.', params),
+      say('Nobody can take over until {other} rejoins.', params),
+      say('Open Repair to compare the data and rejoin it.'),
     ],
   }),
   row({
@@ -151,6 +152,8 @@ const behind: readonly VerdictRow[] = [
   }),
   row({
     code: 'copy_down',
+    node: 'self',
+    notice: 'database_down',
     level: 'at_risk',
     topic: 'copy',
     act: null,
@@ -216,6 +219,7 @@ export const ROWS_OF_COPIES: readonly VerdictRow[] = [...away, ...behind];
 export const ROWS_OF_JOINING: readonly VerdictRow[] = [
   row({
     code: 'cloning',
+    notice: ({ role, copies }) => (role === 'secondary' && copies[0]?.standing === 'diverged' ? 'diverged' : null),
     level: 'changing',
     topic: 'copy',
     act: null,
@@ -224,7 +228,7 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
       if (copy === undefined) return null;
       const { name: other, percentCopied: percent, copyLeftMs, comesBack } = copy;
       const progress = { percent, left_ms: copyLeftMs, comes_back: comesBack ? 1 : 0 };
-      return { main: facts.main, other, ...progress, good: goodCopy(facts)?.name ?? null };
+      return { main: facts.main, other, node_id: copy.nodeId, ...progress, good: goodCopy(facts)?.name ?? null };
     },
     words: (params) => [
       sayProgress(params),
@@ -238,12 +242,13 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
   }),
   row({
     code: 'script_waits',
+    notice: ({ role }) => (role === 'secondary' ? 'not_cloned' : null),
     level: 'changing',
     topic: 'copy',
     act: ({ copies }) => (copies.some(({ scriptCommand }) => scriptCommand !== null) ? 'copy_command' : null),
     when: ({ copies }) => {
       const copy = copies.find(({ joining }) => joining === 'script');
-      return copy === undefined ? null : { other: copy.name, command: copy.scriptCommand };
+      return copy === undefined ? null : { other: copy.name, node_id: copy.nodeId, command: copy.scriptCommand };
     },
     words: (params) => [say('One step left: run the script on {other}.', params), say("It copies main's database.")],
   }),
@@ -257,7 +262,7 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
       // and hides this one.
       const copy = facts.copies.find(({ isCatchingUp, joining }) => isCatchingUp && joining === null);
       if (copy === undefined || goodCopy(facts) !== undefined) return null;
-      return { main: facts.main, other: copy.name, lag_bytes: copy.lagBytes };
+      return { main: facts.main, other: copy.name, node_id: copy.nodeId, lag_bytes: copy.lagBytes };
     },
     words: ({ main, other, lag_bytes: bytes }) => [
       bytes === null

@@ -1,10 +1,13 @@
 /** Rows of the verdict about what runs beside the databases: the arbiter with its guard, Redis, and durability. */
-import { headlineAndRest, inTurn, say, type Sentence } from './say.ts';
-import { row, type VerdictRow } from './verdict-row.ts';
+import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { isHarmful, sayRecoverySetting } from '../replication/recovery-settings.ts';
+import { check, eachNode } from './check.ts';
+import { row, type VerdictRow } from './rule.ts';
 
 export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   row({
     code: 'arbiter_away',
+    notice: 'arbiter_away',
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_arbiter',
@@ -30,6 +33,8 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'guard_dead',
+    node: 'self',
+    notice: 'guard_dead',
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_arbiter',
@@ -39,30 +44,25 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
       say('If the panel hangs, nobody shuts its writes in time, and two servers may write.'),
     ],
   }),
-  row({
-    code: 'arbiter_beside',
-    level: 'at_risk',
-    topic: 'rest',
-    act: 'look_at_arbiter',
-    when: ({ arbiter }) => (arbiter?.beside == null ? null : { beside: arbiter.beside }),
-    words: (params) => [
-      say('The arbiter runs on the machine of {beside}: if that machine is lost, the third vote is lost too.', params),
-      say('Put it on a third machine.'),
-    ],
-  }),
-  row({
+  check({
     code: 'recovery_setting',
-    level: 'at_risk',
-    topic: 'rest',
-    act: null,
-    when: ({ recoverySettings, copies }) => (copies.length === 0 ? null : (recoverySettings ?? null)),
-    words: (params) => [
-      say("{server}'s PostgreSQL may fail at its next start or promotion, because of {names}.", params),
-      say('Correct its configuration before you restart it.'),
-    ],
+    when: eachNode(({ name: server, recovery_settings: settings = [] }, { copies }) =>
+      settings.map((setting) => {
+        const params = { server, names: [setting.name] };
+        return {
+          subject: setting.name,
+          // A main without a secondary does not start as a standby.
+          severity: copies.length === 0 ? 'info' : isHarmful(setting) ? 'critical' : 'warning',
+          params,
+          message: say("{server}'s PostgreSQL may fail at its next start or promotion, because of {names}.", params),
+          remedy: sayRecoverySetting(setting),
+        };
+      }),
+    ),
   }),
   row({
     code: 'redis_alert',
+    node: 'self',
     level: 'at_risk',
     topic: 'rest',
     act: null,
@@ -71,6 +71,8 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'redis_down',
+    node: 'self',
+    notice: 'redis_down',
     level: 'at_risk',
     topic: 'rest',
     act: null,
@@ -97,6 +99,19 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
     ],
   }),
 ];
+
+export const ROW_OF_ARBITER_BESIDE: VerdictRow = row({
+  code: 'arbiter_beside',
+  notice: 'arbiter_beside_server',
+  level: 'at_risk',
+  topic: 'rest',
+  act: 'look_at_arbiter',
+  when: ({ arbiter }) => (arbiter?.beside == null ? null : { beside: arbiter.beside }),
+  words: (params) => [
+    say('The arbiter runs on the machine of {beside}: if that machine is lost, the third vote is lost too.', params),
+    say('Put it on a third machine.'),
+  ],
+});
 
 /** `others`: the names of the secondaries. null: this server is a secondary itself. */
 function sayWhoPromises(main: string, others: readonly string[] | null): Sentence | null {

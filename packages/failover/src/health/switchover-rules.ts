@@ -2,10 +2,10 @@
  * Rows about a change of main, while it runs and after it. The verdict, the headline of the Cluster page, is made from such
  * rows (docs/verdict.md#codes).
  */
-import { inTurn, say, type Sentence } from './say.ts';
-import type { OperationFacts, VerdictFacts } from './verdict-facts.ts';
-import { goodCopy } from './verdict-of-copies.ts';
-import { row, type VerdictRow } from './verdict-row.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { OperationFacts, VerdictFacts } from './facts.ts';
+import { awayForAll, goodCopy } from './secondary-rules.ts';
+import { row, type VerdictRow } from './rule.ts';
 
 /** A new main makes its checklist within this time. */
 const CHECKLIST_LIMIT_MS = 30_000;
@@ -67,7 +67,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     act: null,
     when: (facts) => {
       const operation = running(facts, PLANNED);
-      return operation === null ? null : { candidate: operation.candidate };
+      return operation?.granted === true ? { candidate: operation.candidate } : null;
     },
     since: startedAt,
     words: ({ candidate }) => [
@@ -113,6 +113,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'change_failed',
+    suppressedBy: ['takeover_failing'],
     level: 'at_risk',
     topic: 'rest',
     act: 'promote',
@@ -146,17 +147,16 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
         left,
         total,
         old_main_may_write: mayWrite,
+        is_alone: Number(facts.copies.length === 0),
+        needs_repair: Number(awaitedNodeId === null && awayForAll(facts, 'diverged') !== undefined),
         is_copied: awaitedNodeId === null && goodCopy(facts) !== undefined ? 1 : 0,
       };
     },
-    // If a copy follows again, the open lines endanger no data.
-    isNote: ({ is_copied: isCopied }) => isCopied === 1,
+    // If a copy follows again, the open lines endanger no data. A missing or diverged secondary matters more.
+    isNote: (params) => params.is_copied === 1 || params.is_alone === 1 || params.needs_repair === 1,
     since: ({ checklist }) => checklist?.at ?? null,
     words: (params) => [
-      inTurn(
-        sayTakeover(params),
-        say(params.left === 1 ? '{left} of {total} things is left.' : '{left} of {total} things are left.', params),
-      ),
+      inTurn(sayTakeover(params), say(params.left === 1 ? '{left} task open.' : '{left} tasks open.', params)),
       params.old_main_may_write === 1 ? sayOldMainMayWrite(params) : null,
     ],
   }),
@@ -165,10 +165,10 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'failover',
     act: 'acknowledge_failover',
-    when: ({ takeOver }) => (takeOver.isFlapping ? {} : null),
+    when: ({ takeOver, copies }) => (takeOver.isFlapping && copies.length > 0 ? {} : null),
     words: () => [
-      say('A second failover within the hour waits until you acknowledge the first.'),
-      say('Until then nobody takes over by itself.'),
+      say('Automatic failover is paused after the last failover.'),
+      say('Resume it, or it resumes one hour after that failover.'),
     ],
   }),
 ];
@@ -188,8 +188,8 @@ function sayTakeover({ to, from, at, without_writes_ms: withoutMs }: Takeover): 
   }
   const values = { to, at, without_writes_ms: withoutMs };
   return from === null
-    ? say('{to} took over from the old main at {at}; nobody could write for up to {without_writes_ms}.', values)
-    : say('{to} took over from {from} at {at}; nobody could write for up to {without_writes_ms}.', { ...values, from });
+    ? say('{to} took over from the old main at {at}; any outage lasted at most {without_writes_ms}.', values)
+    : say('{to} took over from {from} at {at}; any outage lasted at most {without_writes_ms}.', { ...values, from });
 }
 
 function sayOldMainMayWrite({ from }: Takeover): Sentence {

@@ -1,8 +1,8 @@
 /** Two answers of the page Protection: for how long nobody writes if main is lost, and who decides about a new main. */
 import type { Judged, Reply } from './answer.ts';
-import { say, type Sentence } from './say.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import { consequenceOf, type Finding, type VerdictParams } from './verdict-row.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { VerdictFacts } from './facts.ts';
+import { consequenceOf, type Finding, type VerdictParams } from './rule.ts';
 
 type Words = readonly [answer: Sentence, reason: Sentence];
 
@@ -34,6 +34,11 @@ const nobody: Telling = (finding, { main }) => ({
   whoDecides: [you, say('No other server can replace {main} now.', { main })],
 });
 
+const inDoubt: Telling = (finding) => ({
+  withoutWrites: [say('Possibly until you fix the cause'), finding],
+  whoDecides: [you, consequenceOf(finding)],
+});
+
 const changing: Telling = (finding) => ({
   withoutWrites: [say('Until the change of main ends'), finding],
   whoDecides: [say('The servers'), say('They finish the change of main that runs now.')],
@@ -54,6 +59,10 @@ const NOW: Readonly<Record<string, Telling>> = {
   main_lost_blocked: byHand,
   main_lost_by_hand: byHand,
   fenced: byHand,
+  manual_only: (finding, facts) =>
+    finding.params['if_ahead'] === 1 && facts.takeOver.blockers.length === 0
+      ? inDoubt(finding, facts)
+      : byHand(finding),
   not_compared: byHand,
   arbiter_away: byHand,
   arbiter_forgot: byHand,
@@ -75,6 +84,8 @@ const NOW: Readonly<Record<string, Telling>> = {
       whoDecides: [say('{other}, if it runs', values), consequenceOf(finding)],
     };
   },
+  not_ready: inDoubt,
+  takeover_failing: inDoubt,
   switching: changing,
   switching_granted: changing,
   taking_over: changing,

@@ -1,12 +1,12 @@
 /** What the verdict recommends to an admin when a server cannot go on by itself. */
 import { expect, test } from 'vitest';
-import { whyAndCure } from './replay.ts';
-import { inTurn, say } from './say.ts';
-import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from './testing/test-verdict-facts.ts';
-import type { StandingFacts, VerdictFacts } from './verdict-facts.ts';
-import { judgeVerdict } from './verdict.ts';
+import { whyAndCure } from '../replication/replay.ts';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
+import type { StandingFacts, VerdictFacts } from './facts.ts';
+import { evaluateVerdict } from './verdict.ts';
 
-const judge = (facts: VerdictFacts) => judgeVerdict(facts, () => null);
+const judge = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
 const standing = (changes: Partial<StandingFacts>) => ({ standing: { ...mainFacts().standing, ...changes } });
 
 test('a command stands in no sentence: it is the next act', () => {

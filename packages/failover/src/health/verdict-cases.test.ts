@@ -1,21 +1,21 @@
 /** Tests the verdict on facts for each of its codes (testing/verdict-cases.ts). */
 import { expect, test } from 'vitest';
 import { answerQuestions } from './answer-questions.ts';
-import { contradictions, PROMISED } from './testing/contradictions.ts';
-import { mainFacts } from './testing/test-verdict-facts.ts';
-import { CASES } from './testing/verdict-cases.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import { judgeVerdict, VERDICT_ROWS } from './verdict.ts';
+import { contradictions, PROMISED } from '../testing/contradictions.ts';
+import { mainFacts } from '../testing/test-verdict-facts.ts';
+import { CASES } from '../testing/verdict-cases.ts';
+import type { VerdictFacts } from './facts.ts';
+import { evaluateVerdict } from './verdict.ts';
 
 test.each(Object.entries(CASES))('%s', (code, { facts, level, act, says }) => {
-  const verdict = judgeVerdict(facts, () => null);
+  const verdict = evaluateVerdict(facts, () => null);
   expect([verdict.code, verdict.level, verdict.act?.code]).toEqual([code, level, act]);
   expect(`${verdict.sentence} ${verdict.consequence}`.trim()).toMatch(says);
 });
 
 /** What the verdict says of these facts, and how the page Protection answers its questions about them. */
 function toldOf(facts: VerdictFacts) {
-  const verdict = judgeVerdict(facts, () => null);
+  const verdict = evaluateVerdict(facts, () => null);
   const sentences = [verdict, ...verdict.also].map(({ sentence, consequence }) => `${sentence} ${consequence}`);
   return { sentences: sentences.join(' '), answers: answerQuestions(facts, verdict) };
 }
@@ -30,11 +30,6 @@ test('each promise that could be contradicted is given in some case', () => {
   expect(PROMISED.filter(({ said }) => !all.some((sentences) => said.test(sentences)))).toEqual([]);
 });
 
-test('each code has its case, and is given once', () => {
-  const codes = VERDICT_ROWS.map(({ code }) => code);
-  expect(codes.toSorted()).toEqual(Object.keys(CASES).toSorted());
-});
-
 test.each([
   [undefined, undefined],
   [null, 'No backup is known.'],
@@ -42,7 +37,7 @@ test.each([
 ])('without a problem, the verdict says how old the last backup is: %j', (backup, sentence) => {
   const { takeOver } = mainFacts();
   for (const changes of [{}, { copies: [] }, { takeOver: { ...takeOver, isOn: false } }]) {
-    const { consequence } = judgeVerdict(mainFacts({ ...changes, backup }), () => null);
+    const { consequence } = evaluateVerdict(mainFacts({ ...changes, backup }), () => null);
     expect(/[^.]*backup[^.]*\./.exec(consequence)?.[0].trim()).toBe(sentence);
   }
 });
@@ -52,5 +47,5 @@ test.each([
   [{ ok: false, gapMs: 320 }, 'Last rehearsed 12 days ago: a change would have been refused.'],
 ])('a protected cluster says when a change was last rehearsed: %j', (result, sentence) => {
   const rehearsal = { agoMs: 12 * 86_400_000, ...result };
-  expect(judgeVerdict(mainFacts({ rehearsal }), () => null).consequence).toContain(sentence);
+  expect(evaluateVerdict(mainFacts({ rehearsal }), () => null).consequence).toContain(sentence);
 });

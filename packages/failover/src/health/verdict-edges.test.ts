@@ -8,13 +8,13 @@ import {
   mainFacts,
   operationFacts,
   secondaryFacts,
-} from './testing/test-verdict-facts.ts';
-import { CASES } from './testing/verdict-cases.ts';
-import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './verdict-facts.ts';
-import type { Finding } from './verdict-row.ts';
-import { judgeVerdict } from './verdict.ts';
+} from '../testing/test-verdict-facts.ts';
+import { CASES } from '../testing/verdict-cases.ts';
+import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './facts.ts';
+import type { Finding } from './rule.ts';
+import { evaluateVerdict } from './verdict.ts';
 
-const judge = (facts: VerdictFacts) => judgeVerdict(facts, () => null);
+const judge = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
 const codesOf = (facts: VerdictFacts) => [judge(facts), ...judge(facts).also].map(({ code }) => code);
 
 type Case = readonly [what: string, facts: VerdictFacts, expected: Partial<Finding>];
@@ -38,7 +38,7 @@ describe('when a problem began', () => {
     ...['switching', 'switching_granted', 'taking_over', 'resuming', 'change_taken_back', 'change_failed', 'took_over'],
     'membership_ended',
   ])('%s: a fact tells it', (code) => {
-    const verdict = judgeVerdict(CASES[code]?.facts ?? mainFacts(), () => '2020-01-01T00:00:00Z');
+    const verdict = evaluateVerdict(CASES[code]?.facts ?? mainFacts(), () => '2020-01-01T00:00:00Z');
     expect([verdict.code, verdict.since]).toEqual([code, AT]);
   });
 });
@@ -156,7 +156,7 @@ describe('the database of main', () => {
     [
       'has other rows, nobody knows how many',
       secondaryFacts(standing({ divergence: { at: AT, bytes: null, waits: null } })),
-      { code: 'diverged_here', sentence: 'Tripoli DC2 holds writes that Beirut DC1 does not have.' },
+      { code: 'diverged_here', sentence: 'Tripoli DC2 has data that Beirut DC1 does not have.' },
     ],
   ])('%s', (_what, facts, expected) => {
     expect(judge(facts)).toMatchObject(expected);
@@ -191,19 +191,19 @@ describe('a change of main', () => {
       'the old main has no name',
       mainFacts({ checklist: checklistFacts(unnamed) }),
       {
-        ...says(`from the old main at ${AT}; nobody could write for up to 2 min 2 s.`),
+        ...says(`from the old main at ${AT}; any outage lasted at most 2 min 2 s.`),
         ...means('the link to the old main'),
       },
     ],
     [
       'the old main has no name, and nobody knows the pause',
       mainFacts({ checklist: checklistFacts({ ...unnamed, withoutWritesMs: null }) }),
-      says(`Tripoli DC2 took over from the old main at ${AT}. 5 of 9`),
+      says(`Tripoli DC2 took over from the old main at ${AT}. 5 tasks open`),
     ],
     [
       'nobody knows the pause',
       mainFacts({ checklist: checklistFacts({ awaitedNodeId: 2, withoutWritesMs: null }) }),
-      says(`Tripoli DC2 took over from Beirut DC1 at ${AT}. 5 of 9`),
+      says(`Tripoli DC2 took over from Beirut DC1 at ${AT}. 5 tasks open`),
     ],
     [
       'the old main was heard again, but is no copy yet',

@@ -8,11 +8,11 @@ import {
   mainFacts,
   operationFacts,
   secondaryFacts,
-} from './testing/test-verdict-facts.ts';
-import type { VerdictFacts } from './verdict-facts.ts';
-import { judgeVerdict } from './verdict.ts';
+} from '../testing/test-verdict-facts.ts';
+import type { VerdictFacts } from './facts.ts';
+import { evaluateVerdict } from './verdict.ts';
 
-const judge = (facts: VerdictFacts) => judgeVerdict(facts, () => null);
+const judge = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
 const alsoOf = (facts: VerdictFacts) => judge(facts).also.map(({ code }) => code);
 const noRedis = { isDown: true, alert: null };
 const { takeOver } = mainFacts();
@@ -24,8 +24,8 @@ test('the most urgent finding is the headline, and what else holds follows it', 
     takeOver: { ...takeOver, hold, blockers: [{ code: 'hold', sentence: 'karim holds it.' }] },
     redis: noRedis,
   });
-  expect(judge(facts)).toMatchObject({ code: 'behind', level: 'at_risk' });
-  expect(alsoOf(facts)).toEqual(['wal_fills_disk', 'redis_down', 'held']);
+  expect(judge(facts)).toMatchObject({ code: 'wal_fills_disk', level: 'act_now' });
+  expect(alsoOf(facts)).toEqual(['behind', 'redis_down', 'held']);
 });
 
 test('an old main that comes back by itself needs nobody', () => {
@@ -93,11 +93,11 @@ test('the report of a change that was taken back ends after a day', () => {
 
 test('since when something holds is told by a fact, or by when it was first seen', () => {
   const seen = '2026-10-25T00:00:00Z';
-  expect(judgeVerdict(mainFacts(), (code) => (code === 'protected' ? seen : null)).since).toBe(seen);
+  expect(evaluateVerdict(mainFacts(), (code) => (code === 'protected' ? seen : null)).since).toBe(seen);
   const lost = secondaryFacts({ loss: lossFacts({ takesOverAt: AT }) });
-  expect(judgeVerdict(lost, () => seen).since).toBe(AT);
+  expect(evaluateVerdict(lost, () => seen).since).toBe(AT);
   const copies = [copyFacts({ streams: false })];
-  expect(judgeVerdict(mainFacts({ copies }), () => seen).consequence).toContain(
+  expect(evaluateVerdict(mainFacts({ copies }), () => seen).consequence).toContain(
     `what it wrote since ${seen} may be lost`,
   );
 });
@@ -150,4 +150,32 @@ test('a new main does not warn of the old one in the seconds before its checklis
     return judge(mainFacts({ operation, copies })).code;
   };
   expect([codeAfter(3_000), codeAfter(60_000)]).toEqual(['nobody_can_take_over', 'main_alone_cut_off']);
+});
+
+test('main warns if only the secondary misses the arbiter', () => {
+  const arbiter = { state: 'ok', guardAlive: true, beside: null } as const;
+  const blockers = [{ code: 'arbiter_away', sentence: 'The arbiter does not answer.' }];
+  expect(judge(mainFacts({ arbiter, takeOver: { ...takeOver, blockers } })).code).toBe('not_armed');
+});
+
+test('once the old main is removed, the missing secondary leads, not the past failover', () => {
+  const facts = mainFacts({ checklist: checklistFacts(), copies: [], takeOver: { ...takeOver, isFlapping: true } });
+  expect([judge(facts).code, ...alsoOf(facts)]).toEqual(['main_without_second', 'took_over']);
+});
+
+test('an old main in which no row differs is no emergency', () => {
+  const divergence = { at: AT, bytes: 152, waits: null, hasSameRows: true };
+  expect(judge(secondaryFacts({ standing: { ...mainFacts().standing, divergence } }))).toMatchObject({
+    level: 'at_risk',
+    sentence: 'Tripoli DC2 must rejoin Beirut DC1. No row differs.',
+  });
+});
+
+test('after a split brain, main leads to the repair and does not suggest promoting the diverged server', () => {
+  const facts = mainFacts({
+    checklist: checklistFacts(),
+    copies: [copyFacts({ standing: 'diverged', streams: false })],
+    takeOver: { ...takeOver, isOn: false },
+  });
+  expect([judge(facts).code, ...alsoOf(facts)]).toEqual(['no_candidate_diverged', 'took_over']);
 });

@@ -1,9 +1,9 @@
-import type { LsnSample } from './lsn.ts';
+import type { LsnSample } from '../replication/lsn.ts';
 
 /** The speed at which the disk fills is measured over the last hour. */
 const WINDOW_MS = 3_600_000;
 /** The history must cover at least this time. Otherwise a short burst of writes would look like a constant rate. */
-const LEAST_MS = 60_000;
+const MIN_MS = 60_000;
 const MINUTE_MS = 60_000;
 
 /**
@@ -22,6 +22,6 @@ export function diskFullInMs(history: readonly LsnSample[], freeBytes: number | 
   if (first === undefined || last === undefined || freeBytes === null) return null;
   const spanMs = nowMs - first.atMs;
   const written = Number(last.lsn - first.lsn);
-  if (spanMs < LEAST_MS || written === 0) return null;
+  if (spanMs < MIN_MS || written === 0) return null;
   return Math.max(1, Math.round((freeBytes / written) * (spanMs / MINUTE_MS))) * MINUTE_MS;
 }

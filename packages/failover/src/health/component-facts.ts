@@ -1,0 +1,88 @@
+/** Facts about the parts of each server. Fields in snake case are those of the status. */
+import type { DiskRoom } from './disk-space.ts';
+import type { Reason } from '../reason.ts';
+import type { sayRecoverySetting } from '../replication/recovery-settings.ts';
+import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
+
+export interface ComponentFacts {
+  /** The instant `late_after_ms` ago, in the form of `FirstSeen`, so that both compare as text. */
+  readonly lateSince: string;
+  readonly nodes: readonly NodeFacts[];
+  readonly radius: readonly RadiusFacts[];
+  readonly indicators: readonly (Sentence & { name: string; node_id: number | null; ok: boolean | null })[];
+  readonly parity: readonly { node_id: number; lines: readonly (Sentence & { name: string; state: string })[] }[];
+  readonly paths: readonly { node_id: number; kind: 'api' | 'wal' | 'redis'; state: string }[];
+  readonly disks: readonly DiskRoom[];
+  readonly freeForWalBytes: number | null;
+  /** The last error of each background task that fails now. */
+  readonly failedTasks: ReadonlyMap<string, Phrase>;
+  readonly fenceFault: Phrase | null;
+  readonly heartbeatFailure: Phrase | null;
+  readonly failedHooks: readonly { readonly name: string; readonly message: Phrase }[];
+  readonly failingChannels: readonly { id: string; name: string; cause: Sentence }[];
+  /** `unaware`: members that have not confirmed that only an admin may promote them. */
+  readonly placement: {
+    readonly failure: Sentence | null;
+    readonly unaware: readonly { nodeId: number; name: string }[];
+  };
+  readonly pendingRestart: readonly string[];
+  readonly loweredSettings: Problem | null;
+  readonly textOrder: Problem | null;
+  /** Commits wait for these standbys, which are not the panel's. */
+  readonly heldCommits: { readonly names: string; readonly command: string } | null;
+  /** Set if main is silent, and only an admin can promote this server. */
+  readonly promoteCommand: string | null;
+  readonly arbiterGap: 'no_login' | 'no_tls' | null;
+  /** On main: the names of the members for which a new secret or a change of TLS waits. */
+  readonly rotation: { readonly waiting: readonly string[]; readonly tooOld: readonly string[] };
+  readonly tls: { readonly waiting: readonly string[]; readonly isStarting: boolean };
+}
+
+export interface Problem {
+  readonly message: Phrase;
+  readonly remedy?: Phrase | null;
+  readonly command?: string | null;
+}
+
+export interface NodeFacts {
+  readonly id: number;
+  readonly name: string;
+  readonly is_self: boolean;
+  readonly is_main: boolean;
+  readonly api_url: string;
+  readonly version: string | null;
+  readonly disk_percent: number | null;
+  readonly recovery_settings?: readonly Parameters<typeof sayRecoverySetting>[0][] | undefined;
+  readonly receiver_error?: ReceiverError | undefined;
+  readonly foreignSlots: readonly ForeignSlot[];
+  readonly offlineReason: Phrase | null;
+  /** Why this panel calls the node without TLS, although TLS is on. */
+  readonly whyInClear: Sentence | null;
+  readonly replayStops: readonly (Reason & { readonly command: string | null })[];
+  /** On main: the node's slot, while nobody reads it. `released` says that main has given up its WAL. */
+  readonly idleSlot: { readonly name: string; readonly keptBytes: number; readonly released: Phrase | null } | null;
+  readonly rejoinCommand: string | null;
+}
+
+export type ReceiverError =
+  | { readonly kind: 'slot_missing' | 'slot_lost' }
+  | { readonly kind: 'no_connection'; readonly has_pgpassword: boolean; readonly message: string };
+
+export interface ForeignSlot {
+  readonly name: string;
+  readonly active: boolean;
+  readonly is_logical: boolean;
+  readonly kept_bytes: number;
+  readonly full_in_ms: number | null;
+  readonly dropCommand: string;
+}
+
+export interface RadiusFacts extends Sentence {
+  readonly node_id: number | null;
+  readonly name: string;
+  readonly state: string;
+  readonly configuration_problem?: string | undefined;
+  readonly spool: { readonly age_ms: number; readonly bytes: number; readonly set_aside_records: number } | null;
+  readonly is_spool_late: boolean;
+  readonly commands: Readonly<Record<'log' | 'restart' | 'turnOn' | 'replay', string>>;
+}

@@ -1,0 +1,110 @@
+/** Conditions of each server's configuration, and of the background tasks that maintain it. */
+import { nextToUpdate } from '../versions/next-update.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { check, type Hit } from './check.ts';
+import type { ComponentFacts } from './component-facts.ts';
+import type { VerdictFacts } from './facts.ts';
+import type { VerdictRow } from './rule.ts';
+
+/** The differences between servers that do not end by themselves, and that no rolling update causes. */
+const PARITY_REMEDIES: Readonly<Record<string, Sentence>> = {
+  environment: say('Copy the value to the other server, and restart the panel there. Pause automatic failover first.'),
+  certificate: say('Renew the certificate.'),
+  clock: say('Turn on time synchronisation on both servers.'),
+};
+
+export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
+  check({ code: 'text_order', severity: 'critical', when: ({ textOrder }) => textOrder }),
+  check({ code: 'setting_lowered', severity: 'critical', when: ({ loweredSettings }) => loweredSettings }),
+  check({
+    code: 'task_failed',
+    suppressedBy: ['database_down', 'copy_down', 'switching', 'switching_granted'],
+    when: failedTasks((name) => !/^(redis|arbiter|fence)/.test(name)),
+  }),
+  check({
+    code: 'hook_failed',
+    when: ({ failedHooks }) =>
+      failedHooks.map(({ name, message }) => ({
+        subject: name,
+        message,
+        remedy: say(
+          'Fix or remove the hook. A failed hook runs again when its file changes; its output is in the log of the panel.',
+        ),
+      })),
+  }),
+  check({
+    code: 'redis_task_failed',
+    suppressedBy: ['redis_down', 'redis_alert', 'split_brain', 'switching', 'switching_granted'],
+    when: failedTasks((name) => name.startsWith('redis')),
+  }),
+  check({
+    code: 'arbiter_task_failed',
+    suppressedBy: ['arbiter_away'],
+    when: failedTasks((name) => name.startsWith('arbiter')),
+  }),
+  check({
+    code: 'parity_differs',
+    suppressedBy: ['script_waits', 'cloning'],
+    notice: null,
+    when: ({ parity }) =>
+      parity.flatMap(({ node_id: nodeId, lines }) =>
+        lines
+          .filter(({ state, name }) => state === 'differs' && name !== 'panel_version')
+          .map((line): Hit => {
+            const remedy = PARITY_REMEDIES[line.name] ?? null;
+            const message = inTurn(line.name === 'certificate' ? say('A TLS certificate needs renewal.') : null, line);
+            // One slow probe looks like a wrong clock.
+            const isDelayed = line.name === 'clock';
+            return {
+              nodeId,
+              isDelayed,
+              subject: line.name,
+              severity: remedy === null ? 'info' : 'warning',
+              message,
+              remedy,
+            };
+          }),
+      ),
+  }),
+  check({
+    code: 'update_pending',
+    severity: 'info',
+    notice: 'versions_differ',
+    when: ({ nodes }) => {
+      const next = nextToUpdate(nodes.map(({ name, version, is_main: isMain }) => ({ name, version, isMain })));
+      if (next === null) return null;
+      const versions = [...new Set(nodes.flatMap(({ version }) => version ?? []))];
+      return {
+        nodeId: null,
+        message: say('The servers run different panel versions: {versions}.', { versions }),
+        remedy: say('Update {next} now: its version is older.', { next }),
+      };
+    },
+    suppressedBy: ['versions_differ'],
+  }),
+  check({
+    code: 'restart_pending',
+    severity: 'info',
+    // A clone replaces the settings.
+    suppressedBy: ['restart_needed', 'script_waits', 'cloning'],
+    when: ({ pendingRestart: names }, { restart }) =>
+      restart && { message: say('Restart PostgreSQL to apply: {names}.', { names }), command: restart.command },
+  }),
+];
+
+function failedTasks(
+  isIncluded: (name: string) => boolean,
+): (components: ComponentFacts, facts: VerdictFacts) => Hit[] {
+  return (components, facts) =>
+    [...components.failedTasks]
+      .filter(([name]) => isIncluded(name) && isDue(name, facts))
+      .map(([name, message]) => ({ subject: name, notice: name, message, isDelayed: true }));
+}
+
+/** Some tasks run in one state only. Afterwards nothing retries them, so their last error means nothing. */
+function isDue(task: string, { role, databaseState, copies, standing }: VerdictFacts): boolean {
+  if (task === 'resume_main' || task === 'end_of_wal') return role === 'main' && databaseState !== 'writable';
+  if (task === 'arbiter_position') return role === 'main';
+  if (task === 'setup_script') return standing.divergence !== null || copies.some(({ joining }) => joining !== null);
+  return true;
+}

@@ -1,0 +1,129 @@
+/** Conditions of the links between the servers: heartbeats, WAL and its replay. */
+import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { check, eachNode } from './check.ts';
+import type { ReceiverError } from './component-facts.ts';
+import type { VerdictRow } from './rule.ts';
+
+const JOINING = ['cloning', 'script_waits', 'catching_up'];
+const AWAY = ['nobody_can_take_over', 'no_candidate_diverged', 'copy_away', 'copy_down'];
+
+export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
+  check({
+    code: 'fence',
+    severity: 'critical',
+    suppressedBy: ['promoted_outside', 'fenced'],
+    when: ({ fenceFault }) => fenceFault !== null && { message: fenceFault },
+  }),
+  check({
+    code: 'promote_offered',
+    severity: 'critical',
+    when: ({ promoteCommand: command }) => {
+      const message = say(
+        'Main does not answer. If it is lost and no other server takes writes, make this server main: press "Promote to Main", or run this command.',
+      );
+      return command !== null && { message, command };
+    },
+  }),
+  check({
+    code: 'commits_held',
+    severity: 'critical',
+    when: ({ heldCommits: held }) =>
+      held && {
+        message: say('Writes wait for a standby that does not confirm them.'),
+        remedy: say('Somebody has set synchronous_standby_names to "{names}". If this is not wanted, empty it:', held),
+        command: held.command,
+      },
+  }),
+  check({
+    code: 'replay_stopped',
+    when: eachNode(({ replayStops, name, is_self: isSelf }) =>
+      replayStops.map(({ code, command, ...why }) => ({
+        subject: code,
+        notice: code,
+        message: isSelf ? why : quoteServer(name, why),
+        remedy: isSelf || command === null ? null : say('Run this on "{name}":', { name }),
+        command,
+      })),
+    ),
+  }),
+  check({
+    code: 'receiver_error',
+    isDelayed: true,
+    suppressedBy: ['main', ...JOINING],
+    when: eachNode(({ receiver_error: error, name, rejoinCommand }) => {
+      if (error === undefined) return null;
+      return { message: sayWhyNoWal(error, name), command: error.kind === 'slot_lost' ? rejoinCommand : null };
+    }),
+  }),
+  check({
+    code: 'main_silent',
+    isDelayed: true,
+    suppressedBy: ['main'],
+    when: ({ heartbeatFailure: failure }, { role }) => {
+      if (role !== 'secondary' || failure === null) return null;
+      return { message: inTurn(say("Main does not take this server's heartbeats:"), failure) };
+    },
+  }),
+  check({
+    code: 'node_offline',
+    isDelayed: true,
+    suppressedBy: ['main', ...AWAY, ...JOINING],
+    when: eachNode(({ offlineReason, name, idleSlot: slot, is_self: isSelf, is_main: isMain }) => {
+      if (offlineReason === null || isSelf || isMain) return null;
+      const kept =
+        slot?.released === null
+          ? say('Its slot {slot_name} keeps WAL on main until it returns or is removed.', { slot_name: slot.name })
+          : null;
+      return { message: say('"{name}" is offline.', { name }), remedy: inTurn(offlineReason, kept) };
+    }),
+  }),
+  check({
+    code: 'path_down',
+    isDelayed: true,
+    notice: null,
+    suppressedBy: ['main', ...AWAY, ...JOINING, 'node_offline', 'receiver_error', 'redis_down', 'redis_alert'],
+    when: eachNode(({ id, name }, { main, components }) =>
+      (components?.paths ?? [])
+        .filter((path) => path.node_id === id && (path.state === 'dead' || path.state === 'one_way'))
+        .map(({ kind }) => {
+          const service = { api: 'API', wal: 'PostgreSQL', redis: 'Redis' }[kind];
+          return {
+            subject: kind,
+            message: say('The {service} connection between {main} and {name} is down.', { service, main, name }),
+            remedy: say('Check that the service runs on both servers, and that their firewalls allow its port.'),
+          };
+        }),
+    ),
+  }),
+  check({
+    code: 'indicator_failed',
+    isDelayed: true,
+    notice: null,
+    suppressedBy: ['main', ...AWAY, ...JOINING, 'no_wal', 'behind', 'node_offline', 'main_silent', 'path_down'],
+    when: ({ indicators }) =>
+      indicators
+        .filter(({ ok, name }) => ok === false && name !== 'versions_equal')
+        .map((indicator) => ({ nodeId: indicator.node_id, subject: indicator.name, message: indicator })),
+  }),
+];
+
+function sayWhyNoWal(error: ReceiverError, name: string): Sentence {
+  switch (error.kind) {
+    case 'slot_missing':
+      return say('"{name}" gets no WAL, because its slot on main is missing. Main makes it again.', { name });
+    case 'slot_lost':
+      return say('"{name}" gets no WAL, because main has given up the WAL of its slot. It has to copy main again.', {
+        name,
+      });
+    case 'no_connection':
+      return inTurn(
+        error.has_pgpassword
+          ? say(
+              'PostgreSQL on "{name}" was started with the variable PGPASSWORD, and uses that password. Restart it without this variable.',
+              { name },
+            )
+          : null,
+        say('"{name}" cannot connect to main for WAL: {message}', { name, message: error.message }),
+      );
+  }
+}

@@ -1,0 +1,56 @@
+/** Conditions of the cluster secret, TLS and the arbiter's logins (docs/security.md). */
+import { say } from '@proxpanel/contracts/messages/say';
+import { check, eachNode } from './check.ts';
+import type { VerdictRow } from './rule.ts';
+
+export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
+  check({
+    code: 'rotation_blocked',
+    severity: 'critical',
+    when: ({ rotation: { tooOld: names } }) =>
+      names.length > 0 && {
+        message: say(
+          names.length === 1
+            ? 'The cluster secret cannot be replaced yet: {names} runs an older panel. Update or remove it; until then a server that left can still speak in its name.'
+            : 'The cluster secret cannot be replaced yet: {names} run older panels. Update or remove them; until then a server that left can still speak in their names.',
+          { names },
+        ),
+      },
+  }),
+  check({
+    code: 'rotation_waiting',
+    severity: 'info',
+    when: ({ rotation: { waiting } }) =>
+      waiting.length > 0 && { message: say('The new secret waits to be fetched by {waiting}.', { waiting }) },
+  }),
+  check({
+    code: 'arbiter_open',
+    when: ({ arbiterGap: gap }) =>
+      gap && {
+        message: say(
+          gap === 'no_login'
+            ? "The arbiter asks for no login: everybody who reaches it can stop main's writes. Give each server a login."
+            : "The arbiter's logins are sent unencrypted: whoever reads one can stop main's writes. Give the arbiter a certificate.",
+        ),
+      },
+  }),
+  check({
+    code: 'tls_calls',
+    isDelayed: true,
+    suppressedBy: ['update_pending'],
+    when: eachNode(
+      ({ name, api_url: url, whyInClear: why }) =>
+        why && { message: say('This panel calls "{name}" without TLS, because at {url}, {why}.', { name, url, why }) },
+    ),
+  }),
+  check({
+    code: 'tls_waiting',
+    severity: 'info',
+    when: ({ tls: { waiting, isStarting } }) =>
+      waiting.length > 0 && {
+        message: isStarting
+          ? say('TLS between the servers is being switched on. Main waits for {waiting}.', { waiting })
+          : say('TLS between the servers is being switched off. Main waits for {waiting}.', { waiting }),
+      },
+  }),
+];
