@@ -68,10 +68,16 @@ export const errorStatusByCode = {
   ROW_CHANGED: 409,
   /** The row cannot be deleted, because other rows refer to it. */
   IN_USE: 409,
+  /** The Idempotency-Key belongs to another request. */
+  KEY_REUSED: 422,
+  /** The write with this Idempotency-Key was saved, but its reply was not stored. */
+  ALREADY_DONE: 409,
   // This server cannot reach another server, or got a bad reply from it.
   MAIN_UNRESOLVABLE: 502,
   MAIN_UNREACHABLE: 502,
   MAIN_TIMEOUT: 504,
+  /** The write may have been saved. Not 503, which proxies repeat. */
+  OUTCOME_UNKNOWN: 504,
   MAIN_IS_SECONDARY: 409,
   MAIN_REFUSED: 502,
   // Problems of this server.

@@ -1,5 +1,7 @@
 /** Small schemas that the other contracts use. All times in requests and replies are ISO 8601 in UTC. */
 import { z } from 'zod';
+import { normalizeAddress } from './values/address.ts';
+import { normalizeTyped } from './values/text.ts';
 
 /** Missing `said`: the server is older, or only knows the English sentence. */
 export interface Sentence {
@@ -56,7 +58,7 @@ export const portSchema = z.int().min(1).max(65_535);
 /** Exactly 64 hexadecimal characters. White space before and after a pasted secret is removed. */
 export const clusterSecretSchema = z
   .string({ error: 'The cluster secret is missing.' })
-  .trim()
+  .overwrite(normalizeTyped)
   .superRefine((value, context) => {
     if (value.length !== 64) {
       context.addIssue({
@@ -105,7 +107,7 @@ export const displayNameSchema = z
 /** A host, host:port or http(s) URL, as a person types it. The server parses it (docs/api.md#servers). */
 export const addressSchema = z
   .string({ error: 'The address is missing.' })
-  .trim()
+  .overwrite(normalizeAddress)
   .min(1, 'The address is empty.')
   .max(255, 'The address may have at most 255 characters.')
   .refine((value) => !/\s/.test(value) && !CONTROL_CHARACTERS.test(value), 'The address must not contain white space.');

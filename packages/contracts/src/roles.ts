@@ -61,7 +61,11 @@ export const eventTypeSchema = z.enum([
   /** Never written to a journal, for the same reason. */
   'backup_done',
   /** Never written to a journal, for the same reason. */
+  'nightly_backup',
+  /** Never written to a journal, for the same reason. */
   'node_renamed',
+  /** A journal has it under an older type, for the same reason. */
+  'hook_ran',
 ]);
 export type EventType = z.infer<typeof eventTypeSchema>;
 

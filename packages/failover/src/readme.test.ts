@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { ALL_TRANSITIONS } from './decide.ts';
-import { MAIN_TRANSITIONS } from './main-transitions.ts';
-import { SECONDARY_TRANSITIONS } from './secondary-transitions.ts';
-import { SERVER_UPKEEP } from './server-upkeep.ts';
-import { UPKEEP_TRANSITIONS } from './upkeep-transitions.ts';
-import { VERDICT_ROWS } from './verdict.ts';
-import { BLOCK_ROWS } from './what-blocks.ts';
+import { ALL_TRANSITIONS } from './decision/decide.ts';
+import { MAIN_TRANSITIONS } from './decision/main-transitions.ts';
+import { SECONDARY_TRANSITIONS } from './decision/secondary-transitions.ts';
+import { SERVER_UPKEEP } from './decision/reconcile-tasks.ts';
+import { UPKEEP_TRANSITIONS } from './decision/reconcile-transitions.ts';
+import { BLOCK_ROWS } from './blockers/find-blockers.ts';
 
 const readme = readFileSync(path.resolve(import.meta.dirname, '../README.md'), 'utf8');
 
@@ -33,13 +32,6 @@ test('the README lists every reason against a promotion, in the order of the tab
     rows.set(code, [...(rows.get(code) ?? []), ...blocks.map((asker) => letters[asker])]);
   }
   expect(listed).toEqual([...rows].map(([code, blocks]) => [code, blocks.join(' ')]));
-});
-
-test('docs/verdict.md lists every code of the verdict with its levels, in the order of the table', () => {
-  const page = readFileSync(path.resolve(import.meta.dirname, '../../../docs/verdict.md'), 'utf8');
-  const [, codes = ''] = page.split('## Codes');
-  const listed = [...codes.matchAll(/^\| `(\w+)` \| ([^|]+) \|/gm)].map(([, code, levels]) => [code, levels]);
-  expect(listed).toEqual(VERDICT_ROWS.map(({ code, levels }) => [code, levels.join(', ')]));
 });
 
 test('no number is given twice', () => {

@@ -5,19 +5,23 @@ export const SLIPS_OF_ARBITER: Readonly<Record<string, Slip>> = {
   wait_one_ttl: {
     what: 'safety.md#lease: an arbiter that forgot is believed at once',
     plot: 'leaseIsLong',
-    edits: [failover('lease.ts', 'Math.max(0, Math.max(unseenEndMs, forgottenEndMs) - nowMs)', '0')],
+    edits: [failover('decision/lease.ts', 'Math.max(0, Math.max(unseenEndMs, forgottenEndMs) - nowMs)', '0')],
   },
   vouching: {
     what: 'safety.md#terms: an arbiter that forgot is set up again without asking the others',
     plot: 'arbiterForgetsTheNewMain',
     edits: [
-      failover('main-transitions.ts', "return database.state === 'writable' || isVouchedFor(view);", 'return true;'),
+      failover(
+        'decision/main-transitions.ts',
+        "return database.state === 'writable' || isVouchedFor(view);",
+        'return true;',
+      ),
     ],
   },
   restored_term: {
     what: 'safety.md#lease: an old main takes its lease from a restored arbiter without asking the others',
     plot: 'oldMainFindsOldArbiter',
-    edits: [failover('main-transitions.ts', ' || arbiter.isOld === true', '')],
+    edits: [failover('decision/main-transitions.ts', ' || arbiter.isOld === true', '')],
   },
   restored_record: {
     what: 'safety.md#lease: what a restored arbiter says of durability is believed before main has written it again',

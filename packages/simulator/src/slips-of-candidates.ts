@@ -5,23 +5,29 @@ export const SLIPS_OF_CANDIDATES: Readonly<Record<string, Slip>> = {
   switched_off: {
     what: 'safety.md#becoming-main: a server takes over although automatic failover is switched off',
     plot: null,
-    edits: [failover('blocks-of-self.ts', 'when(!policy.autoFailover,', 'when(!policy,')],
+    edits: [failover('blockers/own-blockers.ts', 'when(!policy.autoFailover,', 'when(!policy,')],
   },
   hold: {
     what: 'safety.md#becoming-main: a server takes over during a hold',
     plot: null,
-    edits: [failover('blocks-of-self.ts', 'hold !== null && hold.wallUntilMs > wallMs', 'hold !== null && wallMs < 0')],
+    edits: [
+      failover('blockers/own-blockers.ts', 'hold !== null && hold.wallUntilMs > wallMs', 'hold !== null && wallMs < 0'),
+    ],
   },
   flapping: {
     what: 'safety.md#becoming-main: a second failover does not wait for an admin',
     plot: null,
-    edits: [failover('blocks-of-self.ts', 'FLAP_WINDOW_MS = 3_600_000', 'FLAP_WINDOW_MS = 0')],
+    edits: [failover('blockers/own-blockers.ts', 'FLAP_WINDOW_MS = 3_600_000', 'FLAP_WINDOW_MS = 0')],
   },
   other_version: {
     what: 'safety.md#becoming-main: a server takes over from a main of an incompatible version',
     plot: 'otherVersion',
     edits: [
-      failover('blocks-of-main.ts', 'areCompatible(version, view.self.version)', 'areCompatible(version, version)'),
+      failover(
+        'blockers/main-blockers.ts',
+        'areCompatible(version, view.self.version)',
+        'areCompatible(version, version)',
+      ),
     ],
   },
   waits_for_arbiter: {
@@ -38,7 +44,7 @@ export const SLIPS_OF_CANDIDATES: Readonly<Record<string, Slip>> = {
   just_started: {
     what: 'safety.md#arbiter-away: a server takes over directly after its panel has started',
     plot: 'promiserRestarts',
-    edits: [failover('blocks-of-main.ts', 'when(nowMs - self.startedMs < policy.leaseTtlMs,', 'when(false,')],
+    edits: [failover('blockers/main-blockers.ts', 'when(nowMs - self.startedMs < policy.leaseTtlMs,', 'when(false,')],
   },
   member_key: {
     what: 'safety.md#lease: a server takes the lease although the arbiter does not list it as a member',
@@ -53,9 +59,9 @@ export const SLIPS_OF_CANDIDATES: Readonly<Record<string, Slip>> = {
     plot: 'receiverIsDead',
     edits: [
       failover(
-        'blocks-of-data.ts',
-        'judgeFreshness(database.mainsEnd, database.heldLsn ?? null, policy)',
-        'judgeFreshness(database.mainsEnd, database.mainsEnd?.history.at(-1)?.lsn ?? null, policy)',
+        'blockers/data-blockers.ts',
+        'evaluateFreshness(database.mainsEnd, database.heldLsn ?? null, policy)',
+        'evaluateFreshness(database.mainsEnd, database.mainsEnd?.history.at(-1)?.lsn ?? null, policy)',
       ),
     ],
   },

@@ -10,7 +10,7 @@ export const SLIPS_OF_LIFECYCLE: Readonly<Record<string, Slip>> = {
   promises_end_early: {
     what: 'safety.md#arbiter-away: main asks for no promise while it waits for the lease of an arbiter that answers',
     plot: 'arbiterStartsLast',
-    edits: [failover('upkeep-transitions.ts', ' || awaitsLease(view)', '')],
+    edits: [failover('decision/reconcile-transitions.ts', ' || awaitsLease(view)', '')],
   },
   fence_before_promises: {
     what: 'safety.md#lease: a main whose arbiter was rebuilt is fenced before it has asked for promises',

@@ -21,7 +21,9 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   lease_margin: {
     what: 'safety.md#lease: main goes on to the very end of its lease',
     plot: 'panelHangs',
-    edits: [failover('lease.ts', 'return Math.max(1_000, Math.floor(leaseTtlMs / 10));', 'return leaseTtlMs * 0;')],
+    edits: [
+      failover('decision/lease.ts', 'return Math.max(1_000, Math.floor(leaseTtlMs / 10));', 'return leaseTtlMs * 0;'),
+    ],
   },
   promise: {
     what: 'safety.md#arbiter-away: a secondary forgets its promise at once',
@@ -83,7 +85,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
     plot: 'diskHadLied',
     edits: [
       failover(
-        'returned-main.ts',
+        'decision/returned-main.ts',
         'if (self.machineRestarted !== true || end === undefined || peers.length === 0) return whole;',
         'return whole;',
       ),
@@ -111,16 +113,16 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   lost_wal: {
     what: 'safety.md#fresh: a standby that has lost acknowledged writes is judged by the limits for a lag',
     plot: 'standbyIsSetBack',
-    edits: [failover('blocks-of-data.ts', 'if (bytes === 0)', 'if (bytes >= 0)')],
+    edits: [failover('blockers/data-blockers.ts', 'if (bytes === 0)', 'if (bytes >= 0)')],
   },
   freshness: {
     what: 'safety.md#fresh: nobody looks at how long main has written unheard',
     plot: 'linkCutForLong',
     edits: [
       failover(
-        'blocks-of-data.ts',
-        'return judgeFreshness(database.mainsEnd, database.heldLsn ?? null, policy);',
-        'return judgeFreshness === null ? null : null;',
+        'blockers/data-blockers.ts',
+        'return evaluateFreshness(database.mainsEnd, database.heldLsn ?? null, policy);',
+        'return evaluateFreshness === null ? null : null;',
       ),
     ],
   },
@@ -157,7 +159,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
     edits: [
       cluster('promotion/take-lease-step.ts', 'refuseWhilePromised(context);\n  if', 'if'),
       failover(
-        'blocks-of-self.ts',
+        'blockers/own-blockers.ts',
         'if (promisedUntilMs === null || promisedUntilMs <= nowMs) return [];',
         'if (nowMs > 0) return [];',
       ),
@@ -201,7 +203,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
         "if (answers.denied !== null) throw new Fault('BLOCKED', answers.denied);",
         '',
       ),
-      failover('main-transitions.ts', 'if (!denied && peers.some', 'if (peers.some'),
+      failover('decision/main-transitions.ts', 'if (!denied && peers.some', 'if (peers.some'),
     ],
   },
   record_later: {
@@ -241,7 +243,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
     plot: 'secondaryWasOff',
     edits: [
       failover(
-        'mains-end.ts',
+        'replication/end-of-wal.ts',
         'const sinceMs = end.absence !== null ?',
         'const sinceMs = covers && end.absence !== null ?',
       ),

@@ -1,14 +1,20 @@
 /**
  * Reads a checklist after a failover, and changes it: an admin marks lines as done, leaves them out, or opens them again.
  */
-import { titleOfLine, type Checklist, type ChecklistLine, type SettleLinesBody } from '@proxpanel/contracts/checklist';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import {
+  titleOfLine,
+  type Checklist,
+  type ChecklistLine,
+  type SettleLinesBody,
+} from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say, inTurn, type Sentence } from '@proxpanel/failover/say';
+import { say, inTurn, type Sentence } from '@proxpanel/contracts/messages/say';
 import { uuidSchema } from '@proxpanel/contracts/primitives';
 import { makeEvent } from '../state/record-event.ts';
 import type { ChecklistContext } from './context.ts';
 import { requireMembership } from '../state/membership.ts';
+import { isObsolete } from './is-obsolete.ts';
 import { withSettled } from './lines.ts';
 
 /**
@@ -19,7 +25,7 @@ import { withSettled } from './lines.ts';
 export async function readChecklist(context: ChecklistContext, promotionId: string): Promise<Checklist> {
   const list = uuidSchema.safeParse(promotionId).success ? await context.rows.findChecklist(promotionId) : null;
   if (list === null) throw noSuchList();
-  return list;
+  return { ...list, is_obsolete: await isObsolete(context, list) };
 }
 
 /**
@@ -109,7 +115,7 @@ function sayOf(state: SettleLinesBody['state'], actor: string, lines: readonly S
     case 'done':
       return say('{actor} ticked off {lines} after the failover.', values);
     case 'waived':
-      return say('{actor} left out {lines} after the failover.', values);
+      return say('{actor} skipped {lines} after the failover.', values);
     case 'open':
       return say('{actor} opened {lines} again after the failover.', values);
   }
@@ -133,7 +139,7 @@ function refuse({ lines }: Checklist, { keys, state }: SettleLinesBody): void {
     const line = lines.find((candidate) => candidate.key === key);
     if (line === undefined) throw new Fault('INVALID_REQUEST', `The list has no line "${key}".`, { field: 'keys' });
     if (state !== 'done' || line.by_hand || line.state === 'done') continue;
-    const sentence = `The panel itself ticks off “${titleOfLine(line)}” when this is done. You can leave it out with a reason.`;
+    const sentence = `The panel itself ticks off “${titleOfLine(line)}” when this is done. You can skip it with a reason.`;
     throw new Fault('BLOCKED', sentence, { reasons: [{ code: 'ticks_itself', sentence }] });
   }
 }

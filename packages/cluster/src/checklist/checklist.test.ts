@@ -1,7 +1,7 @@
 /** The checklist of a new main whose outside world is in memory. Node 2 has just taken over from node 1. */
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import type { RouterRow } from '../ports/checklist-ports.ts';
@@ -175,7 +175,7 @@ test('the verdict counts what is left, and tells no false alarm of the old main'
   const { code, sentence, params } = readVerdict(context);
   expect([code, params['promotion_id']]).toEqual(['took_over', PROMOTION]);
   expect(sentence).toBe(
-    'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; nobody could write for up to 2 min 2 s. 5 of 7 things are left.',
+    'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; any outage lasted at most 2 min 2 s. 5 tasks open.',
   );
 });
 
@@ -307,8 +307,8 @@ test('who ended what, and why, is an event; the last line ends the list and all 
     'karim',
   );
   expect(world.events.map(({ message }) => message)).toEqual([
-    'rania ticked off “Somebody has been told” after the failover.',
-    'karim left out “The name of the panel leads here”, “The routers ask this server”, “Node 1 follows this server” and 1 more after the failover. A test',
+    'rania ticked off “Notify your team” after the failover.',
+    'karim skipped “Update DNS”, “Check the routers”, “Rejoin Node 1” and 1 more after the failover. A test',
     'Nothing is left to do after the failover to "Node 2".',
   ]);
   expect(readVerdict(context).code).not.toBe('took_over');
@@ -327,4 +327,23 @@ test('bad input gets one sentence and a code', async () => {
   await expect(settle(['nothing'])).rejects.toMatchObject({ code: 'INVALID_REQUEST', details: { field: 'keys' } });
   await expect(settle(['tell'], OPERATION)).rejects.toMatchObject({ code: 'NOT_FOUND' });
   await expect(readChecklist(context, "1'; DROP")).rejects.toMatchObject({ code: 'NOT_FOUND' });
+});
+
+test.each([
+  ['a restart of the new main', [2], 2, false],
+  ['a switchover', [1], 1, true],
+  ['a switchover that the database does not have yet', [], 1, true],
+  ['a switchover and the way back', [1, 2], 2, true],
+])('the open list after %s', async (_name, promoted, mainNodeId, isObsolete) => {
+  const { context } = aNewMain();
+  await updateChecklist(context);
+  const promotions = (await context.rows.listPromotions()).flatMap((first) => [
+    first,
+    ...promoted.map((nodeId, index) => ({ ...first, promotion_id: OPERATION, timeline: 3 + index, node_id: nodeId })),
+  ]);
+  context.rows.listPromotions = () => Promise.resolve(promotions);
+  Object.assign(context.nodeFile.get().membership ?? {}, { main_node_id: mainNodeId });
+  await updateChecklist(context);
+  expect(context.memory.newestChecklist === null).toBe(isObsolete);
+  expect((await readChecklist(context, PROMOTION)).is_obsolete).toBe(isObsolete);
 });

@@ -1,5 +1,5 @@
 /** What the code in `checklist/` uses, and what it keeps in memory. */
-import type { Checklist } from '@proxpanel/contracts/checklist';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { PeersContext } from '../peers/context.ts';
 import type { BootMs } from '../ports/clocks.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -7,7 +7,7 @@ import type { Ports } from '../ports/ports.ts';
 export interface ChecklistMemory {
   /**
    * The checklist of the last failover, as this server last read it from its database. The verdict (the headline of the
-   * page) says how many of its lines are open.
+   * page) says how many of its lines are open. null: there is none, or it is obsolete.
    */
   newestChecklist: Checklist | null;
   /**

@@ -2,11 +2,11 @@
  * Collects the facts for the checklist after a failover. For example: does DNS lead to this server, and does each router
  * send its requests here? No call to another machine takes more than 4 s.
  */
-import type { Checklist, Takeover } from '@proxpanel/contracts/checklist';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import type { Peer } from '@proxpanel/contracts/peer';
-import type { AfterFailoverFacts, OldMainFacts, RouterFacts } from '@proxpanel/failover/after-failover';
-import { inTurn } from '@proxpanel/failover/say';
+import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import type { AfterFailoverFacts, OldMainFacts, RouterFacts } from '@proxpanel/failover/operations/checklist';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import { senderOf, cloneOf } from '../observing/observe-replication.ts';
 import { apiUrlAt } from '../ports/own-server.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -15,13 +15,12 @@ import { addressOfMain, otherPeers, peerById } from '../state/membership.ts';
 import { readLastBackup } from '../state/record-backup.ts';
 import type { ChecklistContext } from './context.ts';
 import { leadsHere } from './leads-here.ts';
-import { isEnded } from './lines.ts';
 
 const DAY_MS = 86_400_000;
 const HTTPS_PORT = 443;
 
 /**
- * Call this on main only. Does not check things whose lines have ended already (see `isEnded`). Throws the database's Fault
+ * Call this on main only. Does not check things whose lines have ended already. Throws the database's Fault
  * if a query fails.
  */
 export async function findFacts(
@@ -32,7 +31,7 @@ export async function findFacts(
   const address = addressOfMain(context);
   const hasEnded = (kind: string): boolean => {
     const lines = list.lines.filter((line) => line.kind === kind);
-    return lines.length > 0 && lines.every((line) => isEnded(line, membership.node_id));
+    return lines.length > 0 && lines.every(({ state }) => state !== 'open');
   };
   const [name, certificate, routers] = await Promise.all([
     hasEnded('dns') ? null : lookUpName(context, membership, list.panel_name, address),

@@ -2,8 +2,8 @@
  * Pure functions that change the lines of a checklist. A line has ended when it is marked as done, or when a person has left
  * it out. When all lines have ended, the list is closed.
  */
-import type { Checklist, ChecklistLine } from '@proxpanel/contracts/checklist';
-import type { FoundLine } from '@proxpanel/failover/after-failover';
+import type { Checklist, ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
+import type { FoundLine } from '@proxpanel/failover/operations/checklist';
 
 export interface Moment {
   readonly at: string;
@@ -17,13 +17,7 @@ export interface Moment {
  */
 const MAY_GO: ReadonlySet<string> = new Set(['router', 'old_main']);
 
-/**
- * Updates the lines of the list with the findings of the panel.
- *
- * - A line that a person has ended does not change.
- * - A line that this main has once found done stays done.
- * - After another change of main, the new main checks again the lines that an earlier main had found done.
- */
+/** Updates the open lines of the list with the findings of the panel. */
 export function withFound(list: Checklist, found: readonly FoundLine[], now: Moment): Checklist {
   const kept = new Map(list.lines.map((line) => [line.key, line]));
   const keys = new Set(found.map(({ key }) => key));
@@ -37,16 +31,8 @@ export function withProvedLoss(list: Checklist, lostBytes: number | null): Check
   return lostBytes === null ? list : { ...list, takeover: { ...list.takeover, proved_lost_bytes: lostBytes } };
 }
 
-/**
- * Returns true if this line needs no more checks: a person has ended it, or the present main (`nodeId`) has itself found it
- * done.
- */
-export function isEnded({ settled }: Pick<ChecklistLine, 'settled'>, nodeId: number): boolean {
-  return settled !== null && (settled.by !== null || settled.node_id === nodeId);
-}
-
 function merged({ isDone, isByHand, ...line }: FoundLine, kept: ChecklistLine | undefined, now: Moment): ChecklistLine {
-  if (kept !== undefined && isEnded(kept, now.nodeId)) return kept;
+  if (kept !== undefined && kept.state !== 'open') return kept;
   const { params, ...told } = line;
   return {
     ...told,

@@ -1,13 +1,13 @@
 /**
  * Maintains the checklist after a failover. Main creates it, and marks a line as done when it finds that the work is done.
- * Every server reads the checklist from its own database. So the pages of all servers show it, also after another failover
+ * Every server reads the checklist from its own database. So the pages of all servers show it, until main changes again
  * (docs/failover.md#after-a-failover).
  */
 import { isDeepStrictEqual } from 'node:util';
-import type { Checklist, Takeover, ChecklistLine } from '@proxpanel/contracts/checklist';
-import { judgeAfterFailover } from '@proxpanel/failover/after-failover';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Checklist, Takeover, ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
+import { evaluateAfterFailover } from '@proxpanel/failover/operations/checklist';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { uuidSchema } from '@proxpanel/contracts/primitives';
 import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, peerById, requireMembership } from '../state/membership.ts';
@@ -15,6 +15,7 @@ import { bootMs } from '../state/peer-contact.ts';
 import { changeChecklist } from './change-checklist.ts';
 import type { ChecklistContext } from './context.ts';
 import { findFacts } from './find-facts.ts';
+import { isObsolete } from './is-obsolete.ts';
 import { withFound, withProvedLoss } from './lines.ts';
 import { readProvedLoss } from './prove-loss.ts';
 
@@ -40,7 +41,8 @@ export async function updateChecklist(context: ChecklistContext): Promise<void> 
   if (state !== 'writable' && state !== 'recovery') return;
   const isMain = configuredRole(membership) === 'main' && context.roles.view().writesAllowed;
   if (isMain) await openChecklist(context, membership);
-  const list = await context.rows.newestChecklist();
+  const newest = await context.rows.newestChecklist();
+  const list = newest === null || (await isObsolete(context, newest)) ? null : newest;
   context.memory.newestChecklist = list;
   if (!isMain || list === null || list.closed_at !== null) return;
   const isFresh = context.clock.nowMs() - Date.parse(list.opened_at) < FRESH_MS;
@@ -55,7 +57,7 @@ async function lookAfterFailover(
   membership: Membership,
   list: Checklist,
 ): Promise<Checklist> {
-  const found = judgeAfterFailover(await findFacts(context, membership, list));
+  const found = evaluateAfterFailover(await findFacts(context, membership, list));
   const lostBytes = await readProvedLoss(context, list);
   const now = { at: new Date(context.clock.nowMs()).toISOString(), nodeId: membership.node_id };
   const updated = (current: Checklist): Checklist => withProvedLoss(withFound(current, found, now), lostBytes);

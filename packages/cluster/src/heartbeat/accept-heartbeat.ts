@@ -1,10 +1,10 @@
 /**
  * Main receives a secondary's heartbeat (a signed report), and writes the reported values to the secondary's row in the
- * table of nodes. Main's reply contains the term, the settings and the list of members (docs/glossary.md#being-heard,
+ * table of nodes. Main's reply contains the term, the settings and the list of members (docs/glossary.md#failure-detection,
  * docs/joining.md#after-the-join).
  */
-import type { HeartbeatBody, HeartbeatReply, Peer } from '@proxpanel/contracts/peer';
-import { settingsForPeers } from '@proxpanel/contracts/settings';
+import type { HeartbeatBody, HeartbeatReply, Peer } from '@proxpanel/contracts/cluster/peer';
+import { settingsForPeers } from '@proxpanel/contracts/cluster/settings';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { HeartbeatContext } from './context.ts';
 import { cloneOf } from '../observing/observe-replication.ts';

@@ -1,6 +1,6 @@
-/** Tests which status main gives its secondaries, and what it tells of it (docs/glossary.md#being-heard). */
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
+/** Tests which status main gives its secondaries, and what it tells of it (docs/glossary.md#failure-detection). */
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import { expect, test, vi } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
@@ -231,4 +231,14 @@ test.each([
   await judgeNodes(main.context);
   await writeOwnRow(main.context);
   expect(main.table).toMatchObject({ rows: [{ version: 'old' }, { status: 'online' }], events: [], metrics: [] });
+});
+
+test('the rows are read a second time only after a status has changed', async () => {
+  const { context, rows, table } = aMain();
+  const listNodes = vi.spyOn(rows, 'listNodes');
+  await judgeNodes(context);
+  expect(listNodes).toHaveBeenCalledOnce();
+  table.rows = [rowOf(1), rowOf(2, { last_heartbeat_at: timeOf(day) })];
+  await judgeNodes(context);
+  expect(context.nodeFile.get().membership?.peers.map(({ status }) => status)).toEqual(['online', 'offline']);
 });

@@ -1,10 +1,10 @@
 /**
  * Main gives each secondary a status: online, late, offline or unreachable. It records an event when a secondary goes
- * offline or is online again (docs/glossary.md#being-heard, docs/architecture.md#what-lives-where).
+ * offline or is online again (docs/glossary.md#failure-detection, docs/architecture.md#what-lives-where).
  */
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import { judgeNodeHealth, type NodeHealth } from '@proxpanel/failover/node-health';
-import { inTurn, say } from '@proxpanel/failover/say';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import { evaluateNodeHealth, type NodeHealth } from '@proxpanel/failover/health/node-health';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { HeartbeatContext } from './context.ts';
 import { withNodeRows } from '../state/member-list.ts';
 import { configuredRole, peerById, ownEndpoints } from '../state/membership.ts';
@@ -23,7 +23,7 @@ export function judgeNode(context: HeartbeatContext, membership: Membership, row
   const { positions } = context.memory;
   const sender = positions === null ? null : senderOf(positions, row.id);
   const clone = cloneOf(positions, peerById(membership, row.id), membership);
-  return judgeNodeHealth({
+  return evaluateNodeHealth({
     storedStatus: row.removed_at === null ? row.status : 'removed',
     heartbeatAgeMs: heartbeatAtMs === null ? null : Math.max(0, nowMs - heartbeatAtMs),
     listeningMs: listeningMs(context, membership),
@@ -55,12 +55,15 @@ export async function judgeNodes(context: HeartbeatContext): Promise<void> {
   if (membership === null || configuredRole(membership) !== 'main') return;
   if (context.database.view().state !== 'writable') return;
   const rows = await context.rows.listNodes();
+  let hasChanged = false;
   for (const row of rows) {
     if (row.id === membership.node_id || row.removed_at !== null) continue;
     const health = judgeNode(context, membership, row);
-    if (health.status !== row.status) await changeStatus(context, row, health);
+    if (health.status === row.status) continue;
+    await changeStatus(context, row, health);
+    hasChanged = true;
   }
-  await sharePeers(context, await context.rows.listNodes());
+  await sharePeers(context, hasChanged ? await context.rows.listNodes() : rows);
 }
 
 /**

@@ -8,10 +8,11 @@ import {
   type EventFilters,
   type EventListReply,
   type ListEventsQuery,
-} from '@proxpanel/contracts/events';
+} from '@proxpanel/contracts/cluster/events';
 import { Fault } from '@proxpanel/contracts/fault';
 import { saidSchema } from '@proxpanel/contracts/primitives';
 import { cursorOf, newestFirst, placeOfCursor } from '../ports/shared/event-cursor.ts';
+import { fromJournalEvent } from '../ports/shared/journal-event.ts';
 import type { HeartbeatContext } from './context.ts';
 
 const EXPORTED_AT_ONCE = 500;
@@ -52,7 +53,8 @@ function journalEvents({ nodeFile }: EventsContext, query: ListEventsQuery): Clu
   const end = query.before === undefined ? null : placeOfCursor(query.before);
   return nodeFile
     .get()
-    .journal.filter((event) => (end === null || newestFirst(end, event) < 0) && matchesFilters(event, query));
+    .journal.map(fromJournalEvent)
+    .filter((event) => (end === null || newestFirst(end, event) < 0) && matchesFilters(event, query));
 }
 
 /** Returns null if the database does not answer, or needs too long for the search. */

@@ -3,10 +3,10 @@
  * each new deadline to the guard: a small process beside PostgreSQL that stops the writes at the deadline
  * (docs/safety.md#lease).
  */
-import { leaseMarginMs, renewalIntervalMs, writeDeadlineMs } from '@proxpanel/failover/lease';
+import { leaseMarginMs, renewalIntervalMs, writeDeadlineMs } from '@proxpanel/failover/decision/lease';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
-import { isInForce } from '@proxpanel/contracts/change-of-main';
+import { say } from '@proxpanel/contracts/messages/say';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { writtenAgain } from '../ports/shared-node-file.ts';
 import type { BootMs } from '../ports/clocks.ts';
 import type { ArbiterView, DecidedOn, LeaseRequest } from '../ports/arbiter-ports.ts';
@@ -39,6 +39,8 @@ interface LeaseOptions {
   readonly change?: (membership: Membership) => Membership;
   /** What the arbiter had said when this server decided to take the lease. Missing: its last answer. */
   readonly decidedOn?: ArbiterView | null;
+  /** True: the guard gets the new lease's deadline, while node.json is being written. */
+  readonly tellsGuard?: boolean;
 }
 
 /**
@@ -52,7 +54,7 @@ interface LeaseOptions {
 export async function takeLease(
   context: LeaseContext,
   takeOverFrom: LeaseRequest['takeOverFrom'],
-  { alsoMember, change = (taken) => taken, decidedOn = null }: LeaseOptions = {},
+  { alsoMember, change = (taken) => taken, decidedOn = null, tellsGuard = false }: LeaseOptions = {},
 ): Promise<number> {
   const membership = requireMembership(context.nodeFile.get());
   const { view } = context.memory.arbiter;
@@ -77,9 +79,12 @@ export async function takeLease(
   const { leaseId, term, startedMs, ttlMs } = result;
   const arbiterId = context.memory.arbiter.view?.arbiterId;
   context.memory.lease = { leaseId, term, ttlMs, renewedMs: startedMs, lost: false };
-  await changeMembership(context, (now) =>
-    change(withLeaseTaken(withGrant(context, now), { leaseId, term, arbiterId })),
-  );
+  const writes = [
+    changeMembership(context, (now) => change(withLeaseTaken(withGrant(context, now), { leaseId, term, arbiterId }))),
+    ...(tellsGuard ? [extendGuardDeadline(context, startedMs + ttlMs - leaseMarginMs(ttlMs))] : []),
+  ];
+  // Wait for both even if one fails: the caller's clean-up must not overtake the other.
+  for (const write of await Promise.allSettled(writes)) if (write.status === 'rejected') throw write.reason;
   context.log.info({ term, lease_id: leaseId }, 'took the lease');
   return term;
 }

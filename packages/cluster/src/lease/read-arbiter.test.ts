@@ -1,9 +1,9 @@
 /** Tests what a server concludes from the arbiter's answers (docs/safety.md#lease). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { judgeFreshness } from '@proxpanel/failover/freshness';
+import { evaluateFreshness } from '@proxpanel/failover/replication/freshness';
 import type { DatabaseState } from '@proxpanel/contracts/roles';
-import { writeDeadlineMs } from '@proxpanel/failover/lease';
-import { noteAbsence, unknownEnd } from '@proxpanel/failover/mains-end';
+import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
+import { noteAbsence, unknownEnd } from '@proxpanel/failover/replication/end-of-wal';
 import { expect, test, vi } from 'vitest';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { contactWith } from '../state/peer-contact.ts';
@@ -100,7 +100,7 @@ test('safety.md#fresh: an arbiter restored from a backup still tells a server th
   await look();
   const policy = { maxFailoverLagBytes: 1_000_000, maxFailoverLagMs: 30_000 };
   const limits = { ...policy, unheardWritesMs: 35_000, maxAbsenceMs: 900_000 };
-  expect(judgeFreshness(context.memory.mainsEnd, 5_000n, limits)).toMatchObject({
+  expect(evaluateFreshness(context.memory.mainsEnd, 5_000n, limits)).toMatchObject({
     state: 'stale',
     lackingBytes: 4_000,
   });

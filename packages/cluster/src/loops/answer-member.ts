@@ -2,7 +2,7 @@
  * What a server answers to each call of another member. The caller is checked before (docs/safety.md#signatures). The panel's routes
  * use this table.
  */
-import type { BodyOf, EndpointName, QueryOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf, EndpointName, QueryOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { acceptHeartbeat } from '../heartbeat/accept-heartbeat.ts';
 import { acceptPromise } from '../lease/promises.ts';
 import { acceptJoin } from '../membership/accept-join.ts';
@@ -18,8 +18,11 @@ import { acceptUpdate } from '../peers/install-update.ts';
 import type { PeerEndpointName, VerifiedPeer } from '../ports/peer-ports.ts';
 import { acceptHold } from '../promotion/set-hold.ts';
 import { currentReport } from '../radius/read-radius.ts';
+import { ownNotificationReport } from '../notifications/exchange-reports.ts';
+import { ownReadiness } from '../readiness/read-readiness.ts';
 import { answerListOwnRows } from '../replication/lost-rows/compare-sides.ts';
 import { takeComparedRows, takeLostRows } from '../replication/lost-rows/take-lost-rows.ts';
+import { acceptRejoin } from '../replication/rejoin-member.ts';
 import { acceptPrepare } from '../switchover/accept-prepare.ts';
 import { answerDiscard } from '../switchover/answer-discard.ts';
 import { answerGrant } from '../switchover/answer-grant.ts';
@@ -62,13 +65,21 @@ export const memberAnswers: MemberAnswers = {
     return ok;
   },
   peerStatus: (context) => Promise.resolve(answerPeerStatus(context)),
+  noteChange({ memory }) {
+    memory.hasPeerChanged = true;
+    return Promise.resolve(ok);
+  },
   radiusReport: (context) => Promise.resolve(currentReport(context, context.memory.ownRadius)),
+  readinessReport: (context) => Promise.resolve(ownReadiness(context)),
+  notificationReport: (context) => Promise.resolve(ownNotificationReport(context)),
+  notificationLedger: ({ memory }) => Promise.resolve(memory.outbox.ledger),
   async uploadManifest({ uploads }) {
     const list = await uploads.list();
     return { uploads: list === null ? null : [...list] };
   },
   takeLostRows: (context, { body, peer }) => takeLostRows(context, body, peer),
   takeComparedRows: (context, { body, peer }) => takeComparedRows(context, body, peer),
+  takeRejoin: (context, { body, peer }) => acceptRejoin(context, body.list_id, peer),
   async listOwnRows(context, { body, peer }) {
     await answerListOwnRows(context, body.fork_lsn, peer);
     return ok;

@@ -6,11 +6,13 @@ import { createChecklistMemory } from '../checklist/context.ts';
 import { createHeartbeatMemory } from '../heartbeat/context.ts';
 import { createLeaseMemory } from '../lease/context.ts';
 import { createMembershipMemory } from '../membership/context.ts';
+import { createNotificationsMemory } from '../notifications/context.ts';
 import { createObservingMemory } from '../observing/context.ts';
 import { createParityMemory } from '../parity/context.ts';
 import { createPeersMemory } from '../peers/context.ts';
 import type { Ports } from '../ports/ports.ts';
 import { createRadiusMemory } from '../radius/context.ts';
+import { createReadinessMemory } from '../readiness/context.ts';
 import { createReplicationMemory } from '../replication/context.ts';
 import { createStateMemory } from '../state/context.ts';
 import { createStatusMemory, type StatusContext } from '../status/context.ts';
@@ -31,11 +33,13 @@ export function createClusterMemory(): ClusterMemory {
     ...createRadiusMemory(),
     ...createLeaseMemory(),
     ...createPeersMemory(),
+    ...createReadinessMemory(),
     ...createReplicationMemory(),
     ...createMembershipMemory(),
     ...createSwitchoverMemory(),
     ...createHeartbeatMemory(),
     ...createChecklistMemory(),
+    ...createNotificationsMemory(),
     ...createStatusMemory(),
     ...createTickMemory(),
   };

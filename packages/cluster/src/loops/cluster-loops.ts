@@ -3,6 +3,8 @@
  * delay the others.
  */
 import { Fault } from '@proxpanel/contracts/fault';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { exchangeTicker } from './exchange-loop.ts';
 import { resumeDisbanding } from '../membership/end-protection.ts';
 import { assertCluster } from '../tick/assert-cluster.ts';
 import type { ClusterContext } from './cluster-context.ts';
@@ -22,7 +24,7 @@ import { attachToMain } from '../replication/attach-to-main.ts';
 import { isComingBack } from '../replication/come-back.ts';
 import { releaseSlotsOfAbsent } from '../replication/release-slots.ts';
 import { recordFigures } from '../status/figures.ts';
-import { saveVerdict } from '../status/status-verdict.ts';
+import { refreshHealthFacts, saveVerdict } from '../status/status-verdict.ts';
 import { flushJournal } from '../state/record-event.ts';
 import { sendHeartbeat } from '../heartbeat/send-heartbeat.ts';
 import { runRotationTick, tellMembers } from '../membership/rotation/watch-rotation.ts';
@@ -79,22 +81,7 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       tick: () => measureResources(context),
     }),
     createTicker(context, { name: 'disks', intervalMs: () => DISKS_INTERVAL_MS, tick: () => checkDisks(context) }),
-    createTicker(context, {
-      name: 'heartbeat',
-      intervalMs: () => heartbeatIntervalMs(context) ?? settings().heartbeat_interval_ms,
-      tick: async (signal) => {
-        await sendHeartbeat(context, signal);
-        await ignoringFaults(context, () => writeOwnRow(context));
-      },
-    }),
-    createTicker(context, {
-      name: 'probe',
-      intervalMs: () => settings().probe_interval_ms,
-      tick: async (signal) => {
-        await memberListIsCurrent(context, signal);
-        await probeRegularly(context, signal);
-      },
-    }),
+    ...createPeerLoops(context, settings),
     createTicker(context, {
       name: 'judge',
       intervalMs: () => JUDGE_INTERVAL_MS,
@@ -122,6 +109,11 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       tick: (signal) => follow(context, signal),
     }),
     createTicker(context, {
+      name: 'health-facts',
+      intervalMs: () => Math.min(5_000, context.nodeFile.get().membership?.settings.heartbeat_interval_ms ?? 5_000),
+      tick: () => refreshHealthFacts(context),
+    }),
+    createTicker(context, {
       name: 'verdict',
       intervalMs: () => JUDGE_INTERVAL_MS,
       tick: () => ignoringFaults(context, () => saveVerdict(context)),
@@ -137,6 +129,30 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       tick: () => ignoringFaults(context, () => flushJournal(context)),
     }),
   ];
+}
+
+function createPeerLoops(context: ClusterContext, settings: () => ClusterSettings): Service[] {
+  const heartbeat = createTicker(context, {
+    name: 'heartbeat',
+    intervalMs: () => heartbeatIntervalMs(context) ?? settings().heartbeat_interval_ms,
+    tick: async (signal) => {
+      await sendHeartbeat(context, signal);
+      await ignoringFaults(context, () => writeOwnRow(context));
+    },
+  });
+  const probe = createTicker(context, {
+    name: 'probe',
+    intervalMs: () => settings().probe_interval_ms,
+    tick: async (signal) => {
+      await memberListIsCurrent(context, signal);
+      await probeRegularly(context, signal);
+    },
+  });
+  const exchange = exchangeTicker(context, () => {
+    heartbeat.wake();
+    probe.wake();
+  });
+  return [heartbeat, probe, createTicker(context, exchange)];
 }
 
 async function checkDisks(context: ClusterContext): Promise<void> {

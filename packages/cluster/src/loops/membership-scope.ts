@@ -23,6 +23,8 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'listingRows',
   'durabilityTurn',
   'uploadsPull',
+  'outbox',
+  'deliveryCounts',
   // The start and the end of the panel.
   'isListOld',
   'rotationRead',

@@ -19,20 +19,31 @@ export interface Ticker {
   readonly tick: (signal: AbortSignal) => Promise<void>;
 }
 
+export interface TickerService extends Service {
+  /** Starts the next tick now, or right after the running one. */
+  wake(): void;
+}
+
 /**
- * Creates a service that runs its first tick at once. Each later tick starts `intervalMs` after the previous tick has ended.
+ * Creates a service that runs its first tick at once. Each later tick starts at most `intervalMs` after the previous tick has ended.
  */
-export function createTicker({ clock, log }: Pick<Ports, 'clock' | 'log'>, ticker: Ticker): Service {
+export function createTicker({ clock, log }: Pick<Ports, 'clock' | 'log'>, ticker: Ticker): TickerService {
+  let pause = new AbortController();
+  const wake = (): void => pause.abort();
   return {
     name: ticker.name,
+    wake,
     async run(signal) {
+      signal.addEventListener('abort', wake, { once: true });
       while (!signal.aborted) {
+        if (pause.signal.aborted) pause = new AbortController();
         try {
           await ticker.tick(signal);
         } catch (error) {
           if (!signal.aborted) log.error({ loop: ticker.name, reason: messageOf(error), err: error }, 'a tick failed');
         }
-        await clock.sleep(ticker.intervalMs(), signal);
+        const pauseMs = ticker.intervalMs();
+        await (clock.sleepCoarsely?.(pauseMs, pause.signal) ?? clock.sleep(pauseMs, pause.signal));
       }
     },
   };

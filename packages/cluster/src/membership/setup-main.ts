@@ -1,10 +1,10 @@
 /** Makes a standalone server the main server of a new cluster (docs/joining.md#configure-main). */
 import { randomBytes } from 'node:crypto';
 import { isIP } from 'node:net';
-import type { SetupMainBody, SetupMainReply } from '@proxpanel/contracts/membership';
-import type { MemberLogins } from '@proxpanel/contracts/member-keys';
+import type { SetupMainBody, SetupMainReply } from '@proxpanel/contracts/cluster/membership';
+import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
 import { dropSlotsOfFormerMembers, formerMembersAsRemoved } from './end-copies.ts';
 import { refuseHarmfulSettings } from '../observing/recovery-settings.ts';
@@ -91,7 +91,7 @@ async function writeCluster(
   formerLogins: readonly string[],
 ): Promise<Membership> {
   const before = context.nodeFile.get();
-  const address = checkedHost(body.address) ?? before.address ?? context.own.address;
+  const address = body.address === undefined ? (before.address ?? context.own.address) : checkedHost(body.address);
   const plan: ClusterPlan = {
     clusterId: context.random.uuid(),
     secret: randomBytes(32).toString('hex'),
@@ -125,8 +125,7 @@ async function writeCluster(
 /**
  * Checks the address. Other servers use it for PostgreSQL, Redis and the API, so it must not contain a port or "http://".
  */
-function checkedHost(address: string | undefined): string | null {
-  if (address === undefined) return null;
+export function checkedHost(address: string): string {
   if (isIP(address) !== 0 || /^[a-z\d]([a-z\d.-]*[a-z\d])?$/i.test(address)) return address;
   throw new Fault('INVALID_REQUEST', 'The address must be a host name or an IP address, without a port or http://.', {
     field: 'address',

@@ -7,11 +7,11 @@ import {
   type ConnectionCheck,
   type ConnectionCheckName,
   type TestConnectionReply,
-} from '@proxpanel/contracts/membership';
-import type { PreflightReply } from '@proxpanel/contracts/peer';
+} from '@proxpanel/contracts/cluster/membership';
+import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf, sentenceOf, type ErrorCode } from '@proxpanel/contracts/fault';
-import { majorVersionOf } from '@proxpanel/failover/postgres-versions';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
 import {
   checkDatabasePort,
@@ -273,7 +273,9 @@ function checkOfRefusal(fault: Fault): ConnectionCheck {
       return failed(
         'secret',
         sentenceOf(fault),
-        say('Copy the secret again from main: exactly 64 hexadecimal characters.'),
+        say(
+          'Enter the 64 hexadecimal characters that you saved. If they are lost, make a new secret on main: Settings → Cluster → Configure → Rotate secret.',
+        ),
       );
     case 'CLOCK_SKEW':
       return failed('clock', sentenceOf(fault), say('Set both clocks by NTP (timedatectl set-ntp true).'));

@@ -3,10 +3,10 @@
  * main's (docs/safety.md#fail-safe). A standby does not start if such a setting is lower than it was when its WAL was
  * written. So main would stay down after that restart.
  */
-import { sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
-import type { Notice } from '@proxpanel/contracts/status';
-import type { PostgresLimits } from '@proxpanel/contracts/peer';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { sqlCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { Problem } from '@proxpanel/failover/health/component-facts';
+import type { PostgresLimits } from '@proxpanel/contracts/cluster/peer';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SettingPending } from '../ports/postgres-ports.ts';
 
 const needed: Readonly<Record<keyof PostgresLimits, true>> = {
@@ -27,14 +27,14 @@ export function putBackCommand(commands: HostCommands, lowered: readonly Setting
   return statements.length === 0 ? null : sqlCommand(commands, ...statements);
 }
 
-export function noticeOfLowered(commands: HostCommands, lowered: readonly SettingPending[]): Notice[] {
+export function loweredProblem(commands: HostCommands, lowered: readonly SettingPending[]): Problem | null {
   const command = putBackCommand(commands, lowered);
-  if (command === null) return [];
+  if (command === null) return null;
   const changes = lowered.map(({ name, running, wanted }) =>
     say('The next restart would lower {name} from {running} to {wanted}.', { name, running, wanted }),
   );
   const why = say(
     'A member of a cluster does not start with less than before. Put it back before PostgreSQL is restarted.',
   );
-  return [{ code: 'setting_lowered', severity: 'critical', ...inTurn(...changes, why), command }];
+  return { message: inTurn(...changes), remedy: why, command };
 }

@@ -2,9 +2,9 @@
  * Converts what this server has seen into the observation for the decision code in `packages/failover`. No other file does
  * this (docs/architecture.md#tables).
  */
-import { parseLsn } from '@proxpanel/failover/lsn';
-import { DEFAULT_ABSENCE_LIMIT_MS } from '@proxpanel/failover/mains-end';
-import { leaseMarginMs } from '@proxpanel/failover/lease';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
+import { DEFAULT_ABSENCE_LIMIT_MS } from '@proxpanel/failover/replication/end-of-wal';
+import { leaseMarginMs } from '@proxpanel/failover/decision/lease';
 import type {
   ArbiterFacts,
   DatabaseFacts,
@@ -13,9 +13,9 @@ import type {
   PeerFacts,
   Policy,
   SelfFacts,
-} from '@proxpanel/failover/observation';
-import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/change-of-main';
-import type { Peer, PeerStatusReply } from '@proxpanel/contracts/peer';
+} from '@proxpanel/failover/decision/observation';
+import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
+import type { Peer, PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import type { ObservingContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { standingForDecision } from './own-standing.ts';
@@ -84,6 +84,7 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     term: membership.term,
     version: context.own.version,
     startedMs: context.own.startedMs,
+    isManualOnly: membership.placement?.manual_only_node_ids.includes(membership.node_id),
     fenced: membership.fence !== null,
     standing: standingForDecision(context, membership),
     cloning: script !== null && (leavesDataIncomplete(script) || (context.memory.isScriptRunning && !script.finished)),
@@ -190,7 +191,9 @@ function peerFacts(context: ObservingContext, membership: Membership, peer: Peer
     isCopy: reply === null || reply.standing === 'following',
     isProved: reply?.blocks === undefined ? null : !reply.blocks.planned.some(({ code }) => code === 'unproved'),
     walFlows: reply?.receiver_streaming ?? false,
-    mayTakeOver: reply?.blocks === undefined ? null : reply.blocks.hand_over.length === 0,
+    mayTakeOver:
+      reply?.blocks === undefined ? null : reply.blocks.hand_over.every(({ code }) => code === 'manual_only'),
+    isManualOnly: membership.placement?.manual_only_node_ids.includes(peer.node_id),
     following: reply?.standing === 'following' && reply.database_state === 'recovery',
     promiseAskedMs: contact.promiseAskedMs,
     promisedForMs: contact.promisedForMs,

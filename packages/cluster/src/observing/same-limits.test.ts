@@ -1,6 +1,6 @@
-/** `packages/failover` imports nothing, so it has its own copy of two rules that the page and the contracts use too. */
-import { isInForce, WAITS_FOR_ADMIN_MS } from '@proxpanel/contracts/change-of-main';
-import { isFlapping, isOnHold } from '@proxpanel/failover/blocks-of-self';
+/** `packages/failover` imports only `say`, so it has its own copy of two rules that the page and the contracts use too. */
+import { isInForce, WAITS_FOR_ADMIN_MS } from '@proxpanel/contracts/cluster/role-change';
+import { isFlapping, isOnHold } from '@proxpanel/failover/blockers/own-blockers';
 import { expect, test } from 'vitest';
 
 const at = '2026-11-22T03:00:00.000Z';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createClusterMemory } from '../loops/cluster-context.ts';
-import { judgeFreshness } from '@proxpanel/failover/freshness';
+import { evaluateFreshness } from '@proxpanel/failover/replication/freshness';
 import { startServices } from '../loops/service.ts';
 import { createSaveEndService } from '../loops/save-end-service.ts';
 import { restoreMainsEnd } from './save-mains-end.ts';
@@ -35,7 +35,7 @@ async function startAgain(secondary: Secondary): Promise<void> {
 
 function judge(secondary: Secondary) {
   const policy = policyOf(secondary.context, membershipOf(secondary));
-  return judgeFreshness(mainsEndOf(secondary.context), secondary.outside.positions.receiveLsn, policy);
+  return evaluateFreshness(mainsEndOf(secondary.context), secondary.outside.positions.receiveLsn, policy);
 }
 
 async function endPanelInOrder({ context }: Secondary): Promise<void> {

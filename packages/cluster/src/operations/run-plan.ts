@@ -1,8 +1,8 @@
 /**
  * Runs an operation: the steps of its plan, one after the other. Records each step before and after it runs. The plan also
- * says what to do if a step fails (packages/failover/src/plans.ts).
+ * says what to do if a step fails (packages/failover/src/operations/plans.ts).
  */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import {
   afterFailure,
   nextStep,
@@ -10,9 +10,9 @@ import {
   type Plan,
   type PlanStep,
   type StepName,
-} from '@proxpanel/failover/plans';
+} from '@proxpanel/failover/operations/plans';
 import { messageOf, sentenceOf, SpokenError } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { OperationsContext } from './context.ts';
 import { beginPhase, endOperation, endPhaseAndBeginNext, phaseOf, setPhase } from './operation-record.ts';
 import { bootMs } from '../state/peer-contact.ts';

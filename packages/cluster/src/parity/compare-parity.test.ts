@@ -1,4 +1,4 @@
-import type { ParityFacts, ParityLine } from '@proxpanel/contracts/parity';
+import type { ParityFacts, ParityLine } from '@proxpanel/contracts/health/parity';
 import { expect, test } from 'vitest';
 import { compareParity, type ParitySide } from './compare-parity.ts';
 
@@ -58,12 +58,12 @@ test('proofs made with two cluster secrets are not compared', () => {
   expect(lineOf('environment', side('A'), rotated)[0]).toBe('unknown');
 });
 
-test('a certificate with less than 30 days left is told with its days, on whichever side it is', () => {
+test('a certificate with less than 21 days left is told with its days, on whichever side it is', () => {
   const withTls = (endsAt: string | null) =>
     side('B', { facts: facts({ environment: { TLS_CERT_PATH: 'set' }, certificate_ends_at: endsAt }) });
   expect(lineOf('certificate', side('A'), side('B'))).toEqual(['same', 'Neither serves TLS itself.']);
-  expect(lineOf('certificate', side('A'), withTls(inDays(30)))).toEqual(['same', '"B": 30 days left.']);
-  expect(lineOf('certificate', withTls(inDays(29.9)), side('A'))).toEqual(['differs', '"B": 29 days left.']);
+  expect(lineOf('certificate', side('A'), withTls(inDays(21)))).toEqual(['same', '"B": 21 days left.']);
+  expect(lineOf('certificate', withTls(inDays(20.9)), side('A'))).toEqual(['differs', '"B": 20 days left.']);
   expect(lineOf('certificate', side('A'), withTls(inDays(-0.1)))).toEqual([
     'differs',
     '"B": its certificate has ended.',

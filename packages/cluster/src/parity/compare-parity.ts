@@ -3,10 +3,10 @@
  * of the result is about one thing, for example the uploads. It says: the same, different, or not known now.
  */
 import { hash } from 'node:crypto';
-import type { ParityFacts, ParityLine } from '@proxpanel/contracts/parity';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
-import { sayOtherTextOrder } from '@proxpanel/failover/text-order';
-import type { Upload } from '@proxpanel/contracts/uploads';
+import type { ParityFacts, ParityLine } from '@proxpanel/contracts/health/parity';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayOtherTextOrder } from '@proxpanel/failover/health/collation';
+import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ParityContext } from './context.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
@@ -62,7 +62,8 @@ export interface ParitySide {
 
 const DAY_MS = 86_400_000;
 /** If a certificate is valid for fewer days than this, it is reported, because an admin has to renew it. */
-const CERTIFICATE_WARN_DAYS = 30;
+/** Below the 30 days at which certbot renews, so that an ordinary renewal is no alarm. */
+const CERTIFICATE_WARN_DAYS = 21;
 /**
  * A smaller difference between two clocks does not disturb the calls between servers, and a probe cannot measure it
  * reliably.

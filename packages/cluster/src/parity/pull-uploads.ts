@@ -1,19 +1,21 @@
 /**
  * A secondary copies main's pictures if they differ from its own, and main answers it. The secondary fetches them in parts,
- * continues after a restart, and checks them by SHA-256 (docs/panel.md#pictures).
+ * continues after a restart, and checks them by SHA-256 (docs/panel.md#images).
  */
-import { UPLOAD_CHUNK_BYTES, type Upload } from '@proxpanel/contracts/uploads';
+import { UPLOAD_CHUNK_BYTES, type Upload } from '@proxpanel/contracts/panel/uploads';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { ParityContext } from './context.ts';
 import { configuredRole, mainPeer, targetOf } from '../state/membership.ts';
 import { measureParity } from './compare-parity.ts';
 import type { PeerTarget } from '../ports/peer-ports.ts';
+import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 
 /** Time limit for one call. A call fetches at most 256 kB of a picture. As base64, this takes 3 s at 1 Mbit/s. */
 const CALL_TIMEOUT_MS = 15_000;
 const LAST_PULL_MS = 3_000;
+const MAX_PULL_MS = 60_000;
 const FAULT_NAME = 'uploads';
 
 /**
@@ -45,6 +47,17 @@ export async function pullBeforeTakingOver(context: ParityContext): Promise<void
   // The signal stops only a fetch that begins here. A fetch that runs already is not stopped, and continues after the 3 s.
   await Promise.race([oneAtATime(context, () => pullFrom(context, main, signal)), timeIsUp]);
   if (signal.aborted) context.log.warn({ main: main.target.apiUrl }, "not all of main's pictures have come in time");
+}
+
+/** Fetches the image that this server has just forwarded to main. A slow fetch continues after the wait. */
+export async function pullAfterUpload(context: ParityContext): Promise<void> {
+  const pull = async (): Promise<void> => {
+    // A running fetch may have read main's list before the upload.
+    await context.memory.uploadsPull;
+    const main = mainToPullFrom(context);
+    if (main !== null) await oneAtATime(context, () => pullFrom(context, main, context.clock.timeout(MAX_PULL_MS)));
+  };
+  await waitAtMost(context.clock, CALL_TIMEOUT_MS, pull());
 }
 
 /** Runs `pull`. If another fetch runs already, waits for that fetch instead: two fetches would write into the same files. */

@@ -4,10 +4,10 @@
  */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { remakeIndexesCommand } from '@proxpanel/contracts/remake-indexes';
-import type { Notice } from '@proxpanel/contracts/status';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
-import { sayOtherTextOrder, type TextOrder } from '@proxpanel/failover/text-order';
+import { remakeIndexesCommand } from '@proxpanel/contracts/messages/reindex';
+import type { Problem } from '@proxpanel/failover/health/component-facts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayOtherTextOrder, type TextOrder } from '@proxpanel/failover/health/collation';
 import type { Membership } from '../ports/node-file.ts';
 import { mainPeer } from '../state/membership.ts';
 import type { ParityContext } from './context.ts';
@@ -49,14 +49,13 @@ export function warnOfTextOrder(
 }
 
 /**
- * Returns the notice of a server that takes writes with such indexes. A secondary knows them already, so the notice is there with
+ * Returns the problem of a server that takes writes with such indexes. A secondary knows them already, so it shows with
  * the first write.
  */
-export function noticeOfTextOrder({ memory, database, own }: ParityContext): Notice[] {
-  if (memory.foreignOrders.length === 0 || database.view().state !== 'writable') return [];
-  const notice = inTurn(sayForeign(memory), say('Make them again now. Writes to a table wait meanwhile.'));
-  const command = remakeIndexesCommand(own.commands, memory.foreignOrders);
-  return [{ code: 'text_order', severity: 'critical', ...notice, command }];
+export function textOrderProblem({ memory, database, own }: ParityContext): Problem | null {
+  if (memory.foreignOrders.length === 0 || database.view().state !== 'writable') return null;
+  const remedy = say('Make them again now. Writes to a table wait meanwhile.');
+  return { message: sayForeign(memory), remedy, command: remakeIndexesCommand(own.commands, memory.foreignOrders) };
 }
 
 function sayForeign({ foreignOrders }: ParityContext['memory']): Sentence {

@@ -1,10 +1,10 @@
 /**
  * Answers a probe of another member: this server's role, term, WAL positions and promotions, and how it sees the others.
  */
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { MemberSeen, WhatIsSeen } from '@proxpanel/contracts/paths';
+import type { MemberSeen, WhatIsSeen } from '@proxpanel/contracts/health/paths';
 import type { PeersContext } from './context.ts';
 import { configuredRole, standingOf, otherPeers } from '../state/membership.ts';
 import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
@@ -55,6 +55,9 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     blocks: blocksForOthers(context),
     sees: whatIsSeen(context, membership),
     installation: context.own.installation,
+    placement: membership.placement ?? null,
+    placement_waiting: context.memory.placement.waiting ?? undefined,
+    reboot_pending: context.memory.placement.isRebootPending,
     ...ownReplication(context.memory),
     parity: context.memory.parity,
     at: new Date(context.clock.nowMs()).toISOString(),

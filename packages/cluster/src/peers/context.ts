@@ -37,6 +37,10 @@ export interface PeersMemory {
   startsAfterCrash: readonly BootMs[];
   /** PostgreSQL is down because somebody shut it down. */
   wasStoppedInOrder: boolean;
+  /** A member has said that its state has changed, and was not asked since. */
+  hasPeerChanged: boolean;
+  /** The term and main that `isSettling` saw last, and since when replication with each node id settles. */
+  readonly settling: { reign: string | null; readonly sinceMs: Map<number, BootMs> };
 }
 
 export function createPeersMemory(): PeersMemory {
@@ -49,6 +53,8 @@ export function createPeersMemory(): PeersMemory {
     stuckFollowers: new Map(),
     startsAfterCrash: [],
     wasStoppedInOrder: false,
+    hasPeerChanged: false,
+    settling: { reign: null, sinceMs: new Map() },
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { AnnounceBody, PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { AnnounceBody, PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { acceptAnnouncement } from './accept-announcement.ts';
@@ -281,4 +281,12 @@ test('safety.md#terms: a candidate that still claims the term, or does not answe
     expect(await answer).toMatchObject({ ok: true, writes_shut: true });
     expect(membershipIn(main.file)).toMatchObject({ fence: { kind: 'superseded', term: 2 } });
   }
+});
+
+test('the return of a read-only old main is no alarm', async () => {
+  await using main = await aMain();
+  main.finishFence();
+  Object.assign(main.context.replication, { fence: () => Promise.resolve() });
+  await handleTerm(main.context, { term: 2, mainNodeId: 2, saidBy: '"Node 2"', speakerIsMain: true });
+  expect(main.file.get().journal).toMatchObject([{ type: 'main_fenced', severity: 'info', actor: 'system' }]);
 });

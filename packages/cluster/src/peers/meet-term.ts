@@ -3,9 +3,9 @@
  * has replaced it. So main fences itself: it stops its own writes. A secondary remembers the higher term. This file deletes
  * no data, and does not choose between two mains.
  */
-import { inTurn, say, type Phrase } from '@proxpanel/failover/say';
-import { yieldsTo } from '@proxpanel/failover/lease';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
+import { yieldsTo } from '@proxpanel/failover/decision/lease';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { messageOf } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
 import { enforceFence, fenceWithoutRecord } from './fence-database.ts';
@@ -58,12 +58,21 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
     term: met.term,
     own_term: membership.term,
   });
-  const tookWrites = context.roles.view().writesAllowed && context.database.view().state === 'writable';
+  const { state } = context.database.view();
+  const tookWrites = context.roles.view().writesAllowed && state === 'writable';
   const isFirst = await shut(context, reason, met);
   if (!isFirst) return true;
   const other = { nodeId: met.mainNodeId, term: met.term };
   const event = { actor: inTurn(met.saidBy).sentence, severity: 'critical', nodeId: membership.node_id } as const;
   const details = splitBrainDetails(context, membership, other);
+  if (state === 'recovery' || state === 'starting') {
+    // No writes had to be stopped. A database that comes up writable gets its own event (loops/fence-service.ts).
+    const message = say('"{name}" is back, read-only: another server has taken over.', {
+      name: membership.display_name,
+    });
+    await recordEvent(context, { ...event, details, type: 'main_fenced', actor: 'system', severity: 'info', message });
+    return true;
+  }
   if (met.speakerIsMain === true && tookWrites) {
     // This happens when a broken link between two servers works again: the next probe names the higher term
     // (docs/safety.md#two-servers-alone). Both servers keep their rows, and an admin chooses between them.

@@ -10,10 +10,11 @@ import type {
   LostTable,
   MainsVersion,
   RowValues,
-} from '@proxpanel/contracts/lost-rows';
+  StoredRow,
+} from '@proxpanel/contracts/cluster/lost-rows';
 
 /** The tables of the found rows, without their counts. */
-export type RowTable = Pick<LostTable, 'name' | 'sql_name' | 'columns'>;
+export type RowTable = Pick<LostTable, 'name' | 'sql_name' | 'columns' | 'required' | 'references'>;
 
 /** How many changes are not in the list, for each reason. */
 export interface MissingRows {
@@ -78,11 +79,11 @@ export interface LostRowFilesPort {
   list(): readonly LostRowList[];
   /** Begins the rows of a list anew. */
   begin(id: string): Promise<void>;
-  append(id: string, rows: readonly LostRow[]): Promise<void>;
+  append(id: string, rows: readonly StoredRow[]): Promise<void>;
   /** Makes the list valid. From now on it is complete, and survives a power cut. */
   finish(list: LostRowList): Promise<void>;
   /** Reads the rows of a complete list, newest first. Throws NOT_FOUND. */
-  rows(id: string): AsyncIterable<readonly LostRow[]>;
+  rows(id: string): AsyncIterable<readonly StoredRow[]>;
 }
 
 export type MainsColumn = LostTable['columns'][number] & {
@@ -92,7 +93,7 @@ export type MainsColumn = LostTable['columns'][number] & {
 };
 
 /** A foreign key. */
-export interface Reference {
+interface Reference {
   /** The table to which it refers, as a list names it. */
   readonly table: string;
   /** Each own column, with the column of that table. */
@@ -101,13 +102,15 @@ export interface Reference {
 
 /**
  * One table as main's own catalog describes it. Another server has sent the list, so no name of a list goes into a statement. Each
- * method throws a Fault with one sentence if a constraint refuses the row.
+ * method throws a Fault with one sentence if a constraint refuses the row. The transaction can go on after that.
  */
 export interface MainsTable {
   readonly columns: readonly MainsColumn[];
   readonly references: readonly Reference[];
   /** Returns the row with this key, with codes in place of its secrets. Nobody else can change it until the transaction ends. */
-  lock(key: RowValues): Promise<RowValues | null>;
+  lock(key: RowValues, hide?: ReadRowsOptions['hide']): Promise<RowValues | null>;
+  /** Throws as `insert` would if a unique or foreign key refuses these values. Only reads. */
+  check(values: RowValues): Promise<void>;
   /** Returns the next number that the database counts for this column. */
   nextNumber(column: string): Promise<string>;
   /** Afterwards, the database never gives a number of this row to another row. */
@@ -138,5 +141,5 @@ export interface Adding {
 export interface AddedRowsPort {
   list(listId: string): Promise<AddedRow[]>;
   /** Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does. */
-  change(listId: string, work: (adding: Adding) => Promise<AddedRow>): Promise<AddedRow>;
+  change<Result>(listId: string, work: (adding: Adding) => Promise<Result>): Promise<Result>;
 }

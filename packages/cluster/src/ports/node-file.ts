@@ -12,10 +12,10 @@ import {
   unprovedSchema,
   type Divergence,
   type Unproved,
-} from '@proxpanel/contracts/change-of-main';
-import { clusterEventSchema } from '@proxpanel/contracts/events';
-import { loginSchema, peerSchema } from '@proxpanel/contracts/peer';
-import { rotationIdSchema } from '@proxpanel/contracts/signed-calls';
+} from '@proxpanel/contracts/cluster/role-change';
+import { clusterEventSchema } from '@proxpanel/contracts/cluster/events';
+import { loginSchema, peerSchema } from '@proxpanel/contracts/cluster/peer';
+import { rotationIdSchema } from '@proxpanel/contracts/cluster/signed-calls';
 import {
   lsnSchema,
   nodeIdSchema,
@@ -25,10 +25,11 @@ import {
   uuidSchema,
   sentenceSchema,
 } from '@proxpanel/contracts/primitives';
-import { scriptRunPhaseSchema } from '@proxpanel/contracts/script';
-import { clusterSettingsSchema } from '@proxpanel/contracts/settings';
+import { scriptRunPhaseSchema } from '@proxpanel/contracts/cluster/script';
+import { clusterSettingsSchema } from '@proxpanel/contracts/cluster/settings';
 import { fenceSchema } from './fence-schema.ts';
 import { bootInstantSchema, handoverSchema } from './handover-schema.ts';
+import { placementSchema } from '@proxpanel/contracts/cluster/placement';
 
 /** This server has promised not to be promoted before this time (docs/safety.md#arbiter-away). */
 export const promiseSchema = bootInstantSchema.extend({
@@ -129,6 +130,7 @@ const membershipFieldsSchema = z.object({
   /** The newest hold that this server knows: an admin's pause of automatic failover. It has no effect after its `until`. */
   hold: holdSchema.nullable().default(null),
   last_failover: lastFailoverSchema.nullable().default(null),
+  placement: placementSchema.optional(),
   promise: promiseSchema.nullable().default(null),
   handover: handoverSchema.nullable().default(null),
   /**

@@ -2,7 +2,7 @@
  * How servers communicate: signed calls, sealed (encrypted) values, and port checks (docs/api.md#servers,
  * docs/safety.md#signatures).
  */
-import type { EndpointName, BodyInputOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { EndpointName, BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault, type FaultDetails, type ErrorCode } from '@proxpanel/contracts/fault';
 import type { ServerKeys } from './server-keys.ts';
 
@@ -16,7 +16,11 @@ export type PeerEndpointName = Extract<
   | 'farewell'
   | 'announce'
   | 'peerStatus'
+  | 'noteChange'
   | 'radiusReport'
+  | 'readinessReport'
+  | 'notificationReport'
+  | 'notificationLedger'
   | 'noteHold'
   | 'prepare'
   | 'grant'
@@ -31,6 +35,7 @@ export type PeerEndpointName = Extract<
   | 'takeRotation'
   | 'renewLogins'
   | 'takeLostRows'
+  | 'takeRejoin'
   | 'listOwnRows'
   | 'takeComparedRows'
 >;
@@ -113,8 +118,8 @@ export interface PortProbePort {
   redisAnswers(host: string, port: number): Promise<{ roundTripMs: number }>;
 }
 
-/** What a sealed value contains: one member's logins, or the next values that all members share. */
-export type SealPurpose = 'logins' | 'rotation';
+/** What a sealed value contains: one member's logins, the next values that all members share, or a forwarded caller. */
+export type SealPurpose = 'logins' | 'rotation' | 'caller';
 
 /**
  * Encrypts (seals) a value with one member's key for another member's key. Only these two members can read or make such a

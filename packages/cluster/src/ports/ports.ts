@@ -3,15 +3,15 @@
  * `host/`) implement them and never use each other; `context.ts` connects them. Every call has its own time-out. Calls that
  * may take long also take an AbortSignal. Failures are thrown as `Fault`, with a code from a fixed list.
  */
-import type { ClusterEvent, EventListReply, ListEventsQuery } from '@proxpanel/contracts/events';
-import type { MetricPoint } from '@proxpanel/contracts/membership';
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { ClusterEvent, EventListReply, ListEventsQuery } from '@proxpanel/contracts/cluster/events';
+import type { MetricPoint } from '@proxpanel/contracts/cluster/membership';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import type { DatabaseState, RedisState, Role } from '@proxpanel/contracts/roles';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { Phrase, Sentence } from '@proxpanel/failover/say';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
 import type { SteadyMs, WallMs } from './clocks.ts';
 import type { ArbiterPort, GuardPort } from './arbiter-ports.ts';
 import type { ChecklistRows, OutsideViewPort, RouterRow } from './checklist-ports.ts';
@@ -49,6 +49,8 @@ export interface ClockPort {
    * afterwards.
    */
   sleep(durationMs: number, signal: AbortSignal): Promise<void>;
+  /** Like `sleep`, but may end up to 100 ms early, so that several loops share one wake-up. Never use it for a deadline. */
+  sleepCoarsely?(durationMs: number, signal: AbortSignal): Promise<void>;
   /** Returns a signal that aborts after `durationMs`. */
   timeout(durationMs: number): AbortSignal;
   /** Calls `onEnd` after `durationMs`, unless this process ends before. Returns a function that cancels the timer. */

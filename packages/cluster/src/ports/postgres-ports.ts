@@ -1,13 +1,13 @@
 /** What operations need from the local PostgreSQL: WAL, entering and leaving recovery, the guard, start and stop. */
-import type { TimelineFork } from '@proxpanel/contracts/change-of-main';
-import type { RecoverySetting } from '@proxpanel/contracts/own-replication';
-import type { CloneNeeds, Login, PostgresLimits } from '@proxpanel/contracts/peer';
-import type { CloneProgress } from '@proxpanel/contracts/script';
-import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/observation';
+import type { TimelineFork } from '@proxpanel/contracts/cluster/role-change';
+import type { RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
+import type { CloneNeeds, Login, PostgresLimits } from '@proxpanel/contracts/cluster/peer';
+import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
+import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/decision/observation';
 import type { Reason } from '@proxpanel/failover/reason';
-import type { WalRetention } from '@proxpanel/failover/release-slots';
-import type { ForeignOrder } from '@proxpanel/contracts/remake-indexes';
-import type { TextOrder } from '@proxpanel/failover/text-order';
+import type { WalRetention } from '@proxpanel/failover/replication/release-slots';
+import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
+import type { TextOrder } from '@proxpanel/failover/health/collation';
 import type { BootMs, WallMs } from './clocks.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { MainSettingsOptions, ReportPort } from './shared/report-ports.ts';
@@ -259,8 +259,6 @@ export interface ShutdownChecks {
   readonly warnings: readonly Reason[];
   /** What a stop of PostgreSQL would wait for or interrupt. A demotion neither waits for these nor interrupts them. */
   readonly hindrances: StopHindrances;
-  readonly databaseBytes: number;
-  readonly walSinceCheckpointBytes: number;
 }
 
 export interface SynchronousState {

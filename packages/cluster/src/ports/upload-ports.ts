@@ -1,5 +1,5 @@
-/** UPLOADS_DIR as the cluster uses it: a list of pictures, and one file for each of them (docs/panel.md#pictures). */
-import type { Upload } from '@proxpanel/contracts/uploads';
+/** UPLOADS_DIR as the cluster uses it: a list of pictures, and one file for each of them (docs/panel.md#images). */
+import type { Upload } from '@proxpanel/contracts/panel/uploads';
 
 export interface UploadChunk {
   readonly bytes: Uint8Array;

@@ -1,7 +1,7 @@
 /** Tests a whole promotion after the loss of main: what the server does, in which order, and what it leaves (docs/failover.md). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { say } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
@@ -25,7 +25,7 @@ test('safety.md#promotion: a secondary takes over by itself: lease, slots, promo
   expect(changesIn(calls)).toEqual([
     // The event that it begins.
     'node.json',
-    ...['arbiter.takeLease', 'node.json', 'guard.keep'],
+    ...['arbiter.takeLease', 'guard.keep', 'node.json'],
     ...['replication.createSlot', 'replication.createSlot', 'replication.writeHbaBlock'],
     ...['replication.prepareCandidate', 'replication.clearStandbySource'],
     ...['replication.promote', 'node.json'],
@@ -66,7 +66,7 @@ test('safety.md#promotion: a secondary takes over by itself: lease, slots, promo
   expect(ended).toMatchObject({ state: 'completed', outcome: '"Tripoli" is the main server.', from_node_id: 1 });
   expect(ended?.replaces).toEqual({
     heard_at: '2026-01-01T00:00:00Z',
-    lost_bytes: 0,
+    lost_bytes: null,
     lost_known_at: '2026-01-01T00:00:00Z',
   });
   expect(ended?.phases.map(({ state }) => state)).toEqual(Array(8).fill('completed'));
@@ -81,12 +81,13 @@ test('an automatic failover tells when it began and why, and what was missing at
   const [operation] = operations.values();
   const details = { operation_id: operation?.id };
   const of = { node_id: 2, actor: 'automatic failover', details };
-  const [began, ended] = tables.events.toSorted((left, right) => left.at.localeCompare(right.at));
-  expect(tables.events).toHaveLength(2);
+  const [lost, began, ended] = tables.events.toSorted((left, right) => left.at.localeCompare(right.at));
+  expect(tables.events).toHaveLength(3);
+  expect(lost).toMatchObject({ at: '2026-01-01T00:00:00.000Z', message: 'The main server "Node 1" was lost.' });
   expect(began).toMatchObject({ ...of, type: 'failover_started', severity: 'critical', rule: 62 });
   expect(began?.message).toBe('"Tripoli" takes over: Main is lost.');
   expect(ended).toMatchObject({ ...of, type: 'failover_completed', severity: 'warning' });
-  expect(ended?.message).toMatch(/^"Tripoli" became the main server\. This server had everything/);
+  expect(ended?.message).toMatch(/^"Tripoli" became the main server\. The loss is unknown/);
 });
 
 test('an admin’s promotion shuts main before all else, and its events name the admin and the reason', async () => {
@@ -108,6 +109,7 @@ test('an admin’s promotion shuts main before all else, and its events name the
   const about = { node_id: 2, actor: 'rania', details: { operation_id: begun.id, reason: asked.reason } };
   const events = tables.events.toSorted((left, right) => left.at.localeCompare(right.at));
   expect(events).toMatchObject([
+    { type: 'node_offline', node_id: 1 },
     { ...about, type: 'failover_started', severity: 'warning', at: begun.started_at },
     { ...about, type: 'promote_requested', severity: 'info', message: 'rania asked to promote "Tripoli".' },
     { ...about, type: 'failover_completed', severity: 'warning' },
@@ -151,6 +153,20 @@ test('a promotion that fails gives the lease back, and says at which step it fai
     details: { operation_id: failed?.id, step: 'prepare_candidate' },
   });
   expect(context.lock.running()).toBeNull();
+});
+
+test('a takeover that keeps failing records its start once, and each new cause once', async () => {
+  let cause = '';
+  const prepareCandidate = () => {
+    throw new Fault('DATABASE_DOWN', cause);
+  };
+  await using server = await afterLossOfMain({ replication: { prepareCandidate } });
+  for (cause of ['No answer in 1 s.', 'No answer in 1.2 s.', 'Killed.', 'Killed.']) {
+    await failOver(server.context, say('Main is lost.'), 62);
+    await server.clock.runFor(200);
+  }
+  const types = server.context.nodeFile.get().journal.map(({ type }) => type);
+  expect(types).toEqual(['failover_started', 'failover_blocked', 'failover_blocked']);
 });
 
 test('a Redis that does not answer does not keep the database from writing, and the fault is shown', async () => {

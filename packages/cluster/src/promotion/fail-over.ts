@@ -4,11 +4,11 @@
  * The promotion runs in steps. After a restart of the panel, `tick/resume-operations.ts` decides whether the promotion
  * continues (docs/failover.md, docs/safety.md#promotion).
  */
-import { PLANS, stepNames } from '@proxpanel/failover/plans';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
-import type { Operation, PromoteBody } from '@proxpanel/contracts/operations';
-import { isSameName } from '@proxpanel/contracts/names';
-import { Fault } from '@proxpanel/contracts/fault';
+import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operations';
+import { isSameName } from '@proxpanel/contracts/messages/names';
+import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import type { PromotionContext } from './context.ts';
 import { requireMembership } from '../state/membership.ts';
 import { beginOperation, startOperation, requireNoOperation } from '../operations/operation-record.ts';
@@ -20,6 +20,7 @@ import { requireArbiterAway } from './take-lease-step.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { probeMainPort, probePeers } from '../peers/probe-peers.ts';
+import { isNewTakeover, noteFailedTakeover } from '../readiness/failing-takeover.ts';
 import { promotionSteps } from './promotion-steps.ts';
 import { hasMainChanged, mainChanged } from './replaced-main.ts';
 
@@ -46,6 +47,7 @@ export async function failOver(context: PromotionContext, why: Sentence, rule: n
         replaces: describeReplacedMain(context),
         between: [membership.main_node_id, membership.node_id],
       });
+      if (!isNewTakeover(context)) return operation;
       await recordEvent(context, {
         type: 'failover_started',
         message: inTurn(say('"{name}" takes over:', { name: membership.display_name }), why),
@@ -58,7 +60,11 @@ export async function failOver(context: PromotionContext, why: Sentence, rule: n
       return operation;
     },
     (operation) => runPlan(context, promotionRun(operation), operation),
-  );
+  ).catch((error: unknown) => {
+    // If the operation cannot be written, nothing else records the attempt.
+    if (!(error instanceof Fault) || error.code !== 'BUSY') noteFailedTakeover(context, sentenceOf(error));
+    throw error;
+  });
 }
 
 /** A little longer than one probe may take. */
@@ -155,10 +161,13 @@ export function promotionRun({ kind }: Pick<Operation, 'kind'>): PlanRun<Promoti
     outcome: (context) =>
       say('"{name}" is the main server.', { name: requireMembership(context.nodeFile.get()).display_name }),
     async onFailed(context, operation, { step, reason }) {
+      const isRepeat = kind === 'automatic_failover' && !isNewTakeover(context, reason);
+      if (kind === 'automatic_failover' && step !== 'check') noteFailedTakeover(context, reason);
       // Give the lease back: otherwise no other server could become main until the lease has ended.
       if (context.database.view().state !== 'writable') await releaseLease(context);
       // The check has found the cluster disbanded, and the page says so.
       if (context.nodeFile.get().membership?.is_active !== true) return;
+      if (isRepeat) return;
       await recordEvent(context, {
         type: 'failover_blocked',
         message: inTurn(

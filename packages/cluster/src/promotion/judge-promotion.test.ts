@@ -1,6 +1,6 @@
 /** Tests what an admin is told before an emergency promotion, and whose name it asks for (docs/api.md#one-button-one-confirmation). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { probeMainPort } from '../peers/probe-peers.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
@@ -167,4 +167,14 @@ test('the time without writes includes a whole reboot, although main answers aga
   expect(lastWrite()).toBe('2026-01-01T00:00:00Z');
   await panel(lost, () => ({ ...lost.outside.status, database_state: 'recovery' }));
   expect(lastWrite()).toBe('2026-01-01T00:00:00Z');
+});
+
+test.each([false, true])('the loss behind a cut link is unknown, not 0 (arbiter: %s)', async (hasArbiter) => {
+  await using lost = await afterLossOfMain({ hasArbiter });
+  await panel(lost, silent);
+  await port(lost, silent);
+  expect(judgeOwnPromotion(lost.context).forecast).toMatchObject({
+    lossBytes: null,
+    sentence: 'The loss is unknown: anything written after 2026-01-01T00:00:00Z.',
+  });
 });

@@ -1,21 +1,26 @@
 /**
  * Decides whether this secondary may be promoted now, and which warnings the admin must see first. This file collects the
- * facts, and `judgePromotion` in packages/failover decides (docs/api.md#one-button-one-confirmation, docs/failover.md).
+ * facts, and `evaluatePromotion` in packages/failover decides (docs/api.md#one-button-one-confirmation, docs/failover.md).
  */
-import type { CandidateView } from '@proxpanel/failover/block-row';
-import { whyMainMayHaveMore } from '@proxpanel/failover/blocks-of-data';
-import { secondariesAhead } from '@proxpanel/failover/blocks-of-others';
-import { forecastLoss, type LossFacts, type LossForecast } from '@proxpanel/failover/loss-forecast';
-import type { ReplacedMain } from '@proxpanel/contracts/operations';
-import { nameOfNode } from '@proxpanel/failover/observation';
+import type { CandidateView } from '@proxpanel/failover/blockers/rule';
+import { hasEveryCommit, whyMainMayHaveMore } from '@proxpanel/failover/blockers/data-blockers';
+import { secondariesAhead } from '@proxpanel/failover/blockers/peer-blockers';
 import {
-  judgePromotion,
+  forecastLoss,
+  withUnseenWrites,
+  type LossFacts,
+  type LossForecast,
+} from '@proxpanel/failover/replication/loss-forecast';
+import type { ReplacedMain } from '@proxpanel/contracts/cluster/operations';
+import { nameOfNode } from '@proxpanel/failover/decision/observation';
+import {
+  evaluatePromotion,
   type MainContact,
   type PromotionFacts,
   type PromotionJudgement,
-} from '@proxpanel/failover/promotion-blockers';
-import { mainOf } from '@proxpanel/failover/silence';
-import { whatWarnsAdmin } from '@proxpanel/failover/what-blocks';
+} from '@proxpanel/failover/blockers/promotion-blockers';
+import { mainOf } from '@proxpanel/failover/decision/silence';
+import { whatWarnsAdmin } from '@proxpanel/failover/blockers/find-blockers';
 import { warnOfTextOrder } from '../parity/watch-text-order.ts';
 import type { PromotionContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
@@ -24,7 +29,7 @@ import { lastMainsPosition } from '../observing/note-mains-end.ts';
 import { replayFacts } from '../observing/replay-cure.ts';
 import { ownLag, receiverStreams } from '../observing/observe-replication.ts';
 import { standingForDecision } from '../observing/own-standing.ts';
-import { bootMs, contactWith } from '../state/peer-contact.ts';
+import { bootMs, contactWith, lastHeardAtMs } from '../state/peer-contact.ts';
 import { candidateView, whatBlocksHere } from '../observing/what-blocks-here.ts';
 
 export interface Judgement extends PromotionJudgement {
@@ -47,11 +52,14 @@ export function judgeOwnPromotion(context: PromotionContext, ignoreLock = false)
   const view = candidateView(context, membership);
   const facts = promotionFacts(context, membership, view, ignoreLock);
   const better = secondariesAhead(view).find(({ apiSilent }) => !apiSilent);
-  const judgement = judgePromotion(facts);
+  const judgement = evaluatePromotion(facts);
   const named = judgement.nameToType === 'main' ? mainPeer(membership) : membership;
+  // This holds in nearly every emergency, so it changes the forecast but adds no warning.
+  const mayWriteUnseen =
+    facts.mainContact !== 'refuses' && !receiverStreams(context.memory.positions) && !hasEveryCommit(view);
   return {
     ...judgement,
-    forecast: facts.lossForecast,
+    forecast: mayWriteUnseen ? withUnseenWrites(facts.lossForecast) : facts.lossForecast,
     insteadNodeId: better?.nodeId ?? null,
     confirmName: judgement.nameToType === null ? null : (named?.display_name ?? null),
   };
@@ -124,7 +132,7 @@ function promotionFacts(
       mainWriteLsn: end?.lsn ?? null,
       // `askedMs` counts from the start of the machine. Convert it to a date for the admin.
       mainKnownAt: instant(end?.askedMs == null ? null : nowMs - (bootMs(context) - end.askedMs)),
-      mainHeardAt: instant(answeredAtMs),
+      mainHeardAt: instant(lastHeardAtMs(context, membership.main_node_id) ?? answeredAtMs),
       receivedLsn: memory.positions?.receiveLsn ?? null,
       replayedLsn: memory.positions?.replayLsn ?? null,
       ahead: endElsewhere(view),

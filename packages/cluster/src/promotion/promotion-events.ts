@@ -1,27 +1,29 @@
 /** The events of a promotion, as the list of events shows them (docs/failover.md). */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { Operation } from '@proxpanel/contracts/operations';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Membership } from '../ports/node-file.ts';
+import { peerById } from '../state/membership.ts';
 import { makeEvent } from '../state/record-event.ts';
 import type { PromotionContext } from './context.ts';
 
 /** The parts of an operation that the rows and events of the promotion contain. */
 export type PromotionCause = Pick<Operation, 'id' | 'kind' | 'actor' | 'reason' | 'started_at'> &
-  Partial<Pick<Operation, 'phases'>>;
+  Partial<Pick<Operation, 'phases' | 'replaces' | 'from_node_id'>>;
 
 /**
  * Returns the events of a promotion. If main has promoted itself again, the cluster has the same main as before, so there is
- * one event. All other promotions have two events: the beginning and the end.
+ * one event. All other promotions have two events: the beginning and the end. A failover also tells of the lost main.
  */
 export function eventsOf(
   context: PromotionContext,
-  { node_id: nodeId, display_name: name }: Membership,
+  membership: Membership,
   promotion: Promotion,
   cause: PromotionCause,
   wasMain: boolean,
 ): ClusterEvent[] {
+  const { node_id: nodeId, display_name: name } = membership;
   const details = {
     operation_id: cause.id,
     promotion_id: promotion.promotion_id,
@@ -53,7 +55,22 @@ export function eventsOf(
     message: inTurn(say('"{name}" became the main server.', { name }), isPlanned ? null : whatWasMissing(cause)),
   });
   // `failOver` has recorded the beginning of an automatic failover already, with its reason.
-  return cause.kind === 'automatic_failover' ? [completed] : [{ ...started, at: cause.started_at }, completed];
+  const steps = cause.kind === 'automatic_failover' ? [completed] : [{ ...started, at: cause.started_at }, completed];
+  return [...(isPlanned ? [] : eventsOfLostMain(context, membership, cause)), ...steps];
+}
+
+/** Only main records that a server is offline, so nobody has recorded it of main. The event has the time of the loss. */
+function eventsOfLostMain(context: PromotionContext, membership: Membership, cause: PromotionCause): ClusterEvent[] {
+  const lost = cause.from_node_id == null ? null : peerById(membership, cause.from_node_id);
+  if (lost === null || lost.node_id === membership.node_id) return [];
+  const event = makeEvent(context, {
+    type: 'node_offline',
+    severity: 'warning',
+    actor: 'system',
+    nodeId: lost.node_id,
+    message: say('The main server "{name}" was lost.', { name: lost.display_name }),
+  });
+  return [{ ...event, at: new Date(cause.replaces?.heard_at ?? cause.started_at).toISOString() }];
 }
 
 /** Returns the loss that the check directly before the promotion reported. */

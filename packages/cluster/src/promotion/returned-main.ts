@@ -3,8 +3,8 @@
  * (docs/safety.md#returned-main). To make this check possible, a main that takes writes saves its last WAL position, and the
  * id of the machine's present boot.
  */
-import { formatLsn } from '@proxpanel/failover/lsn';
-import { judgeReturnedMain, type ReturnedMain } from '@proxpanel/failover/returned-main';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { evaluateReturnedMain, type ReturnedMain } from '@proxpanel/failover/decision/returned-main';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { PromotionContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
@@ -76,5 +76,5 @@ export async function waitForEndOfReplay(context: PromotionContext, signal: Abor
 export function judgeLostWal(context: PromotionContext): ReturnedMain {
   const { membership } = context.nodeFile.get();
   if (membership === null) return { state: 'whole' };
-  return judgeReturnedMain({ ...observeForDecision(context, membership), memory: context.memory.decisionMemory });
+  return evaluateReturnedMain({ ...observeForDecision(context, membership), memory: context.memory.decisionMemory });
 }

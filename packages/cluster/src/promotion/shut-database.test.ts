@@ -1,9 +1,9 @@
 /** Tests what happens when main's PostgreSQL does not stop in time (docs/safety.md#limits). */
-import { MOST_LAG_BYTES } from '@proxpanel/failover/plans';
-import { formatLsn } from '@proxpanel/failover/lsn';
-import { inTurn } from '@proxpanel/failover/say';
+import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
@@ -174,7 +174,7 @@ test('safety.md#limits: a backup that runs, and a receiver of WAL that is far be
   const sender = { name: 'pg_basebackup', address: '203.0.113.9', state: 'streaming', sinceMs: 61_000 };
   expect(judgeSender({ ...sender, behindBytes: 1_000 })).toEqual([]);
   expect(judgeSender({ ...sender, behindBytes: null })).toEqual([]);
-  expect(judgeSender({ ...sender, behindBytes: MOST_LAG_BYTES })).toEqual([]);
+  expect(judgeSender({ ...sender, behindBytes: MAX_LAG_BYTES })).toEqual([]);
   const [local] = judgeSender({ ...sender, address: null, behindBytes: 900_000_000 });
   expect(local?.sentence).toMatch(/^"pg_basebackup" receives WAL/);
   const [far] = judgeSender({ ...sender, behindBytes: 900_000_000 });

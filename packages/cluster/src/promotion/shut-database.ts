@@ -4,11 +4,11 @@
  * already ended its clients and refuses new ones. So the stop has a time limit. This file decides what happens when the
  * limit is over.
  */
-import { formatLsn } from '@proxpanel/failover/lsn';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { MOST_LAG_BYTES } from '@proxpanel/failover/plans';
+import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
 import type { PromotionContext } from './context.ts';
 import type { ShutGate } from '../state/context.ts';
 import { requireHandover } from '../state/handover.ts';
@@ -82,7 +82,7 @@ function judgeSender({ name, address, state, sinceMs, behindBytes }: SenderFacts
     return [{ code: 'BACKUP_RUNS', ...inTurn(who, why) }];
   }
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
-  if (behindBytes === null || behindBytes <= MOST_LAG_BYTES) return [];
+  if (behindBytes === null || behindBytes <= MAX_LAG_BYTES) return [];
   const values = { name, behind_bytes: behindBytes };
   const who =
     address === null

@@ -1,5 +1,5 @@
 /** Tests that a server which has promised main to stay a secondary takes no lease and no term (docs/safety.md#arbiter-away). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { acceptPromise } from '../lease/promises.ts';
@@ -181,4 +181,21 @@ test.each([
   server.takesMs['arbiter.takeLease'] = takesMs;
   await expect(takeLeaseStep(server.context, byAdmin, server.clock.timeout(60_000))).rejects.toMatchObject({ code });
   expect(server.calls.filter((name) => name === 'arbiter.takeLease')).toHaveLength(1);
+});
+
+test('the guard gets its deadline while node.json is being written, and the step waits for both', async () => {
+  await using server = await aCandidate();
+  const { context, clock, outside, deadlines } = server;
+  outside.arbiter = arbiterWith({}, { main: null });
+  const disk = Promise.withResolvers<undefined>();
+  const update: typeof context.nodeFile.update = async (change) => {
+    await disk.promise;
+    return context.nodeFile.update(change);
+  };
+  const withSlowDisk = { ...context, nodeFile: { ...context.nodeFile, update } };
+  const term = takeLeaseStep(withSlowDisk, planned, noLimit).then(() => context.nodeFile.get().membership?.term);
+  await clock.runFor(500);
+  expect(deadlines).toHaveLength(1);
+  disk.resolve(undefined);
+  expect(await term).toBe(2);
 });

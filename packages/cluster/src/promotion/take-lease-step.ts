@@ -2,13 +2,13 @@
  * Gives a candidate the right to be main. With an arbiter, the candidate takes the lease (main's right to take writes).
  * Without an arbiter, it takes a new term. If the arbiter does not answer, an admin's decision can replace the lease.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { absenceWaitMs, leaseMarginMs } from '@proxpanel/failover/lease';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { absenceWaitMs } from '@proxpanel/failover/decision/lease';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { PromotionContext } from './context.ts';
 import { withGrant } from '../state/handover.ts';
-import { extendGuardDeadline, takeLease } from '../lease/hold-lease.ts';
+import { takeLease } from '../lease/hold-lease.ts';
 import { promisedUntilMs } from '../observing/observe-for-decision.ts';
 import { candidateView } from '../observing/what-blocks-here.ts';
 import { requireMembership } from '../state/membership.ts';
@@ -43,10 +43,6 @@ export const takeLeaseStep: RunStep<PromotionContext> = async (context, operatio
   // lease has run out, so it need not wait here.
   const waits = operation.kind === 'emergency_promotion';
   const term = waits ? await takeUntilFree(context, from, signal) : await takeAsChecked(context, from, operation);
-  const { lease } = context.memory;
-  // Equivalent mutant (ConditionalExpression 1): The lease was taken directly before. The condition is there for the
-  // compiler.
-  if (lease !== null) await extendGuardDeadline(context, lease.renewedMs + lease.ttlMs - leaseMarginMs(lease.ttlMs));
   return { detail: say("The lease of term {term} is this server's.", { term }) };
 };
 
@@ -96,7 +92,10 @@ function takeAsChecked(
   { id }: Operation,
 ): Promise<number> {
   const { checkedOn } = context.memory;
-  return takeLease(context, from, { decidedOn: checkedOn.operationId === id ? checkedOn.view : null });
+  return takeLease(context, from, {
+    decidedOn: checkedOn.operationId === id ? checkedOn.view : null,
+    tellsGuard: true,
+  });
 }
 
 /** A single lost answer does not end a promotion. After this time, the admin learns that the arbiter is away. */
@@ -122,7 +121,7 @@ async function takeUntilFree(
     if (hasNewerMain(requireMembership(context.nodeFile.get()), claimed)) throw mainChanged();
     const askedMs = bootMs(context);
     try {
-      return await takeLease(context, from);
+      return await takeLease(context, from, { tellsGuard: true });
     } catch (error) {
       if (waitUntil.aborted || !(error instanceof Fault)) throw error;
       if (error.code === 'LEASE_HELD') unansweredSinceMs = null;

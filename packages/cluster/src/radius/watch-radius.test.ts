@@ -1,9 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import type { RadiusReport } from '@proxpanel/contracts/radius-status';
+import type { RadiusReport } from '@proxpanel/contracts/radius/status';
 import type { RadiusPort } from '../ports/radius-ports.ts';
-import { radiusNotices } from '../status/radius-notices.ts';
+import { readHealth } from '../status/status-verdict.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { closeSilentSessions } from './close-silent-sessions.ts';
 import { readRadiusServers, readRadiusStatus } from './read-radius.ts';
@@ -55,7 +54,7 @@ test.for<[string, RadiusReport | null, string[], boolean]>([
   ['has an older panel', null, [], false],
 ])('notices and silent sessions when a member %s', async ([, report, codes, closes]) => {
   const { context, close } = await watched(healthy, report);
-  const notices = radiusNotices(readRadiusStatus(context), [], usualCommands, true);
+  const notices = readHealth(context).notices.filter(({ code }) => code.startsWith('radius'));
   expect(notices).toMatchObject(codes.map((code) => ({ code, node_id: 2 })));
   expect(await close()).toEqual(closes ? [120_000] : []);
 });
@@ -93,9 +92,12 @@ test('a failure between two rounds restarts the time that sessions have to repor
 
 test('a departed server is told that RADIUS is off once it takes writes', async () => {
   const { context } = await watched({ ...healthy, state: 'off' }, absent);
-  const alone = readRadiusStatus(context).map((server) => ({ ...server, node_id: null }));
-  expect(radiusNotices(alone, [], usualCommands, false)).toEqual([]);
-  expect(radiusNotices(alone, [], usualCommands, true)).toMatchObject([{ command: 'proxpanel-cluster radius --on' }]);
+  await context.nodeFile.update((file) => ({ ...file, membership: null }));
+  const view = context.database.view();
+  const noticesIn = (state: typeof view.state) =>
+    readHealth({ ...context, database: { ...context.database, view: () => ({ ...view, state }) } }).notices;
+  expect(noticesIn('recovery')).toEqual([]);
+  expect(noticesIn('writable')).toMatchObject([{ command: 'proxpanel-cluster radius --on' }]);
 });
 
 test('a cluster without RADIUS says nothing of it', async () => {

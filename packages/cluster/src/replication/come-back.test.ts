@@ -1,8 +1,8 @@
-/** Tests when an old main that has diverged repairs itself (docs/failover.md#the-old-main-comes-back). */
+/** Tests when an old main that has diverged repairs itself (docs/failover.md#automatic-rejoin). */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ScriptPhaseBody } from '@proxpanel/contracts/script';
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
-import { say } from '@proxpanel/failover/say';
+import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { JoinScript, Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';

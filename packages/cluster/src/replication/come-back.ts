@@ -1,11 +1,11 @@
 /**
- * An old main that has diverged comes back by itself (docs/failover.md#the-old-main-comes-back). First both servers keep the rows
+ * An old main that has diverged comes back by itself (docs/failover.md#automatic-rejoin). First both servers keep the rows
  * that only it has. Then it runs the same repair as an admin.
  */
-import type { LostRowList } from '@proxpanel/contracts/lost-rows';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { decideComeBack, type ComeBackFacts } from '@proxpanel/failover/comes-back';
-import { inFields, say } from '@proxpanel/failover/say';
+import { decideComeBack, type ComeBackFacts } from '@proxpanel/failover/decision/auto-rejoin';
+import { inFields, say } from '@proxpanel/contracts/messages/say';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { divergingPromotion, mainsPromotionsOf, ownPromotions } from '../observing/promotions.ts';
 import type { JoinScript, Membership } from '../ports/node-file.ts';

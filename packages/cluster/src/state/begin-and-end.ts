@@ -2,8 +2,8 @@
  * What a set-up, a join and a departure change in node.json (docs/joining.md). Each of them replaces the whole membership.
  * Pure functions.
  */
-import type { MemberLogins } from '@proxpanel/contracts/member-keys';
-import { inTurn, type Phrase } from '@proxpanel/failover/say';
+import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
+import { inTurn, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { WallMs } from '../ports/clocks.ts';
 import type { Membership, NodeFile } from '../ports/node-file.ts';
 import type { OwnServer } from '../ports/own-server.ts';
@@ -100,4 +100,9 @@ export function withoutCluster(file: NodeFile, nowMs: WallMs, sentence: Phrase):
 /** Gives a copy of a server its own id. The old id belongs to the original server (docs/safety.md#copies). */
 export function withNewServerId(file: NodeFile, serverId: string): NodeFile {
   return { ...file, server_id: serverId };
+}
+
+/** Records the address that an admin has given this server. It overrides NODE_ADDRESS. */
+export function withAddress(file: NodeFile, address: string): NodeFile {
+  return { ...file, address };
 }

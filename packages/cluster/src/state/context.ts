@@ -3,9 +3,9 @@
  * change this state. Each other folder adds its own ports and memory, in its own `context.ts`; `loops/cluster-context.ts`
  * puts the parts together.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import type { Phrase, Sentence } from '@proxpanel/failover/say';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
 import type { BootMs, WallMs } from '../ports/clocks.ts';
 import type { OwnServer } from '../ports/own-server.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -97,6 +97,7 @@ export interface StateMemory {
   /** An operation has stopped in the middle. Its record may still say that it runs. */
   hasStoppedOperation: boolean;
   readonly handover: HandoverMemory;
+  readonly placement: PlacementMemory;
   /** True: the panel itself runs a generated script now (RUN_SCRIPTS). */
   isScriptRunning: boolean;
   /** Faults of the periodic checks, by name. The page shows each fault as a notice until its check succeeds again. */
@@ -113,9 +114,20 @@ export function createStateMemory(): StateMemory {
     operation: null,
     hasStoppedOperation: false,
     handover: createHandoverMemory(),
+    placement: { isRebootPending: false, waiting: null, healthy: null, lastMove: null },
     isScriptRunning: false,
     standingFaults: new Map(),
   };
+}
+
+interface PlacementMemory {
+  isRebootPending: boolean;
+  /** Main: why it does not begin the switchover that is due. */
+  waiting: Sentence | null;
+  /** Main: since when the member that is due has been healthy. */
+  healthy: { readonly key: string; readonly sinceMs: BootMs } | null;
+  /** Main: the operation that made it main. */
+  lastMove: { readonly promotionId: string; readonly move: Operation | null } | null;
 }
 
 /** What was true when main shut its gate (the panel's own switch for writes). */

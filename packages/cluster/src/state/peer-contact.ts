@@ -2,7 +2,7 @@
  * Records when a member last called or answered, and when it last did not answer (boot clock). Signed calls from the member
  * count, and so do its answers to this server's calls.
  */
-import type { BootMs } from '../ports/clocks.ts';
+import type { BootMs, WallMs } from '../ports/clocks.ts';
 import type { PeerContact, StateContext } from './context.ts';
 
 export function bootMs({ clock }: Pick<StateContext, 'clock'>): BootMs {
@@ -32,6 +32,16 @@ export function contactWith(context: Pick<StateContext, 'memory'>, nodeId: numbe
 
 export function recordContact(context: Pick<StateContext, 'clock' | 'memory'>, nodeId: number): void {
   contactWith(context, nodeId).heardMs = bootMs(context);
+}
+
+/**
+ * Returns when a member was last heard. For a lost main, the failover counts from this time (docs/safety.md#silence). null: its
+ * panel was not heard since this one started.
+ */
+export function lastHeardAtMs(context: Pick<StateContext, 'clock' | 'memory'>, nodeId: number): WallMs | null {
+  const { heardMs, databaseAnsweredMs } = contactWith(context, nodeId);
+  if (heardMs === null) return null;
+  return context.clock.nowMs() - (bootMs(context) - Math.max(heardMs, databaseAnsweredMs ?? 0));
 }
 
 /**

@@ -1,6 +1,6 @@
 import { eventTypeSchema, type EventType } from '@proxpanel/contracts/roles';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import { recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
@@ -20,7 +20,8 @@ test('an event that the database refuses goes to the journal, unless an older pa
   const record = (type: EventType) => recordEvent(context, { type, message: 'x', actor: 'admin' });
   await record('rehearsed');
   await record('hold_set');
-  expect(temporary.file.get().journal.map(({ type }) => type)).toEqual(['hold_set']);
+  await record('hook_ran');
+  expect(temporary.file.get().journal.map(({ type }) => type)).toEqual(['hold_set', 'settings_changed']);
 });
 
 /** What every panel of version 2 can read in node.json. This list never grows. */

@@ -2,12 +2,13 @@
  * Writes events to the database. If the database takes no writes, writes them to the journal in node.json, with their true
  * time (docs/architecture.md#events).
  */
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { EventType, Severity } from '@proxpanel/contracts/roles';
 import { Fault } from '@proxpanel/contracts/fault';
-import { withoutCommand, type Phrase } from '@proxpanel/failover/say';
+import { withoutCommand, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { NodeFile } from '../ports/node-file.ts';
 import type { Ports } from '../ports/ports.ts';
+import { toJournalEvent } from '../ports/shared/journal-event.ts';
 
 /**
  * Maximum number of events in the journal. If there are more, the oldest are dropped, so that node.json stays small. 500
@@ -22,7 +23,9 @@ const JOURNAL_LIMIT = 500;
 export const ONLY_IN_DATABASE: ReadonlySet<EventType> = new Set([
   'checklist_changed',
   'rehearsed',
+  'hook_ran',
   'backup_done',
+  'nightly_backup',
   'node_renamed',
 ]);
 
@@ -73,10 +76,11 @@ export async function recordEvent(ports: EventPorts, input: EventInput): Promise
       ports.log.warn({ code: error.code }, 'the database did not take an event; it goes to the journal');
     }
   }
-  if (ONLY_IN_DATABASE.has(event.type)) return event;
+  const entry = toJournalEvent(event);
+  if (ONLY_IN_DATABASE.has(entry.type)) return event;
   await ports.nodeFile.updateOrRemember((file) => ({
     ...file,
-    journal: [...file.journal, event].slice(-JOURNAL_LIMIT),
+    journal: [...file.journal, entry].slice(-JOURNAL_LIMIT),
   }));
   return event;
 }

@@ -2,9 +2,9 @@
  * What main does after it has given the grant, its permission for the candidate to be promoted (docs/safety.md#grant). Main
  * waits until the candidate is main, and then follows it. If the candidate gives up, main takes its role back.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { say, type Phrase } from '@proxpanel/failover/say';
-import { absenceWaitMs } from '@proxpanel/failover/lease';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { say, type Phrase } from '@proxpanel/contracts/messages/say';
+import { absenceWaitMs } from '@proxpanel/failover/decision/lease';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { askToDiscard, candidatePeer, candidateGaveUpSentence } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -39,7 +39,7 @@ import { recordEvent } from '../state/record-event.ts';
 const POLL_MS = 250;
 
 export const awaitNewMain: RunStep<SwitchoverContext> = async (context, operation, signal) => {
-  for (;;) {
+  for (let isFirst = true; ; isFirst = false) {
     const membership = requireMembership(context.nodeFile.get());
     if (membership.main_node_id !== membership.node_id) {
       await endHandover(context, operation.id);
@@ -57,8 +57,8 @@ export const awaitNewMain: RunStep<SwitchoverContext> = async (context, operatio
     if (givenUp !== undefined || remainingGrantMs(context, handover) <= 0) await settle(context, operation, handover);
     signal.throwIfAborted();
     // Probe the candidate, because its reply names the new main early. The candidate sends its announcement only after its
-    // first checkpoint.
-    await probePeer(context, membership, candidatePeer(context, handover.candidate_node_id), signal);
+    // first checkpoint. Directly after the grant it cannot be main yet, and a probe would only delay it.
+    if (!isFirst) await probePeer(context, membership, candidatePeer(context, handover.candidate_node_id), signal);
     if (context.nodeFile.get().membership?.main_node_id === membership.node_id) {
       await waitForHandoverChange(context, POLL_MS, signal);
     }

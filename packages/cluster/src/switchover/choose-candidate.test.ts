@@ -1,6 +1,6 @@
-import type { ParityFacts } from '@proxpanel/contracts/parity';
+import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import { expect, test } from 'vitest';
-import { MOST_LAG_BYTES } from '@proxpanel/failover/plans';
+import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
 import { BOOT_MS, mainsPositions, seenByMain, senderOfNode } from '../testing/seen-cluster.ts';
 import { judgeSwitchover } from './choose-candidate.ts';
 
@@ -59,7 +59,7 @@ test('safety.md#limits: a candidate that is too far behind would keep everybody 
     const { blockers } = judgeSwitchover(withLags([end - BigInt(lagBytes)], end).context);
     return blockers.map(({ code }) => code);
   };
-  expect([codesAt(MOST_LAG_BYTES), codesAt(MOST_LAG_BYTES + 1)]).toEqual([[], ['lag']]);
+  expect([codesAt(MAX_LAG_BYTES), codesAt(MAX_LAG_BYTES + 1)]).toEqual([[], ['lag']]);
 });
 
 test('an admin who would stop writes for more than 5 s is told before', () => {

@@ -3,11 +3,11 @@
  * facts that it already has, and asks no other server.
  */
 import type { Reason } from '@proxpanel/contracts/primitives';
-import type { Peer } from '@proxpanel/contracts/peer';
-import { MOST_LAG_BYTES } from '@proxpanel/failover/plans';
-import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/failover/say';
-import { sayOtherTextOrder } from '@proxpanel/failover/text-order';
-import { areCompatible } from '@proxpanel/failover/versions';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
+import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayOtherTextOrder } from '@proxpanel/failover/health/collation';
+import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import type { SwitchoverContext } from './context.ts';
 import { isOpenHandover } from '../state/handover.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
@@ -52,8 +52,12 @@ function refuse(code: string, why: Sentence): SwitchoverJudgement {
 function choose(context: SwitchoverContext, membership: Membership, nodeId: number | undefined): Peer | null {
   const peers = otherPeers(membership);
   if (nodeId !== undefined) return peers.find((peer) => peer.node_id === nodeId) ?? null;
-  const lagOf = (peer: Peer): number =>
-    lagSeenByMain(context, context.memory.positions, peer.node_id).bytes ?? Number.MAX_SAFE_INTEGER;
+  const lagOf = ({ node_id: id }: Peer): number => {
+    const { bytes } = lagSeenByMain(context, context.memory.positions, id);
+    if (bytes === null) return Number.MAX_SAFE_INTEGER;
+    // A member that is never promoted automatically comes after all that are ready.
+    return membership.placement?.manual_only_node_ids.includes(id) === true ? bytes + MAX_LAG_BYTES + 1 : bytes;
+  };
   return peers.toSorted((left, right) => lagOf(left) - lagOf(right))[0] ?? null;
 }
 
@@ -101,7 +105,7 @@ function reasonsAgainst(context: SwitchoverContext, candidate: Peer): Reason[] {
   if (sender?.state !== 'streaming') add('not_streaming', say('No WAL flows to "{name}".', { name }));
   const { bytes } = lagSeenByMain(context, positions, candidate.node_id);
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
-  if (bytes !== null && bytes > MOST_LAG_BYTES) {
+  if (bytes !== null && bytes > MAX_LAG_BYTES) {
     add('lag', say('"{name}" is {bytes} behind; wait until it has caught up.', { name, bytes }));
   }
   return reasons;

@@ -1,5 +1,5 @@
 /** Tests when a main whose PostgreSQL has died lets another server be main (docs/safety.md#database-down). */
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { lastOperation, twoServersInMemory } from '../testing/two-servers.ts';
@@ -83,7 +83,7 @@ test('safety.md#database-down: a main whose PostgreSQL is dead makes its seconda
   const { journal, membership } = main.context.nodeFile.get();
   expect(journal).toMatchObject([{ type: 'failover_started', severity: 'critical', details }]);
   expect(journal[0]?.message).toContain('Its disk is gone.');
-  expect(copied.events).toMatchObject([{ type: 'failover_completed', details }]);
+  expect(copied.events).toMatchObject([{ type: 'node_offline' }, { type: 'failover_completed', details }]);
   expect([membership?.main_node_id, second.context.roles.view().writesAllowed]).toEqual([2, true]);
   expect(second.context.nodeFile.get().membership?.last_failover).not.toBeNull();
   // The position that the candidate knew of main may be old.

@@ -30,16 +30,17 @@ test.each([
   ['main', 'shut_gate', 145, 0, 1, [takenBack, undefined]],
   ['main', 'shut_database', 165, 0, 1, [takenBack, 'failed']],
   ['main', 'hand_over', 205, 0, 1, [takenBack, 'failed']],
-  ['main', 'await_grant', 225, 0, 1, [takenBack, 'failed']],
+  // The request for the grant has arrived already.
+  ['main', 'await_grant', 225, 0, 2, [done, done]],
   ['main', 'await_new_main', 245, 0, 2, [done, done]],
   ['main', 'follow_new_main', 480, 0, 2, [done, done]],
   ['second', 'reach_end', 205, 0, 1, [takenBack, 'failed']],
-  ['second', 'ask_grant', 245, 0, 1, [takenBack, 'failed']],
-  ['second', 'promote_database', 265, 0, 2, [done, done]],
-  ['second', 'promote_database', 265, 8_800, 2, [done, done]],
+  ['second', 'ask_grant', 235, 0, 1, [takenBack, 'failed']],
+  ['second', 'promote_database', 255, 0, 2, [done, done]],
+  ['second', 'promote_database', 255, 8_800, 2, [done, done]],
   // Too little time is left.
-  ['second', 'promote_database', 265, 9_100, 1, [takenBack, 'failed']],
-  ['second', 'promote_database', 265, 11_000, 1, [takenBack, 'failed']],
+  ['second', 'promote_database', 255, 9_100, 1, [takenBack, 'failed']],
+  ['second', 'promote_database', 255, 11_000, 1, [takenBack, 'failed']],
   ['second', 'record_promotion', 300, 11_000, 2, [done, done]],
   ['second', 'announce', 420, 0, 2, [done, done]],
 ] as const)(
@@ -63,3 +64,18 @@ test.each([
     }
   },
 );
+
+test('safety.md#grant: a main that is killed before the request for the grant arrives takes writes again', async () => {
+  await using two = await twoServersInMemory();
+  const { main, second } = two;
+  await switchOver(main.context, { mode: 'switchover' }, 'rania');
+  await main.clock.runFor(185);
+  Object.assign(second.members.get(1) ?? {}, { askMs: 100 });
+  await main.clock.runFor(40);
+  expect(stepOf(main)).toBe('await_grant');
+  await two.restart(main);
+  await main.clock.runFor(60_000);
+  expect([main, second].map(takesWrites)).toEqual([true, false]);
+  expect([main, second].map((server) => lastOperation(server)?.state)).toEqual([takenBack, 'failed']);
+  expect(two.everBothWrote).toBe(false);
+});

@@ -2,8 +2,8 @@
  * Tests whether main takes its role back after the grant (docs/safety.md#grant). What the arbiter shows and what the candidate
  * says decide it together.
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { GrantTakenBack } from '../operations/run-plan.ts';
@@ -216,7 +216,8 @@ test('main follows as soon as a probe names the new main, without another pause'
   Object.assign(main.members.get(2)?.answers ?? {}, { peerStatus: () => status });
   const { afterMs, ...done } = await wait();
   expect(done).toMatchObject(follows(2));
-  expect(afterMs + 12_000).toBeLessThan(250);
+  // Only the pause before the first probe has passed.
+  expect(Math.floor((afterMs + 12_000) / 250)).toBe(1);
 });
 
 test('a fault of the program while main takes the lease ends the step', async () => {

@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
@@ -16,7 +16,7 @@ function aMain(appendEvents: (events: ClusterEvent[]) => Promise<void>) {
     return Promise.resolve(file);
   };
   const view = seen.database.view();
-  const checks = { refusals: [], warnings: [], databaseBytes: 0, walSinceCheckpointBytes: 0 };
+  const checks = { refusals: [], warnings: [] };
   const context = Object.assign(seen, {
     log: recordingLog(),
     // The probes have no time, so what the memory knows of the secondary stays.
@@ -41,7 +41,7 @@ test('a rehearsal is an event in the database', async () => {
   const events: ClusterEvent[] = [];
   const { context } = aMain((added) => Promise.resolve(void events.push(...added)));
   expect(await rehearseSwitchover(context, 'rania')).toMatchObject({ ok: true });
-  expect(events).toMatchObject([{ type: 'rehearsed', actor: 'rania', details: { ok: true, gap_ms: 300 } }]);
+  expect(events).toMatchObject([{ type: 'rehearsed', actor: 'rania', details: { ok: true, gap_ms: null } }]);
 });
 
 test('a rehearsal that the database does not take never waits in node.json, which an older panel must read', async () => {
@@ -51,18 +51,15 @@ test('a rehearsal that the database does not take never waits in node.json, whic
 });
 
 const hindrances = { archiver: null, senders: [] };
-const nothingFound = { refusals: [], warnings: [], databaseBytes: 0, walSinceCheckpointBytes: 0, hindrances };
+const nothingFound = { refusals: [], warnings: [], hindrances };
 
 test.each([
-  ['pg_ctl', {}, 130],
-  [null, {}, 300],
-  ['pg_ctl', { walSinceCheckpointBytes: 100_000_000 }, 230],
-  ['pg_ctl', { walSinceCheckpointBytes: 5_000_000_000, databaseBytes: 100_000_000_000 }, 1_130],
-  [null, { databaseBytes: 100_000_000_000 }, 1_300],
-] as const)('the pause is estimated by the way to end writes and by the sizes (%s, %o)', async (control, found, ms) => {
-  const checkForShutdown = () => ({ ...nothingFound, ...found });
-  await using two = await twoServersInMemory({ control, main: { checkForShutdown } });
-  expect(await rehearseSwitchover(two.main.context, 'rania')).toMatchObject({ estimated_gap_ms: ms });
+  [null, /"Node 2"\.$/],
+  [2_500, /Writes would pause for 2\.50? s\.$/],
+])('a rehearsal predicts the last measured pause, or none (%s)', async (ms, message) => {
+  await using two = await twoServersInMemory();
+  expect(await rehearseSwitchover(two.main.context, 'rania', ms)).toMatchObject({ ok: true, estimated_gap_ms: ms });
+  expect(two.copied.events[0]?.message).toMatch(message);
 });
 
 const namesOf = ({ checks }: Awaited<ReturnType<typeof rehearseSwitchover>>) =>
@@ -75,7 +72,7 @@ test('a rehearsal says of each check whether it is fine, and its event how long 
   const reply = await rehearseSwitchover(context, 'rania');
   expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'settings: fine', 'candidate: fine']);
   // The event itself takes 10 ms.
-  const details = { ok: true, gap_ms: 130, total_ms: outside.bootMs - fromMs - 10 };
+  const details = { ok: true, gap_ms: null, total_ms: outside.bootMs - fromMs - 10 };
   expect(two.copied.events).toMatchObject([{ type: 'rehearsed', severity: 'info', details }]);
   expect(two.copied.events[0]?.message).toContain('a change of main to "Node 2"');
 });
@@ -92,7 +89,7 @@ test('a rehearsal tells every warning and every refusal', async () => {
   expect(reply.ok).toBe(false);
   const refused = ['settings: refused', 'settings: fine, with a warning', 'candidate: refused', 'candidate: refused'];
   expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'lag: fine, with a warning', ...refused]);
-  expect(two.copied.events).toMatchObject([{ severity: 'warning', details: { ok: false, gap_ms: 130 } }]);
+  expect(two.copied.events).toMatchObject([{ severity: 'warning', details: { ok: false, gap_ms: null } }]);
 });
 
 test('a rehearsal that ends before the candidate was asked is no rehearsal', async () => {

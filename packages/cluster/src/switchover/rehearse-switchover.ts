@@ -1,25 +1,22 @@
 /**
- * Runs all checks of a switchover, and estimates how long writes would pause. Returns one line for each check. Does not
+ * Runs all checks of a switchover. Returns one line for each check. Does not
  * change main. Records the result as an event (docs/failover.md#switchover).
  */
-import { rehearsalSchema, type Rehearsal, type RehearseReply } from '@proxpanel/contracts/change-of-main';
+import { rehearsalSchema, type Rehearsal, type RehearseReply } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
-import type { ShutdownChecks } from '../ports/postgres-ports.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { checkSwitchover, wayToShut } from './switch-over.ts';
 
 type Check = RehearseReply['checks'][number];
 
-/** The shortest pause for writes on a small database, for each way to end main's writes (docs/safety.md#control). */
-const floorMs = { stop: 130, demote: 300 } as const;
-/** How much WAL a slow disk can replay in 1 ms. */
-const BYTES_PER_MS = 100_000;
-/** During a demotion PostgreSQL syncs its whole data directory to disk (syncfs). For 100 GB this took 1 s. */
-const DATABASE_BYTES_PER_MS = 100_000_000;
-
-export async function rehearseSwitchover(context: SwitchoverContext, actor: string): Promise<RehearseReply> {
+/** @param lastGapMs how long writes paused in the last switchover. null: not known, so nothing is predicted. */
+export async function rehearseSwitchover(
+  context: SwitchoverContext,
+  actor: string,
+  lastGapMs: number | null = null,
+): Promise<RehearseReply> {
   const begunMs = context.clock.steadyMs();
   const way = wayToShut(context);
   const { judgement, shutdown, candidateReasons, blockers } = await checkSwitchover(context, {
@@ -46,7 +43,7 @@ export async function rehearseSwitchover(context: SwitchoverContext, actor: stri
   const reply = {
     ok: blockers.length === 0,
     checks,
-    estimated_gap_ms: shutdown === null ? null : estimateMs(shutdown, way),
+    estimated_gap_ms: shutdown === null ? null : lastGapMs,
   };
   // `shutdown` is null if an earlier check already forbids the change. Then the candidate was not asked, so do not record
   // this as a rehearsal.
@@ -64,9 +61,8 @@ async function recordRehearsal(
   { ok, estimated_gap_ms: gapMs }: RehearseReply,
   { actor, name, tookMs }: { readonly actor: string; readonly name: string; readonly tookMs: number },
 ): Promise<void> {
-  const result = ok
-    ? say('Writes would pause for {pause_ms}.', { pause_ms: gapMs ?? 0 })
-    : say('It would have been refused.');
+  const pause = gapMs === null ? null : say('Writes would pause for {pause_ms}.', { pause_ms: gapMs });
+  const result = ok ? pause : say('It would have been refused.');
   const event = makeEvent(context, {
     type: 'rehearsed',
     message: inTurn(say('{actor} rehearsed a change of main to "{name}".', { actor, name }), result),
@@ -103,13 +99,4 @@ function wayCheck(way: 'stop' | 'demote'): Check {
           'PostgreSQL is put into recovery without being stopped; with POSTGRES_CONTROL and RUN_SCRIPTS writes pause for less.',
         );
   return { name: 'way', ok: true, warning: false, ...inFields('detail', detail) };
-}
-
-/**
- * Estimates the pause for writes in ms. Before the pause, main runs a CHECKPOINT. So during the pause, the WAL since the
- * last checkpoint is at most as long as it is now.
- */
-function estimateMs({ databaseBytes, walSinceCheckpointBytes }: ShutdownChecks, way: 'stop' | 'demote'): number {
-  const wal = Math.min(walSinceCheckpointBytes, 1_000_000_000) / BYTES_PER_MS;
-  return Math.round(floorMs[way] + wal / 10 + (way === 'demote' ? databaseBytes / DATABASE_BYTES_PER_MS : 0));
 }

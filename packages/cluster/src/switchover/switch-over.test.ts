@@ -9,7 +9,7 @@ type Choices = NonNullable<Parameters<typeof twoServersInMemory>[0]>;
 const wish = { mode: 'switchover' } as const;
 const archiver = { waiting: 1, oldestMs: 20_000, lastSuccessMs: null, lastFailureMs: 1_000 };
 const backup = { name: 'pg_basebackup', address: null, state: 'backup', sinceMs: 1_000, behindBytes: null };
-const checks = { refusals: [], warnings: [], databaseBytes: 0, walSinceCheckpointBytes: 0 };
+const checks = { refusals: [], warnings: [] };
 
 /** Creates main, in whose way these things are. */
 function aMain(found: object, control: Choices['control'] = 'pg_ctl') {

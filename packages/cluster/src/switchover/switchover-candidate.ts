@@ -2,13 +2,13 @@
  * The candidate's operation in a planned change of main. The candidate receives all WAL, asks main for the grant (its
  * permission to be promoted), and promotes itself while the grant is valid (docs/safety.md#grant).
  */
-import type { Operation } from '@proxpanel/contracts/operations';
-import { formatLsn, parseLsn } from '@proxpanel/failover/lsn';
-import type { ReplayFacts } from '@proxpanel/failover/observation';
-import { GRANT_VALID_MS, PLANS } from '@proxpanel/failover/plans';
-import { whyReplayStopped } from '@proxpanel/failover/replay';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
+import type { ReplayFacts } from '@proxpanel/failover/decision/observation';
+import { GRANT_VALID_MS, PLANS } from '@proxpanel/failover/operations/plans';
+import { whyReplayStopped } from '@proxpanel/failover/replication/replay';
 import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import {
   askedAgain,
@@ -70,17 +70,15 @@ const prepareCandidate: RunStep<SwitchoverContext> = async (context, operation) 
 const reachEnd =
   ({ lastLsn, lastIsCheckpoint }: MainsWalEnd): RunStep<SwitchoverContext> =>
   async (context, operation, signal) => {
-    const first = await observeReplication(context);
-    await requireStandby(context, operation, first);
-    requireReplay(first?.replay);
+    let positions = await observeReplication(context);
+    await requireStandby(context, operation, positions);
+    requireReplay(positions?.replay);
     if (lastLsn === null) {
       const end = await context.replication.endOfWal(signal);
       return { detail: say('All that was received is replayed, up to {end_lsn}.', { end_lsn: formatLsn(end) }) };
     }
     const last = parseLsn(lastLsn);
     for (;;) {
-      const positions = await observeReplication(context);
-      await requireStandby(context, operation, positions);
       const replayed = positions?.replayLsn ?? 0n;
       if (lastIsCheckpoint ? replayed > last : replayed >= last)
         return { detail: say("Main's last WAL is here: {last_lsn}.", { last_lsn: lastLsn }) };
@@ -92,6 +90,8 @@ const reachEnd =
         throw new Fault('BLOCKED', say("Not all of main's WAL was replayed in time."));
       }
       await context.clock.sleep(REPLAY_POLL_MS, signal);
+      positions = await observeReplication(context);
+      await requireStandby(context, operation, positions);
     }
   };
 

@@ -30,8 +30,8 @@ test('safety.md#stop: main stops its PostgreSQL, the candidate takes over with a
     ...['prepare 2', 'replication.checkpoint', 'replication.positions', 'replication.writeStandbySignal', 'node.json'],
     // Nobody writes.
     ...['stop', 'latestCheckpoint', 'prepare 2', 'node.json'],
-    // Node 2 may be main. It is so from its first answer that says so.
-    ...['peerStatus 2', 'node.json', 'endStop', 'node.json', 'start'],
+    // Node 2 may be main. No probe delays its promotion.
+    ...['node.json', 'endStop', 'node.json', 'start'],
     ...['rows.listPromotions', 'replication.receivedHistory', 'replication.positions', 'node.json'],
     ...['replication.positions', 'replication.setStandbySource', 'replication.positions', 'node.json'],
   ]);

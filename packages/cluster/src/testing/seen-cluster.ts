@@ -1,11 +1,12 @@
 /** For tests of what the page shows: a server whose memory says that its cluster is well. Each test changes what it is about. */
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import type { PeerStatusReply } from '@proxpanel/contracts/peer';
-import { emptyMemory } from '@proxpanel/failover/observation';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { emptyMemory } from '@proxpanel/failover/decision/observation';
 import type { Membership } from '../ports/node-file.ts';
 import type { WalPositions, WalSender } from '../ports/postgres-ports.ts';
 import { type ClusterContext, createClusterMemory } from '../loops/cluster-context.ts';
 import { contactWith } from '../state/peer-contact.ts';
+import { rowOfPeer } from '../status/status-nodes.ts';
 import { membershipOf, peerOf } from './node-file.ts';
 import { testClock, testRandom } from './test-clock.ts';
 
@@ -56,7 +57,14 @@ export function seenByMain(
   const membership = membershipOf({ node_id: 1, peers: [peerOf(1), ...others], ...changes });
   const memory = createClusterMemory();
   replies.forEach((reply, index) => {
-    const said = { standing: 'following', receiver_streaming: true, version: '1.0.0', blocks: WELL, ...reply };
+    const said = {
+      standing: 'following',
+      receiver_streaming: true,
+      version: '1.0.0',
+      blocks: WELL,
+      parity: null,
+      ...reply,
+    };
     const probe = { lastGoodAtMs: NOW_MS, lastFailedAtMs: null, lastFailure: null };
     memory.probes.set(index + 2, { ...probe, reply: said as PeerStatusReply });
     contactWith({ memory }, index + 2).heardMs = BOOT_MS;
@@ -64,6 +72,7 @@ export function seenByMain(
   const senders = replies.map((_reply, index) => senderOfNode(index + 2));
   Object.assign(memory, {
     positions: mainsPositions({ senders }),
+    nodeRows: others.map((peer) => ({ ...rowOfPeer(peer), last_heartbeat_at: new Date(NOW_MS).toISOString() })),
     lsnHistory: [{ lsn: 1_000n, atMs: BOOT_MS - 100_000 }],
     synchronous: { nodeIds: [], caughtUpNodeIds: [], waitingBackends: 0, currentLsn: 1_000n },
     decision: { actions: [], rules: [39], blockers: [], countdownMs: null, deadlineMs: null, sentence: 'Main.' },
@@ -81,6 +90,7 @@ export function seenByMain(
     memory,
     random: testRandom,
     arbiter: { configured: false },
+    panelTls: { whyInClear: () => null },
     lock: { running: () => null },
     own: {
       version: '1.0.0',

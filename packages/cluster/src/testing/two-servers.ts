@@ -2,9 +2,9 @@
  * Main (node 1) and its secondary (node 2), both in memory. Each answers the other as a real panel does, and time goes on for both
  * together. Tests of whole changes of main use them.
  */
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { Operation } from '@proxpanel/contracts/operations';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { memberAnswers } from '../loops/answer-member.ts';
 import { attachToMain } from '../replication/attach-to-main.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
@@ -172,8 +172,6 @@ function portsOf(copied: CopiedRows, self: () => Server, other: Answers = {}): O
     checkForShutdown: () => ({
       refusals: [],
       warnings: [],
-      databaseBytes: 0,
-      walSinceCheckpointBytes: 0,
       hindrances: { archiver: null, senders: [] },
     }),
     limits: () => LIMITS,

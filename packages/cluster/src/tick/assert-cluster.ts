@@ -4,14 +4,14 @@
  * that primary_conninfo names, Redis replication, and the read-only state of a fenced server.
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/failover/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import {
   KEEP_TLS,
   SERVER_UPKEEP,
   type ServerFacts,
   type ServerTask,
   type ServerUpkeep,
-} from '@proxpanel/failover/server-upkeep';
+} from '@proxpanel/failover/decision/reconcile-tasks';
 import { undoFailedDisbanding } from '../membership/disband-cluster.ts';
 import type { TickContext } from './context.ts';
 import { completeRejoinWhenStreaming, needsRepair } from '../replication/rejoin-node.ts';
@@ -37,7 +37,7 @@ import { ensureOwnLogins } from '../membership/renew-logins.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { isRejoinScript, withScriptFinished } from '../state/script-progress.ts';
 
-/** What the panel does for each row of the table in `packages/failover/src/server-upkeep.ts`. */
+/** What the panel does for each row of the table in `packages/failover/src/decision/reconcile-tasks.ts`. */
 const work: Record<ServerTask, (context: TickContext, membership: Membership) => Promise<void>> = {
   keep_tls: ({ replication }, membership) => replication.keepTls(tlsIdentityOf(membership)),
   write_hba: ({ replication, own }, membership) => replication.writeHbaBlock(hbaLinesFor(membership, own.databaseName)),

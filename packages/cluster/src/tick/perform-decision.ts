@@ -2,9 +2,9 @@
  * Starts the actions that the panel's loop (`loops/decide-loop.ts`) has decided. Does not start an action that still runs.
  * If an action fails, the loop soon decides again.
  */
-import type { Action, ActionKind, Decision, FenceCause } from '@proxpanel/failover/decision';
+import type { Action, ActionKind, Decision, FenceCause } from '@proxpanel/failover/decision/decision';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
 import { endLeftoverProtection } from '../membership/end-protection.ts';
@@ -19,7 +19,7 @@ import { acceptRemoval } from '../peers/end-membership.ts';
 import { fenceDatabase, enforceFence } from '../peers/fence-database.ts';
 import { meetEqualTerm, handleTerm } from '../peers/meet-term.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { configuredRole } from '../state/membership.ts';
+import { configuredRole, peerById } from '../state/membership.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { markTookWrites } from '../observing/own-standing.ts';
 import { recordEvent } from '../state/record-event.ts';
@@ -188,10 +188,11 @@ async function meetNewerMain(context: TickContext, membership: Membership): Prom
     .filter((reply) => !context.arbiter.configured || reply.main_node_id !== membership.node_id)
     .find(({ term }) => term > membership.term);
   if (saidBy !== undefined) {
+    const peer = peerById(membership, saidBy.node_id);
     await handleTerm(context, {
       term: saidBy.term,
       mainNodeId: saidBy.main_node_id,
-      saidBy: say('node {node_id}', { node_id: saidBy.node_id }),
+      saidBy: peer === null ? say('node {node_id}', { node_id: saidBy.node_id }) : `"${peer.display_name}"`,
       speakerIsMain: saidBy.main_node_id === saidBy.node_id,
     });
     // Equivalent mutant (ConditionalExpression 4, EqualityOperator 2): `handleTerm` ignores a lease whose term is not

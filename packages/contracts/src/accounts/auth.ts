@@ -1,8 +1,9 @@
 /** Signing in and out (docs/api.md#people). */
 import { z } from 'zod';
-import { newPasswordSchema } from './panel-primitives.ts';
-import { timestampSchema, sentenceSchema } from './primitives.ts';
-import { userRoleSchema } from './roles.ts';
+import { newPasswordSchema } from '../panel/primitives.ts';
+import { timestampSchema, sentenceSchema } from '../primitives.ts';
+import { userRoleSchema } from '../roles.ts';
+import { normalizeTyped } from '../values/text.ts';
 
 /** The name of the cookie with a browser's access token. On an unusual port, the panel adds the port to it. */
 export const SESSION_COOKIE = 'proxpanel_session';
@@ -11,7 +12,11 @@ export const userSchema = z.object({ username: z.string(), role: userRoleSchema 
 export type User = z.infer<typeof userSchema>;
 
 export const loginBodySchema = z.object({
-  username: z.string().trim().min(1, 'The user name is empty.').max(100, 'The user name is too long.'),
+  username: z
+    .string()
+    .overwrite(normalizeTyped)
+    .min(1, 'The user name is empty.')
+    .max(100, 'The user name is too long.'),
   password: z.string().min(1, 'The password is empty.').max(1_000, 'The password is too long.'),
   /** Only with a second factor: the code of the app, or a recovery code. */
   code: z.string().trim().max(40, 'The code is too long.').optional(),

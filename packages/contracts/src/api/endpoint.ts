@@ -1,6 +1,6 @@
 /** The shape of one row of the endpoint table (docs/decisions.md#one-endpoint-table). */
 import type { z } from 'zod';
-import type { UserRole } from './roles.ts';
+import type { UserRole } from '../roles.ts';
 
 /**
  * Which people may call an endpoint, by its `access`. A new endpoint with `admin` is closed to viewers, until its row says
@@ -31,8 +31,8 @@ export interface Endpoint {
   readonly access: Access;
   readonly runsOn: 'any' | 'main';
   readonly body?: z.ZodType;
-  /** For a body of raw bytes instead of JSON: the allowed media types and the highest size. */
-  readonly bytes?: { readonly types: readonly string[]; readonly limitBytes: number };
+  /** For a body of raw bytes instead of JSON: the allowed media types, the highest size, and whether it stays out of memory. */
+  readonly bytes?: { readonly types: readonly string[]; readonly limitBytes: number; readonly onDisk?: true };
   readonly query?: z.ZodType;
   /**
    * Missing if the reply is not JSON. Then `replyType` has its media type. With `application/x-ndjson`, each line of the reply
@@ -47,3 +47,6 @@ export interface Endpoint {
 export function pathWith(path: string, params: Readonly<Record<string, string | number>>): string {
   return path.replaceAll(/:(\w+)/g, (_, name: string) => encodeURIComponent(String(params[name] ?? '')));
 }
+
+/** Set on a forwarded call. Two servers may each think that the other server is main; the header stops an endless loop. */
+export const FORWARDED_HEADER = 'x-cluster-forwarded';

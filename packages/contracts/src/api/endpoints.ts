@@ -7,14 +7,15 @@
  *   409 NOT_MAIN.
  */
 import type { z } from 'zod';
-import { clusterEndpoints } from './cluster-endpoints.ts';
-import { accountEndpoints } from './account-endpoints.ts';
-import { lostRowEndpoints } from './lost-row-endpoints.ts';
-import { panelEndpoints } from './panel-endpoints.ts';
-import { peopleEndpoints } from './people-endpoints.ts';
-import { recordEndpoints } from './record-endpoints.ts';
-import { serverEndpoints } from './server-endpoints.ts';
-import { updateEndpoints } from './update-endpoints.ts';
+import { clusterEndpoints } from './endpoints/cluster.ts';
+import { accountEndpoints } from './endpoints/accounts.ts';
+import { lostRowEndpoints } from './endpoints/lost-rows.ts';
+import { notificationEndpoints } from './endpoints/notifications.ts';
+import { panelEndpoints } from './endpoints/panel.ts';
+import { peopleEndpoints } from './endpoints/staff.ts';
+import { recordEndpoints } from './endpoints/records.ts';
+import { serverEndpoints } from './endpoints/peers.ts';
+import { updateEndpoints } from './endpoints/updates.ts';
 
 export const endpoints = {
   ...panelEndpoints,
@@ -23,6 +24,7 @@ export const endpoints = {
   ...recordEndpoints,
   ...clusterEndpoints,
   ...lostRowEndpoints,
+  ...notificationEndpoints,
   ...serverEndpoints,
   ...updateEndpoints,
 } as const;

@@ -3,15 +3,18 @@
  * description always fits the endpoints.
  */
 import { z } from 'zod';
-import { SESSION_COOKIE } from './auth.ts';
+import { SESSION_COOKIE } from '../accounts/auth.ts';
 import type { Endpoint } from './endpoint.ts';
 import { endpoints, type EndpointName } from './endpoints.ts';
-import { errorReplySchema } from './fault.ts';
+import { errorReplySchema } from '../fault.ts';
+import { MAX_KEY_LENGTH, takesIdempotencyKey } from './idempotency.ts';
 import { nameSchemas, type JsonSchema, type NamedSchemas } from './openapi-schemas.ts';
+import { scopesFor } from './token-scopes.ts';
 
 const securitySchemes = {
   session: { type: 'apiKey', in: 'cookie', name: SESSION_COOKIE },
   bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' },
+  apiToken: { type: 'http', scheme: 'bearer', description: 'An API token with the named scope.' },
   clusterToken: {
     type: 'apiKey',
     in: 'header',
@@ -108,8 +111,8 @@ function describeOperation(name: EndpointName, { bodies, replies }: Schemas): Js
     operationId: name,
     summary: endpoint.summary,
     tags: [tagOf(endpoint)?.name],
-    security: securityByAccess[endpoint.access],
-    parameters: [...pathParameters(endpoint.path), ...queryParameters(endpoint.query)],
+    security: [...securityByAccess[endpoint.access], ...scopesFor(name).map((scope) => ({ apiToken: [scope] }))],
+    parameters: [...pathParameters(endpoint.path), ...queryParameters(endpoint.query), ...headerParameters(endpoint)],
     ...requestBodyOf(endpoint, bodies),
     responses: {
       [String(endpoint.successStatus ?? 200)]: { description: 'Done.', content: { [replyType]: reply } },
@@ -137,6 +140,13 @@ function pathParameters(path: string): JsonSchema[] {
     required: true,
     schema: { type: 'string' },
   }));
+}
+
+function headerParameters(endpoint: Endpoint): JsonSchema[] {
+  if (!takesIdempotencyKey(endpoint)) return [];
+  const description = 'For 24 hours, a repeat with the same key changes nothing and gets the first reply.';
+  const schema = { type: 'string', minLength: 1, maxLength: MAX_KEY_LENGTH };
+  return [{ name: 'Idempotency-Key', in: 'header', required: false, description, schema }];
 }
 
 function queryParameters(query: z.ZodType | undefined): JsonSchema[] {

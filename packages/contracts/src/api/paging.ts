@@ -18,6 +18,8 @@ export type Matches = z.infer<typeof matchesSchema>;
 /** A boolean in a query string: `true` or `false`. */
 export const flagSchema = z.enum(['true', 'false']).transform((text) => text === 'true');
 
+export const bomSchema = flagSchema.optional().describe('Begin a CSV file with a byte order mark, for Excel.');
+
 export function pageOf<Row extends z.ZodType>(row: Row) {
   return z.object({ rows: z.array(row), next: z.string().nullable() });
 }

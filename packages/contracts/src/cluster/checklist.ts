@@ -1,6 +1,6 @@
 /** The checklist after a failover: what is left to do, and who has done it (docs/failover.md#after-a-failover). */
 import { z } from 'zod';
-import { nodeIdSchema, reasonTextSchema, timestampSchema, uuidSchema, sentenceSchema } from './primitives.ts';
+import { nodeIdSchema, reasonTextSchema, timestampSchema, uuidSchema, sentenceSchema } from '../primitives.ts';
 
 /** The facts of the failover. They are written once, when the list is created. */
 export const takeoverSchema = z.object({
@@ -65,6 +65,8 @@ export const checklistSchema = z.object({
   panel_name: z.string().nullable(),
   takeover: takeoverSchema,
   lines: z.array(checklistLineSchema),
+  /** True if another server has become main since, so that the tasks no longer apply. Only a read has this field. */
+  is_obsolete: z.boolean().optional(),
 });
 export type Checklist = z.infer<typeof checklistSchema>;
 
@@ -78,7 +80,7 @@ export const settleLinesBodySchema = z
   .strict()
   .refine(({ state, reason = '' }) => state !== 'waived' || reason !== '', {
     path: ['reason'],
-    message: 'Say why this is left out.',
+    message: 'Say why this is skipped.',
   });
 export type SettleLinesBody = z.infer<typeof settleLinesBodySchema>;
 
@@ -94,29 +96,29 @@ export const panelNameBodySchema = z
   })
   .strict();
 
-/** Returns what a line is about, in words for people: the thing that is true once the line is done. */
+/** Returns the task of a line. */
 export function titleOfLine({ kind, name }: Pick<ChecklistLine, 'kind' | 'name'>): string {
   switch (kind) {
     case 'writes':
-      return 'Writes are accepted here';
+      return 'Accept writes';
     case 'redis':
-      return 'Redis is main here';
+      return 'Promote Redis';
     case 'dns':
-      return `${name ?? 'The name of the panel'} leads here`;
+      return name === null ? 'Update DNS' : `Update DNS for ${name}`;
     case 'certificate':
-      return 'The certificate is valid';
+      return 'Check the certificate';
     case 'router':
-      return name === null ? 'The routers ask this server' : `${name} reaches the cluster`;
+      return name === null ? 'Check the routers' : `Check router ${name}`;
     case 'uploads':
-      return 'The pictures are here';
+      return 'Check the images';
     case 'old_main':
-      return `${name ?? 'The old main'} follows this server`;
+      return `Rejoin ${name ?? 'the old main'}`;
     case 'kept_rows':
-      return `Nothing is missing that only ${name ?? 'the old main'} had`;
+      return `Review the rows that only ${name ?? 'the old main'} had`;
     case 'backup':
-      return 'Backups run here';
+      return 'Resume backups';
     case 'tell':
-      return 'Somebody has been told';
+      return 'Notify your team';
     default:
       return name ?? kind;
   }

@@ -1,8 +1,10 @@
 /** Rows of the table cluster_events, newest first, in keyset pages (docs/architecture.md#events, docs/api.md#events). */
 import { z } from 'zod';
-import { idSchema, textSchema } from './panel-primitives.ts';
-import { givenTimeSchema, timestampSchema, uuidSchema, saidSchema } from './primitives.ts';
-import { eventTypeSchema, severitySchema, type EventType } from './roles.ts';
+import { idSchema, textSchema } from '../panel/primitives.ts';
+import { givenTimeSchema, timestampSchema, uuidSchema, saidSchema } from '../primitives.ts';
+import { eventTypeSchema, severitySchema, type EventType } from '../roles.ts';
+import { searchTexts } from '../values/text.ts';
+import { bomSchema } from '../api/paging.ts';
 
 export const clusterEventSchema = z.object({
   /**
@@ -52,6 +54,7 @@ export const groupOfEvent: Readonly<Record<EventType, EventGroup>> = {
   main_resumed: 'change_of_main',
   checklist_changed: 'change_of_main',
   rehearsed: 'change_of_main',
+  hook_ran: 'change_of_main',
   failover_blocked: 'trouble',
   main_fenced: 'trouble',
   split_brain_detected: 'trouble',
@@ -68,6 +71,7 @@ export const groupOfEvent: Readonly<Record<EventType, EventGroup>> = {
   hold_set: 'settings',
   hold_ended: 'settings',
   backup_done: 'settings',
+  nightly_backup: 'settings',
 };
 
 const filters = {
@@ -86,8 +90,8 @@ const filters = {
 };
 
 /** All events that match every filter. */
-export const exportEventsQuerySchema = z.object(filters);
-export type EventFilters = z.infer<typeof exportEventsQuerySchema>;
+export const exportEventsQuerySchema = z.object({ ...filters, bom: bomSchema });
+export type EventFilters = Omit<z.infer<typeof exportEventsQuerySchema>, 'bom'>;
 
 export const listEventsQuerySchema = z.object({
   /** `next_before` of the last page. Missing: return the newest events. */
@@ -101,7 +105,6 @@ export type ListEventsQuery = z.infer<typeof listEventsQuerySchema>;
 export function matchesFilters(event: ClusterEvent, wanted: EventFilters): boolean {
   const { type, group, severity, node, actor = '', from, to, q = '' } = wanted;
   const atMs = Date.parse(event.at);
-  const text = q.toLowerCase();
   return (
     (type === undefined || event.type === type) &&
     (group === undefined || groupOfEvent[event.type] === group) &&
@@ -110,7 +113,9 @@ export function matchesFilters(event: ClusterEvent, wanted: EventFilters): boole
     (actor === '' || event.actor === actor) &&
     (from === undefined || atMs >= Date.parse(from)) &&
     (to === undefined || atMs < Date.parse(to)) &&
-    (event.message.toLowerCase().includes(text) || event.actor.toLowerCase().includes(text))
+    searchTexts(q.toLowerCase()).some(
+      (text) => event.message.toLowerCase().includes(text) || event.actor.toLowerCase().includes(text),
+    )
   );
 }
 

@@ -9,13 +9,15 @@ import {
   uuidSchema,
   saidSchema,
   sentenceSchema,
-} from './primitives.ts';
-import { roleSchema } from './roles.ts';
+} from '../primitives.ts';
+import { roleSchema } from '../roles.ts';
 
 export const setupMainBodySchema = z
   .object({ display_name: displayNameSchema.optional(), address: addressSchema.optional() })
   .strict();
 export type SetupMainBody = z.infer<typeof setupMainBodySchema>;
+
+export const changeAddressBodySchema = z.object({ address: addressSchema }).strict();
 
 export const rejoinBodySchema = z
   .object({

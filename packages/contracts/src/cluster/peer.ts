@@ -3,7 +3,7 @@
  * with secrets are also encrypted ("sealed") as a JWE, a standard form for encrypted JSON.
  */
 import { z } from 'zod';
-import { nodeStatusSchema, databaseStateSchema, roleSchema } from './roles.ts';
+import { nodeStatusSchema, databaseStateSchema, roleSchema } from '../roles.ts';
 import {
   displayNameSchema,
   lsnSchema,
@@ -12,21 +12,23 @@ import {
   portSchema,
   publicKeySchema,
   reasonSchema,
+  sentenceSchema,
   termSchema,
   timestampSchema,
   apiUrlSchema,
   hostSchema,
   uuidSchema,
-} from './primitives.ts';
+} from '../primitives.ts';
 import { clusterSettingsSchema } from './settings.ts';
 import { cloneProgressSchema } from './script.ts';
-import { holdSchema, lastFailoverSchema, promotionSchema, timelineForkSchema } from './change-of-main.ts';
+import { holdSchema, lastFailoverSchema, promotionSchema, timelineForkSchema } from './role-change.ts';
 import { clusterEventSchema } from './events.ts';
-import { installationSchema } from './host-commands.ts';
+import { installationSchema } from '../messages/host-commands.ts';
 import { ownReplicationSchema, recoverySettingSchema } from './own-replication.ts';
-import { parityFactsSchema, textOrderSchema } from './parity.ts';
-import { whatIsSeenSchema } from './paths.ts';
+import { parityFactsSchema, textOrderSchema } from '../health/parity.ts';
+import { whatIsSeenSchema } from '../health/paths.ts';
 import { rotationIdSchema } from './signed-calls.ts';
+import { placementSchema } from './placement.ts';
 
 /** Also the addresses of members that joined before `hostSchema` existed. A refusal here would part them from main. */
 const hostShape = z.string().trim().min(1).max(255);
@@ -277,6 +279,11 @@ export const peerStatusReplySchema = z.object({
    * make a reply invalid.
    */
   installation: installationSchema.optional().catch(undefined),
+  /** null: nothing was chosen. Missing: an older panel, which ignores the placement. */
+  placement: placementSchema.nullable().optional().catch(undefined),
+  /** From main: why it does not begin the switchover that is due. */
+  placement_waiting: sentenceSchema.optional(),
+  reboot_pending: z.boolean().optional(),
   ...ownReplicationSchema.shape,
   /** null: not measured yet, or an older version. */
   parity: parityFactsSchema.nullable().default(null),

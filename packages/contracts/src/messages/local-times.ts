@@ -14,3 +14,12 @@ export function withLocalTimes(sentence: string, now: Date = new Date()): string
     return at.toDateString() === now.toDateString() ? time : `${at.toLocaleDateString('en-CA')} ${time}`;
   });
 }
+
+/** Writes each time with its date and zone, for a text that is read later and elsewhere. The default is this host's zone. */
+export function withZonedTimes(sentence: string, timeZone?: string): string {
+  return sentence.replace(INSTANT, (text) => {
+    const at = new Date(text);
+    const time = at.toLocaleTimeString('en-GB', { timeZone, timeStyle: 'long' });
+    return `${at.toLocaleDateString('en-CA', { timeZone })} ${time}`;
+  });
+}

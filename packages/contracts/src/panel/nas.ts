@@ -1,7 +1,8 @@
 /** NAS devices: the routers that send RADIUS requests. Their secrets can be set, but no reply contains them. */
 import { z } from 'zod';
-import { lineSchema, missing, rowVersionSchema } from './panel-primitives.ts';
-import { timestampSchema } from './primitives.ts';
+import { lineSchema, missing, rowVersionSchema } from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
+import { normalizeAddress } from '../values/address.ts';
 
 export const nasTypeSchema = z.enum(['mikrotik', 'cisco', 'juniper', 'other']);
 
@@ -17,6 +18,11 @@ const fields = z.object({
   type: nasTypeSchema,
   ports: z.int().min(0).max(65_535).nullable(),
 });
+
+const typedAddressSchema = z
+  .string({ error: missing('The address') })
+  .overwrite(normalizeAddress)
+  .pipe(fields.shape.address);
 
 /** RADIUS allows any bytes, but a router's command line does not. So the secret may have only these characters. */
 const radiusSecretSchema = z
@@ -40,6 +46,7 @@ export type Nas = z.infer<typeof nasSchema>;
 
 export const createNasBodySchema = fields
   .extend({
+    address: typedAddressSchema,
     type: nasTypeSchema.default('mikrotik'),
     ports: fields.shape.ports.default(null),
     secret: radiusSecretSchema,
@@ -49,7 +56,11 @@ export type CreateNasBody = z.infer<typeof createNasBodySchema>;
 
 export const changeNasBodySchema = fields
   .partial()
-  .extend({ row_version: rowVersionSchema, secret: radiusSecretSchema.optional() })
+  .extend({
+    row_version: rowVersionSchema,
+    address: typedAddressSchema.optional(),
+    secret: radiusSecretSchema.optional(),
+  })
   .strict();
 export type ChangeNasBody = z.infer<typeof changeNasBodySchema>;
 

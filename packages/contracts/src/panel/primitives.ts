@@ -1,5 +1,6 @@
 /** Small schemas for the panel's records. Money is in minor units (for example cents), traffic in bytes, speed in kbit/s. */
 import { z } from 'zod';
+import { normalizeTyped } from '../values/text.ts';
 
 /** Returns the error message for a missing value. For a value of the wrong type, zod's own message is used. */
 export function missing(what: string) {
@@ -16,10 +17,10 @@ export function lineSchema(what: string, longest: number) {
     .refine((text) => !/[\p{Cc}\u2028\u2029]/u.test(text), `${what} must be one line without control characters.`);
 }
 
-/** A name that RADIUS and routers accept without quotes. */
+/** The name of an admin, a viewer or a reseller. */
 export const accountNameSchema = z
   .string({ error: missing('The user name') })
-  .trim()
+  .overwrite(normalizeTyped)
   .min(1, 'The user name is empty.')
   .max(64, 'The user name may have at most 64 characters.')
   .regex(/^[A-Za-z0-9._@-]+$/, 'The user name may hold only letters, digits and . _ @ -');

@@ -1,6 +1,6 @@
 /** Business records: money, bandwidth rules, traffic, settings and the audit log. PostgreSQL replicates them all. */
 import { z } from 'zod';
-import { cursorSchema, pageLimitSchema, pageOf } from './paging.ts';
+import { cursorSchema, pageLimitSchema, pageOf } from '../api/paging.ts';
 import {
   bytesSchema,
   idSchema,
@@ -11,8 +11,9 @@ import {
   rowVersionSchema,
   speedKbpsSchema,
   textSchema,
-} from './panel-primitives.ts';
-import { givenTimeSchema, timestampSchema } from './primitives.ts';
+} from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
+import { typedTimeSchema } from './typed-time.ts';
 
 export const pageQuerySchema = z.object({ cursor: cursorSchema.optional(), limit: pageLimitSchema });
 export type PageQuery = z.infer<typeof pageQuerySchema>;
@@ -69,7 +70,7 @@ export const invoiceSchema = z.object({
 export type Invoice = z.infer<typeof invoiceSchema>;
 export const invoicePageReplySchema = pageOf(invoiceSchema);
 export const createInvoiceBodySchema = z
-  .object({ subscriber_id: idSchema, amount_minor: priceSchema, due_at: givenTimeSchema.nullable().default(null) })
+  .object({ subscriber_id: idSchema, amount_minor: priceSchema, due_at: typedTimeSchema.nullable().default(null) })
   .strict();
 export type CreateInvoiceBody = z.infer<typeof createInvoiceBodySchema>;
 export const changeInvoiceBodySchema = z

@@ -1,8 +1,12 @@
 /** Subscribers: PPPoE accounts. Their passwords can be set, but no reply contains them. */
 import { z } from 'zod';
-import { cursorSchema, flagSchema, matchesSchema, pageLimitSchema } from './paging.ts';
-import { accountNameSchema, idSchema, noteSchema, rowVersionSchema, textSchema } from './panel-primitives.ts';
-import { givenTimeSchema, timestampSchema } from './primitives.ts';
+import { bomSchema, cursorSchema, flagSchema, matchesSchema, pageLimitSchema } from '../api/paging.ts';
+import { fixedIpSchema } from './fixed-ip.ts';
+import { idSchema, noteSchema, rowVersionSchema, textSchema } from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
+import { typedTimeSchema } from './typed-time.ts';
+import { subscriberNameSchema } from '../values/name.ts';
+import { normalizeTyped } from '../values/text.ts';
 
 export const subscriberSchema = z.object({
   id: z.int(),
@@ -17,6 +21,8 @@ export const subscriberSchema = z.object({
   is_active: z.boolean(),
   /** True if the subscriber has an open session, according to RADIUS accounting. */
   is_online: z.boolean(),
+  /** null: the address comes from the service's pool. An older server does not send the field. */
+  fixed_ip: z.string().nullable().optional(),
   note: z.string(),
   created_at: timestampSchema,
   updated_at: timestampSchema,
@@ -37,12 +43,19 @@ const fields = {
   /** Only admins may set it. New subscribers of a reseller always belong to that reseller. */
   reseller_id: idSchema.nullable().optional(),
   /** If this is missing and the service is valid for a limited time, this time begins now. */
-  expires_at: givenTimeSchema.nullable().optional(),
+  expires_at: typedTimeSchema.nullable().optional(),
   is_active: z.boolean().optional(),
+  /** Only admins may set it. No two subscribers have the same one. */
+  fixed_ip: fixedIpSchema.nullable().optional(),
 };
 
 export const createSubscriberBodySchema = z
-  .object({ username: accountNameSchema, password: subscriberPasswordSchema.optional(), ...fields, note: noteSchema })
+  .object({
+    username: subscriberNameSchema,
+    password: subscriberPasswordSchema.optional(),
+    ...fields,
+    note: noteSchema,
+  })
   .strict();
 export type CreateSubscriberBody = z.infer<typeof createSubscriberBodySchema>;
 
@@ -50,7 +63,7 @@ export type CreateSubscriberBody = z.infer<typeof createSubscriberBodySchema>;
 export const changeSubscriberBodySchema = z
   .object({
     row_version: rowVersionSchema,
-    username: accountNameSchema.optional(),
+    username: subscriberNameSchema.optional(),
     password: subscriberPasswordSchema.optional(),
     ...fields,
     note: textSchema('The note', 1_000).optional(),
@@ -62,7 +75,7 @@ export const subscriberStateSchema = z.enum(['active', 'inactive', 'expired', 'e
 export const subscriberSortSchema = z.enum(['newest', 'username', 'expires_at']);
 
 const filters = {
-  search: textSchema('The search', 64).default(''),
+  search: textSchema('The search', 64).overwrite(normalizeTyped).default(''),
   /** `expiring`: the account expires within the next 7 days. */
   state: subscriberStateSchema.optional(),
   service_id: z.coerce.number().pipe(idSchema).optional(),
@@ -78,7 +91,12 @@ export const listSubscribersQuerySchema = z.object({
 });
 export type ListSubscribersQuery = z.infer<typeof listSubscribersQuerySchema>;
 
-export const exportSubscribersQuerySchema = z.object(filters);
+export const exportSubscribersQuerySchema = z.object({
+  ...filters,
+  /** Adds a last column. Not the default, because readers such as COPY refuse a column that they do not expect. */
+  with_fixed_ip: flagSchema.optional(),
+  bom: bomSchema,
+});
 export type SubscriberFilters = z.infer<typeof exportSubscribersQuerySchema>;
 
 export const subscriberListReplySchema = z.object({

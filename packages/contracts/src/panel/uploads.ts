@@ -1,8 +1,8 @@
 /**
- * The two pictures that admins can upload (docs/panel.md#pictures). A secondary copies the list and the pictures from main.
+ * The two pictures that admins can upload (docs/panel.md#images). A secondary copies the list and the pictures from main.
  */
 import { z } from 'zod';
-import { timestampSchema } from './primitives.ts';
+import { timestampSchema } from '../primitives.ts';
 
 export const uploadKindSchema = z.enum(['logo', 'login_background']);
 export type UploadKind = z.infer<typeof uploadKindSchema>;

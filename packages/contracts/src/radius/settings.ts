@@ -1,6 +1,7 @@
 /** What RADIUS reads from the database on every server (docs/accounting.md#settings). */
 import { z } from 'zod';
-import { accountNameSchema, lineSchema, rowVersionSchema } from './panel-primitives.ts';
+import { lineSchema, rowVersionSchema } from '../panel/primitives.ts';
+import { subscriberNameSchema } from '../values/name.ts';
 
 export const DEFAULT_INTERIM_INTERVAL_SECONDS = 300;
 const INTERVAL_LIMITS = 'The interval is 60 to 86400 seconds.';
@@ -20,6 +21,6 @@ export const changeRadiusSettingsBodySchema = z
     time_zone: lineSchema('The time zone', 100).optional(),
     // RFC 2869, 5.16 allows no less than a minute.
     interim_interval_seconds: z.int().min(60, INTERVAL_LIMITS).max(86_400, INTERVAL_LIMITS).optional(),
-    router_logins: z.array(accountNameSchema).max(100, 'At most 100 accounts may log in to routers.').optional(),
+    router_logins: z.array(subscriberNameSchema).max(100, 'At most 100 accounts may log in to routers.').optional(),
   })
   .strict();

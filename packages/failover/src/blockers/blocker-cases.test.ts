@@ -3,10 +3,10 @@
  * to become main.
  */
 import { describe, expect, test } from 'vitest';
-import type { Asker } from './block-row.ts';
-import { notePosition, unknownEnd } from './mains-end.ts';
-import { candidateView, MAINS_END, NOW_MS, WALL_MS, type Changes } from './testing/test-observation.ts';
-import { whatBlocks } from './what-blocks.ts';
+import type { Asker } from './rule.ts';
+import { notePosition, unknownEnd } from '../replication/end-of-wal.ts';
+import { candidateView, MAINS_END, NOW_MS, WALL_MS, type Changes } from '../testing/test-observation.ts';
+import { whatBlocks } from './find-blockers.ts';
 
 const HOUR_MS = 3_600_000;
 const MIB = 1_048_576;
@@ -77,6 +77,10 @@ describe('two and more at once', () => {
       switched_off: BY_ITSELF,
       flapping: BY_ITSELF,
     });
+  });
+
+  test('a member that is never promoted automatically: an admin may still promote it', () => {
+    expect(stopped({ self: { isManualOnly: true } })).toEqual({ manual_only: BY_ITSELF });
   });
 
   test('another version, and an hour of WAL is missing: an emergency alone goes on', () => {

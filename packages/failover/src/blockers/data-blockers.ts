@@ -1,10 +1,10 @@
-/** Rows of the table in `what-blocks.ts`. They check how many of main's writes this server has. */
-import { WITHOUT_ADMIN, when, type BlockRow, type CandidateView } from './block-row.ts';
-import { hasRoomToTakeOver, sayHowFull } from './disk-room.ts';
-import { judgeFreshness, type Freshness } from './freshness.ts';
-import { lsnDistanceBytes } from './lsn.ts';
-import { say, type Sentence } from './say.ts';
-import { MOST_LAG_BYTES } from './plans.ts';
+/** Rows of the table in `find-blockers.ts`. They check how many of main's writes this server has. */
+import { WITHOUT_ADMIN, when, type BlockRow, type CandidateView } from './rule.ts';
+import { hasRoomToTakeOver, sayHowFull } from '../health/disk-space.ts';
+import { evaluateFreshness, type Freshness } from '../replication/freshness.ts';
+import { lsnDistanceBytes } from '../replication/lsn.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { MAX_LAG_BYTES } from '../operations/plans.ts';
 
 export const ROWS_OF_DATA: readonly BlockRow[] = [
   {
@@ -37,7 +37,7 @@ export const ROWS_OF_DATA: readonly BlockRow[] = [
       // Equivalent mutant (ConditionalExpression 3): No comparison with undefined is true, so the distance is 0.
       if (end === undefined || replayed === null) return [];
       const bytes = lsnDistanceBytes(end, replayed);
-      return when(bytes > MOST_LAG_BYTES, () =>
+      return when(bytes > MAX_LAG_BYTES, () =>
         say('This server is {bytes} behind; wait until it has caught up.', { bytes }),
       );
     },
@@ -87,7 +87,7 @@ function isSynchronous({ arbiter, self }: CandidateView): boolean {
 function freshnessOf(view: CandidateView): Freshness | null {
   const { database, policy } = view;
   if (database.mainsEnd === undefined || acknowledgedWal(view) !== null) return null;
-  return judgeFreshness(database.mainsEnd, database.heldLsn ?? null, policy);
+  return evaluateFreshness(database.mainsEnd, database.heldLsn ?? null, policy);
 }
 
 /**
@@ -111,6 +111,11 @@ function acknowledgedWal(view: CandidateView): { readonly lackingBytes: number }
   // While WAL flows, the record may be a moment newer than what is known of this server's database.
   const isNewer = database.walFlows && arbiter?.lease != null;
   return isNewer || lackingBytes <= UNFINISHED_RECORD_BYTES ? null : { lackingBytes };
+}
+
+/** Returns whether `sync` proves that this server has every commit that main has confirmed to a client. */
+export function hasEveryCommit(view: CandidateView): boolean {
+  return acknowledgedWal(view)?.lackingBytes === 0;
 }
 
 /** WAL can be lost if the machine was set back to an older snapshot, or if its disk lost writes. */

@@ -3,10 +3,10 @@
  * rules name.
  */
 import { expect, test } from 'vitest';
-import type { Asker } from './block-row.ts';
-import type { FailoverBlockerCode } from './decision.ts';
-import { candidateView, MAINS_END, NOW_MS, WALL_MS, type Changes } from './testing/test-observation.ts';
-import { BLOCK_ROWS, whatBlocks } from './what-blocks.ts';
+import type { Asker } from './rule.ts';
+import type { FailoverBlockerCode } from '../decision/decision.ts';
+import { candidateView, MAINS_END, NOW_MS, WALL_MS, type Changes } from '../testing/test-observation.ts';
+import { BLOCK_ROWS, whatBlocks } from './find-blockers.ts';
 
 const ASKERS: readonly Asker[] = ['automatic', 'hand_over', 'planned', 'emergency'];
 /** The ways to become main, by the letters of the table's columns. */
@@ -17,6 +17,7 @@ const sync = { policy: { durability: 'sync' } } as const;
 
 const ROWS: readonly [code: FailoverBlockerCode, blocks: string, changes: Changes][] = [
   ['switched_off', 'ah', { policy: { autoFailover: false } }],
+  ['manual_only', 'ah', { self: { isManualOnly: true } }],
   ['hold', 'ah', { self: { hold: { wallUntilMs: WALL_MS + 1, actor: 'ann', reason: 'update.' } } }],
   ['flapping', 'ah', { self: { lastFailover: { wallAtMs: WALL_MS, acknowledged: false } } }],
   ['cloning', 'ahse', { self: { cloning: true } }],

@@ -1,13 +1,13 @@
 /**
- * Rows of the table in `what-blocks.ts` about main and its lease. They check that main is lost, and that no other server may
+ * Rows of the table in `find-blockers.ts` about main and its lease. They check that main is lost, and that no other server may
  * take writes.
  */
-import { WITHOUT_ADMIN, UNLESS_EMERGENCY, when, type BlockRow, type CandidateView } from './block-row.ts';
-import { absenceWaitMs, renewalIntervalMs } from './lease.ts';
-import { nameOfNode, type ArbiterFacts } from './observation.ts';
-import { say, type Sentence } from './say.ts';
-import { mainOf, silenceOf } from './silence.ts';
-import { areCompatible } from './versions.ts';
+import { WITHOUT_ADMIN, UNLESS_EMERGENCY, when, type BlockRow, type CandidateView } from './rule.ts';
+import { absenceWaitMs, renewalIntervalMs } from '../decision/lease.ts';
+import { nameOfNode, type ArbiterFacts } from '../decision/observation.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { mainOf, silenceOf } from '../decision/silence.ts';
+import { areCompatible } from '../versions/panel-versions.ts';
 
 /** For rows that block only automatic failover, for example because main still answers. */
 const ALONE = ['automatic'] as const;
@@ -50,9 +50,9 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
     code: 'main_not_silent_long_enough',
     blocks: ALONE,
     why: (view) => {
-      const { lastSignMs, leftMs } = silenceOf(view, view.policy);
+      const { silentMs, leftMs } = silenceOf(view, view.policy);
       if (leftMs === null || leftMs === 0) return [];
-      const times = { silent_ms: lastSignMs, left_ms: leftMs };
+      const times = { silent_ms: silentMs, left_ms: leftMs };
       return [say('Main has been silent for {silent_ms}; in {left_ms} it counts as lost.', times)];
     },
   },

@@ -3,10 +3,10 @@
  * fact. This server has node id 3, and the other secondary is node 2 or 4.
  */
 import { describe, expect, test } from 'vitest';
-import type { Asker } from './block-row.ts';
-import type { PeerFacts } from './observation.ts';
-import { candidateView, follower, MAINS_END, NOW_MS, type Changes } from './testing/test-observation.ts';
-import { whatBlocks, whatWarnsAdmin } from './what-blocks.ts';
+import type { Asker } from './rule.ts';
+import type { PeerFacts } from '../decision/observation.ts';
+import { candidateView, follower, MAINS_END, NOW_MS, type Changes } from '../testing/test-observation.ts';
+import { whatBlocks, whatWarnsAdmin } from './find-blockers.ts';
 
 const more = { receivedLsn: MAINS_END + 1n, replayedLsn: MAINS_END + 1n };
 const ended = (agoMs: number): Changes => ({ memory: { leaseAbsentMs: NOW_MS - agoMs } });
@@ -170,3 +170,15 @@ describe('an admin who promotes this server', () => {
     expect(warnings({ ...third(more), database: { heldLsn: null, receivedLsn: null } })).toEqual([]);
   });
 });
+
+test.each(['automatic', 'hand_over'] as const)(
+  '%s: a member that only an admin may promote blocks only to save acknowledged writes',
+  (asker) => {
+    const blocks = (changes: Changes): boolean => reasons(asker, changes).join().includes('other_is_ahead');
+    const ahead = third({ ...more, isManualOnly: true }, 2);
+    expect(blocks(ahead)).toBe(false);
+    expect(blocks({ ...third({ isManualOnly: true }, 2), ...named(2, 3) })).toBe(false);
+    expect(blocks({ ...ahead, ...named(2, 3), ...ended(60_000) })).toBe(true);
+    expect(blocks({ ...ahead, policy: { durability: 'sync' }, arbiter: null })).toBe(true);
+  },
+);

@@ -1,11 +1,11 @@
 /**
- * Rows of the table in `what-blocks.ts` about this server: an admin's switches, whether its data match main's, and its
+ * Rows of the table in `find-blockers.ts` about this server: an admin's switches, whether its data match main's, and its
  * running operations.
  */
-import { WITHOUT_ADMIN, ALL_ASKERS, UNLESS_EMERGENCY, when, type BlockRow } from './block-row.ts';
-import type { DatabaseFacts, SelfFacts } from './observation.ts';
-import { whyAndCure } from './replay.ts';
-import { say, type Sentence } from './say.ts';
+import { WITHOUT_ADMIN, ALL_ASKERS, UNLESS_EMERGENCY, when, type BlockRow } from './rule.ts';
+import type { DatabaseFacts, SelfFacts } from '../decision/observation.ts';
+import { whyAndCure } from '../replication/replay.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
  * After an automatic failover, this server refuses another one for this time (docs/safety.md#becoming-main). If an admin
@@ -18,6 +18,11 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
     code: 'switched_off',
     blocks: WITHOUT_ADMIN,
     why: ({ policy }) => when(!policy.autoFailover, () => say('Automatic failover is switched off.')),
+  },
+  {
+    code: 'manual_only',
+    blocks: WITHOUT_ADMIN,
+    why: ({ self }) => when(self.isManualOnly === true, () => say('This server is never promoted automatically.')),
   },
   {
     code: 'hold',

@@ -1,13 +1,13 @@
 /**
- * Rows of the table in `what-blocks.ts` about the other secondaries. A secondary that has more of main's writes takes over
+ * Rows of the table in `find-blockers.ts` about the other secondaries. A secondary that has more of main's writes takes over
  * before this server. In an emergency, the admin is told to promote that one instead (docs/safety.md#the-other-secondaries).
  */
-import { WITHOUT_ADMIN, type BlockRow, type CandidateView } from './block-row.ts';
-import { UNFINISHED_RECORD_BYTES } from './blocks-of-data.ts';
-import { lsnDistanceBytes } from './lsn.ts';
-import { nameOfNode, type PeerFacts } from './observation.ts';
-import { inTurn, say, type Sentence } from './say.ts';
-import { silenceOf } from './silence.ts';
+import { WITHOUT_ADMIN, type BlockRow, type CandidateView } from './rule.ts';
+import { UNFINISHED_RECORD_BYTES } from './data-blockers.ts';
+import { lsnDistanceBytes } from '../replication/lsn.ts';
+import { nameOfNode, type PeerFacts } from '../decision/observation.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { silenceOf } from '../decision/silence.ts';
 
 export const ROWS_OF_OTHERS: readonly BlockRow[] = [
   {
@@ -201,11 +201,21 @@ function goesFirst(peer: PeerFacts, view: CandidateView): boolean {
   // take over now.
   if (holdsPromisedWrites && hasMore(peer, view)) return true;
   if (!isHeard(peer, view) || !peer.following || !isAhead(peer, view)) return false;
+  if (standsAside(peer, view)) return false;
+  // It will never take over, so the end of the wait would lose its acknowledged writes.
+  if (peer.isManualOnly === true) return true;
   // A peer may have more WAL and still not take over. It must not block this server for ever.
   return !waitedForOthers(view);
 }
 
+/** A member that only an admin may promote delays nobody, unless it may have acknowledged writes that are missing here. */
+function standsAside(peer: PeerFacts, view: CandidateView): boolean {
+  const mayHaveAcknowledged = view.policy.durability === 'sync' || namedNodeIds(view).includes(peer.nodeId);
+  return peer.isManualOnly === true && !(mayHaveAcknowledged && hasMore(peer, view));
+}
+
 function mayGoInstead(peer: PeerFacts, view: CandidateView): boolean {
+  if (standsAside(peer, view)) return false;
   return peer.following && isHeard(peer, view) && peer.mayTakeOver !== false && hasMore(peer, view);
 }
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { forecastLoss } from './loss-forecast.ts';
-import type { ReplayFacts } from './observation.ts';
-import { judgePromotion, type PromotionFacts, type PromotionWarningCode } from './promotion-blockers.ts';
+import { forecastLoss } from '../replication/loss-forecast.ts';
+import type { ReplayFacts } from '../decision/observation.ts';
+import { evaluatePromotion, type PromotionFacts, type PromotionWarningCode } from './promotion-blockers.ts';
 
 const heard = { mainKnownAt: '2026-11-27T20:40:37Z', mainHeardAt: null, receivedLsn: 9n, replayedLsn: 9n };
 const noLoss = forecastLoss({ ...heard, mainWriteLsn: 9n });
@@ -46,34 +46,34 @@ const mainAlive: PromotionFacts = {
 };
 
 function warnings(facts: PromotionFacts): PromotionWarningCode[] {
-  return judgePromotion(facts).warnings.map(({ code }) => code);
+  return evaluatePromotion(facts).warnings.map(({ code }) => code);
 }
 
 test('main’s machine refuses all calls, and nothing is lost: one click, no name', () => {
-  expect(judgePromotion(mainDead)).toEqual({ blockers: [], warnings: [], nameToType: null });
+  expect(evaluatePromotion(mainDead)).toEqual({ blockers: [], warnings: [], nameToType: null });
 });
 
 test('safety.md#two-servers-alone: a silent main may only be cut off, so main’s name is asked', () => {
   const silent: PromotionFacts = { ...mainDead, mainContact: 'silent' };
   for (const mainAnsweredAgeMs of [300_000, 20_000, null]) {
-    const judgement = judgePromotion({ ...silent, mainAnsweredAgeMs, ...livelySigns() });
+    const judgement = evaluatePromotion({ ...silent, mainAnsweredAgeMs, ...livelySigns() });
     expect(judgement.blockers).toEqual([]);
     expect(judgement.warnings.map(({ code }) => code)).toEqual(['main_silent']);
     expect(judgement.nameToType).toBe('main');
   }
   // Another warning does not change whose name it is.
-  expect(judgePromotion({ ...silent, lossForecast: someLoss }).nameToType).toBe('main');
+  expect(evaluatePromotion({ ...silent, lossForecast: someLoss }).nameToType).toBe('main');
 });
 
 test('safety.md#two-servers-alone: an arbiter can tell a dead main from a cut link, but only while it answers', () => {
   const silent: PromotionFacts = { ...mainDead, mainContact: 'silent', hasArbiter: true };
-  expect(judgePromotion(silent)).toMatchObject({ warnings: [], nameToType: null });
+  expect(evaluatePromotion(silent)).toMatchObject({ warnings: [], nameToType: null });
   const blockers = [{ code: 'arbiter_away', sentence: 'The arbiter does not answer.' }];
-  expect(judgePromotion({ ...silent, blockers })).toMatchObject({ nameToType: 'main' });
+  expect(evaluatePromotion({ ...silent, blockers })).toMatchObject({ nameToType: 'main' });
 });
 
 test('main answers: the name is asked, for this one reason', () => {
-  const judgement = judgePromotion(mainAlive);
+  const judgement = evaluatePromotion(mainAlive);
   expect(judgement.blockers).toEqual([]);
   expect(judgement.nameToType).toBe('candidate');
   expect(judgement.warnings).toMatchObject([
@@ -84,29 +84,29 @@ test('main answers: the name is asked, for this one reason', () => {
 test('an arbiter that answers can tell a dead main, whatever else blocks the promotion', () => {
   const blockers = [{ code: 'cloning', sentence: 'The copy is not complete.' }];
   const silent: PromotionFacts = { ...mainDead, mainContact: 'silent', hasArbiter: true, blockers };
-  expect(judgePromotion(silent)).toMatchObject({ warnings: [], nameToType: null });
+  expect(evaluatePromotion(silent)).toMatchObject({ warnings: [], nameToType: null });
 });
 
 test('main answered just within offline_after_ms, and just not', () => {
-  expect(judgePromotion({ ...mainDead, mainAnsweredAgeMs: 119_999 }).nameToType).toBe('candidate');
-  expect(judgePromotion({ ...mainDead, mainAnsweredAgeMs: 120_000 }).nameToType).toBeNull();
+  expect(evaluatePromotion({ ...mainDead, mainAnsweredAgeMs: 119_999 }).nameToType).toBe('candidate');
+  expect(evaluatePromotion({ ...mainDead, mainAnsweredAgeMs: 120_000 }).nameToType).toBeNull();
 });
 
 test('safety.md#standings: one that is not proved goes on by its typed name where nobody takes writes, and never beside a main', () => {
   for (const standing of ['unproved', 'diverged'] as const) {
-    const judgement = judgePromotion({ ...mainDead, standing });
+    const judgement = evaluatePromotion({ ...mainDead, standing });
     expect(judgement.blockers).toEqual([]);
     expect(judgement.nameToType).toBe('candidate');
     expect(judgement.warnings.map(({ code }) => code)).toEqual([`node_${standing}`]);
-    const beside = judgePromotion({ ...mainAlive, standing, mainTakesWrites: true });
+    const beside = evaluatePromotion({ ...mainAlive, standing, mainTakesWrites: true });
     expect(beside.blockers.map(({ code }) => code)).toEqual(['main_takes_writes']);
   }
-  expect(judgePromotion({ ...mainAlive, mainTakesWrites: true }).blockers).toEqual([]);
+  expect(evaluatePromotion({ ...mainAlive, mainTakesWrites: true }).blockers).toEqual([]);
 });
 
 test('what the one table says is passed on as it is', () => {
   const blockers = [{ code: 'operation_running', sentence: 'This server is busy with the join.' }];
-  expect(judgePromotion({ ...mainDead, blockers }).blockers).toEqual(blockers);
+  expect(evaluatePromotion({ ...mainDead, blockers }).blockers).toEqual(blockers);
 });
 
 const WARNED_WHILE_ALIVE: readonly [code: PromotionWarningCode, facts: Partial<PromotionFacts>][] = [
@@ -144,7 +144,7 @@ function livelySigns(): Partial<PromotionFacts> {
 }
 
 test.each(WARNED_ALWAYS)('%s warns and asks the name, though main is dead', (code, facts) => {
-  const judgement = judgePromotion({ ...mainDead, ...facts });
+  const judgement = evaluatePromotion({ ...mainDead, ...facts });
   expect(judgement.warnings.map((warning) => warning.code)).toEqual([code]);
   expect(judgement.nameToType).toBe('candidate');
 });
@@ -158,7 +158,7 @@ test('a main that may be alive always asks for the name', () => {
   fc.assert(
     fc.property(fc.option(fc.nat({ max: 300_000 })), fc.boolean(), (mainAnsweredAgeMs, refuses) => {
       const mainContact = refuses ? 'refuses' : 'silent';
-      const judgement = judgePromotion({ ...mainDead, mainAnsweredAgeMs, mainContact });
+      const judgement = evaluatePromotion({ ...mainDead, mainAnsweredAgeMs, mainContact });
       for (const { sentence } of judgement.warnings) expect(sentence).toMatch(/^[A-Z].*\.$/);
       const wasAlive = mainAnsweredAgeMs === null || mainAnsweredAgeMs < 120_000;
       expect(judgement.nameToType !== null).toBe(wasAlive || !refuses);
@@ -169,12 +169,12 @@ test('a main that may be alive always asks for the name', () => {
 test('safety.md#two-servers-alone: an arbiter that answers tells, also if something else blocks the promotion', () => {
   const blockers = [{ code: 'operation_running', sentence: 'This server is busy with the join.' }];
   const silent: PromotionFacts = { ...mainDead, mainContact: 'silent', hasArbiter: true, blockers };
-  expect(judgePromotion(silent).nameToType).toBeNull();
+  expect(evaluatePromotion(silent).nameToType).toBeNull();
 });
 
 test('safety.md#replay: an admin reads what the promotion does about a stopped replay', () => {
   const warned = (replay: ReplayFacts) =>
-    judgePromotion({ ...mainDead, replay }).warnings.map(({ code, sentence }) => [code, sentence]);
+    evaluatePromotion({ ...mainDead, replay }).warnings.map(({ code, sentence }) => [code, sentence]);
   const lowerSettings = [{ name: 'max_connections', own: 100, mains: 200 }];
   expect(warned({ state: 'runs', lowerSettings: [] })).toEqual([]);
   expect(warned({ state: 'paused_by_hand', lowerSettings: [] })).toEqual([
@@ -188,5 +188,7 @@ test('safety.md#replay: an admin reads what the promotion does about a stopped r
 });
 
 test('a database that is not in recovery is a reason against the promotion, and no warning without a code', () => {
-  expect(judgePromotion({ ...mainDead, databaseState: 'down' }).warnings).toEqual(judgePromotion(mainDead).warnings);
+  expect(evaluatePromotion({ ...mainDead, databaseState: 'down' }).warnings).toEqual(
+    evaluatePromotion(mainDead).warnings,
+  );
 });

@@ -1,12 +1,17 @@
-import type { LocalDatabaseState } from './effective-role.ts';
-import { readinessIndicators, type IndicatorName, type ReadinessFacts, type ReadinessIndicator } from './indicators.ts';
-import type { FailoverBlockerCode } from './decision.ts';
-import type { LossForecast } from './loss-forecast.ts';
-import type { NodeHealthStatus } from './node-health.ts';
-import type { ReplayFacts, Standing } from './observation.ts';
-import type { Reason } from './reason.ts';
-import { whyReplayStopped } from './replay.ts';
-import { inTurn, say } from './say.ts';
+import type { LocalDatabaseState } from '../decision/effective-role.ts';
+import {
+  readinessIndicators,
+  type IndicatorName,
+  type ReadinessFacts,
+  type ReadinessIndicator,
+} from '../health/indicators.ts';
+import type { FailoverBlockerCode } from '../decision/decision.ts';
+import type { LossForecast } from '../replication/loss-forecast.ts';
+import type { NodeHealthStatus } from '../health/node-health.ts';
+import type { ReplayFacts, Standing } from '../decision/observation.ts';
+import type { Reason } from '../reason.ts';
+import { whyReplayStopped } from '../replication/replay.ts';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 
 /**
  * Above this lag, the warning before an emergency promotion has the code `lag_over_30_s`, not `lag_over_5_s`. It does not
@@ -84,7 +89,7 @@ export interface PromotionJudgement {
  * further warning. The loss forecast covers the same risk. If missing facts caused warnings, every emergency would have
  * warnings, and admins would type the name without thinking.
  */
-export function judgePromotion(facts: PromotionFacts): PromotionJudgement {
+export function evaluatePromotion(facts: PromotionFacts): PromotionJudgement {
   const warnings = [
     ...warnOfMain(facts),
     ...warnOfIndicators(facts),

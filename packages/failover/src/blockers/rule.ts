@@ -1,6 +1,6 @@
-import type { FailoverBlockerCode } from './decision.ts';
-import type { Memory, Observation, Policy } from './observation.ts';
-import type { Sentence } from './say.ts';
+import type { FailoverBlockerCode } from '../decision/decision.ts';
+import type { Memory, Observation, Policy } from '../decision/observation.ts';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
  * Who wants to make this server main.
@@ -13,7 +13,7 @@ import type { Sentence } from './say.ts';
 export type Asker = 'automatic' | 'hand_over' | 'planned' | 'emergency';
 
 /**
- * What the candidate (the server that would become main) knows. The table in `what-blocks.ts` is always evaluated on the
+ * What the candidate (the server that would become main) knows. The table in `find-blockers.ts` is always evaluated on the
  * candidate, because only the candidate knows how much of main's data it has.
  */
 export interface CandidateView extends Observation {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
   decideComeBack,
-  MOST_BYTES_PAST_FORK,
-  MOST_REPAIRS,
-  MOST_ROWS,
-  MOST_SPAN_MS,
+  MAX_BYTES_PAST_FORK,
+  MAX_REPAIRS,
+  MAX_ROWS,
+  MAX_SPAN_MS,
   type ComeBackFacts,
-} from './comes-back.ts';
+} from './auto-rejoin.ts';
 
 /** Main was killed under writes, with `sync`: nobody believes that its last rows are saved. */
 const usual: ComeBackFacts = {
@@ -33,13 +33,13 @@ const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: s
     'repairs repairs',
   ],
   ['async, and its clients believe that rows are saved: waits', { waitedForNewMain: false }, 'waits acknowledged'],
-  ['as many rows for as long as allowed: comes back', { list: listOf(MOST_ROWS, MOST_SPAN_MS) }, 'repairs repairs'],
-  ['too many rows: waits', { list: listOf(MOST_ROWS + 1, 0) }, 'waits too_much'],
-  ['it wrote for too long: waits', { list: listOf(2, MOST_SPAN_MS + 1) }, 'waits too_much'],
+  ['as many rows for as long as allowed: comes back', { list: listOf(MAX_ROWS, MAX_SPAN_MS) }, 'repairs repairs'],
+  ['too many rows: waits', { list: listOf(MAX_ROWS + 1, 0) }, 'waits too_much'],
+  ['it wrote for too long: waits', { list: listOf(2, MAX_SPAN_MS + 1) }, 'waits too_much'],
   ['both, with "always": comes back', { list: listOf(1e5, 1e6), setting: 'always' }, 'repairs repairs'],
   ['acknowledged rows, with "always": comes back', { waitedForNewMain: false, setting: 'always' }, 'repairs repairs'],
-  ['exactly 16 MiB: comes back', { bytesPastFork: MOST_BYTES_PAST_FORK }, 'repairs repairs'],
-  ['more than 16 MiB: waits', { bytesPastFork: MOST_BYTES_PAST_FORK + 1 }, 'waits too_much'],
+  ['exactly 16 MiB: comes back', { bytesPastFork: MAX_BYTES_PAST_FORK }, 'repairs repairs'],
+  ['more than 16 MiB: waits', { bytesPastFork: MAX_BYTES_PAST_FORK + 1 }, 'waits too_much'],
   ['the same with "always": comes back', { bytesPastFork: 10 ** 9, setting: 'always' }, 'repairs repairs'],
   ['nobody knows how much: waits, also with "always"', { bytesPastFork: null, setting: 'always' }, 'waits too_much'],
   ['its rows are in no list yet: the list comes first', { list: null, setting: 'always' }, 'lists no_list'],
@@ -54,8 +54,8 @@ const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: s
   ['an admin repairs it already', { isBegunByAdmin: true, setting: 'always' }, 'waits begun_by_admin'],
   ['an admin has set a hold, perhaps to look at this server first', { isHeld: true, setting: 'always' }, 'waits held'],
   ['promoted by hand', { code: 'own_promotion_unknown_to_main', setting: 'always' }, 'waits other_history'],
-  ['its repair has failed twice: tried once more', { failedRepairs: MOST_REPAIRS - 1 }, 'repairs repairs'],
-  ['its repair has failed three times: waits', { failedRepairs: MOST_REPAIRS, setting: 'always' }, 'waits failed'],
+  ['its repair has failed twice: tried once more', { failedRepairs: MAX_REPAIRS - 1 }, 'repairs repairs'],
+  ['its repair has failed three times: waits', { failedRepairs: MAX_REPAIRS, setting: 'always' }, 'waits failed'],
   ['the arbiter does not name this main: not yet', { mainHasLease: false, setting: 'always' }, 'waits main_unsure'],
 ];
 

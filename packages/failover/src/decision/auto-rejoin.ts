@@ -1,17 +1,17 @@
 /**
- * Decides whether an old main that has diverged repairs itself, or waits for an admin (docs/failover.md#the-old-main-comes-back).
+ * Decides whether an old main that has diverged repairs itself, or waits for an admin (docs/failover.md#automatic-rejoin).
  * The repair removes the rows that only this server has. So these rows must be in a complete list first.
  */
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** Above this size, an admin should look first: it is more than the last moments of a lost main. */
-export const MOST_BYTES_PAST_FORK = 16 * 1024 * 1024;
+export const MAX_BYTES_PAST_FORK = 16 * 1024 * 1024;
 /** The same for many small transactions. Each transaction in a list has at least one row. */
-export const MOST_ROWS = 10_000;
+export const MAX_ROWS = 10_000;
 /** A lost main writes only until its lease ends, and the longest lease has two minutes. */
-export const MOST_SPAN_MS = 180_000;
+export const MAX_SPAN_MS = 180_000;
 /** After so many failed repairs, another one would probably fail too. */
-export const MOST_REPAIRS = 3;
+export const MAX_REPAIRS = 3;
 
 export interface ComeBackFacts {
   /** The setting `auto_rejoin`. `always`: also if the rows were acknowledged, or if there are very many. */
@@ -55,8 +55,8 @@ interface Row {
 }
 
 function isMoreThanLastMoments({ bytesPastFork, list }: ComeBackFacts): boolean {
-  if ((bytesPastFork ?? 0) > MOST_BYTES_PAST_FORK) return true;
-  return list !== null && (list.rows > MOST_ROWS || list.spanMs > MOST_SPAN_MS);
+  if ((bytesPastFork ?? 0) > MAX_BYTES_PAST_FORK) return true;
+  return list !== null && (list.rows > MAX_ROWS || list.spanMs > MAX_SPAN_MS);
 }
 
 /** The first row that is true decides. */
@@ -71,7 +71,7 @@ const ROWS: readonly Row[] = [
     code: 'no_arbiter',
     state: 'waits',
     when: ({ hasArbiter }) => !hasArbiter,
-    sentence: say('It does not come back by itself, because without an arbiter only you can say whose rows stay.'),
+    sentence: say('It does not come back by itself, because there is no arbiter. Check what differs, then rejoin it.'),
   },
   {
     code: 'no_control',
@@ -108,7 +108,7 @@ const ROWS: readonly Row[] = [
   {
     code: 'failed',
     state: 'waits',
-    when: ({ failedRepairs }) => failedRepairs >= MOST_REPAIRS,
+    when: ({ failedRepairs }) => failedRepairs >= MAX_REPAIRS,
     sentence: say('It does not come back by itself, because its repair has failed several times.'),
   },
   {

@@ -1,6 +1,6 @@
 import type { Memory } from './observation.ts';
-import type { Reason } from './reason.ts';
-import type { Sentence } from './say.ts';
+import type { Reason } from '../reason.ts';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
  * What this server has to do now. Every action may be repeated after an interruption. The code that performs the actions
@@ -50,6 +50,7 @@ export type ActionKind = Action['kind'];
 
 export type FailoverBlockerCode =
   | 'switched_off'
+  | 'manual_only'
   | 'hold'
   | 'not_in_recovery'
   | 'fenced'

@@ -1,10 +1,10 @@
 import { survivedBackendCrash } from './backend-crash.ts';
 import { DOWN_STARTING_MS, handOverTarget, mayHandOver } from './may-hand-over.ts';
 import { absenceWaitMs, yieldsTo } from './lease.ts';
-import { heirOf, isWhole, sayComparing, sayWhatIsLost, waitsReadOnly } from './lost-wal.ts';
+import { heirOf, isWhole, sayComparing, sayWhatIsLost, waitsReadOnly } from '../replication/lost-wal.ts';
 import { nameOfNode } from './observation.ts';
-import { judgeReturnedMain } from './returned-main.ts';
-import { say, type Sentence } from './say.ts';
+import { evaluateReturnedMain } from './returned-main.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { mayWrite, nothing, type Transition, type View } from './transition.ts';
 
 /**
@@ -196,7 +196,7 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
   },
   {
     rule: 29,
-    when: (view) => waitsReadOnly(view) && judgeReturnedMain(view).state === 'lacks',
+    when: (view) => waitsReadOnly(view) && evaluateReturnedMain(view).state === 'lacks',
     actions: (view) => {
       const heir = heirOf(view);
       return heir === null ? [] : [{ kind: 'hand_over', toNodeId: heir.nodeId }];

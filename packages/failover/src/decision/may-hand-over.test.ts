@@ -1,7 +1,7 @@
 /** Which secondary main gives its role to when its PostgreSQL is dead (docs/safety.md#database-down). */
 import { expect, test } from 'vitest';
 import type { PeerFacts } from './observation.ts';
-import { asMain, follower, MAINS_END, NOW_MS, type Changes } from './testing/test-observation.ts';
+import { asMain, follower, MAINS_END, NOW_MS, type Changes } from '../testing/test-observation.ts';
 
 /** Returns the node to which main hands over. null: to nobody. */
 function heir({ database, ...changes }: Changes): number | null {
@@ -66,4 +66,14 @@ test('safety.md#durability: with sync, only who surely has the last acknowledged
   expect(sync('sync', [2, 3], [{ ...unasked, heardMs: NOW_MS - 3_001 }, three])).toBeNull();
   // The third server is not named. So nobody needs to know when it was asked.
   expect(sync('sync', [2], [two, { ...three, receivedAskedMs: null }])).toBe(2);
+});
+
+test('never to one that only an admin may promote, nor past its acknowledged writes', () => {
+  const manual = { ...two, isManualOnly: true };
+  const ahead = { ...manual, receivedLsn: MAINS_END + 1n };
+  const sync: Changes = { policy: { durability: 'sync' }, arbiter: null };
+  expect(heir({ peers: [manual] })).toBeNull();
+  expect(heir({ peers: [ahead, three] })).toBe(3);
+  expect(heir({ ...sync, peers: [manual, three] })).toBe(3);
+  expect(heir({ ...sync, peers: [ahead, three] })).toBeNull();
 });

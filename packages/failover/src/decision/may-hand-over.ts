@@ -1,7 +1,7 @@
-import { isFlapping, isOnHold } from './blocks-of-self.ts';
+import { isFlapping, isOnHold } from '../blockers/own-blockers.ts';
 import type { PeerFacts } from './observation.ts';
 import type { View } from './transition.ts';
-import { areCompatible } from './versions.ts';
+import { areCompatible } from '../versions/panel-versions.ts';
 
 /** A PostgreSQL that is starting up counts as down only after this time (docs/safety.md#database-down). */
 export const DOWN_STARTING_MS = 15_000;
@@ -64,9 +64,15 @@ export function handOverTarget({ peers, self, arbiter, policy, database, nowMs }
     }
   }
   const candidates = record === null ? heard : heard.filter(({ nodeId }) => record.nodeIds.includes(nodeId));
-  const [first, ...rest] = candidates;
+  return bestOf(candidates, policy.durability === 'sync');
+}
+
+/** With `sync`, a member that only an admin may promote can have the only copy of an acknowledged write. */
+function bestOf(candidates: readonly PeerFacts[], isSync: boolean): PeerFacts | null {
+  const [first, ...rest] = candidates.filter((peer) => peer.isManualOnly !== true);
   if (first === undefined) return null;
-  return rest.reduce((best, peer) => (isBetter(peer, best) ? peer : best), first);
+  const target = rest.reduce((best, peer) => (isBetter(peer, best) ? peer : best), first);
+  return isSync && candidates.some((peer) => (peer.receivedLsn ?? 0n) > (target.receivedLsn ?? 0n)) ? null : target;
 }
 
 function askedMs({ receivedAskedMs, heardMs }: PeerFacts): number {

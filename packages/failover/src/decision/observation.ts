@@ -1,6 +1,6 @@
-import type { DiskRoom } from './disk-room.ts';
-import type { MainsEnd } from './mains-end.ts';
-import type { Phrase } from './say.ts';
+import type { DiskRoom } from '../health/disk-space.ts';
+import type { MainsEnd } from '../replication/end-of-wal.ts';
+import type { Phrase } from '@proxpanel/contracts/messages/say';
 
 /**
  * Everything that a server knows at one tick (one round of the panel's loop). The panel builds it in one place.
@@ -31,6 +31,8 @@ export interface Observation {
 
 /** What node.json and this process know about this server. */
 export interface SelfFacts {
+  /** Only an admin may promote this server. */
+  readonly isManualOnly?: boolean | undefined;
   readonly nodeId: number;
   /** The role in node.json. The effective role also depends on the database. */
   readonly role: 'main' | 'secondary';
@@ -202,6 +204,8 @@ export interface PeerFacts {
   readonly following: boolean;
   /** The peer says that nothing blocks it from taking over when main's database dies. Missing or null: it did not say. */
   readonly mayTakeOver?: boolean | null;
+  /** Only an admin may promote it. `mayTakeOver` ignores this. */
+  readonly isManualOnly?: boolean | undefined;
   /**
    * When this server asked the peer for the promise not to be promoted; `promisedForMs` counts from this instant. null: no
    * promise.

@@ -1,9 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Decision } from './decision.ts';
-import { heirOf, sayComparing, sayWhatIsLost } from './lost-wal.ts';
+import { heirOf, sayComparing, sayWhatIsLost } from '../replication/lost-wal.ts';
 import { emptyMemory } from './observation.ts';
 import { HOLDINGS_WAIT_MS } from './returned-main.ts';
-import { asMain, candidateView, follower, kinds, MAINS_END, NOW_MS, type Changes } from './testing/test-observation.ts';
+import {
+  asMain,
+  candidateView,
+  follower,
+  kinds,
+  MAINS_END,
+  NOW_MS,
+  type Changes,
+} from '../testing/test-observation.ts';
 
 /**
  * Returns the decision of a main without an arbiter, whose machine was restarted a moment ago. Its secondary says that it is
@@ -169,4 +177,10 @@ test('a server that has received no more than main has is not waited for while i
 test('a main that has lost nothing has no heir and says nothing about a loss', () => {
   const view = { ...candidateView(), deadlineMs: NOW_MS + 1, blockers: [] };
   expect([heirOf(view), sayWhatIsLost(view).sentence, sayComparing(view)]).toEqual([null, '', null]);
+});
+
+test('one that only an admin may promote is no heir, and gives way to one that holds the same', () => {
+  const peer = { ...more, isManualOnly: true };
+  expect(returned({ peer }).actions).toEqual([]);
+  expect(returned({ peer, otherPeer: more }).actions).toEqual([{ kind: 'hand_over', toNodeId: 3 }]);
 });

@@ -3,9 +3,9 @@
  * (docs/safety.md#returned-main). So main compares the end of its WAL with the other servers before it takes writes. If only
  * PostgreSQL crashed, no flushed WAL is lost, and main compares nothing.
  */
-import { lsnDistanceBytes } from './lsn.ts';
+import { lsnDistanceBytes } from '../replication/lsn.ts';
 import { nameOfNode, type Memory, type Observation, type OwnWalEnd, type PeerFacts } from './observation.ts';
-import { say, type Sentence } from './say.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** How long main waits for a server that does not report its LSN. Main waits longer if it knows that it lost WAL. */
 export const HOLDINGS_WAIT_MS = 10_000;
@@ -30,7 +30,7 @@ const whole: ReturnedMain = { state: 'whole' };
  * Judges whether main lost WAL that another server still has. It compares only complete records: a secondary may have
  * received half of a record, which is useless.
  */
-export function judgeReturnedMain(view: Known): ReturnedMain {
+export function evaluateReturnedMain(view: Known): ReturnedMain {
   const { self, database, peers } = view;
   const { endOfWal: end } = database;
   if (self.machineRestarted !== true || end === undefined || peers.length === 0) return whole;
@@ -65,6 +65,7 @@ function mostComplete(peers: readonly PeerFacts[], endLsn: bigint): PeerFacts | 
   for (const peer of peers) {
     if (peer.isCopy === false || (peer.replayedLsn ?? 0n) <= endLsn) continue;
     if (best === null || (peer.replayedLsn ?? 0n) > (best.replayedLsn ?? 0n)) best = peer;
+    else if (best.isManualOnly === true && peer.replayedLsn === best.replayedLsn) best = peer;
   }
   return best;
 }

@@ -1,7 +1,7 @@
 /** What a secondary does in one situation, and what it does when one fact is different. */
 import { expect, test } from 'vitest';
 import type { ActionKind } from './decision.ts';
-import { unknownEnd } from './mains-end.ts';
+import { unknownEnd } from '../replication/end-of-wal.ts';
 import { silenceOf } from './silence.ts';
 import {
   asSecondary,
@@ -11,7 +11,7 @@ import {
   MAINS_END,
   NOW_MS,
   type Changes,
-} from './testing/test-observation.ts';
+} from '../testing/test-observation.ts';
 
 type Situation = readonly [
   what: string,
@@ -189,7 +189,7 @@ test('a countdown runs only towards a failover', () => {
   expect(countdown({ peer: { heardMs: NOW_MS - 100_000 }, database: { walFlows: true } })).toBeNull();
 });
 
-test('safety.md#silence: only main is listened to, and WAL is its last sign of life', () => {
+test('safety.md#silence: only main is listened to, and WAL that has ended does not count', () => {
   const silence = (changes: Changes) => {
     const { policy, memory: _memory, ...observation } = candidateView({ arbiter: null, ...changes });
     return silenceOf(observation, policy);
@@ -197,8 +197,7 @@ test('safety.md#silence: only main is listened to, and WAL is its last sign of l
   const main = { ...follower, nodeId: 1, heardMs: NOW_MS - 50_000 };
   expect(silence({ peers: [{ ...follower, nodeId: 3 }, main] }).silentMs).toBe(50_000);
   const mainsEnd = { ...unknownEnd('main'), receivedMs: NOW_MS - 1_000 };
-  expect(silence({ peers: [main], database: { mainsEnd } }).lastSignMs).toBe(1_000);
-  expect(silence({ peers: [main], database: { mainsEnd: null } }).lastSignMs).toBe(50_000);
+  expect(silence({ peers: [main], database: { mainsEnd } }).silentMs).toBe(50_000);
 });
 
 test('safety.md#lease: a deadline needs an arbiter, a lease, and an operation that uses it', () => {

@@ -1,7 +1,7 @@
-import { inTurn, say, type Sentence } from './say.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { silenceOf } from './silence.ts';
 import { nothing, type Transition, type View } from './transition.ts';
-import { isSignOfLife } from './what-blocks.ts';
+import { isSignOfLife } from '../blockers/find-blockers.ts';
 
 const others = ({ blockers }: View) => blockers.filter((blocker) => !isSignOfLife(blocker));
 const livesOn = ({ blockers }: View): boolean => blockers.some(isSignOfLife);
@@ -95,8 +95,8 @@ export const SECONDARY_TRANSITIONS: readonly Transition[] = [
     when: (view) => silenceOf(view, view.policy).silentMs > 0 && view.arbiter === null && isOnlyWaitingForSilence(view),
     actions: nothing,
     sentence: (view) => {
-      const { lastSignMs, leftMs } = silenceOf(view, view.policy);
-      const times = { silent_ms: lastSignMs, left_ms: leftMs ?? 0 };
+      const { silentMs, leftMs } = silenceOf(view, view.policy);
+      const times = { silent_ms: silentMs, left_ms: leftMs ?? 0 };
       return say('Main has been silent for {silent_ms}; in {left_ms} this server takes over.', times);
     },
   },

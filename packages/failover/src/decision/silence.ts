@@ -4,11 +4,6 @@ import type { Observation, PeerFacts, Policy } from './observation.ts';
 export interface Silence {
   /** The silence that counts for a failover: since main's panel or its PostgreSQL port last answered. 0 while WAL arrives. */
   readonly silentMs: number;
-  /**
-   * Time since main's last sign of life, for people. Main's panel is asked only every half minute, but WAL arrives all the
-   * time. So this may be shorter than `silentMs`.
-   */
-  readonly lastSignMs: number;
   /** Time left until `failover_after_ms` is reached. null with an arbiter: there the lease decides. */
   readonly leftMs: number | null;
 }
@@ -19,9 +14,8 @@ export function silenceOf(observation: Observation, policy: Policy): Silence {
   const main = mainOf(observation);
   const lastMs = Math.max(self.startedMs, main?.heardMs ?? 0, main?.databaseAnsweredMs ?? 0);
   const silentMs = database.walFlows ? 0 : Math.max(0, nowMs - lastMs);
-  const lastSignMs = Math.min(silentMs, Math.max(0, nowMs - (database.mainsEnd?.receivedMs ?? -Infinity)));
   const leftMs = observation.arbiter === null ? Math.max(0, policy.failoverAfterMs - silentMs) : null;
-  return { silentMs, lastSignMs, leftMs };
+  return { silentMs, leftMs };
 }
 
 export function mainOf({ self, peers }: Pick<Observation, 'self' | 'peers'>): PeerFacts | undefined {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgeAfterFailover, type AfterFailoverFacts, type OldMainFacts, type RouterFacts } from './after-failover.ts';
+import { evaluateAfterFailover, type AfterFailoverFacts, type OldMainFacts, type RouterFacts } from './checklist.ts';
 
 const AT = '2026-11-28T01:14:06Z';
 const facts: AfterFailoverFacts = {
@@ -25,22 +25,22 @@ const router: RouterFacts = {
 
 /** Returns `kind: code`, with a `+` if the line is done. */
 function judged(changes: Partial<AfterFailoverFacts>): string[] {
-  return judgeAfterFailover({ ...facts, ...changes }).map(
+  return evaluateAfterFailover({ ...facts, ...changes }).map(
     ({ key, code, isDone }) => `${key}: ${code}${isDone ? ' +' : ''}`,
   );
 }
 
 test('rows that only the old main had are for a person, until somebody has looked at them', () => {
   const judgeRows = (keptRows: number) =>
-    judgeAfterFailover({ ...facts, oldMain: { name: 'Beirut DC1', state: 'follows', heardAt: AT, keptRows } })
+    evaluateAfterFailover({ ...facts, oldMain: { name: 'Beirut DC1', state: 'follows', heardAt: AT, keptRows } })
       .filter(({ kind }) => kind === 'kept_rows')
       .map(({ sentence, isDone, isByHand }) => [sentence, isDone, isByHand]);
   expect(judgeRows(0)).toEqual([]);
   expect(judgeRows(1)).toEqual([
-    ['One row that only Beirut DC1 had is in a list. Look whether it is missing here.', false, true],
+    ['One row that only Beirut DC1 had is in a list. Look whether it is missing on the new main.', false, true],
   ]);
   expect(judgeRows(12)).toEqual([
-    ['12 rows that only Beirut DC1 had are in a list. Look whether they are missing here.', false, true],
+    ['12 rows that only Beirut DC1 had are in a list. Look whether they are missing on the new main.', false, true],
   ]);
 });
 
@@ -71,7 +71,7 @@ test('a line without facts is left out; the name of the panel is asked for', () 
 
 test('a panel without routers asks a person, because other programs may need the new address', () => {
   expect(judged({ routers: [] })).toContain('router: none_known');
-  const [line] = judgeAfterFailover({ ...facts, routers: [] }).filter(({ kind }) => kind === 'router');
+  const [line] = evaluateAfterFailover({ ...facts, routers: [] }).filter(({ kind }) => kind === 'router');
   expect(line).toMatchObject({ isByHand: true, sentence: expect.stringContaining('10.0.0.2') as string });
 });
 
@@ -80,7 +80,7 @@ test('the line that overwrites all entries of a router is always labelled', () =
     { ...router, hasAsked: false },
     { ...router, isCertainlyHere: false },
   ];
-  const lines = judgeAfterFailover({ ...facts, oldMain: null, routers }).filter(({ kind }) => kind === 'router');
+  const lines = evaluateAfterFailover({ ...facts, oldMain: null, routers }).filter(({ kind }) => kind === 'router');
   expect(lines.map(({ sentence }) => sentence.includes('Only if it has a single RADIUS entry'))).toEqual([true, true]);
 });
 
@@ -92,7 +92,7 @@ test('a router may go on asking the old main once that one follows', () => {
 });
 
 test('the line about backups has the command that ends it', () => {
-  const backup = judgeAfterFailover(facts).find(({ kind }) => kind === 'backup');
+  const backup = evaluateAfterFailover(facts).find(({ kind }) => kind === 'backup');
   expect(backup).toMatchObject({ command: 'proxpanel-cluster backup-done', isByHand: true, isDone: false });
 });
 
@@ -138,7 +138,7 @@ test.each<[kind: string, changes: Partial<AfterFailoverFacts>, sentence: RegExp]
   ['old_main', { oldMain: { name: 'Beirut', state: 'silent', heardAt: null, keptRows: 0 } }, /^Silent\. /],
   ['uploads', {}, /that Beirut DC1 had\.$/],
   ['uploads', { oldMain: null }, /that the old main had\.$/],
-  ['dns', { name: named }, /leads to 10\.0\.0\.1, and this server is 10\.0\.0\.2\.$/],
+  ['dns', { name: named }, /leads to 10\.0\.0\.1, and the new main is 10\.0\.0\.2\.$/],
   ['dns', { name: { ...named, server: 'Beirut' } }, /^panel\.example\.net leads to 10\.0\.0\.1 \(Beirut\), /],
   ['certificate', {}, /^For panel\.example\.net, 71 days left\.$/],
   ['certificate', { certificate: { daysLeft: 71, name: 'a.b', isForName: null } }, /^71 days left\.$/],
@@ -150,7 +150,7 @@ test.each<[kind: string, changes: Partial<AfterFailoverFacts>, sentence: RegExp]
   ['certificate', { certificate: { daysLeft: 71, name: 'a.b', isForName: false } }, /is not for a\.b\.$/],
   ['certificate', { certificate: { daysLeft: 71, name: null, isForName: false } }, /is not for this name\.$/],
 ])('the line %s, with %j, says %s', (kind, changes, sentence) => {
-  const line = judgeAfterFailover({ ...facts, ...changes }).find((each) => each.kind === kind);
+  const line = evaluateAfterFailover({ ...facts, ...changes }).find((each) => each.kind === kind);
   expect(line?.sentence).toMatch(sentence);
 });
 
@@ -159,9 +159,9 @@ test('a backup since the failover settles its line', () => {
 });
 
 test('a person may tick off what no server can know for certain, and only that', () => {
-  const lines = judgeAfterFailover({ ...facts, routers: [router] });
+  const lines = evaluateAfterFailover({ ...facts, routers: [router] });
   const byHand = lines.filter(({ isByHand }) => isByHand).map(({ kind }) => kind);
   expect(byHand).toEqual(['dns', 'certificate', 'router', 'uploads', 'backup', 'tell']);
   expect(lines.find(({ kind }) => kind === 'dns')?.name).toBe('panel.example.net');
-  expect(judgeAfterFailover({ ...facts, name: null }).find(({ kind }) => kind === 'dns')?.name).toBeNull();
+  expect(evaluateAfterFailover({ ...facts, name: null }).find(({ kind }) => kind === 'dns')?.name).toBeNull();
 });

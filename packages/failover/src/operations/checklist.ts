@@ -2,8 +2,8 @@
  * The checklist after a failover (docs/failover.md#after-a-failover): what must work again, and what already does. The panel
  * checks most lines itself. A person ticks off the lines that no server can check.
  */
-import type { Reason } from './reason.ts';
-import { inTurn, say, type Phrase, type Sentence } from './say.ts';
+import type { Reason } from '../reason.ts';
+import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface AfterFailoverFacts {
   /** The address of the server that is main now. */
@@ -96,17 +96,17 @@ const CERTIFICATE_DAYS = 30;
  * Returns the lines in the order of the page. Leaves out the lines about the certificate, the pictures and the old main if
  * their facts are null.
  */
-export function judgeAfterFailover(facts: AfterFailoverFacts): FoundLine[] {
+export function evaluateAfterFailover(facts: AfterFailoverFacts): FoundLine[] {
   return [
-    judgeWrites(facts),
-    judgeRedis(facts),
-    judgeName(facts),
-    ...(facts.certificate === null ? [] : [judgeCertificate(facts.certificate)]),
-    ...judgeRouters(facts),
-    ...(facts.hasSamePictures === null ? [] : [judgePictures(facts.hasSamePictures, facts.oldMain)]),
-    ...(facts.oldMain === null ? [] : [judgeOldMain(facts.oldMain)]),
-    ...(facts.oldMain === null || facts.oldMain.keptRows === 0 ? [] : [judgeKeptRows(facts.oldMain)]),
-    judgeBackup(facts),
+    evaluateWrites(facts),
+    evaluateRedis(facts),
+    evaluateName(facts),
+    ...(facts.certificate === null ? [] : [evaluateCertificate(facts.certificate)]),
+    ...evaluateRouters(facts),
+    ...(facts.hasSamePictures === null ? [] : [evaluatePictures(facts.hasSamePictures, facts.oldMain)]),
+    ...(facts.oldMain === null ? [] : [evaluateOldMain(facts.oldMain)]),
+    ...(facts.oldMain === null || facts.oldMain.keptRows === 0 ? [] : [evaluateKeptRows(facts.oldMain)]),
+    evaluateBackup(facts),
     byPerson('tell', say('Who has to know what happened?')),
   ];
 }
@@ -121,10 +121,10 @@ function byPerson(kind: string, question: Sentence): FoundLine {
   return line(question, { kind, code: 'by_hand', isDone: false, isByHand: true });
 }
 
-function judgeBackup({ backup, backupCommand: command }: AfterFailoverFacts): FoundLine {
+function evaluateBackup({ backup, backupCommand: command }: AfterFailoverFacts): FoundLine {
   if (backup === null) {
     const question = say(
-      'No backup is known since the failover. Let your backup script run on this server. At its end, it tells the cluster:',
+      'No backup is known since the failover. Let your backup script run on the new main. At its end, it tells the cluster:',
     );
     return { ...byPerson('backup', question), command };
   }
@@ -133,19 +133,19 @@ function judgeBackup({ backup, backupCommand: command }: AfterFailoverFacts): Fo
   return line(proof, { kind: 'backup', code: 'made', params: { tool, server }, isDone: true });
 }
 
-function judgeWrites({ writes }: AfterFailoverFacts): FoundLine {
+function evaluateWrites({ writes }: AfterFailoverFacts): FoundLine {
   const { allowed, tookWriteAt: at } = writes;
   if (!allowed) return line(writes, { kind: 'writes', code: 'refused', isDone: false });
   const proof = say('The database took a write at {at}.', { at });
   return line(proof, { kind: 'writes', code: 'accepted', params: { at }, isDone: true });
 }
 
-function judgeRedis({ redis }: AfterFailoverFacts): FoundLine {
+function evaluateRedis({ redis }: AfterFailoverFacts): FoundLine {
   const { isMain } = redis;
   return line(redis, { kind: 'redis', code: isMain ? 'main' : 'not_main', isDone: isMain });
 }
 
-function judgeOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
+function evaluateOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
   const sentences: Readonly<Record<OldMainFacts['state'], Sentence>> = {
     silent:
       heardAt === null
@@ -153,10 +153,10 @@ function judgeOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
         : say('Silent since {heard_at}. Switch it off, or repair it. When it comes back, it is read-only.', {
             heard_at: heardAt,
           }),
-    returned: say('It is back and read-only. It is compared with this server before it follows.'),
-    copying: say('It copies the database of this server.'),
-    diverged: say('It is read-only and holds rows that this server does not have. It waits for you.'),
-    follows: say('It is read-only and follows this server.'),
+    returned: say('It is back and read-only. It is compared with the new main before it follows.'),
+    copying: say('It copies the database of the new main.'),
+    diverged: say('It is read-only and holds rows that the new main does not have. It waits for you.'),
+    follows: say('It is read-only and follows the new main.'),
     main: say('It is main again.'),
   };
   const isDone = state === 'follows' || state === 'main';
@@ -164,75 +164,72 @@ function judgeOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
 }
 
 /** Only a person knows whether these rows are needed. */
-function judgeKeptRows({ name, keptRows: rows }: OldMainFacts): FoundLine {
+function evaluateKeptRows({ name, keptRows: rows }: OldMainFacts): FoundLine {
   const found = say(
     rows === 1
-      ? 'One row that only {name} had is in a list. Look whether it is missing here.'
-      : '{rows} rows that only {name} had are in a list. Look whether they are missing here.',
+      ? 'One row that only {name} had is in a list. Look whether it is missing on the new main.'
+      : '{rows} rows that only {name} had are in a list. Look whether they are missing on the new main.',
     { name, rows },
   );
   return line(found, { kind: 'kept_rows', name, code: 'listed', params: { rows }, isDone: false, isByHand: true });
 }
 
-function judgePictures(isSame: boolean, oldMain: OldMainFacts | null): FoundLine {
+function evaluatePictures(isSame: boolean, oldMain: OldMainFacts | null): FoundLine {
   const parts = { kind: 'uploads', code: isSame ? 'same' : 'differs', isDone: isSame, isByHand: true };
   if (oldMain === null) {
     const found = say(
       isSame
-        ? 'This server has the pictures that the old main had.'
+        ? 'The new main has the images that the old main had.'
         : 'The old main had another logo or sign-in picture when it was last heard. Look at Settings → Branding.',
     );
     return line(found, parts);
   }
   const found = say(
     isSame
-      ? 'This server has the pictures that {name} had.'
+      ? 'The new main has the images that {name} had.'
       : '{name} had another logo or sign-in picture when it was last heard. Look at Settings → Branding.',
     oldMain,
   );
   return line(found, parts);
 }
 
-function judgeName({ name: facts, address }: AfterFailoverFacts): FoundLine {
+function evaluateName({ name: facts, address }: AfterFailoverFacts): FoundLine {
   const found = (code: string, sentence: Sentence, isDone = false): FoundLine =>
     line(sentence, { kind: 'dns', name: facts?.name ?? null, code, isDone, isByHand: true, params: { address } });
   if (facts === null)
     return found(
       'no_name',
-      say(
-        'By which name do people open the panel? Type it, and this server looks it up. If they use an address: the new one is {address}.',
-        { address },
-      ),
+      say('Point the panel’s host name at {address}. Enter the name to have it checked.', { address }),
     );
   const { name, addresses, fault, server, isPassedOn } = facts;
   if (fault !== null) return found('unresolved', inTurn(say('{name} leads nowhere:', { name }), fault));
   const there = addresses.join(', ');
   if (addresses.includes(address)) {
-    return found('leads_here', say('{name} leads to {there}, which is this server.', { name, there }), true);
+    return found('leads_here', say('{name} leads to {there}, which is the new main.', { name, there }), true);
   }
   if (isPassedOn) {
-    const passedOn = say('{name} leads to {there}, which passes requests on to this server.', { name, there });
+    const passedOn = say('{name} leads to {there}, which passes requests on to the new main.', { name, there });
     return found('passed_on', passedOn, true);
   }
   const elsewhere =
     server === null
-      ? say('{name} leads to {there}, and this server is {address}.', { name, there, address })
-      : say('{name} leads to {there} ({server}), and this server is {address}.', { name, there, server, address });
+      ? say('{name} leads to {there}, and the new main is {address}.', { name, there, address })
+      : say('{name} leads to {there} ({server}), and the new main is {address}.', { name, there, server, address });
   return found('leads_elsewhere', elsewhere);
 }
 
-function judgeCertificate({ daysLeft, name, isForName }: CertificateFacts): FoundLine {
+function evaluateCertificate({ daysLeft, name, isForName }: CertificateFacts): FoundLine {
   const params = { days_left: daysLeft };
   const found = (code: string, sentence: Sentence, isDone = false): FoundLine =>
     line(sentence, { kind: 'certificate', code, isDone, isByHand: true, params });
   if (isForName === false) {
     const wrong =
       name === null
-        ? say("This server's certificate is not for this name.")
-        : say("This server's certificate is not for {name}.", { name });
+        ? say("The new main's certificate is not for this name.")
+        : say("The new main's certificate is not for {name}.", { name });
     return found('other_name', wrong);
   }
-  if (daysLeft < 0) return found('ended', say("This server's certificate has ended."));
+  if (daysLeft < 0) return found('ended', say("The new main's certificate has ended."));
   if (daysLeft < CERTIFICATE_DAYS) {
     return found(
       'ends_soon',
@@ -247,11 +244,11 @@ function judgeCertificate({ daysLeft, name, isForName }: CertificateFacts): Foun
 }
 
 /** A router that the panel does not know may sign in subscribers, too. So without any router, a person has to look. */
-function judgeRouters({ routers, address, oldMain }: AfterFailoverFacts): FoundLine[] {
+function evaluateRouters({ routers, address, oldMain }: AfterFailoverFacts): FoundLine[] {
   if (routers === null) return [];
   // Every member answers routers, but an old main that does not follow knows no new subscribers.
   const isOldMainCurrent = oldMain?.state === 'follows' || oldMain?.state === 'main';
-  if (routers.length > 0) return routers.map((router) => judgeRouter(router, isOldMainCurrent));
+  if (routers.length > 0) return routers.map((router) => evaluateRouter(router, isOldMainCurrent));
   const question = say(
     'The panel knows no router. If a router or another program asks for RADIUS, give it the new address: {address}.',
     { address },
@@ -259,7 +256,7 @@ function judgeRouters({ routers, address, oldMain }: AfterFailoverFacts): FoundL
   return [{ ...byPerson('router', question), code: 'none_known', params: { address } }];
 }
 
-function judgeRouter(router: RouterFacts, isOldMainCurrent: boolean): FoundLine {
+function evaluateRouter(router: RouterFacts, isOldMainCurrent: boolean): FoundLine {
   const { id, name, command, countedFrom, hasAsked, isCertainlyHere } = router;
   const found = (code: string, sentence: Sentence, isDone = false): FoundLine => ({
     ...line(sentence, { kind: 'router', name, code, isDone, isByHand: true, command }),
@@ -270,7 +267,7 @@ function judgeRouter(router: RouterFacts, isOldMainCurrent: boolean): FoundLine 
   const label = say('Only if it has a single RADIUS entry, paste this line:');
   if (!hasAsked)
     return found('not_heard', inTurn(say('No accounting of this router has come since the failover.'), label));
-  if (isCertainlyHere) return found('asks_here', say('Its accounting comes to this server.'), true);
+  if (isCertainlyHere) return found('asks_here', say('Its accounting comes to the new main.'), true);
   if (isOldMainCurrent) return found('asks_one', say('Its accounting comes to a member of the cluster.'), true);
   const doubt = say('Its accounting comes, and another server may have taken it. Look at the router.');
   return found('asks_one', inTurn(doubt, label));

@@ -1,9 +1,9 @@
 /**
- * Merges the records of a change of main into one list of steps (docs/api.md#changes-of-main). Each of the two servers
+ * Merges the records of a change of main into one list of steps (docs/api.md#switchover-and-failover). Each of the two servers
  * records only its own steps, with the time of its own clock.
  */
 import type { StepName } from './plans.ts';
-import type { Said } from './say.ts';
+import type { Said } from '@proxpanel/contracts/messages/say';
 
 /** `main`: the server that was main before the change. `candidate`: the server that takes over. */
 export type Side = 'main' | 'candidate';

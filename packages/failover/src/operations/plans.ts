@@ -7,7 +7,7 @@
  * A planned change of main is refused above this lag. PostgreSQL needs a few seconds to replay this much WAL, and nobody can
  * write during that time.
  */
-export const MOST_LAG_BYTES = 64 * 1024 * 1024;
+export const MAX_LAG_BYTES = 64 * 1024 * 1024;
 
 /**
  * What happens to an operation when a step fails or exceeds its time limit.

@@ -3,7 +3,7 @@
  * secondary's clock since boot. Positions are megabytes of main's WAL.
  */
 import { describe, expect, test } from 'vitest';
-import { judgeFreshness, type FreshnessPolicy } from './freshness.ts';
+import { evaluateFreshness, type FreshnessPolicy } from './freshness.ts';
 import {
   beginReign,
   endToSave,
@@ -15,7 +15,7 @@ import {
   unknownEnd,
   type Absence,
   type MainsEnd,
-} from './mains-end.ts';
+} from './end-of-wal.ts';
 
 const MINUTE_S = 60;
 const HOUR_S = 3_600;
@@ -70,7 +70,7 @@ function restarted(end: MainsEnd, heldMegabytes: number, absence: Omit<Absence, 
 }
 
 function judged(end: MainsEnd, heldMegabytes: number, policy = limits) {
-  return judgeFreshness(end, wal(heldMegabytes), policy);
+  return evaluateFreshness(end, wal(heldMegabytes), policy);
 }
 
 const fresh = { state: 'fresh' };
@@ -194,8 +194,8 @@ describe('main goes on, and nobody here knows how far', () => {
 
   test('never heard, or the own position not known: unknown under "no limit" too', () => {
     expect(judged(told([]), 100, noLimit)).toMatchObject(unknown('never_heard'));
-    expect(judgeFreshness(null, wal(100), noLimit)).toMatchObject(unknown('never_heard'));
-    expect(judgeFreshness(told([streamed]), null, noLimit)).toMatchObject(unknown('own_position'));
+    expect(evaluateFreshness(null, wal(100), noLimit)).toMatchObject(unknown('never_heard'));
+    expect(evaluateFreshness(told([streamed]), null, noLimit)).toMatchObject(unknown('own_position'));
   });
 });
 

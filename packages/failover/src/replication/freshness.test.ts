@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { judgeFreshness, type FreshnessPolicy } from './freshness.ts';
-import { notePosition, unknownEnd, type MainsEnd } from './mains-end.ts';
+import { evaluateFreshness, type FreshnessPolicy } from './freshness.ts';
+import { notePosition, unknownEnd, type MainsEnd } from './end-of-wal.ts';
 
 const policy: FreshnessPolicy = {
   maxFailoverLagBytes: 1_000,
@@ -15,12 +15,12 @@ test.each<readonly [limits: Partial<FreshnessPolicy>, says: string]>([
   [{ maxFailoverLagMs: null }, 'Allowed are 1.0 kB.'],
   [{ maxFailoverLagBytes: null }, 'Allowed are 30 s.'],
 ])('what is missing is said beside the limits that are set: %j', (limits, says) => {
-  const judged = judgeFreshness(end, 1_000n, { ...policy, ...limits });
+  const judged = evaluateFreshness(end, 1_000n, { ...policy, ...limits });
   expect('why' in judged && judged.why.sentence).toContain(says);
 });
 
 test('an absence that ended before it began has an unknown length, and one of no length counts for nothing', () => {
   const state = (forMs: number) =>
-    judgeFreshness({ ...end, absence: { forMs, wasOrderly: true, endedMs: 0 } }, 10_000n, policy).state;
+    evaluateFreshness({ ...end, absence: { forMs, wasOrderly: true, endedMs: 0 } }, 10_000n, policy).state;
   expect([state(-1), state(0)]).toEqual(['unknown', 'fresh']);
 });

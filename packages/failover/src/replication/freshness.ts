@@ -3,9 +3,9 @@
  * for each decision, because an earlier answer may be out of date.
  */
 import { lsnDistanceBytes } from './lsn.ts';
-import { behindMs, unheardMs, type MainsEnd } from './mains-end.ts';
-import type { Policy } from './observation.ts';
-import { inTurn, say, type Sentence } from './say.ts';
+import { behindMs, unheardMs, type MainsEnd } from './end-of-wal.ts';
+import type { Policy } from '../decision/observation.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export type UnknownCause = 'never_heard' | 'own_position' | 'went_on_unheard' | 'own_absence';
 
@@ -25,7 +25,7 @@ export type FreshnessPolicy = Pick<
  *
  * @param heldLsn the higher of the received and the replayed LSN. null: not known.
  */
-export function judgeFreshness(end: MainsEnd | null, heldLsn: bigint | null, policy: FreshnessPolicy): Freshness {
+export function evaluateFreshness(end: MainsEnd | null, heldLsn: bigint | null, policy: FreshnessPolicy): Freshness {
   const last = end?.history.at(-1);
   // Equivalent mutant (ConditionalExpression 3): Without `end` there is no `last` either.
   if (end === null || last === undefined)

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { forecastLoss, type LossFacts } from './loss-forecast.ts';
+import { forecastLoss, withUnseenWrites, type LossFacts } from './loss-forecast.ts';
 
 const KNOWN = '2026-11-27T20:40:37Z';
 const HEARD = '2026-11-27T20:40:38Z';
@@ -99,4 +99,15 @@ test('loss and waiting together reach from the replayed position to the end of m
       expect((lossBytes ?? Number.NaN) + (waitBytes ?? Number.NaN)).toBe(Number(mainWriteLsn - replayedLsn));
     }),
   );
+});
+
+test('unseen writes make no loss an unknown one, and a known loss a minimum', () => {
+  const forecast = (changes: Partial<LossFacts>) => withUnseenWrites(forecastLoss({ ...facts, ...changes }));
+  const whole = { receivedLsn: 5_000_000n, replayedLsn: 5_000_000n };
+  const sentence = `The loss is unknown: anything written after ${KNOWN}.`;
+  expect(forecast(whole)).toMatchObject({ lossBytes: null, knownAt: KNOWN, sentence, report: { sentence } });
+  expect(forecast({ ...whole, mainKnownAt: null }).sentence).toMatch(/since main was last heard\.$/);
+  expect(forecast({}).lossBytes).toBe(1_200_000);
+  expect(forecast({}).sentence).toMatch(/^1\.2 MB .* Anything written later is missing too\.$/);
+  expect(forecast({ mainWriteLsn: null })).toEqual(forecastLoss({ ...facts, mainWriteLsn: null }));
 });

@@ -1,5 +1,5 @@
 import { lsnDistanceBytes } from './lsn.ts';
-import { inTurn, say, type Sentence } from './say.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface LossFacts {
   /** The highest known LSN of main. null: none is known. */
@@ -53,6 +53,19 @@ export function forecastLoss({ receivedLsn, replayedLsn, ahead, doubt, ...main }
     ...inTurn(before, doubt ?? null, heard, describeWait(waitBytes)),
     report: inTurn(after, doubt ?? null, heard),
   };
+}
+
+/** Extends a forecast for a main that may have gone on writing unseen. "Nothing is known to be missing" is then not 0. */
+export function withUnseenWrites(forecast: LossForecast): LossForecast {
+  const { lossBytes, knownAt, waitBytes, report } = forecast;
+  if (lossBytes === null) return forecast;
+  const later = say('Anything written later is missing too.');
+  if (lossBytes > 0) return { ...forecast, ...inTurn(forecast, later), report: inTurn(report, later) };
+  const unknown =
+    knownAt === null
+      ? say('The loss is unknown: anything written since main was last heard.')
+      : say('The loss is unknown: anything written after {known_at}.', { known_at: knownAt });
+  return { lossBytes: null, knownAt, waitBytes, ...inTurn(unknown, describeWait(waitBytes)), report: unknown };
 }
 
 type Loss = Told & Pick<LossForecast, 'lossBytes' | 'knownAt'>;

@@ -1,6 +1,6 @@
 /** For each code of the verdict: the facts that make it the headline, its level, its next act, and what it says. */
-import type { StandingFacts, TakeOverFacts, VerdictFacts } from '../verdict-facts.ts';
-import type { VerdictAct, VerdictLevel } from '../verdict-row.ts';
+import type { StandingFacts, TakeOverFacts, VerdictFacts } from '../health/facts.ts';
+import type { VerdictAct, VerdictLevel } from '../health/rule.ts';
 import {
   AT,
   checklistFacts,
@@ -42,7 +42,7 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     facts: secondaryFacts(standing({ divergence: { at: AT, bytes: 4_200_000, waits: null } })),
     level: 'act_now',
     act: 'compare',
-    says: /^Tripoli DC2 holds 4\.2 MB of writes that Beirut DC1 does not have/,
+    says: /^Tripoli DC2 has data that Beirut DC1 does not have/,
   },
   promoted_outside: {
     facts: secondaryFacts({ ...standing({ promotedOutside: true }), databaseState: 'writable' }),
@@ -58,7 +58,7 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
   main_lost_counting: {
     facts: secondaryFacts({ loss: lossFacts({ takesOverAt: AT }) }),
     level: 'act_now',
-    says: /^Beirut DC1 has been silent for 41 s.*by itself at .*You need not do anything/,
+    says: /^Beirut DC1 is silent.*by itself at .*You need not do anything/,
   },
   main_lost_blocked: {
     facts: secondaryFacts({ loss: lossFacts({ blockers: [held, stale] }) }),
@@ -150,13 +150,13 @@ const OF_CHANGES: Readonly<Record<string, Case>> = {
     facts: mainFacts({ checklist: checklistFacts({ awaitedNodeId: 2 }), ...copy(away) }),
     level: 'at_risk',
     act: 'go_on_with_list',
-    says: /^Tripoli DC2 took over from Beirut DC1 at .*; nobody could write for up to 2 min 2 s\. 5 of 9 things are left\./,
+    says: /^Tripoli DC2 took over from Beirut DC1 at .*; any outage lasted at most 2 min 2 s\. 5 tasks open\./,
   },
   failover_unseen: {
     facts: mainFacts(takeOver({ isFlapping: true, blockers: [because('flapping', 'There was one.')] })),
     level: 'at_risk',
     act: 'acknowledge_failover',
-    says: /waits until you acknowledge the first/,
+    says: /is paused after the last failover/,
   },
 };
 
@@ -164,8 +164,8 @@ const OF_COPIES: Readonly<Record<string, Case>> = {
   no_candidate_diverged: {
     facts: mainFacts(copy({ standing: 'diverged', streams: false })),
     level: 'at_risk',
-    act: 'look_at_server',
-    says: /^Nobody can take over: Tripoli DC2 holds other rows/,
+    act: 'compare',
+    says: /^Nobody can take over until Tripoli DC2 rejoins/,
   },
   nobody_can_take_over: {
     facts: mainFacts({ ...copy({ ...away, diskFullInMs: 9 * 86_400_000 }), ...takeOver({ isOn: false }) }),
@@ -254,11 +254,6 @@ const OF_SERVICES: Readonly<Record<string, Case>> = {
     act: 'look_at_arbiter',
     says: /runs on the machine of Tripoli DC2/,
   },
-  recovery_setting: {
-    facts: mainFacts({ recoverySettings: { server: 'Beirut DC1', names: ['recovery_target_time'] } }),
-    level: 'at_risk',
-    says: /^Beirut DC1's PostgreSQL may fail at its next start.*recovery_target_time/,
-  },
   redis_alert: {
     facts: mainFacts({ redis: { isDown: false, alert: 'Redis came up empty.' } }),
     level: 'at_risk',
@@ -294,7 +289,7 @@ const OF_OUTLOOK: Readonly<Record<string, Case>> = {
     facts: mainFacts(takeOver({ hold: { actor: 'karim', reason: 'new disks', leftMs: 1_620_000 }, blockers: [held] })),
     level: 'by_hand',
     act: 'end_hold',
-    says: /^karim holds automatic failover for another 27 min: “new disks”/,
+    says: /^karim paused automatic failover for another 27 min: “new disks”/,
   },
   auto_off: {
     facts: mainFacts(takeOver({ isOn: false, blockers: [because('switched_off', 'It is off.')] })),
@@ -302,11 +297,17 @@ const OF_OUTLOOK: Readonly<Record<string, Case>> = {
     act: 'switch_on',
     says: /writes stop until somebody makes Tripoli DC2 main/,
   },
+  manual_only: {
+    facts: mainFacts({ copies: [copyFacts({ isManualOnly: true })] }),
+    level: 'by_hand',
+    act: 'promote',
+    says: /Tripoli DC2 does not take over by itself/,
+  },
   protected: {
     facts: mainFacts(),
     level: 'protected',
     act: 'promote',
-    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s\..* wrote\.$/,
+    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s\..* keeps up with Beirut DC1\.$/,
   },
   protected_sync: {
     facts: secondaryFacts({ durability: 'sync' }),

@@ -1,8 +1,8 @@
 /** The transaction in which main takes a row of an old main, and the checks of its result (docs/failover.md#add-a-row-to-main). */
 import type { AddedRowsPort, MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { RowValues } from '@proxpanel/contracts/lost-rows';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import type { AddedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { Addition, RowChange } from '../postgres/cluster-tables.ts';
 import { changesAfter, COLUMNS, placeOf, rowsAfter } from '../postgres/panel-rows.ts';
 import type { WalRecord } from '../postgres/wal.ts';
@@ -24,25 +24,25 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
     async change(listId, work) {
       const { begun, incarnation } = await ask(() => ({ begun: postgres.end, incarnation: postgres.incarnation }));
       const changes: RowChange[] = [];
-      let isRecorded = false;
-      const added = await work({
+      let added: AddedRow | null = null;
+      const result = await work({
         table: (name) => ask(() => tableOf(name, begun, ask, changes)),
         added: (number) => ask(() => addedFrom(begun, listId).find((row) => row.number === number) ?? null),
-        record: () => ask(() => void (isRecorded = true)),
+        record: (row) => ask(() => void (added = row)),
       });
       await ask(() => {
         const { tables } = postgres.end;
         // A real PostgreSQL lets the second of two such transactions wait. Here it fails.
         if (postgres.incarnation !== incarnation || tables.additions !== begun.tables.additions)
           throw new Fault('DATABASE_DOWN', 'The transaction was ended.');
-        if (!isRecorded) return;
+        if (added === null) return;
         requireWritable(postgres);
         const addition = { listId, added, change: changes[0] ?? null };
         const wrong = whatIsWrong(server, begun, addition);
         if (wrong !== null) world.violation ??= `${server.name} adds row ${String(added.number)} of a list: ${wrong}`;
         postgres.write({ ...tables, additions: [...tables.additions, addition] });
       });
-      return added;
+      return result;
     },
   };
 }
@@ -60,6 +60,7 @@ function tableOf(table: string, begun: WalRecord, ask: Ask, changes: RowChange[]
     columns,
     references: table === 'writes' ? [{ table, columns: [['parent_id', 'id']] }] : [],
     lock: (key) => ask(() => find(key)),
+    check: () => Promise.reject(new Error('The simulator adds rows one by one, without a preview.')),
     nextNumber: () => ask(() => String(FIRST_NEW_ID + begun.number)),
     insert: (values) => put(values, values),
     update: (key, values) => put(key, { ...find(key), ...values }),

@@ -2,7 +2,7 @@
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import type { ShutdownChecks, ReplicationPort, WalPositions } from '@proxpanel/cluster/ports/postgres-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { formatLsn } from '@proxpanel/failover/lsn';
+import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { NOBODY, type Postgres } from '../postgres/postgres.ts';
 import { reachPostgres } from '../postgres/traffic.ts';
 import { forksOf } from '../postgres/wal.ts';
@@ -187,8 +187,6 @@ function checkForShutdown({ time }: World, { archiverHangsSinceMs: sinceMs, back
   return {
     refusals: [],
     warnings: [],
-    databaseBytes: 1e9,
-    walSinceCheckpointBytes: 0,
     hindrances: { archiver: { ...waits, lastSuccessMs: null, lastFailureMs: null }, senders },
   };
 }

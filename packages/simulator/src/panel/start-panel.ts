@@ -20,8 +20,8 @@ import { freeze, shareNodeFile } from '@proxpanel/cluster/ports/shared-node-file
 import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
 import { createRoleState } from '@proxpanel/cluster/state/role-state';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import type { Operation } from '@proxpanel/contracts/operations';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
 import { noteClaim } from '../check-fence.ts';
@@ -43,8 +43,18 @@ import { runRejoinScript } from './run-rejoin-script.ts';
 
 /** How soon a disk works again after it has hung. */
 const DISK_POLL_MS = 100;
-/** No decision reads what these loops write. Without them, a schedule takes a tenth less time. */
-const ONLY_FOR_THE_PAGE: ReadonlySet<string> = new Set(['measure', 'disks', 'verdict', 'figures']);
+/**
+ * No decision reads what these loops write. `exchange` only brings probes forward, and safety must hold without it. Leaving them
+ * out makes a schedule faster.
+ */
+const ONLY_FOR_THE_PAGE: ReadonlySet<string> = new Set([
+  'measure',
+  'disks',
+  'health-facts',
+  'verdict',
+  'figures',
+  'exchange',
+]);
 
 /** Starts the panel. It knows only what is on the disk. Does nothing if it runs, or if its machine does not. */
 export function startPanel(world: World, server: Server): void {

@@ -1,5 +1,5 @@
 /**
- * A model of etcd with the keys of one cluster (docs/safety.md#lease). Each method is one transaction. `packages/arbiter` has the
+ * A model of etcd with the keys of one cluster (docs/safety.md#lease). Each method is one transaction. `adapters/src/etcd` has the
  * real transactions.
  */
 import type { ArbiterView, DurabilityRecord, LeaseRequest, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';

@@ -9,11 +9,11 @@ export interface HttpAgents {
 }
 
 /** Creates the agents for calls to one kind of server. `tls` says which certificates they accept, and which one they show. */
-export function createAgents(maxSockets: number, tls: AgentOptions = {}): HttpAgents {
-  // `timeout` ends a connection that no request has used for 1 s. Requests often follow each other directly. An older
+export function createAgents(maxSockets: number, tls: AgentOptions = {}, idleMs = 1_000): HttpAgents {
+  // `timeout` ends a connection that no request has used for `idleMs`. Requests often follow each other directly. An older
   // connection may be broken, and the next request would fail. A connection in use has no such limit, because a reply may be
   // silent for longer.
-  const common = { keepAlive: true, maxSockets, timeout: 1_000 };
+  const common = { keepAlive: true, maxSockets, timeout: idleMs };
   return { plain: new HttpAgent(common), tls: new HttpsAgent({ ...common, ...tls }) };
 }
 
@@ -26,7 +26,7 @@ export function destroyAgents({ plain, tls }: HttpAgents): void {
 export interface SentRequest {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body?: string | undefined;
+  readonly body?: string | Uint8Array | undefined;
   readonly signal: AbortSignal;
 }
 

@@ -130,7 +130,15 @@ control_clone() { # file for its messages, program, its arguments
   local -a as=(setsid setpriv --pdeathsig TERM)
   if [[ $EUID -eq 0 ]]; then as+=("--reuid=$OWNER_UID" "--regid=$OWNER_GID" --init-groups); fi
   PGPASSFILE=$PASSFILE PGSSLROOTCERT=$WORK/authorities.pem "${as[@]}" -- sh -c "$WITH_PARENT" "$parent" "${@:2}" </dev/null 2>"$1" 9<&- &
-  wait "$!"
+  local clone=$!
+  flush_during "$clone" </dev/null &>/dev/null 9<&- &
+  wait "$clone"
+}
+
+# The clone syncs its files only at its end, and the disk would be idle until then. This lets the disk write during the copy.
+# It syncs the file system and not the files, so that the clone's own fsync still gets every write error.
+flush_during() { # process id
+  while sleep 0.2 && kill -0 "$1"; do run_as_owner sync -f "$DATA_DIR" || return 0; done
 }
 
 # Finds the processes of the clone (pg_basebackup, cp or pg_rewind) by the directory to which they write. So

@@ -124,7 +124,8 @@ run_clone() {
 base_backup() {
   begin_phase base_backup "cloning main's database; the panel's page shows how far it is"
   CLONE_ARGUMENTS=("--pgdata=$TARGET" "--dbname=$MAIN_CONNINFO" "--slot=$SLOT" --wal-method=stream --checkpoint=fast --no-password)
-  CLONE_ARGUMENTS+=("${MAPPINGS[@]}")
+  # Nothing reads a manifest, and main would compute a checksum of every file for it.
+  CLONE_ARGUMENTS+=(--no-manifest "${MAPPINGS[@]}")
   if [[ -n $WAL_PLACE ]]; then CLONE_ARGUMENTS+=("--waldir=$WAL_PLACE"); fi
   if [[ -n ${PROXPANEL_MAX_RATE:-} ]]; then CLONE_ARGUMENTS+=("--max-rate=$PROXPANEL_MAX_RATE"); fi
   if ! run_clone; then

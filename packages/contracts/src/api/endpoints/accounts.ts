@@ -1,13 +1,14 @@
 /** Endpoints for the dashboard, subscribers, services, routers and resellers. A reseller sees only their own subscribers. */
-import type { Endpoint } from './endpoint.ts';
-import * as dashboard from './dashboard.ts';
-import { heardRoutersReplySchema } from './heard-routers.ts';
-import * as nas from './nas.ts';
-import { okReplySchema } from './primitives.ts';
-import * as records from './records.ts';
-import * as resellers from './resellers.ts';
-import * as services from './services.ts';
-import * as subscribers from './subscribers.ts';
+import type { Endpoint } from '../endpoint.ts';
+import * as dashboard from '../../panel/dashboard.ts';
+import { heardRoutersReplySchema } from '../../radius/heard-routers.ts';
+import * as nas from '../../panel/nas.ts';
+import { okReplySchema } from '../../primitives.ts';
+import * as records from '../../panel/records.ts';
+import * as resellers from '../../panel/resellers.ts';
+import * as services from '../../panel/services.ts';
+import { importLineSchema, importQuerySchema, MAX_IMPORT_BYTES } from '../../panel/subscriber-import.ts';
+import * as subscribers from '../../panel/subscribers.ts';
 
 const users = { access: 'user', runsOn: 'any' } as const;
 const sellers = { access: 'seller', runsOn: 'any' } as const;
@@ -38,6 +39,16 @@ export const accountEndpoints = {
     summary: 'All that match, as CSV',
     query: subscribers.exportSubscribersQuerySchema,
     replyType: 'text/csv',
+  },
+  importSubscribers: {
+    ...sellers,
+    method: 'POST',
+    path: '/api/subscribers/import',
+    summary: 'Import a CSV file: all rows or none',
+    bytes: { types: ['text/csv'], limitBytes: MAX_IMPORT_BYTES, onDisk: true },
+    query: importQuerySchema,
+    reply: importLineSchema,
+    replyType: 'application/x-ndjson',
   },
   createSubscriber: {
     ...sellers,

@@ -1,16 +1,17 @@
 /** Endpoints under /api/cluster for admins, and for the scripts that they run on a server. */
-import type { Endpoint } from './endpoint.ts';
-import * as backup from './backup.ts';
-import * as change from './change-of-main.ts';
-import * as checklist from './checklist.ts';
-import * as events from './events.ts';
-import * as figures from './figures.ts';
-import * as membership from './membership.ts';
-import * as operations from './operations.ts';
-import * as script from './script.ts';
-import * as settings from './settings.ts';
-import * as status from './status.ts';
-import { emptyBodySchema, okReplySchema } from './primitives.ts';
+import type { Endpoint } from '../endpoint.ts';
+import * as backup from '../../cluster/backup.ts';
+import * as change from '../../cluster/role-change.ts';
+import * as checklist from '../../cluster/checklist.ts';
+import * as events from '../../cluster/events.ts';
+import * as figures from '../../health/metrics.ts';
+import * as membership from '../../cluster/membership.ts';
+import * as operations from '../../cluster/operations.ts';
+import * as script from '../../cluster/script.ts';
+import * as settings from '../../cluster/settings.ts';
+import * as status from '../../health/status.ts';
+import { emptyBodySchema, okReplySchema } from '../../primitives.ts';
+import * as placement from '../../cluster/placement.ts';
 
 const people = { access: 'admin', runsOn: 'any' } as const;
 const viewers = { access: 'viewer', runsOn: 'any' } as const;
@@ -208,6 +209,14 @@ export const clusterEndpoints = {
     body: backup.backupDoneBodySchema,
     reply: okReplySchema,
   },
+  nightlyBackup: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/nightly-backup',
+    summary: 'Record the result of a nightly backup',
+    body: backup.nightlyBackupBodySchema,
+    reply: okReplySchema,
+  },
   leave: {
     ...people,
     method: 'POST',
@@ -230,6 +239,22 @@ export const clusterEndpoints = {
     summary: 'Give a server another name',
     body: membership.renameNodeBodySchema,
     reply: okReplySchema,
+  },
+  changeAddress: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/address',
+    summary: 'Set the address at which other servers reach this one',
+    body: membership.changeAddressBodySchema,
+    reply: okReplySchema,
+  },
+  changePlacement: {
+    ...onMain,
+    method: 'PATCH',
+    path: '/api/cluster/placement',
+    summary: 'Set the preferred main, schedule a switchover, or exclude a member from automatic promotion',
+    body: placement.placementPatchSchema,
+    reply: placement.placementReplySchema,
   },
   disband: {
     ...onMain,

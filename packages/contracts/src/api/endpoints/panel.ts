@@ -1,9 +1,9 @@
 /** Endpoints for sign-in, health and the description of the API. */
-import type { Endpoint } from './endpoint.ts';
-import * as auth from './auth.ts';
-import * as health from './health.ts';
-import { emptyBodySchema, okReplySchema } from './primitives.ts';
-import * as sessions from './sessions.ts';
+import type { Endpoint } from '../endpoint.ts';
+import * as auth from '../../accounts/auth.ts';
+import * as health from '../../health/liveness.ts';
+import { emptyBodySchema, okReplySchema } from '../../primitives.ts';
+import * as sessions from '../../accounts/sessions.ts';
 
 export const panelEndpoints = {
   health: {
@@ -116,6 +116,14 @@ export const panelEndpoints = {
     access: 'viewer',
     runsOn: 'any',
     replyType: 'application/json',
+  },
+  prometheusMetrics: {
+    method: 'GET',
+    path: '/metrics',
+    summary: 'The metrics of this server, for Prometheus',
+    access: 'admin',
+    runsOn: 'any',
+    replyType: 'text/plain',
   },
   apiPage: {
     method: 'GET',

@@ -1,15 +1,17 @@
 /** Endpoints under /api/cluster for signed calls between servers. */
-import type { Endpoint } from './endpoint.ts';
-import * as change from './change-of-main.ts';
-import * as members from './member-keys.ts';
-import * as lostRows from './lost-rows.ts';
-import * as operations from './operations.ts';
-import * as peer from './peer.ts';
-import * as sessions from './sessions.ts';
-import * as uploads from './uploads.ts';
-import { okReplySchema } from './primitives.ts';
-import { radiusReportSchema } from './radius-status.ts';
-import { installUpdateBodySchema } from './update-endpoints.ts';
+import type { Endpoint } from '../endpoint.ts';
+import * as change from '../../cluster/role-change.ts';
+import * as members from '../../cluster/member-keys.ts';
+import * as lostRows from '../../cluster/lost-rows.ts';
+import * as operations from '../../cluster/operations.ts';
+import * as peer from '../../cluster/peer.ts';
+import * as sessions from '../../accounts/sessions.ts';
+import * as uploads from '../../panel/uploads.ts';
+import { okReplySchema } from '../../primitives.ts';
+import { radiusReportSchema } from '../../radius/status.ts';
+import { ledgerSchema, notificationReportSchema } from '../../cluster/notification-ledger.ts';
+import { readinessReportSchema } from '../../health/readiness.ts';
+import { installUpdateBodySchema } from './updates.ts';
 
 const servers = { access: 'server', runsOn: 'any' } as const;
 
@@ -140,12 +142,40 @@ export const serverEndpoints = {
     summary: "A member's own view of itself",
     reply: peer.peerStatusReplySchema,
   },
+  noteChange: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/note-change',
+    summary: "The caller's state has changed: ask for it now",
+    reply: okReplySchema,
+  },
   radiusReport: {
     ...servers,
     method: 'GET',
     path: '/api/cluster/radius-report',
     summary: 'What a member has measured of its FreeRADIUS',
     reply: radiusReportSchema,
+  },
+  notificationReport: {
+    ...servers,
+    method: 'GET',
+    path: '/api/cluster/notification-report',
+    summary: 'The alarms that a member sees',
+    reply: notificationReportSchema,
+  },
+  notificationLedger: {
+    ...servers,
+    method: 'GET',
+    path: '/api/cluster/notification-ledger',
+    summary: "A member's copy of the announced alarms and the outbox",
+    reply: ledgerSchema,
+  },
+  readinessReport: {
+    ...servers,
+    method: 'GET',
+    path: '/api/cluster/readiness-report',
+    summary: 'Whether a member has all that a takeover needs',
+    reply: readinessReportSchema,
   },
   takeRevocations: {
     ...servers,
@@ -162,6 +192,14 @@ export const serverEndpoints = {
     summary: 'An old main hands over rows that main never got',
     body: lostRows.takeLostRowsBodySchema,
     reply: lostRows.takeLostRowsReplySchema,
+  },
+  takeRejoin: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/rejoin-request',
+    summary: 'Main asks a diverged server to rejoin, on behalf of an admin',
+    body: lostRows.takeRejoinBodySchema,
+    reply: lostRows.rejoinMemberReplySchema,
   },
   listOwnRows: {
     ...servers,

@@ -1,8 +1,9 @@
 /** Endpoints for the panel's people (docs/panel.md#people). */
-import type { Endpoint } from './endpoint.ts';
-import * as people from './people.ts';
-import { okReplySchema } from './primitives.ts';
-import { sessionListReplySchema } from './sessions.ts';
+import type { Endpoint } from '../endpoint.ts';
+import * as people from '../../accounts/staff.ts';
+import { okReplySchema } from '../../primitives.ts';
+import { sessionListReplySchema } from '../../accounts/sessions.ts';
+import * as tokens from '../../accounts/api-tokens.ts';
 
 export const peopleEndpoints = {
   listPeople: {
@@ -46,6 +47,32 @@ export const peopleEndpoints = {
     method: 'DELETE',
     path: '/api/people/:name/sessions/:id',
     summary: 'End a session of a person',
+    reply: okReplySchema,
+  },
+  listTokens: {
+    access: 'viewer',
+    runsOn: 'any',
+    method: 'GET',
+    path: '/api/cluster/tokens',
+    summary: 'The API tokens, without their secrets',
+    reply: tokens.tokenListReplySchema,
+  },
+  createToken: {
+    access: 'admin',
+    runsOn: 'any',
+    method: 'POST',
+    path: '/api/cluster/tokens',
+    summary: 'On main: make an API token, which only this reply shows',
+    body: tokens.createTokenBodySchema,
+    reply: tokens.createTokenReplySchema,
+    successStatus: 201,
+  },
+  revokeToken: {
+    access: 'admin',
+    runsOn: 'any',
+    method: 'DELETE',
+    path: '/api/cluster/tokens/:id',
+    summary: 'End an API token on all servers',
     reply: okReplySchema,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,41 @@
+import { answerPeerStatus } from '../peers/answer-peer-status.ts';
+import type { Membership } from '../ports/node-file.ts';
+import { isComingBack } from '../replication/come-back.ts';
+import { isScriptUnderway } from '../state/script-progress.ts';
+import type { ClusterContext } from './cluster-context.ts';
+
+/**
+ * Returns a text that changes when other members should hear of it at once. Leave out whatever moves all the time: positions,
+ * ages, and sentences that contain them.
+ */
+export function stateDigest(context: ClusterContext, membership: Membership): string {
+  const { memory, nodeFile } = context;
+  const { join_script: script } = nodeFile.get();
+  const status = answerPeerStatus(context);
+  return JSON.stringify([
+    membership.cluster_id,
+    membership.settings,
+    membership.peers,
+    membership.placement,
+    memory.placement.isRebootPending,
+    status.term,
+    status.main_node_id,
+    status.database_state,
+    status.gate_open,
+    status.standing,
+    status.hold,
+    status.last_failover,
+    status.blocks?.automatic.map(({ code }) => code),
+    status.sees?.redis,
+    // A removed server notices only that main refuses its probes. The heartbeat that follows tells it why.
+    status.sees?.members.map(({ node_id: id, wal }) => [wal, memory.probes.get(id)?.lastFailedAtMs === null]),
+    status.receiver_error !== undefined,
+    status.recovery_settings,
+    status.foreign_slots?.map(({ name }) => name),
+    status.parity?.keyed_by,
+    status.parity?.environment,
+    script !== null && isScriptUnderway(script),
+    isComingBack(context),
+    memory.resources.subscriberCount,
+  ]);
+}

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import type { NodeFilePort } from '../ports/ports.ts';
+import type { OwnServer } from '../ports/own-server.ts';
+import { ownEndpoints } from '../state/membership.ts';
+import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
+import { changeAddress } from './change-address.ts';
+
+const own = { address: '192.0.2.1', apiUrl: 'http://192.0.2.1' } as OwnServer;
+const peers = [peerOf(1), peerOf(2)];
+const change = (nodeFile: NodeFilePort, address: string) =>
+  changeAddress({ nodeFile, own, log: recordingLog() }, address, 'admin');
+
+test.each([
+  ['a main without other members', membershipOf({ peers: [peerOf(1)] })],
+  ['a secondary', membershipOf({ peers, main_node_id: 2 })],
+  ['the main of a disbanded cluster', membershipOf({ peers, is_active: false })],
+  ['a standalone server', null],
+])('%s takes another address', async (_name, membership) => {
+  await using temporary = await temporaryNodeFile(membership);
+  const nodeFile = temporary.file;
+  await change(nodeFile, '192.0.2.9');
+  expect(ownEndpoints({ nodeFile, own })).toMatchObject({ address: '192.0.2.9', api_url: 'http://192.0.2.9' });
+  await expect(change(nodeFile, '192.0.2.9:80')).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
+});
+
+test('a main that others follow accepts only the address that it has', async () => {
+  await using temporary = await temporaryNodeFile(membershipOf({ peers }));
+  await change(temporary.file, own.address);
+  await expect(change(temporary.file, '192.0.2.9')).rejects.toThrow('follow this one at 192.0.2.1');
+  expect(temporary.file.get().address).toBeNull();
+});
+
+test("a secondary does not take main's address", async () => {
+  await using temporary = await temporaryNodeFile(membershipOf({ peers, main_node_id: 2 }));
+  await expect(change(temporary.file, peerOf(2).address)).rejects.toThrow('address of another member');
+});
