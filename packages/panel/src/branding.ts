@@ -1,11 +1,12 @@
 /** Stores or removes a picture for an admin. Each change also writes a row of the audit log. */
 import { hash } from 'node:crypto';
-import type { User } from '@proxpanel/contracts/auth';
-import { IMAGE_TYPES, uploadKindSchema, type Upload, type UploadKind } from '@proxpanel/contracts/uploads';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import { IMAGE_TYPES, uploadKindSchema, type Upload, type UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { fileTypeFromBuffer } from 'file-type';
 import { imageSize } from 'image-size';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { AuditTrail, PictureStore } from '../ports.ts';
+import type { AuditTrail, PictureStore } from './ports.ts';
+import { writeWithReply } from './keyed-writes.ts';
 
 /** In pixels. Most photos are smaller. A browser needs at most 256 MB to show such a picture. */
 const LONGEST_SIDE = 8_000;
@@ -36,12 +37,13 @@ export async function putPicture(deps: PictureDeps, user: User, kindText: string
     uploaded_at: new Date(deps.nowMs()).toISOString(),
   };
   const next = { upload, bytes: Buffer.from(sent.bytes) };
-  await deps.pictures.change(kind, next, (before, switchOver) => {
-    const changes = { sha256: [before?.sha256 ?? null, upload.sha256], size_bytes: [null, upload.size_bytes] };
-    const act = { actor: user.username, action: 'upload', entity: 'picture', entityId: kind, changes };
-    return deps.audit.around(act, switchOver);
-  });
-  return upload;
+  const write = () =>
+    deps.pictures.change(kind, next, (before, switchOver) => {
+      const changes = { sha256: [before?.sha256 ?? null, upload.sha256], size_bytes: [null, upload.size_bytes] };
+      const act = { actor: user.username, action: 'upload', entity: 'picture', entityId: kind, changes };
+      return deps.audit.around(act, switchOver);
+    });
+  return writeWithReply(write, () => upload);
 }
 
 /** Removes a picture. Faults: NOT_FOUND, HOST_FAULT, READ_ONLY, DATABASE_DOWN. */

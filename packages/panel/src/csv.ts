@@ -32,11 +32,11 @@ export function csvLines(rows: readonly (readonly CsvCell[])[]): string {
  */
 export async function* csvFile<Column extends string>(
   columns: readonly Column[],
-  batches: AsyncIterable<readonly Readonly<Record<Column, CsvCell>>[]>,
+  batches: AsyncIterable<readonly Readonly<Partial<Record<Column, CsvCell | undefined>>>[]>,
 ): AsyncGenerator<string> {
   let head: readonly (readonly string[])[] = [columns];
   for await (const rows of batches) {
-    yield csvLines([...head, ...rows.map((row) => columns.map((name) => row[name]))]);
+    yield csvLines([...head, ...rows.map((row) => columns.map((name) => row[name] ?? null))]);
     head = [];
   }
   if (head.length > 0) yield csvLines(head);

@@ -1,26 +1,27 @@
 /**
  * The interfaces through which the panel's code uses its tables in the local PostgreSQL, and the stores of revoked sessions.
- * The implementations are in `panel/store/`, `redis/` and `host/`. They use the panel's own PostgreSQL role, and never a
+ * The implementations are in the adapters' `postgres/panel-store/`, `redis/` and `host/`. They use the panel's own PostgreSQL role, and never a
  * superuser. Every call has its own time-out.
  *
  * Faults of all methods: DATABASE_DOWN, READ_ONLY (the database is in recovery). Other faults are listed at each method.
  */
-import type { DashboardReply } from '@proxpanel/contracts/dashboard';
-import type { BodyOf, ReplyOf } from '@proxpanel/contracts/endpoints';
-import type { Nas } from '@proxpanel/contracts/nas';
-import type { BandwidthRule, Invoice, PageQuery } from '@proxpanel/contracts/records';
-import type { Reseller } from '@proxpanel/contracts/resellers';
+import type { StoredToken, TokenRow } from '@proxpanel/contracts/accounts/api-tokens';
+import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
+import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
+import type { BandwidthRule, Invoice, PageQuery } from '@proxpanel/contracts/panel/records';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import type { UserRole } from '@proxpanel/contracts/roles';
-import type { SignIn } from '@proxpanel/contracts/sessions';
-import type { Service } from '@proxpanel/contracts/services';
+import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import type {
   ChangeSubscriberBody,
   ListSubscribersQuery,
   Subscriber,
   SubscriberFilters,
   SubscriberListReply,
-} from '@proxpanel/contracts/subscribers';
-import type { Upload, UploadKind } from '@proxpanel/contracts/uploads';
+} from '@proxpanel/contracts/panel/subscribers';
+import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
 
 export interface StoredUser {
   readonly username: string;
@@ -42,8 +43,8 @@ export interface StoredSecondFactor {
 }
 
 export interface UserStore {
-  /** Finds the user with exactly this name. */
-  findByName(username: string): Promise<StoredUser | null>;
+  /** Finds the user with exactly this name. With `ignoreCase` and no such user, finds the only one whose name differs in case alone. */
+  findByName(username: string, options?: { readonly ignoreCase: boolean }): Promise<StoredUser | null>;
   /**
    * Throws DUPLICATE when the name is taken.
    *
@@ -182,6 +183,8 @@ export interface RadiusSettingsStore {
 /** Calculates in the business time zone. Results are ISO 8601. */
 export interface BusinessCalendar {
   startOfDay(atMs: number): Promise<string>;
+  /** Converts a time without an offset. */
+  toUtc(localTime: string): Promise<string>;
   /** One month later is the same day of the next month, or that month's last day. */
   add(atMs: number, count: number, unit: Service['expiry_unit']): Promise<string>;
 }
@@ -295,4 +298,14 @@ export interface AuditTrail {
    * that both take effect or neither. Faults: READ_ONLY, DATABASE_DOWN, and the faults of `work`.
    */
   around(act: AuditedAct, work: () => Promise<void>): Promise<void>;
+}
+
+/** Each change is audited. Faults: DATABASE_DOWN, READ_ONLY. */
+export interface TokenStore {
+  /** Sorted by name. */
+  list(): Promise<StoredToken[]>;
+  /** Throws DUPLICATE when the name is taken. */
+  insert(row: TokenRow): Promise<void>;
+  /** Does nothing if the token is gone. */
+  remove(id: string, actor: string): Promise<void>;
 }

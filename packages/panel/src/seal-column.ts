@@ -6,7 +6,7 @@
  * There are two stored forms, and the first byte says which one it is. Both sides can read both forms:
  * - The panel writes the first one (AES-256-GCM): the byte, a random number (nonce), the encrypted text, and a checksum (tag).
  * - The database writes the second one when another program changes a password there, because pgcrypto has no GCM
- *   (`postgres/rows/radius-seal.ts`): the byte, a nonce, the text in AES-256-CBC, and HMAC-SHA-256 of all this.
+ *   (`postgres/migrations/radius-seal.ts`): the byte, a nonce, the text in AES-256-CBC, and HMAC-SHA-256 of all this.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';

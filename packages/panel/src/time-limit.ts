@@ -1,6 +1,6 @@
 /** A time limit for work for which a person waits. It is shorter than the time limit of the database itself. */
 import { Fault } from '@proxpanel/contracts/fault';
-import { within } from '../within.ts';
+import pTimeout from 'p-timeout';
 
 /**
  * Resolves with the result of `work`. If this takes longer than `limitMs`, the caller gets a fault. `work` itself continues,
@@ -9,7 +9,10 @@ import { within } from '../within.ts';
  * @throws Fault DATABASE_DOWN when `work` takes longer than `limitMs`.
  */
 export function withTimeLimit<Result>(limitMs: number, work: Promise<Result>): Promise<Result> {
-  return within(limitMs, work, () => {
-    throw new Fault('DATABASE_DOWN', 'The database of this server does not answer now.');
+  return pTimeout(work, {
+    milliseconds: limitMs,
+    fallback: () => {
+      throw new Fault('DATABASE_DOWN', 'The database of this server does not answer now.');
+    },
   });
 }

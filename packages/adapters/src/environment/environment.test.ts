@@ -1,4 +1,4 @@
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import { EnvironmentFault, readEnvironment } from './environment.ts';
 
@@ -28,6 +28,9 @@ test('two URLs are enough; everything else has the default of the design', () =>
     nodePostgresPort: 5433,
     nodeRedisPort: 6380,
     adminPassword: null,
+    telegramApiUrl: 'https://api.telegram.org',
+    hooksDir: '/etc/proxpanel/hooks.d',
+    hookTimeoutMs: 30_000,
     uploadsDir: '/opt/proxpanel/frontend/dist/uploads',
     scriptDir: '/var/lib/proxpanel/scripts',
     postgresControl: null,
@@ -160,4 +163,17 @@ test('a bad value stops the start with one line that names the variable and neve
     };
     expect(message.startsWith(named[variable as keyof typeof named] ?? variable), message).toBe(true);
   }
+});
+
+test.each([
+  ['TLS', 'ON', 'on'],
+  ['TLS', 'False', 'off'],
+  ['LOG_LEVEL', 'DEBUG', 'debug'],
+  ['AUTO_FAILOVER', 'Disabled', 'off'],
+  ['PORT', '\u200f٨٠٨٠', '8080'],
+  ['NODE_ADDRESS', '192.168.001.010', '192.168.1.10'],
+  ['TRUST_PROXY', '010.0.0.0/8', '10.0.0.0/8'],
+])('%s=%s means %s', (name, typed, plain) => {
+  const urls = { DATABASE_URL: 'postgres://db/panel', REDIS_URL: 'redis://cache' };
+  expect(readEnvironment({ ...urls, [name]: typed })).toEqual(readEnvironment({ ...urls, [name]: plain }));
 });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { builtPageDirectory } from '../built-page.ts';
 import { readInitialSettings } from './settings.ts';
 import * as shape from './shapes.ts';
-import packageJson from '../../package.json' with { type: 'json' };
+import packageJson from '../../../../package.json' with { type: 'json' };
 
 export { EnvironmentFault } from './shapes.ts';
 
@@ -57,6 +57,8 @@ export function readEnvironment(env: NodeJS.ProcessEnv = process.env) {
     /** Used only at the first start. null: the panel makes a password and prints it once. */
     adminPassword: shape.readSecret(env, 'ADMIN_PASSWORD'),
     uploadsDir: shape.read(env, 'UPLOADS_DIR', shape.directory) ?? '/opt/proxpanel/frontend/dist/uploads',
+    hooksDir: shape.read(env, 'HOOKS_DIR', shape.directory) ?? '/etc/proxpanel/hooks.d',
+    hookTimeoutMs: shape.read(env, 'HOOK_TIMEOUT_MS', shape.hookTimeout) ?? 30_000,
     /** Root runs the files in it. So by default it is where no other user may write. */
     scriptDir: shape.read(env, 'SCRIPT_DIR', shape.directory) ?? join(stateDir, 'scripts'),
     panelEncryptionKey: shape.read(env, 'PANEL_ENCRYPTION_KEY', shape.encryptionKey),
@@ -82,6 +84,7 @@ export function readEnvironment(env: NodeJS.ProcessEnv = process.env) {
     panelVersion: shape.read(env, 'PANEL_VERSION', shape.version) ?? packageJson.version,
     /** First values of a new cluster's settings (docs/settings.md#the-clusters-settings). */
     initialSettings: readInitialSettings(env),
+    telegramApiUrl: shape.read(env, 'TELEGRAM_API_URL', shape.baseUrl) ?? 'https://api.telegram.org',
     logLevel: shape.read(env, 'LOG_LEVEL', shape.logLevel) ?? 'info',
     /** systemd sets it: its socket for messages of the panel. null: systemd does not wait for any. */
     notifySocket: shape.read(env, 'NOTIFY_SOCKET', shape.text),

@@ -1,7 +1,7 @@
 /** Describes this server for the cluster's operations, from the environment. */
 import { hostname, networkInterfaces } from 'node:os';
 import { withDataDirectory } from '@proxpanel/cluster/ports/shared-node-file';
-import type { HostCommands, Installation } from '@proxpanel/contracts/host-commands';
+import type { HostCommands, Installation } from '@proxpanel/contracts/messages/host-commands';
 import { hostCommands } from '@proxpanel/cluster/ports/host-commands';
 import type { OwnServer } from '@proxpanel/cluster/ports/own-server';
 import type { DatabaseWatchPort, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
@@ -21,7 +21,7 @@ import { messageOf } from '@proxpanel/contracts/fault';
  * (docs/safety.md#silence).
  */
 const WAL_TIMEOUT_WITHOUT_ARBITER_MS = 10_000;
-const LEAST_STOP_LIMIT_MS = 20_000;
+const MIN_STOP_LIMIT_MS = 20_000;
 
 export interface OwnServerParts {
   readonly database: Pick<DatabaseWatchPort, 'onChange'>;
@@ -38,6 +38,7 @@ export function describeOwnServer(environment: Environment, parts: OwnServerPart
   const { startedMs, startId } = parts;
   const walTimeoutMs = environment.arbiter === null ? WAL_TIMEOUT_WITHOUT_ARBITER_MS : environment.leaseTtlMs / 2;
   const given = givenControl(environment);
+  const localPort = postgresPortOf(environment.databaseUrl);
   return {
     address: environment.nodeAddress,
     hostName: hostname(),
@@ -52,7 +53,7 @@ export function describeOwnServer(environment: Environment, parts: OwnServerPart
       return given ?? detectPostgresControl(dataDirectory());
     },
     get installation() {
-      return installationOf(environment, this.postgresControl);
+      return installationOf(localPort, this.postgresControl);
     },
     get commands() {
       return hostCommands(this.installation);
@@ -75,7 +76,7 @@ export function describeOwnServer(environment: Environment, parts: OwnServerPart
     walTimeoutMs,
     // When a standby has disappeared, PostgreSQL may need one WAL time-out longer to stop. This limit is longer than
     // that, so that the panel does not kill PostgreSQL too early.
-    stopLimitMs: Math.max(LEAST_STOP_LIMIT_MS, 2 * walTimeoutMs),
+    stopLimitMs: Math.max(MIN_STOP_LIMIT_MS, 2 * walTimeoutMs),
   };
 }
 
@@ -86,20 +87,17 @@ export function givenControl({ postgresControl }: Pick<Environment, 'postgresCon
 
 /** Returns what an admin can run on this server. For the command line, which does not ask PostgreSQL for its directory. */
 export function commandsOfHost(environment: Pick<Environment, 'databaseUrl' | 'postgresControl'>): HostCommands {
-  return hostCommands(installationOf(environment, givenControl(environment)));
+  return hostCommands(installationOf(postgresPortOf(environment.databaseUrl), givenControl(environment)));
 }
 
 /** It cannot change while this program runs. The status is read several times a second, and must not ask the disk for it. */
 const INSTALLED_BY = installedBy();
 
-function installationOf(
-  { databaseUrl }: Pick<Environment, 'databaseUrl'>,
-  control: PostgresControl | null,
-): Installation {
+function installationOf(port: number, control: PostgresControl | null): Installation {
   return {
     installed_by: INSTALLED_BY,
     postgres_control: control === null ? null : formatPostgresControl(control),
-    postgres_port: postgresPortOf(databaseUrl),
+    postgres_port: port,
   };
 }
 

@@ -2,9 +2,16 @@
  * First values of a new cluster's settings. Each setting has a variable with its name in capital letters, for example
  * AUTO_FAILOVER for `auto_failover` (docs/settings.md#the-clusters-settings, docs/settings.md#environment).
  */
-import { clusterSettingsSchema, defaultClusterSettings, type ClusterSettings } from '@proxpanel/contracts/settings';
+import {
+  clusterSettingsSchema,
+  defaultClusterSettings,
+  type ClusterSettings,
+} from '@proxpanel/contracts/cluster/settings';
+import { settingNames, settingOf } from '@proxpanel/contracts/cluster/settings-table';
 import { boolean, EnvironmentFault, integer, read } from './shapes.ts';
 import { z } from 'zod';
+import { parseSwitch } from '@proxpanel/contracts/values/switch';
+import { normalizeTyped } from '@proxpanel/contracts/values/text';
 
 /**
  * Returns the default settings. Values from the environment replace the defaults. The schema that checks an admin's values
@@ -12,7 +19,8 @@ import { z } from 'zod';
  */
 export function readInitialSettings(env: NodeJS.ProcessEnv): ClusterSettings {
   const settings: Record<string, unknown> = { ...defaultClusterSettings };
-  for (const [setting, schema] of Object.entries(clusterSettingsSchema.shape)) {
+  for (const setting of settingNames) {
+    const { schema } = settingOf(setting);
     const variable = setting.toUpperCase();
     const value = readSetting(env, variable, schema);
     if (value === undefined) continue;
@@ -37,6 +45,13 @@ function readSetting(env: NodeJS.ProcessEnv, variable: string, schema: z.ZodType
   if (/^(none|no_limit)$/i.test(text) && schema.safeParse('no_limit').success) return 'no_limit';
   if (text.toLowerCase() === 'none' && schema.safeParse(null).success) return null;
   if (schema.safeParse(true).success) return read(env, variable, boolean);
-  const isChoice = ['async', 'always', 'on'].some((choice) => schema.safeParse(choice).success);
-  return isChoice ? text : read(env, variable, integer);
+  if (schema instanceof z.ZodEnum) return choiceOf(text, schema.options);
+  return schema instanceof z.ZodString ? text : read(env, variable, integer);
+}
+
+/** A choice such as `off` also takes the other words of a switch. */
+function choiceOf(text: string, options: readonly unknown[]): unknown {
+  const isOn = parseSwitch(text);
+  if (isOn === null) return normalizeTyped(text).toLowerCase();
+  return options.find((option) => parseSwitch(String(option)) === isOn) ?? text;
 }

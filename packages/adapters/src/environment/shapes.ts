@@ -6,6 +6,9 @@ import path from 'node:path';
 import ipaddr from 'ipaddr.js';
 import { parse as parseConnectionString } from 'pg-connection-string';
 import { z } from 'zod';
+import { normalizeAddress } from '@proxpanel/contracts/values/address';
+import { parseSwitch } from '@proxpanel/contracts/values/switch';
+import { normalizeTyped } from '@proxpanel/contracts/values/text';
 
 /** Thrown for a bad value. The panel then does not start, and prints only this one line (docs/settings.md#environment). */
 export class EnvironmentFault extends Error {
@@ -50,24 +53,27 @@ export const encryptionKey = z
 export const text = z.string();
 export const version = z.string().max(50, 'may have at most 50 characters');
 
-export const integer = z.string().regex(DIGITS, 'must be a whole number').transform(Number);
+export const integer = z.string().overwrite(normalizeTyped).regex(DIGITS, 'must be a whole number').transform(Number);
 
 export const port = integer.refine((value) => value >= 1 && value <= 65_535, 'must be a port from 1 to 65535');
+
+export const hookTimeout = integer.refine((value) => value >= 1_000 && value <= 600_000, 'must be from 1000 to 600000');
 
 export const leaseTtl = integer.refine(
   (value) => value >= 3_000 && value % 1_000 === 0,
   'must be whole seconds in milliseconds, at least 3000',
 );
 
-export const boolean = z
+export const boolean = z.string().transform(parseSwitch).pipe(z.boolean('must be true or false'));
+
+export const logLevel = z
   .string()
   .toLowerCase()
-  .pipe(z.enum(['true', 'false', '1', '0', 'on', 'off', 'yes', 'no'], { error: 'must be true or false' }))
-  .transform((word) => ['true', '1', 'on', 'yes'].includes(word));
-
-export const logLevel = z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
-  error: 'must be one of trace, debug, info, warn, error, fatal, silent',
-});
+  .pipe(
+    z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'], {
+      error: 'must be one of trace, debug, info, warn, error, fatal, silent',
+    }),
+  );
 
 /** The path is made absolute, because a service may run in any working directory. */
 export const directory = z.string().transform((value) => path.resolve(value));
@@ -75,13 +81,13 @@ export const directory = z.string().transform((value) => path.resolve(value));
 /** A host name or an IP address. Brackets around an IPv6 address are removed. */
 export const hostName = z
   .string()
-  .transform((value) => value.replace(/^\[(.*)\]$/, '$1'))
+  .transform((value) => normalizeAddress(value).replace(/^\[(.*)\]$/, '$1'))
   .refine((value) => isHost(value), 'must be a host name or an IP address, without scheme and port');
 
 /** IP addresses and networks, separated by commas. */
 export const networkList = z
   .string()
-  .transform((list) => list.split(',').map((part) => part.trim()))
+  .transform((list) => list.split(',').map((part) => normalizeAddress(part)))
   .refine(
     (list) => list.every((part) => ipaddr.isValid(part) || ipaddr.isValidCIDR(part)),
     'must be IP addresses or networks such as 10.0.0.0/24, separated by commas',
@@ -101,12 +107,13 @@ function isHttpUrl(value: string): boolean {
 /** A slash at the end is removed. */
 export const baseUrl = z
   .string()
+  .overwrite(normalizeAddress)
   .refine((value) => isHttpUrl(value), 'must be an http or https URL without a login')
   .transform((value) => value.replace(/\/+$/, ''));
 
 export const urlList = z
   .string()
-  .transform((value) => value.split(',').map((part) => part.trim().replace(/\/+$/, '')))
+  .transform((value) => value.split(',').map((part) => normalizeAddress(part).replace(/\/+$/, '')))
   .refine((urls) => urls.every((url) => isHttpUrl(url)), 'must be http or https URLs separated by commas');
 
 export const postgresUrl = z

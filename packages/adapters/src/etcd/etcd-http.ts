@@ -10,6 +10,8 @@ import {
 import type { IncomingMessage } from 'node:http';
 
 const MAX_REPLY_BYTES = 1_000_000;
+/** Longer than the second between two reads of the arbiter, so that they need no new connection and TLS handshake. */
+const MAX_IDLE_MS = 1_500;
 
 export interface EtcdRequest {
   readonly url: string;
@@ -45,7 +47,7 @@ export interface EtcdHttp {
  */
 export function createEtcdHttp(ca: string | null): EtcdHttp {
   // Equivalent mutant (ConditionalExpression 2): For Node.js, an authority that is null is the same as none.
-  const agents = createAgents(8, ca === null ? {} : { ca });
+  const agents = createAgents(8, ca === null ? {} : { ca }, MAX_IDLE_MS);
   return {
     post: (request) => post(agents, request),
     lines: (request) => lines(agents, request),

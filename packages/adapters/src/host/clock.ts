@@ -3,24 +3,30 @@
  * ids.
  */
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { openSync, readFileSync, readSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AdapterClock, RandomPort } from '@proxpanel/cluster/ports/ports';
+import { createCoarseSleep } from './coarse-sleep.ts';
 import { isFileError } from './state/state-directory.ts';
 
 const withoutProc = randomUUID();
+/** Stays open, because the loops read it about a hundred times a second. Each read from its start gives the present time. */
+let uptimeFile: number | undefined;
+const uptimeBytes = Buffer.alloc(64);
 
 /**
  * Creates the clock. `bootSeconds` reads /proc/uptime, which also counts the time while a virtual machine is suspended.
  * Node's own clock does not count that time. So it is used only on systems without /proc.
  */
 export function createClock(): AdapterClock {
+  let bootId: string | undefined;
   return {
     nowMs: () => Date.now(),
     bootSeconds,
-    bootId: readBootId,
+    bootId: () => (bootId ??= readBootId()),
     steadyMs: () => performance.now(),
     sleep,
+    sleepCoarsely: createCoarseSleep(),
     timeout: (durationMs) => AbortSignal.timeout(durationMs),
     startTimer(durationMs, onEnd) {
       const timer = setTimeout(onEnd, durationMs);
@@ -44,7 +50,9 @@ function bootSeconds(): number {
   try {
     // Read the file synchronously. It is in memory, so this takes only some 10 µs. The result of an asynchronous read would
     // arrive later, and would be a little too old to compare with a deadline.
-    const seconds = Number.parseFloat(readFileSync('/proc/uptime', 'utf8'));
+    uptimeFile ??= openSync('/proc/uptime', 'r');
+    const length = readSync(uptimeFile, uptimeBytes, 0, uptimeBytes.length, 0);
+    const seconds = Number.parseFloat(uptimeBytes.toString('latin1', 0, length));
     if (Number.isFinite(seconds)) return seconds;
   } catch (error) {
     if (!isFileError(error, 'ENOENT')) throw error;

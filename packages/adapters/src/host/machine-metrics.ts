@@ -4,7 +4,7 @@ import type { StatsFs } from 'node:fs';
 import { freemem, totalmem } from 'node:os';
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { within } from '../within.ts';
+import pTimeout from 'p-timeout';
 import { isFileError, orNull } from './state/state-directory.ts';
 
 /**
@@ -86,8 +86,11 @@ async function statfsWithin(path: string): Promise<StatsFs> {
     const forget = () => asking.delete(path);
     answer.then(forget, forget);
   }
-  return within(DISK_TIMEOUT_MS, answer, () => {
-    throw new Fault('HOST_FAULT', `The disk of ${path} did not answer within 5 s.`);
+  return pTimeout(answer, {
+    milliseconds: DISK_TIMEOUT_MS,
+    fallback: () => {
+      throw new Fault('HOST_FAULT', `The disk of ${path} did not answer within 5 s.`);
+    },
   });
 }
 

@@ -164,5 +164,6 @@ test('boot time is that of /proc/uptime', async () => {
   const after = Number.parseFloat(await readFile('/proc/uptime', 'utf8'));
   expect(seconds).toBeGreaterThanOrEqual(before);
   expect(seconds).toBeLessThanOrEqual(after);
+  await expect.poll(() => clock.bootSeconds(), { timeout: 20_000 }).toBeGreaterThan(after);
   expect(Math.abs(clock.nowMs() - Date.now())).toBeLessThan(30_000);
 });

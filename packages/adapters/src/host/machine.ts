@@ -1,8 +1,9 @@
 /** The machine under this server: its load, and the scripts that it runs. */
 import type { HostPort, LogPort } from '@proxpanel/cluster/ports/ports';
-import { createCpuMeter, diskUsage, memoryPercent } from './machine-figures.ts';
+import { createCpuMeter, diskUsage, memoryPercent } from './machine-metrics.ts';
 import { readScript, runScript, writeScript } from './script-runner.ts';
-import { createVersions } from './versions.ts';
+import { Fault } from '@proxpanel/contracts/fault';
+import { runChecked } from './run-program.ts';
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 
@@ -40,4 +41,23 @@ export async function certificateEndsAt(path: string): Promise<Date | null> {
     // The file cannot be read, or it is not a certificate. In both cases the end date is unknown.
     return null;
   }
+}
+
+const AGENT_LIMIT_MS = 25_000;
+
+/**
+ * Asks root's program (packaging/debian/root-agent.sh) for the newest version of the panel, or to install one.
+ * `agent` is POSTGRES_AGENT. null: this panel is not from the Debian package, so nothing can be installed here.
+ */
+function createVersions(agent: string | null): Pick<HostPort, 'newestVersion' | 'installVersion'> {
+  const ask = (...words: readonly string[]) =>
+    runChecked([agent ?? '', ...words], { timeoutMs: AGENT_LIMIT_MS, signal: new AbortController().signal });
+  return {
+    newestVersion: async () =>
+      agent === null ? null : (await ask('newest-version')).trim().split('\n').at(-1) || null,
+    async installVersion(version) {
+      if (agent === null) throw new Fault('NOT_AVAILABLE', 'This server has no Debian package of the panel.');
+      await ask('update', version);
+    },
+  };
 }

@@ -9,16 +9,16 @@ import { hash } from 'node:crypto';
 import { constants } from 'node:fs';
 import { mkdir, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { uploadsSchema, type Upload } from '@proxpanel/contracts/uploads';
+import { uploadsSchema, type Upload } from '@proxpanel/contracts/panel/uploads';
 import { NewerFormatFault, refuseNewerFormat } from '@proxpanel/contracts/stored-format';
 import { z } from 'zod';
 import type { UploadFilesPort } from '@proxpanel/cluster/ports/upload-ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { createOrder } from '../in-order.ts';
-import type { PictureStore } from '../panel/ports.ts';
+import pLimit from 'p-limit';
+import type { PictureStore } from '@proxpanel/panel/ports';
 import { readPlainFile } from './state/plain-file.ts';
 import { publishFile, removeLeftovers, writeFileAtomically } from './state/atomic-file.ts';
-import { createPictureReader, sizeOfFile, type PictureReader } from './picture-reader.ts';
+import { createPictureReader, sizeOfFile, type PictureReader } from './image-reader.ts';
 import { isOurs, LIST_NAME, partName, pictureName } from './upload-names.ts';
 
 /** Another web server may serve this directory, and may run as another user. So all users may read the files. */
@@ -48,7 +48,7 @@ export function createUploadFiles(path: string): UploadFilesPort & PictureStore 
 }
 
 function describeDirectory(path: string): Directory {
-  const inOrder = createOrder();
+  const inOrder = pLimit(1);
   const guard = async <T>(work: () => Promise<T>): Promise<T> => {
     try {
       return await work();

@@ -28,6 +28,9 @@ test.each([
   ['http://main.example', ['http://main.example']],
   ['HTTPS://Main.example:8443/', ['https://main.example:8443']],
   ['http://main.example:443', ['http://main.example:443']],
+  ['host:30125/', ['https://host:30125', 'http://host:30125']],
+  ['192.168.001.010', ['https://192.168.1.10', 'http://192.168.1.10']],
+  ['\u200fhttp://١٠.٠.٠.٠١٠:٨١', ['http://10.0.0.10:81']],
   ['a', ['https://a', 'http://a']],
   ['a.b.example', ['https://a.b.example', 'http://a.b.example']],
 ])('%j is dialled as %j', (address, urls) => {
@@ -36,6 +39,7 @@ test.each([
 
 test.each([
   ['', 'empty'],
+  ['192.168.1.0010', 'leading zeros'],
   ['ftp://main.example', 'must begin with http://'],
   ['http://admin:secret@main.example', 'user name'],
   ['admin@main.example', 'user name'],

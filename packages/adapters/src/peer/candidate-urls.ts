@@ -1,6 +1,7 @@
 /** Turns an address that a person typed into the base URLs to try (docs/api.md#servers). */
 import { isIP, isIPv6 } from 'node:net';
 import { Fault } from '@proxpanel/contracts/fault';
+import { normalizeAddress } from '@proxpanel/contracts/values/address';
 
 /**
  * Returns the URLs for an address:
@@ -13,7 +14,7 @@ import { Fault } from '@proxpanel/contracts/fault';
  * @throws Fault INVALID_REQUEST if the address is not valid. The message says why, and `field` is main_address.
  */
 export function candidateUrls(address: string): string[] {
-  const typed = address.trim();
+  const typed = normalizeAddress(address);
   if (typed === '') throw invalid('The address is empty.');
   if (typed.length > 255 || /[\s\\]/.test(typed)) throw invalid('The address must be one host, host:port or URL.');
   // Only "://" shows that the text is a URL. Otherwise "main:8080" would be read as a URL with the scheme "main".
@@ -21,7 +22,7 @@ export function candidateUrls(address: string): string[] {
   const authority = isIPv6(typed) ? `[${typed}]` : typed;
   const url = parseUrl(`http://${authority}`, typed);
   // Read the port from the text. The class URL removes a port that is the default of the scheme.
-  const port = /:(\d+)$/.exec(authority)?.[1];
+  const port = /:0*(\d+)(?:\/|$)/.exec(authority)?.[1];
   const https = baseUrl('https:', url.hostname, port ?? '443');
   const http = baseUrl('http:', url.hostname, port ?? '80');
   if (port === '80') return [http];
@@ -60,6 +61,7 @@ function parseUrl(text: string, typed: string): URL {
   if (!isAddress && !/^[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?(\.[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?)*\.?$/i.test(url.hostname)) {
     throw invalid(`"${shown(typed)}" is not a host, host:port or http(s) URL.`);
   }
+  if (isIP(url.hostname) === 4 && /[/.]0\d/.test(text)) throw invalid('Write the IP address without leading zeros.');
   if (url.port === '0') throw invalid('Port 0 cannot be dialled.');
   return url;
 }

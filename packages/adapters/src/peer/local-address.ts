@@ -2,7 +2,7 @@
 import { createSocket } from 'node:dgram';
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
-import { within } from '../within.ts';
+import pTimeout from 'p-timeout';
 
 const TIMEOUT_MS = 5_000;
 
@@ -15,7 +15,7 @@ export function localAddressTowards(host: string, port: number): Promise<string 
   // Any error means that there is no such address.
   // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
   const address = connectTowards(host.replace(/^\[|\]$/g, ''), port).catch(() => null);
-  return within(TIMEOUT_MS, address, () => null);
+  return pTimeout(address, { milliseconds: TIMEOUT_MS, fallback: () => null });
 }
 
 async function connectTowards(host: string, port: number): Promise<string> {

@@ -3,7 +3,7 @@
  * a fixed list.
  */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say, type Sentence } from '@proxpanel/failover/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 const UNRESOLVABLE = new Set(['ENOTFOUND', 'EAI_AGAIN', 'EAI_NONAME', 'EAI_NODATA', 'EAI_FAIL']);
 const TIMED_OUT = new Set(['ETIMEDOUT', 'ABORT_ERR']);
@@ -71,6 +71,15 @@ export function wrongServerFault({ address }: DialledAddress, expected: string |
   return new Fault('BAD_REPLY', say('{address} answers, but not as {expected} does.', { address, expected }), {
     cause,
   });
+}
+
+/** Returns true only if it is certain that no byte of the request was sent. */
+export function failedToConnect(error: unknown): boolean {
+  if (!(error instanceof Error)) return false;
+  if (error instanceof AggregateError) return error.errors.every(failedToConnect);
+  const { code = '' } = error as NodeJS.ErrnoException;
+  const isUntrusted = /CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$/.test(code);
+  return isUntrusted || /^(connect|getaddrinfo|handshake) E[A-Z]/.test(error.message) || failedToConnect(error.cause);
 }
 
 function isTimeout(error: unknown): boolean {

@@ -17,10 +17,12 @@ import {
   MEMBERS_NAME,
   type PanelCertificate,
   type PanelTlsPort,
+  type ReadPanelCertificate,
   type RedisTunnel,
 } from '@proxpanel/cluster/ports/shared/panel-tls';
-import { say, type Sentence } from '@proxpanel/failover/say';
-import { createPanelCertificate } from './panel-certificate.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { trustedSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
+import { authoritiesOf, makePanelCertificate } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
 import { createRedisTunnel } from './redis-tunnel.ts';
 
 /**
@@ -195,4 +197,26 @@ function codeOf(error: unknown): string {
   // Equivalent mutant (ConditionalExpression 1, LogicalOperator 1): A socket always fails with an error. A missing code
   // becomes "undefined", which means nothing either.
   return error instanceof Error && 'code' in error ? String(error.code) : '';
+}
+
+/**
+ * Makes the certificate with which this panel calls and answers the other panels (docs/security.md#tls).
+ * The certificate stays in memory. It is made when it is needed first, and again after a change of the cluster's secrets.
+ */
+function createPanelCertificate(nodeFile: NodeFilePort): ReadPanelCertificate {
+  let made: { readonly from: string; readonly certificate: Promise<PanelCertificate> } | null = null;
+  return () => {
+    const { membership } = nodeFile.get();
+    if (membership === null) return Promise.resolve(null);
+    const { secret, node_id: nodeId } = membership;
+    const trusted = trustedSecrets(membership);
+    const from = [nodeId, secret, ...trusted].join();
+    if (made?.from !== from) made = { from, certificate: makeCertificate(secret, nodeId, trusted) };
+    return made.certificate;
+  };
+}
+
+async function makeCertificate(secret: string, nodeId: number, trusted: readonly string[]): Promise<PanelCertificate> {
+  const [own, authorities] = await Promise.all([makePanelCertificate(secret, nodeId), authoritiesOf(trusted)]);
+  return { own, authorities };
 }

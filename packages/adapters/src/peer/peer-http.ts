@@ -12,8 +12,8 @@ import {
   sendHttp,
   type HttpAgents,
 } from '@proxpanel/cluster/ports/shared/http-request';
-import { say } from '@proxpanel/failover/say';
-import { networkFault, type DialledAddress } from './network-fault.ts';
+import { say } from '@proxpanel/contracts/messages/say';
+import { networkFault, type DialledAddress } from './network-errors.ts';
 import type { PanelTls } from './panel-tls.ts';
 
 const CONNECT_TIMEOUT_MS = 5_000;
@@ -26,7 +26,9 @@ export interface HttpRequest {
   readonly path: string;
   readonly method: string;
   readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: string | undefined;
+  readonly body?: string | Uint8Array | undefined;
+  /** Default: 1 MB. */
+  readonly maxReplyBytes?: number;
   /**
    * Time limit for the whole request: to look up the host's name, to connect, to send the request, and to read the reply.
    */
@@ -48,6 +50,8 @@ export interface HttpReply {
   readonly status: number;
   readonly body: Uint8Array;
   readonly roundTripMs: number;
+  /** The values of Set-Cookie. */
+  readonly cookies?: readonly string[] | undefined;
   /** The first value of a header, by its lower-case name. */
   header(name: string): string | undefined;
 }
@@ -105,11 +109,14 @@ async function send(parts: Parts, request: HttpRequest): Promise<HttpReply> {
   const started = clock.steadyMs();
   try {
     const reply = await begin(parts, url, request, signal);
-    const body = await readBody(chunksOf(reply, signal), MAX_REPLY_BYTES, () => tooLongFault(dialled));
+    const body = await readBody(chunksOf(reply, signal), request.maxReplyBytes ?? MAX_REPLY_BYTES, () =>
+      tooLongFault(dialled),
+    );
     return {
       status: reply.statusCode ?? 0,
       body,
       roundTripMs: clock.steadyMs() - started,
+      cookies: reply.headers['set-cookie'],
       header: (name) => first(reply.headers[name]),
     };
   } catch (error) {

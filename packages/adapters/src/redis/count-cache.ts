@@ -2,11 +2,11 @@
  * Keeps the dashboard's counts in Redis for half a minute. So a million rows are not counted again for each open page
  * (docs/architecture.md#what-lives-where).
  */
-import { dashboardReplySchema } from '@proxpanel/contracts/dashboard';
+import { dashboardReplySchema } from '@proxpanel/contracts/panel/dashboard';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { CountCache, Owner } from '../panel/ports.ts';
+import type { CountCache, Owner } from '@proxpanel/panel/ports';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
-import { within } from '../within.ts';
+import pTimeout from 'p-timeout';
 import type { RedisConnection } from './redis-connection.ts';
 
 /** If Redis needs more time than this, the caller counts the rows itself. */
@@ -40,7 +40,7 @@ async function inTime(answer: Promise<unknown>): Promise<unknown> {
     if (error instanceof Fault) return null;
     throw error;
   });
-  return within(TIMEOUT_MS, orNothing, () => null);
+  return pTimeout(orNothing, { milliseconds: TIMEOUT_MS, fallback: () => null });
 }
 
 function keyOf(owner: Owner): string {

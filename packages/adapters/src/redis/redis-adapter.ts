@@ -7,16 +7,16 @@ import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { LogPort, NodeFilePort, RedisPort, RedisView, RandomPort } from '@proxpanel/cluster/ports/ports';
 import type { RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say, type Phrase, type Sentence } from '@proxpanel/failover/say';
+import { say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import { createDataset } from './dataset.ts';
-import { createWay, followByWay } from './follow-by-way.ts';
+import { createWay, followByWay } from './replica-transport.ts';
 import { stopFollowing } from './follow-source.ts';
 import { createMetricHistory } from './metric-history.ts';
 import { listensBeyondLoopback, openToReplicas } from './network-access.ts';
 import { connectToRedis } from './redis-connection.ts';
 import { downView, readInfo, viewOf, type RedisInfo } from './redis-info.ts';
 import { ensureUsers, type ReplicationUsers } from './replication-user.ts';
-import { createOrder } from '../in-order.ts';
+import pLimit from 'p-limit';
 
 export interface RedisAdapterParts {
   readonly url: string;
@@ -39,7 +39,7 @@ export function createRedisAdapter(parts: RedisAdapterParts): RedisPort & { clos
   const connection = connectToRedis(parts.url, log);
   const dataset = createDataset(connection, parts);
   const history = createMetricHistory(connection, log);
-  const inTurn = createOrder();
+  const inTurn = pLimit(1);
   const way = createWay(parts.tunnel);
   let view: RedisView = downView(say('Redis was not looked at yet.'));
 

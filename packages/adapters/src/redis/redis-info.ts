@@ -1,6 +1,6 @@
 /** Reads the fields of INFO that the cluster needs. */
 import type { RedisView } from '@proxpanel/cluster/ports/ports';
-import { inTurn, say, type Phrase } from '@proxpanel/failover/say';
+import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { RedisConnection } from './redis-connection.ts';
 
 export interface RedisInfo {
@@ -14,12 +14,13 @@ export interface RedisInfo {
   readonly syncing: boolean;
 }
 
+/** INFO has about 200 lines, and is read each second. */
+const FIELDS = /^(role|run_id|valkey_version|master_\w+):(.*)/gm;
+
 export async function readInfo(connection: RedisConnection): Promise<RedisInfo> {
   const fields = new Map<string, string>();
-  for (const line of String(await connection.send('INFO')).split('\r\n')) {
-    const colon = line.indexOf(':');
-    if (colon > 0) fields.set(line.slice(0, colon), line.slice(colon + 1));
-  }
+  for (const [, name = '', value = ''] of String(await connection.send('INFO')).matchAll(FIELDS))
+    fields.set(name, value);
   const follows = fields.get('role') === 'slave';
   return {
     runId: fields.get('run_id') ?? '',

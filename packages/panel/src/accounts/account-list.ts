@@ -5,9 +5,9 @@
  */
 import type { Logger } from 'pino';
 import { messageOf } from '@proxpanel/contracts/fault';
-import type { AccountsView } from '../../http/sessions/session.ts';
-import type { Account, AccountStore, ResellerStore } from '../ports.ts';
-import { withTimeLimit } from '../within.ts';
+import type { AccountsView } from '../sessions/session.ts';
+import type { Account, AccountStore, ResellerStore, UserStore } from '../ports.ts';
+import { withTimeLimit } from '../time-limit.ts';
 
 /** The longest time that a request waits for this query. The pause below is not included. */
 const LOOK_LIMIT_MS = 2_000;
@@ -74,8 +74,8 @@ export function createAccountList({ users, startTimer, log, pauseMs = LOOK_PAUSE
   };
 }
 
-/** Returns the same stores, but a changed user takes effect at once: after each change, they read the accounts again. */
-export function refreshingAfterChanges<Users extends Pick<AccountStore, 'change'>>(
+/** Returns the same stores, but a new or changed user takes effect at once: after each change, they read the accounts again. */
+export function refreshingAfterChanges<Users extends Pick<AccountStore & UserStore, 'change' | 'insert'>>(
   { users, resellers }: { readonly users: Users; readonly resellers: ResellerStore },
   accounts: Pick<AccountList, 'look'>,
 ): { users: Users; resellers: ResellerStore } {
@@ -85,7 +85,15 @@ export function refreshingAfterChanges<Users extends Pick<AccountStore, 'change'
     return changed;
   };
   return {
-    users: { ...users, change: (...change) => after(users.change(...change)) },
-    resellers: { ...resellers, update: (...change) => after(resellers.update(...change)) },
+    users: {
+      ...users,
+      insert: (...user) => after(users.insert(...user)),
+      change: (...change) => after(users.change(...change)),
+    },
+    resellers: {
+      ...resellers,
+      insert: (...reseller) => after(resellers.insert(...reseller)),
+      update: (...change) => after(resellers.update(...change)),
+    },
   };
 }

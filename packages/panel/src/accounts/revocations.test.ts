@@ -1,8 +1,8 @@
-import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/sessions';
+import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/accounts/sessions';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import { createLogger } from '../../log.ts';
-import { createRevocationList } from '../../http/sessions/revocation-list.ts';
+import { pino } from 'pino';
+import { createRevocationList } from '../sessions/revocation-list.ts';
 import type { KeptRevocation, RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
 import { createRevocations, LONGEST_REVOCATION_MS } from './revocations.ts';
 
@@ -38,7 +38,7 @@ function serverWith(database: MemoryStore = memoryStore(), cache: MemoryStore = 
   const state = { isMain: true, main: null as null | ((revoked: readonly RevokedSession[]) => Promise<void>) };
   let onDisk: readonly KeptRevocation[] = [];
   const warnings: string[] = [];
-  const log = createLogger('warn', { write: (line: string) => void warnings.push(line) });
+  const log = pino({ level: 'warn' }, { write: (line: string) => void warnings.push(line) });
   const start = () => {
     const list = createRevocationList(() => clock.ms);
     const file: RevocationFile = {

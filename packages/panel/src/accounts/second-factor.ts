@@ -7,10 +7,11 @@
 import { createHash } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';
 import { Secret, TOTP } from 'otpauth';
-import { createBoundedStore } from '../../http/sessions/login-limiter.ts';
+import { createBoundedStore } from './attempt-store.ts';
 import type { StoredSecondFactor, StoredUser } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 import { LONGEST_REVOCATION_MS, type Revocations } from './revocations.ts';
+import { normalizeTyped } from '@proxpanel/contracts/values/text';
 
 /**
  * Wrong codes of one person, in a quarter of an hour. Only a person who knows the password gets this far. With three valid
@@ -111,11 +112,9 @@ function stepOf(secret: string, code: string, nowMs: number): number | null {
   return away === null ? null : Math.floor(nowMs / STEP_MS) + away;
 }
 
-/** Removes spaces. On a phone in Arabic, the app may show Arabic digits, whose last 4 bits are their value. */
+/** Removes spaces. On a phone in Arabic, the app may show Arabic digits. */
 function digitsOf(typed: string): string {
-  return typed
-    .replaceAll(/\s/g, '')
-    .replaceAll(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) & 0xf));
+  return normalizeTyped(typed).replaceAll(/\s/g, '');
 }
 
 function wrongCode(): Fault {

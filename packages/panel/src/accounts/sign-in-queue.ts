@@ -7,12 +7,14 @@
  * other callers. The command line does not wait here, because it signs its own tokens.
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { createOrder, type RunInOrder } from '../../in-order.ts';
+import pLimit from 'p-limit';
 
 /** Maximum number of sign-ins in each of the two queues. Running and waiting ones count together. */
 const PLACES = 8;
 /** In seconds. One hash takes about 30 ms, so a place is free again soon. */
 const RETRY_AFTER_S = 1;
+
+type RunInOrder = <Result>(work: () => Promise<Result>) => Promise<Result>;
 
 export interface SignInQueue {
   /**
@@ -34,7 +36,7 @@ export function createSignInQueue(): SignInQueue {
 
 function createLane() {
   let taken = 0;
-  const takeTurn = createOrder();
+  const takeTurn = pLimit(1);
   return async <Result>(work: (takeTurn: RunInOrder) => Promise<Result>): Promise<Result> => {
     if (taken >= PLACES) {
       throw new Fault('TOO_MANY_REQUESTS', 'Too many people sign in at this moment; try again in a second.', {

@@ -2,9 +2,9 @@
  * Signs users in. Checks user name and password with PostgreSQL, and opens a session that every server can check
  * (docs/api.md#people).
  */
-import type { OpenedSession, Sessions } from '../../http/sessions/session.ts';
+import type { OpenedSession, Sessions } from '../sessions/session.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { passwordMatches } from './password.ts';
 import type { StoredUser, UserStore } from '../ports.ts';
 import type { SecondFactors } from './second-factor.ts';
@@ -52,5 +52,5 @@ async function findUser(users: UserStore, username: string): Promise<StoredUser 
   if ((await users.count()) === 0) {
     throw new Fault('STARTING', 'The panel is being prepared for its first start; try again in a few seconds.');
   }
-  return users.findByName(username);
+  return users.findByName(username, { ignoreCase: true });
 }

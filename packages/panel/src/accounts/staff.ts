@@ -1,11 +1,12 @@
 /** Lists, adds and changes the people who may sign in (docs/panel.md#people). */
-import type { User } from '@proxpanel/contracts/auth';
-import type { BodyOf } from '@proxpanel/contracts/endpoints';
-import type { Person } from '@proxpanel/contracts/people';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import type { Person } from '@proxpanel/contracts/accounts/staff';
 import type { AccountStore, StoredUser } from '../ports.ts';
 import { requirePassword } from './change-account.ts';
 import { hashPassword } from './password.ts';
 import type { SignInDeps } from './sign-in.ts';
+import { writeWithReply } from '../keyed-writes.ts';
 
 export interface PeopleDeps extends Pick<SignInDeps, 'signInQueue'> {
   readonly users: SignInDeps['users'] & Pick<AccountStore, 'list' | 'change'>;
@@ -23,8 +24,11 @@ export async function createPerson(
   { username, role, password, own_password }: BodyOf<'createPerson'>,
 ): Promise<Person> {
   await requirePassword(deps, user.username, { own_password });
-  await deps.users.insert({ username, role, passwordHash: await hashPassword(password) }, user.username);
-  return { username, role, is_active: true, has_second_factor: false };
+  const passwordHash = await hashPassword(password);
+  return writeWithReply(
+    () => deps.users.insert({ username, role, passwordHash }, user.username),
+    () => ({ username, role, is_active: true, has_second_factor: false }),
+  );
 }
 
 /**
@@ -43,7 +47,7 @@ export async function changePerson(
     ...(isActive === undefined ? {} : { isActive }),
     ...(password === undefined ? {} : { passwordHash: await hashPassword(password) }),
   };
-  return personOf(await deps.users.change(username, change, user.username));
+  return writeWithReply(() => deps.users.change(username, change, user.username), personOf);
 }
 
 function personOf({ username, role, isActive, secondFactor }: StoredUser): Person {

@@ -3,7 +3,8 @@
  * each time. So the removal of a server takes effect at once.
  */
 import type { KeyObject } from 'node:crypto';
-import { isForPeople, rolesByAccess, type Endpoint } from '@proxpanel/contracts/endpoint';
+import { isForPeople, rolesByAccess, type Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { publicKeyOf, type ServerKeys } from '@proxpanel/cluster/ports/server-keys';
@@ -12,7 +13,7 @@ import { publicKeyOf, type ServerKeys } from '@proxpanel/cluster/ports/server-ke
  * Where a session is valid.
  *
  * - `all`: on every member.
- * - `local`: only on this server. Main sees its user as "server 2, local admin …".
+ * - `local`: only on this server. Main sees its user as "admin (Tripoli)".
  * - `cluster`: only on this server, and only for the cluster's routes. The user signed in before the join, and main's
  *   accounts have replaced this account since then.
  */
@@ -67,11 +68,13 @@ const CALLABLE_AFTER_JOIN = /^\/api\/(cluster\/|auth\/(me|logout)$)/;
 export function refusalOf(
   { role, scope }: { readonly role: UserRole; readonly scope: Scope },
   { access, path }: Endpoint,
-): string | null {
+): Fault | null {
   const roles: readonly UserRole[] = isForPeople(access) ? rolesByAccess[access] : [];
   if (!roles.includes(role)) {
-    return role === 'viewer' ? 'A viewer sees everything, and changes nothing.' : 'Only an admin may do this.';
+    const why = role === 'viewer' ? 'A viewer sees everything, and changes nothing.' : 'Only an admin may do this.';
+    return new Fault('ADMIN_ONLY', why);
   }
   if (scope !== 'cluster' || CALLABLE_AFTER_JOIN.test(path)) return null;
-  return "This session began before the join: sign in again with one of main's accounts.";
+  const sentence = "This session began before the join: sign in again with one of main's accounts.";
+  return new Fault('ADMIN_ONLY', sentence, { reasons: [{ code: 'session_before_join', sentence }] });
 }

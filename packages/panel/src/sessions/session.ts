@@ -8,10 +8,11 @@
  * the session was signed out, and what its user may do now.
  */
 import { hash } from 'node:crypto';
-import type { User } from '@proxpanel/contracts/auth';
+import type { User } from '@proxpanel/contracts/accounts/auth';
 import type { UserRole } from '@proxpanel/contracts/roles';
-import type { SignIn } from '@proxpanel/contracts/sessions';
-import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
+import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
+import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { LRUCache } from 'lru-cache';
 import type { ClockPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
 import type { ServerKeys } from '@proxpanel/cluster/ports/server-keys';
@@ -174,7 +175,7 @@ function userOf({ nodeFile, clock, revocations, accounts }: SessionDeps, token: 
   if (signer === null || origin === null || token.expiresAtMs <= nowMs || revocations.has(token.jti)) return null;
   const { jti, expiresAtMs, sessionEndsAtMs } = token;
   const session = { jti, expiresAtMs, sessionEndsAtMs, scope: origin.scope };
-  if (token.kind === 'server') return { ...session, role: 'admin', username: nameOfServers(token, signer) };
+  if (token.kind === 'server') return { ...session, role: 'admin', username: nameOfServers(token, signer, file) };
   const role = isWaitingForMainsCopy(file) ? roleBeforeCopy(token, origin) : roleNow(token, origin, accounts);
   return role === null ? null : { ...session, role, username: token.username };
 }
@@ -207,10 +208,12 @@ function beginOf({ sessionEndsAtMs }: Pick<Token, 'sessionEndsAtMs'>): number {
 
 /**
  * Returns the name of the person behind a server token, for events and the audit log. An admin of another member is called
- * "server 2, local admin …", because this admin has no account here.
+ * "admin (Tripoli)", because this admin has no account here.
  */
-function nameOfServers({ username }: User, { nodeId }: Signer): string {
-  return nodeId === null ? username : `server ${String(nodeId)}, local admin ${username}`.slice(0, ACTOR_CHARACTERS);
+function nameOfServers({ username }: User, { nodeId }: Signer, { membership }: NodeFile): string {
+  if (nodeId === null) return username;
+  const server = membership?.peers.find((peer) => peer.node_id === nodeId)?.display_name ?? String(nodeId);
+  return `${username} (${server})`.slice(0, ACTOR_CHARACTERS).toWellFormed();
 }
 
 /** Signs an access token. It never lasts longer than its session. */

@@ -1,8 +1,8 @@
 /** Exports all matching subscribers as CSV. They are written while they are read, so the whole export is never in memory. */
-import type { User } from '@proxpanel/contracts/auth';
-import type { Subscriber, SubscriberFilters } from '@proxpanel/contracts/subscribers';
-import { csvFile } from '../../http/csv.ts';
-import { ownerOf } from '../panel-user.ts';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { Subscriber, SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
+import { csvFile } from '../csv.ts';
+import { ownerOf } from '../ownership.ts';
 import type { SubscriberStore } from '../ports.ts';
 
 const COLUMNS = [
@@ -23,5 +23,6 @@ export function exportSubscribers(
   user: User,
   filters: SubscriberFilters,
 ): AsyncGenerator<string> {
-  return csvFile(COLUMNS, deps.subscribers.stream(filters, ownerOf(user)));
+  const columns = filters.with_fixed_ip === true ? ([...COLUMNS, 'fixed_ip'] as const) : COLUMNS;
+  return csvFile(columns, deps.subscribers.stream(filters, ownerOf(user)));
 }

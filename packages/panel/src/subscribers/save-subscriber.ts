@@ -1,10 +1,11 @@
 /** Adds and changes subscribers. */
-import type { User } from '@proxpanel/contracts/auth';
-import type { ChangeSubscriberBody, CreateSubscriberBody, Subscriber } from '@proxpanel/contracts/subscribers';
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { ChangeSubscriberBody, CreateSubscriberBody, Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { Fault } from '@proxpanel/contracts/fault';
-import { ownerOf } from '../panel-user.ts';
+import { ownerOf } from '../ownership.ts';
 import type { BusinessCalendar, ResellerStore, ServiceStore, SubscriberStore, SubscriberValues } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
+import { resolveTime } from '../business-time.ts';
 
 export interface SubscriberDeps {
   readonly subscribers: SubscriberStore;
@@ -25,7 +26,7 @@ export async function createSubscriber(
   user: User,
   body: CreateSubscriberBody,
 ): Promise<Subscriber> {
-  const values = { ...toStoredValues(deps, user, body), username: body.username };
+  const values = { ...(await toStoredValues(deps, user, body)), username: body.username };
   if (body.service_id != null && body.expires_at === undefined) {
     const { expiry_value: count, expiry_unit: unit } = await deps.services.find(body.service_id);
     values.expires_at = count === null ? null : await deps.calendar.add(deps.nowMs(), count, unit);
@@ -39,26 +40,31 @@ export async function createSubscriber(
  * DUPLICATE, ADMIN_ONLY, NOT_AVAILABLE, READ_ONLY, DATABASE_DOWN.
  */
 export async function changeSubscriber(
-  deps: Pick<SubscriberDeps, 'subscribers' | 'seal'>,
+  deps: Pick<SubscriberDeps, 'subscribers' | 'seal' | 'calendar'>,
   user: User,
   id: number,
   { row_version: rowVersion, ...body }: ChangeSubscriberBody,
 ): Promise<Subscriber> {
   const target = { id, rowVersion, owner: ownerOf(user) };
-  return deps.subscribers.update(target, toStoredValues(deps, user, body), user.username);
+  return deps.subscribers.update(target, await toStoredValues(deps, user, body), user.username);
 }
 
 /**
- * Returns the columns for what a person sent. Faults: ADMIN_ONLY when a reseller sets `reseller_id`, NOT_AVAILABLE for a
- * password when there is no key to encrypt it.
+ * Returns the columns for what a person sent. Faults: ADMIN_ONLY when a reseller sets `reseller_id` or `fixed_ip`,
+ * NOT_AVAILABLE for a password when there is no key to encrypt it.
  */
-function toStoredValues(
-  { seal }: Pick<SubscriberDeps, 'seal'>,
+async function toStoredValues(
+  { seal, calendar }: Pick<SubscriberDeps, 'seal' | 'calendar'>,
   user: User,
   { password, ...body }: Omit<ChangeSubscriberBody, 'row_version'>,
-): SubscriberValues {
+): Promise<SubscriberValues> {
   if (user.role === 'reseller' && body.reseller_id !== undefined) {
     throw new Fault('ADMIN_ONLY', 'Only an admin gives a subscriber to another reseller.', { field: 'reseller_id' });
   }
-  return { ...body, password_sealed: password === undefined ? undefined : seal.seal(password) };
+  // The address could be that of a gateway, or of another reseller's customer.
+  if (user.role === 'reseller' && body.fixed_ip !== undefined) {
+    throw new Fault('ADMIN_ONLY', 'Only an admin sets a fixed IP address.', { field: 'fixed_ip' });
+  }
+  const expiry = body.expires_at == null ? {} : { expires_at: await resolveTime(calendar, body.expires_at) };
+  return { ...body, ...expiry, password_sealed: password === undefined ? undefined : seal.seal(password) };
 }

@@ -2,8 +2,8 @@
  * Starts and stops a Debian cluster through POSTGRES_AGENT. The panel of the Debian package runs as its own user, who may
  * neither see PostgreSQL's files nor stop its service. So root's program does this (packaging/debian/root-agent.sh).
  */
-import { runChecked } from '../run-program.ts';
-import { latestCheckpointIn, shutdownRecordIn } from '@proxpanel/postgres-formats/control-data';
+import { runChecked, runProgram } from '../run-program.ts';
+import { latestCheckpointIn, shutdownRecordIn } from '../../postgres/formats/control-data.ts';
 import type { PostgresControlMethod } from './control-way.ts';
 
 const ASK_LIMIT_MS = 70_000;
@@ -13,17 +13,28 @@ const STOP_LIMIT_MS = 330_000;
 export function createAgentWay(agent: string, version: string, name: string): PostgresControlMethod {
   const ask = (verb: string, signal: AbortSignal, timeoutMs = ASK_LIMIT_MS): Promise<string> =>
     runChecked([agent, verb, version, name], { timeoutMs, signal });
+  /** The control data that the last stop reported. It saves a switchover a second call, and is used at most once. */
+  let reported: string | null = null;
   return {
     async stop(signal) {
-      await ask('stop', signal, STOP_LIMIT_MS);
+      reported = null;
+      const run = await runProgram([agent, 'stop-and-report', version, name], { timeoutMs: STOP_LIMIT_MS, signal });
+      if (run.exitCode === 0) reported = run.output;
+      // PostgreSQL did not run or did not stop, or the agent is of an older version.
+      else await ask('stop', signal, STOP_LIMIT_MS);
     },
     async start(signal) {
+      reported = null;
       await ask('start', signal);
     },
     async ensureStandbySignal(signal) {
       await ask('standby-signal', signal);
     },
-    latestCheckpoint: async (signal) => latestCheckpointIn(await ask('control-data', signal)),
+    async latestCheckpoint(signal) {
+      const text = reported ?? (await ask('control-data', signal));
+      reported = null;
+      return latestCheckpointIn(text);
+    },
     shutdownRecord: async (signal) => shutdownRecordIn(await ask('control-data', signal)),
     async endStop(signal) {
       await ask('end-stop', signal);

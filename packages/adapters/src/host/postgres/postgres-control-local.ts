@@ -3,7 +3,7 @@ import { readFile, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { latestCheckpointIn, shutdownRecordIn } from '@proxpanel/postgres-formats/control-data';
+import { latestCheckpointIn, shutdownRecordIn } from '../../postgres/formats/control-data.ts';
 import { readLatestCheckpoint } from './control-file.ts';
 import type { PostgresControlMethod } from './control-way.ts';
 import {
@@ -48,8 +48,7 @@ export function createPgCtlWay(dataDirectory: string): PostgresControlMethod {
       if (run.exitCode === 0 || (await findPostmaster(dataDirectory)) !== null) return;
       throw new Fault('HOST_FAULT', `PostgreSQL did not start; ${file} says why: ${endOf(run.output)}`);
     },
-    latestCheckpoint: async (signal) =>
-      (await readLatestCheckpoint(dataDirectory)) ?? latestCheckpointIn(await readControlData(dataDirectory, signal)),
+    latestCheckpoint: (signal) => latestCheckpointAt(dataDirectory, signal),
     shutdownRecord: async (signal) => shutdownRecordIn(await readControlData(dataDirectory, signal)),
     ensureStandbySignal: (signal) => ensureStandbySignal(dataDirectory, signal),
     endStop: (signal) => endStop(dataDirectory, signal),
@@ -71,9 +70,12 @@ export async function locateDebianCluster(version: string, name: string, signal:
  */
 export function createPgCtlClusterWay(version: string, name: string): PostgresControlMethod {
   const locate = (signal: AbortSignal): Promise<string> => locateDebianCluster(version, name, signal);
+  /** Found before the stop, because pg_conftool is slow and nobody can write after it. */
+  let stoppedDirectory: string | null = null;
   return {
     async stop(signal) {
       const dataDirectory = await locate(signal);
+      stoppedDirectory = dataDirectory;
       if ((await findPostmaster(dataDirectory)) === null) return;
       const run = await runProgram(['pg_ctlcluster', version, name, 'stop'], { timeoutMs: PROGRAM_LIMIT_MS, signal });
       // pg_ctlcluster waits only one minute for the end, while PostgreSQL continues to stop. So its message about this
@@ -90,7 +92,7 @@ export function createPgCtlClusterWay(version: string, name: string): PostgresCo
       if (run.exitCode === 0 || (await findPostmaster(dataDirectory)) !== null) return;
       throw new Fault('HOST_FAULT', `PostgreSQL did not start: ${endOf(run.output)}`);
     },
-    latestCheckpoint: async (signal) => latestCheckpointIn(await readControlData(await locate(signal), signal)),
+    latestCheckpoint: async (signal) => latestCheckpointAt(stoppedDirectory ?? (await locate(signal)), signal),
     shutdownRecord: async (signal) => shutdownRecordIn(await readControlData(await locate(signal), signal)),
     ensureStandbySignal: async (signal) => ensureStandbySignal(await locate(signal), signal),
     endStop: async (signal) => endStop(await locate(signal), signal),
@@ -130,6 +132,12 @@ async function endStop(dataDirectory: string, signal: AbortSignal): Promise<void
 async function ensureStandbySignal(dataDirectory: string, signal: AbortSignal): Promise<void> {
   const command = [...(await ownerPrefix(dataDirectory)), 'touch', join(dataDirectory, 'standby.signal')];
   await runChecked(command, { timeoutMs: PROGRAM_LIMIT_MS, signal });
+}
+
+async function latestCheckpointAt(dataDirectory: string, signal: AbortSignal): Promise<bigint> {
+  return (
+    (await readLatestCheckpoint(dataDirectory)) ?? latestCheckpointIn(await readControlData(dataDirectory, signal))
+  );
 }
 
 async function readControlData(dataDirectory: string, signal: AbortSignal): Promise<string> {

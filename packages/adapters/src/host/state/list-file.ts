@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { NewerFormatFault, refuseNewerFormat } from '@proxpanel/contracts/stored-format';
-import { createOrder } from '../../in-order.ts';
+import pLimit from 'p-limit';
 import { removeLeftovers, writeFileAtomically } from './atomic-file.ts';
 import { isFileError, openPrivateDirectory } from './state-directory.ts';
 
@@ -38,7 +38,7 @@ export async function openListFile<Entry>(parts: ListFileParts<Entry>): Promise<
   await openPrivateDirectory(stateDir);
   await removeLeftovers(stateDir, `${name}.json`);
   // One after another, so that an earlier state never overwrites a later one.
-  const inOrder = createOrder();
+  const inOrder = pLimit(1);
   return {
     found: await read(path, parts),
     save: (entries) => inOrder(() => write(path, JSON.stringify({ format: FORMAT, [name]: entries }))),

@@ -6,7 +6,7 @@ import { createReadStream } from 'node:fs';
 import { appendFile, open, readdir, rm, stat, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { lostRowListSchema, lostRowSchema, type LostRow } from '@proxpanel/contracts/lost-rows';
+import { lostRowListSchema, storedRowSchema, type StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { LostRowFilesPort } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { writeFileAtomically } from './atomic-file.ts';
@@ -135,11 +135,11 @@ async function* readLines(path: string): AsyncGenerator<string> {
   if (rest !== '') yield rest;
 }
 
-async function* readRows(path: string): AsyncGenerator<readonly LostRow[]> {
-  let rows: LostRow[] = [];
+async function* readRows(path: string): AsyncGenerator<readonly StoredRow[]> {
+  let rows: StoredRow[] = [];
   try {
     for await (const line of readLines(path)) {
-      rows.push(lostRowSchema.parse(JSON.parse(line)));
+      rows.push(storedRowSchema.parse(JSON.parse(line)));
       if (rows.length < ROWS_AT_ONCE) continue;
       yield rows;
       rows = [];

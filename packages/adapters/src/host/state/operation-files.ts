@@ -4,10 +4,10 @@
  */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { operationSchema, type Operation } from '@proxpanel/contracts/operations';
+import { operationSchema, type Operation } from '@proxpanel/contracts/cluster/operations';
 import type { LogPort, OperationFilesPort } from '@proxpanel/cluster/ports/ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { createOrder } from '../../in-order.ts';
+import pLimit from 'p-limit';
 import { removeLeftovers } from './atomic-file.ts';
 import { createReserve, type Reserve } from './reserve.ts';
 import { openPrivateDirectory } from './state-directory.ts';
@@ -43,7 +43,7 @@ export async function openOperationFiles(parts: {
   const reserve = createReserve({ directory, log: parts.log, ...RESERVE });
   await reserve.refill();
   /** Saves run one after another, so that an earlier state never overwrites a later one. */
-  const inOrder = createOrder();
+  const inOrder = pLimit(1);
   /**
    * Operations whose write waits for the end of another write. If the same operation changes again during this time, only
    * its newest state is written. It contains everything that the earlier state contained.

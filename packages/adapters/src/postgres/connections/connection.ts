@@ -4,7 +4,7 @@
  * logins, and tries them in order.
  */
 import { parseIntoClientConfig } from 'pg-connection-string';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import type { AdapterClock, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { createDatabasePool, type DatabasePool, type Target } from './pool.ts';
 
@@ -30,6 +30,7 @@ export interface Connections {
   readonly panel: DatabasePool;
   /** Logins of the superuser pool, for code that makes its own connection. */
   readonly clusterTargets: () => readonly Target[];
+  readonly panelTargets: () => readonly Target[];
   /** Role named by PANEL_DATABASE_URL; null without one. */
   readonly givenPanelRole: string | null;
   /**
@@ -86,6 +87,7 @@ export function createConnections(options: ConnectionOptions): Connections {
   return {
     ...pools,
     clusterTargets,
+    panelTargets,
     givenPanelRole: panel?.user ?? null,
     checksCertificate: [main, panel].some(checksCertificate),
     isSuspended,

@@ -4,11 +4,11 @@
 import pg from 'pg';
 import type { DatabaseView, DatabaseWatchPort, LogPort, AdapterClock } from '@proxpanel/cluster/ports/ports';
 import { messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/failover/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { Connections } from './connection.ts';
 import { downSentence, isLoginRefused, isNotRunning, isStarting } from './faults.ts';
 import { BEING_STOPPED_SENTENCE, clientConfig } from './pool.ts';
-import { within } from '../../within.ts';
+import pTimeout from 'p-timeout';
 
 export interface DatabaseWatch extends DatabaseWatchPort {
   /**
@@ -177,6 +177,7 @@ class Watch implements DatabaseWatch {
     const ask = async (text: string): Promise<LookRow> => {
       const result = await client.query<LookRow>({
         text,
+        name: text === LOOK_SQL ? 'look' : 'plain_look',
         query_timeout: this.#remaining(deadlineMs),
       } as pg.QueryConfig);
       const [row] = result.rows;
@@ -225,9 +226,11 @@ class Watch implements DatabaseWatch {
     const client = this.#client;
     this.#client = null;
     if (client === null) return;
-    await within(CLOSE_LIMIT_MS, client.end(), () => undefined).catch((error: unknown) => {
-      this.#options.log.info({ reason: messageOf(error) }, 'the watched connection was already closed');
-    });
+    await pTimeout(client.end(), { milliseconds: CLOSE_LIMIT_MS, fallback: () => undefined }).catch(
+      (error: unknown) => {
+        this.#options.log.info({ reason: messageOf(error) }, 'the watched connection was already closed');
+      },
+    );
   }
 }
 

@@ -3,11 +3,11 @@
  * contract. The code that changes a row also sets its version and time.
  */
 import type { ColumnType, Generated } from 'kysely';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
-import type { Nas } from '@proxpanel/contracts/nas';
-import type { AuditEntry, BandwidthRule, Invoice, PanelSettings, QuotaUse } from '@proxpanel/contracts/records';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { Nas } from '@proxpanel/contracts/panel/nas';
+import type { AuditEntry, BandwidthRule, Invoice, PanelSettings, QuotaUse } from '@proxpanel/contracts/panel/records';
 import type { UserRole } from '@proxpanel/contracts/roles';
-import type { Service } from '@proxpanel/contracts/services';
+import type { Service } from '@proxpanel/contracts/panel/services';
 
 /** The columns that the database fills in when the code names no value. */
 type FilledIn = 'id' | 'at' | 'created_at' | 'updated_at' | 'issued_at' | 'row_version';
@@ -39,6 +39,7 @@ interface SubscribersTable {
   reseller_id: Generated<number | null>;
   expires_at: Generated<string | null>;
   is_active: Generated<boolean>;
+  fixed_ip: Generated<string | null>;
   open_sessions: Generated<number>;
   note: Generated<string>;
   created_at: Generated<string>;

@@ -6,11 +6,11 @@ import { Kysely, PostgresDialect, type PostgresPool } from 'kysely';
 import pg from 'pg';
 import type { AdapterClock, LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { letsIn } from '../server/ask-upstream.ts';
-import { within } from '../../within.ts';
+import { letsIn } from '../server/probe-upstream.ts';
+import pTimeout from 'p-timeout';
 import { isConnectionFault, isLoginRefused, sqlState, toFault } from './faults.ts';
 import { ownSettings } from './own-settings.ts';
-import { CLIENT_GRACE_MS, processIdOf, sessionOf, type Session } from './session.ts';
+import { CLIENT_GRACE_MS, processIdOf, sessionOf, type Session, type StatementOptions } from './session.ts';
 import { sqlTypes } from './sql-types.ts';
 import type { Tables } from './tables.ts';
 
@@ -40,6 +40,7 @@ export interface SessionOptions {
   readonly discard?: boolean;
 }
 
+type QueryOptions = SessionOptions & StatementOptions;
 type Elsewhere<T> = (session: Session, client: pg.Client) => Promise<T>;
 
 export interface DatabasePool {
@@ -49,7 +50,7 @@ export interface DatabasePool {
   /** Typed queries. Run them inside `guard`, so that their errors become Faults. */
   readonly db: Kysely<Tables>;
   guard<T>(work: () => Promise<T>): Promise<T>;
-  query<Row extends object>(text: string, values?: readonly unknown[], options?: SessionOptions): Promise<Row[]>;
+  query<Row extends object>(text: string, values?: readonly unknown[], options?: QueryOptions): Promise<Row[]>;
   session<T>(work: (session: Session) => Promise<T>, options?: SessionOptions): Promise<T>;
   /**
    * Runs `work` in another database of the same server. Needed because PostgreSQL keeps rights on functions per database.
@@ -139,12 +140,8 @@ class SwitchingPool implements DatabasePool {
     }
   }
 
-  query<Row extends object>(
-    text: string,
-    values: readonly unknown[] = [],
-    options: SessionOptions = {},
-  ): Promise<Row[]> {
-    return this.session((session) => session.query<Row>(text, values), options);
+  query<Row extends object>(text: string, values: readonly unknown[] = [], options: QueryOptions = {}): Promise<Row[]> {
+    return this.session((session) => session.query<Row>(text, values, options), options);
   }
 
   session<T>(work: (session: Session) => Promise<T>, options: SessionOptions = {}): Promise<T> {
@@ -178,7 +175,7 @@ class SwitchingPool implements DatabasePool {
         await client.connect();
         return await work(sessionOf(client, undefined, this.clock), client);
       } finally {
-        await within(CLOSE_LIMIT_MS, client.end(), () => undefined);
+        await pTimeout(client.end(), { milliseconds: CLOSE_LIMIT_MS, fallback: () => undefined });
       }
     });
   }
@@ -212,7 +209,7 @@ class SwitchingPool implements DatabasePool {
   async endIdle(limitMs: number): Promise<void> {
     const pools = [...this.#pools.values()];
     this.#pools.clear();
-    await within(limitMs, Promise.all(pools.map((pool) => pool.end())), () => undefined);
+    await pTimeout(Promise.all(pools.map((pool) => pool.end())), { milliseconds: limitMs, fallback: () => undefined });
   }
 
   async close(): Promise<void> {

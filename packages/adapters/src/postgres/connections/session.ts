@@ -3,11 +3,19 @@ import type { AdapterClock } from '@proxpanel/cluster/ports/ports';
 import type pg from 'pg';
 import { Fault } from '@proxpanel/contracts/fault';
 
+export interface StatementOptions {
+  /**
+   * Prepares the statement once per connection, under this unique name. For polls that cost more to plan than to run. Not for
+   * `SELECT *`, which would fail after a migration.
+   */
+  readonly name?: string;
+}
+
 export interface Session {
   /** The clock with which callers measure time and wait. */
   readonly clock: AdapterClock;
   readonly processId: number;
-  query<Row extends object>(text: string, values?: readonly unknown[]): Promise<Row[]>;
+  query<Row extends object>(text: string, values?: readonly unknown[], options?: StatementOptions): Promise<Row[]>;
 }
 
 /**
@@ -22,8 +30,12 @@ export function sessionOf(client: pg.ClientBase, timeoutMs: number | undefined, 
   return {
     clock,
     processId: processIdOf(client),
-    async query<Row extends object>(text: string, values: readonly unknown[] = []): Promise<Row[]> {
-      const result: unknown = await client.query({ text, values: [...values], ...limit });
+    async query<Row extends object>(
+      text: string,
+      values: readonly unknown[] = [],
+      { name }: StatementOptions = {},
+    ): Promise<Row[]> {
+      const result: unknown = await client.query({ text, name, values: [...values], ...limit });
       // Several statements without parameters give one result each. The caller wants the rows of the last one.
       return ((Array.isArray(result) ? result.at(-1) : result) as pg.QueryResult<Row>).rows;
     },

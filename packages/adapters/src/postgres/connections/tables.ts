@@ -1,13 +1,14 @@
 /** Kysely's types of the tables of docs/architecture.md#tables, which `migrations.ts` creates. */
 import type { ColumnType, Generated } from 'kysely';
-import type { Promotion } from '@proxpanel/contracts/change-of-main';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { SignIn } from '@proxpanel/contracts/sessions';
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
+import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import type { MemberRow, RotationRow } from '@proxpanel/cluster/ports/member-ports';
 import type { ClusterConfigRow } from '@proxpanel/cluster/ports/ports';
 import type { PanelTables } from './panel-tables.ts';
+import type { TokenRow } from '@proxpanel/contracts/accounts/api-tokens';
 
 /** Read as ISO text, written as ISO text or Date. */
 type Timestamp = ColumnType<string, string | Date | undefined, string | Date>;
@@ -48,4 +49,5 @@ export interface Tables extends PanelTables {
   cluster_rotations: RotationRow;
   revoked_tokens: RevokedTokensTable;
   sign_ins: SignIn;
+  api_tokens: TokenRow;
 }

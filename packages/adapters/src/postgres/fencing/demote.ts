@@ -12,8 +12,8 @@ const DEMOTE_LIMIT_MS = 60_000;
 const WRITERS_END_WITHIN_MS = 10_000;
 const POLL_MS = 2;
 /** A snapshot of PostgreSQL holds at most this number of subtransactions of one transaction (PGPROC_MAX_CACHED_SUBXIDS). */
-const MOST_SUBTRANSACTIONS = 64n;
-const MOST_CHECKPOINTS = 20;
+const MAX_SUBTRANSACTIONS = 64n;
+const MAX_CHECKPOINTS = 20;
 
 /**
  * Ends all clients, waits until none of them holds a transaction id, and runs a CHECKPOINT. Then reloads the configuration,
@@ -48,10 +48,10 @@ export async function demote(pool: DatabasePool, psql: Psql, signal: AbortSignal
  * PostgreSQL must have given out fewer transaction ids than such a transaction needs.
  */
 async function checkpointWithoutWriters(pool: DatabasePool, signal: AbortSignal): Promise<void> {
-  for (let attempt = 1; attempt <= MOST_CHECKPOINTS; attempt += 1) {
+  for (let attempt = 1; attempt <= MAX_CHECKPOINTS; attempt += 1) {
     const before = await untilNobodyWrites(pool, signal);
     await untilAborted(signal, checkpoint(pool));
-    if ((await takeTransactionId(pool)) - before <= MOST_SUBTRANSACTIONS) return;
+    if ((await takeTransactionId(pool)) - before <= MAX_SUBTRANSACTIONS) return;
   }
   throw new Fault('BUSY', 'Clients of PostgreSQL kept on writing although each was ended as soon as it came.');
 }

@@ -31,6 +31,8 @@ const DEADLINE_FILE = 'proxpanel.deadline';
  * shows whether another process has this pid now.
  */
 const GUARD_FILE = 'proxpanel.guard';
+/** The files that a start of the guard writes in the data directory. */
+export const GUARD_FILES: readonly string[] = [DEADLINE_FILE, GUARD_FILE, `${GUARD_FILE}.lock`];
 /**
  * The guard's process name ($0). People find the guard by this name. The panel uses it too, so that it does not count the
  * guard as a process of PostgreSQL.
@@ -153,9 +155,13 @@ function isAlive({ guard, stat }: GuardRow): boolean {
   return fields[19] === guard.trim().split(' ')[1] && !['Z', 'X', 'T', 't'].includes(fields[0] ?? 'X');
 }
 
+/** @param uptime /proc/uptime, as PostgreSQL has just read it. */
+export function isSameBootClock(uptime: string, clock: AdapterClock): boolean {
+  return Math.abs(Number.parseFloat(uptime) - clock.bootSeconds()) * 1_000 <= CLOCKS_APART_MS;
+}
+
 function assertSameClock({ uptime }: GuardRow, clock: AdapterClock): void {
-  const apartMs = Math.abs(Number.parseFloat(uptime) - clock.bootSeconds()) * 1_000;
-  if (apartMs <= CLOCKS_APART_MS) return;
+  if (isSameBootClock(uptime, clock)) return;
   throw new Fault(
     'HOST_FAULT',
     "PostgreSQL's server counts another time since its start than this one: the guard beside it could not know when to fence.",

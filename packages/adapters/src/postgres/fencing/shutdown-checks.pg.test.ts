@@ -108,22 +108,20 @@ test('safety.md#limits: what a stop would wait for is seen, archiver and backup'
   await node.connections.close();
 });
 
-test('safety.md#preflight: it says that unlogged tables empty and statistics reset, and the figures of the gap', async () => {
+test('safety.md#preflight: it says that unlogged tables empty and statistics reset', async () => {
   await using server = await startPostgres();
   const node = nodeOf(server);
   await node.replication.checkpoint();
   const before = await node.replication.checkForShutdown();
   expect(before.warnings.map((warning) => warning.code)).toEqual(['STATISTICS_RESET']);
-  expect(before.databaseBytes).toBeGreaterThan(1_000_000);
   await server.query('CREATE UNLOGGED TABLE cache (id int)');
   await server.query('CREATE TABLE filler AS SELECT repeat(md5(i::text), 32) FROM generate_series(1, 5000) i');
   const after = await node.replication.checkForShutdown();
   expect(after.warnings[1]).toMatchObject({ code: 'UNLOGGED_TABLES_EMPTY' });
   expect(after.warnings[1]?.sentence).toContain('cache');
-  expect(after.walSinceCheckpointBytes).toBeGreaterThan(before.walSinceCheckpointBytes + 5_000_000);
   await node.replication.demote(never);
-  // Asked of the demoted server it answers as well, and nothing lies beyond its checkpoint but a few records.
-  expect((await node.replication.checkForShutdown()).walSinceCheckpointBytes).toBeLessThan(1_000_000);
+  // Asked of the demoted server it answers as well.
+  expect((await node.replication.checkForShutdown()).warnings).toEqual(after.warnings);
   expect(await server.query('SELECT count(*)::int AS count FROM filler')).toEqual([{ count: 5_000 }]);
   await node.connections.close();
 });

@@ -16,13 +16,12 @@ const settings = {
 const well = { settings, on_command_line: [], logical_slots: [], prepared: 0, is_superuser: true, unlogged: [] };
 const sender = { name: 'node_2', address: '10.0.0.2', state: 'streaming', sinceMs: 5, behindBytes: 0 };
 
-/** Checks a server with these facts. `figures`: the row of figures, `archiver`: that of the archiver. */
-async function check(facts: object = {}, figures: object | null = null, archiver: object | null = null) {
+/** Checks a server with these facts. `archiver`: the row of the archiver. */
+async function check(facts: object = {}, archiver: object | null = null) {
   const asked: string[] = [];
   const query = async (text: string): Promise<object[]> => {
     asked.push(text);
     if (text.includes('json_object_agg')) return [{ ...well, ...facts }];
-    if (text.includes('pg_database_size')) return figures === null ? [] : [figures];
     if (text.includes('pg_stat_archiver')) return archiver === null ? [] : [archiver];
     return [sender];
   };
@@ -31,22 +30,13 @@ async function check(facts: object = {}, figures: object | null = null, archiver
   return { ...checks, queries: asked.length, codes: checks.refusals.map(({ code }) => code) };
 }
 
-test('safety.md#preflight: a healthy server may end its writes, and tells how long that may take', async () => {
+test('safety.md#preflight: a healthy server may end its writes, and tells what may delay that', async () => {
   const archiver = { waiting: 2, oldestMs: 9, lastSuccessMs: null, lastFailureMs: null };
-  const { refusals, warnings, hindrances, ...figures } = await check(
-    {},
-    { database_bytes: 70_000, wal_since_checkpoint_bytes: 500 },
-    archiver,
-  );
+  const { refusals, warnings, hindrances } = await check({}, archiver);
   expect(refusals).toEqual([]);
   expect(warnings.map(({ code }) => code)).toEqual(['STATISTICS_RESET']);
   expect(hindrances).toEqual({ archiver, senders: [sender] });
-  expect(figures).toMatchObject({ databaseBytes: 70_000, walSinceCheckpointBytes: 500 });
-  // The checkpoint may have ended after the position was read.
-  const later = await check({}, { database_bytes: 70_000, wal_since_checkpoint_bytes: -5 });
-  expect(later.walSinceCheckpointBytes).toBe(0);
-  expect(later.hindrances.archiver).toBeNull();
-  expect(await check()).toMatchObject({ databaseBytes: 0, walSinceCheckpointBytes: 0 });
+  expect((await check()).hindrances.archiver).toBeNull();
 });
 
 test.each([

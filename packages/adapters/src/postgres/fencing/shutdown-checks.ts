@@ -9,8 +9,8 @@ import type {
   SenderFacts,
   StopHindrances,
 } from '@proxpanel/cluster/ports/postgres-ports';
-import { SETTINGS_OF_SOME_VERSIONS } from '@proxpanel/failover/postgres-versions';
-import { say, type Sentence } from '@proxpanel/failover/say';
+import { SETTINGS_OF_SOME_VERSIONS } from '@proxpanel/failover/versions/postgres-versions';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { RECOVERY_TARGETS } from '../server/recovery-settings.ts';
@@ -37,8 +37,6 @@ interface FactsRow {
   prepared: number;
   is_superuser: boolean;
   unlogged: string[];
-  database_bytes: number;
-  wal_since_checkpoint_bytes: number;
 }
 
 const FACTS_SQL = `
@@ -52,20 +50,7 @@ const FACTS_SQL = `
          (SELECT coalesce(json_agg(relname ORDER BY relname), '[]') FROM pg_class
            WHERE relpersistence = 'u' AND relkind = 'r') AS unlogged`;
 
-/**
- * Only a superuser may run this query. `database_bytes` does not include WAL. The panel estimates the pause for clients
- * with it: in this pause, PostgreSQL goes through the files of all databases.
- */
-const FIGURES_SQL = `
-  SELECT (SELECT sum(pg_database_size(oid)) FROM pg_database)::bigint AS database_bytes,
-         pg_wal_lsn_diff(
-           CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END,
-           (SELECT redo_lsn FROM pg_control_checkpoint()))::bigint AS wal_since_checkpoint_bytes`;
-
-/**
- * Returns refusals and warnings, each with its own code, and the figures from which the pause is estimated. Works in
- * recovery too.
- */
+/** Returns refusals and warnings, each with its own code. Works in recovery too. */
 export async function checkForShutdown(pool: DatabasePool): Promise<ShutdownChecks> {
   return pool.session(
     async (session) => {
@@ -78,13 +63,10 @@ export async function checkForShutdown(pool: DatabasePool): Promise<ShutdownChec
         ...SETTINGS_OF_SOME_VERSIONS,
       ];
       const facts = onlyRow(await session.query<FactsRow>(FACTS_SQL, [read, WRITTEN_SETTINGS]));
-      const [figures] = facts.is_superuser ? await session.query<FactsRow>(FIGURES_SQL) : [];
       return {
         refusals: refusalsOf(facts),
         warnings: warningsOf(facts),
         hindrances: facts.is_superuser ? await findWhatDelaysStop(session) : { archiver: null, senders: [] },
-        databaseBytes: figures?.database_bytes ?? 0,
-        walSinceCheckpointBytes: Math.max(0, figures?.wal_since_checkpoint_bytes ?? 0),
       };
     },
     { timeoutMs: CHECK_TIMEOUT_MS },

@@ -25,6 +25,12 @@ const frozen: Readonly<Record<string, string>> = {
   '0014_added_rows': '3729b77ff7382b39401932bafc718ec0dbd50d166baafbefa1149fca0ef3b24c',
   '0015_lost_stops': 'eb38fcdcf021bde1251c50f16fbb6909da77d6016dd1ebdf8739d9da6bd2293e',
   '0016_radius_settings': '38a408c8daf0da1d32110670e12ae64dc7cc83a1831987999af507ff34c6a29a',
+  '0017_notification_targets': '49b0dc48dcc0e61a7c8bebd6ec4faf367f3e1011b87317a8867d93fe1d863e19',
+  '0018_api_tokens': '6a009d5f350cbca33030b37818cb6b064a14e0f0bb35f393a589b65dea0cbab1',
+  '0019_idempotency_keys': 'c907fcea29d970a4d224aa737b883e19e075c04a92e4861b5cecb379f2995f93',
+  '0020_fixed_ip': '9cbb8796e1cb59599c33e90b83d2341a58b670ed48aa556d4ebdf838fb0d6df6',
+  '0021_radius_spellings': '1977620f968d99cfb8a2015107ba53f2031cbe975c3a9bed30b2983df1268529',
+  '0022_reseller_moves': '2001c0153498be1d97dea897d950c86caed5347829b039003fe160b83335c57f',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

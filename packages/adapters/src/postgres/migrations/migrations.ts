@@ -8,6 +8,7 @@ import { nodeStatusSchema, roleSchema, severitySchema } from '@proxpanel/contrac
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import type { Connections } from '../connections/connection.ts';
 import { sqlState } from '../connections/faults.ts';
+import { FIXED_IP } from './fixed-ip.ts';
 import { panelMigration } from './panel-migration.ts';
 import { RESELLER_COUNTS } from './panel-reseller-counts.ts';
 import { RADIUS_COUNTING } from './radius-counting.ts';
@@ -19,6 +20,8 @@ import { RADIUS_VIEWS_SQL } from './radius-views.ts';
 import { RADIUS_WRITES } from './radius-writes.ts';
 import { createDatabasePool, type DatabasePool } from '../connections/pool.ts';
 import { runStatements } from '../connections/run-statements.ts';
+import { RADIUS_SPELLINGS } from './radius-spellings.ts';
+import { RESELLER_MOVES } from './reseller-moves.ts';
 
 /** Time limit of the migration. It includes the wait for another process that migrates at the same time. */
 const MIGRATION_TIMEOUT_MS = 60_000;
@@ -277,5 +280,48 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0016_radius_settings': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...RADIUS_SETTINGS),
+  },
+  '0017_notification_targets': {
+    up: (db) =>
+      runStatements(
+        db,
+        'CREATE TABLE IF NOT EXISTS notification_targets (id text PRIMARY KEY, settings jsonb NOT NULL, secrets_sealed text NOT NULL)',
+      ),
+  },
+  '0018_api_tokens': {
+    up: (db) =>
+      runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS api_tokens (
+           id uuid PRIMARY KEY,
+           name text NOT NULL UNIQUE,
+           token_hash text NOT NULL,
+           scopes text[] NOT NULL,
+           owner text,
+           created_by text NOT NULL,
+           created_at timestamptz(3) NOT NULL,
+           expires_at timestamptz(3) NOT NULL)`,
+      ),
+  },
+  '0019_idempotency_keys': {
+    up: (db) =>
+      runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS idempotency_keys (
+           id text PRIMARY KEY,
+           fingerprint text NOT NULL,
+           reply json NOT NULL,
+           expires_at timestamptz(3) NOT NULL)`,
+        'CREATE INDEX IF NOT EXISTS idempotency_keys_expiry ON idempotency_keys (expires_at)',
+      ),
+  },
+  '0020_fixed_ip': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...FIXED_IP),
+  },
+  '0021_radius_spellings': {
+    up: (db) => runStatements(db, ...RADIUS_SPELLINGS),
+  },
+  '0022_reseller_moves': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...RESELLER_MOVES),
   },
 };

@@ -164,7 +164,7 @@ export const OPEN_GCM = `\
 `;
 
 /**
- * Decrypts values that `panel/seal-column.ts` has encrypted with AES-256-GCM. The session must have the key as a setting.
+ * Decrypts values that `panel/src/seal-column.ts` has encrypted with AES-256-GCM. The session must have the key as a setting.
  * RADIUS' configuration contains the key; no row does. Only the panel checks GCM's tag. Here a changed byte gives a wrong
  * password, with which nobody can log in.
  */
@@ -184,7 +184,7 @@ ${OPEN_GCM}    RETURN convert_from(enciphered, 'UTF8');
 
 /**
  * FreeRADIUS' own schema for PostgreSQL, which billing programs know. The statements that use it are in
- * `packages/radius/src/render-queries.ts`.
+ * `packages/adapters/src/radius/render-queries.ts`.
  */
 const ACCOUNTING = [
   `CREATE TABLE radacct (

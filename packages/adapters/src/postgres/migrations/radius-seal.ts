@@ -1,6 +1,6 @@
 /**
  * How the database encrypts and decrypts passwords and secrets. The panel encrypts with AES-256-GCM, which pgcrypto does not
- * have. So the database encrypts in a second form, which both can read (`panel/seal-column.ts`): AES-256-CBC, and then
+ * have. So the database encrypts in a second form, which both can read (`panel/src/seal-column.ts`): AES-256-CBC, and then
  * HMAC-SHA-256 over everything before it. The first byte says which form it is.
  */
 import { OPEN_GCM } from './panel-migration.ts';

@@ -1,7 +1,7 @@
 /** Tests FreeRADIUS' tables with a login as other programs have it, for example a billing program (docs/radius.md). */
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createColumnSeal } from '../../panel/seal-column.ts';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
 const encryptionKey = 'a0'.repeat(32);
@@ -144,8 +144,8 @@ test.each([
   ],
   [`INSERT INTO radcheck (username, attribute, value) VALUES ('eve', 'Expiration', 'soon')`, /"soon" is no time/],
   [
-    `INSERT INTO radreply (username, attribute, value) VALUES ('bert', 'Framed-IP-Address', '10.0.0.9')`,
-    /keeps no "Framed-IP-Address"/,
+    `INSERT INTO radreply (username, attribute, value) VALUES ('bert', 'Framed-Route', '10.0.0.0/29')`,
+    /keeps no "Framed-Route"/,
   ],
   [`INSERT INTO radusergroup (username, groupname) VALUES ('bert', 'gold')`, /no service "gold"/],
   [`INSERT INTO radusergroup (username, groupname) VALUES ('eve', 'Home 20')`, /no subscriber "eve"/],

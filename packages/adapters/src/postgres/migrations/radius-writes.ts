@@ -36,7 +36,7 @@ const HELPERS = [
    $$`,
 ] as const;
 
-const CHECK = `
+export const WRITE_RADCHECK = `
   CREATE OR REPLACE FUNCTION panel_write_radcheck() RETURNS trigger LANGUAGE plpgsql
     SECURITY DEFINER SET search_path = public, pg_temp AS $$
   DECLARE
@@ -150,7 +150,7 @@ const USER_GROUP = `
 export const RADIUS_WRITES = [
   ...HELPERS,
   TIME,
-  CHECK,
+  WRITE_RADCHECK,
   USER_GROUP,
   // Without the key, the view has no passwords. Then an UPDATE would change nothing, and say nothing.
   `CREATE OR REPLACE FUNCTION panel_need_key() RETURNS trigger LANGUAGE plpgsql AS $$

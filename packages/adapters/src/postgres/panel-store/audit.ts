@@ -5,33 +5,37 @@
 import { sql, type Transaction } from 'kysely';
 import pg from 'pg';
 import { Fault, type ErrorCode } from '@proxpanel/contracts/fault';
-import { callerAddress } from '../../caller-address.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import type { Tables } from '../../postgres/connections/tables.ts';
-import type { AuditedAct, AuditTrail } from '../ports.ts';
+import { callerAddress } from '@proxpanel/panel/caller-address';
+import type { DatabasePool } from '../connections/pool.ts';
+import type { Tables } from '../connections/tables.ts';
+import type { AuditedAct, AuditTrail } from '@proxpanel/panel/ports';
+import { withPendingKey } from './idempotency-keys.ts';
+import { outcomeUnknown } from './outcome-unknown.ts';
 
 export type Changing = Transaction<Tables>;
 
 /**
- * Runs `work` and writes its row of the audit log in one transaction. So both are saved, or neither.
+ * Runs `work` and writes its row of the audit log and its idempotency key in one transaction. So all are saved, or none.
  *
  * After a fault, nothing was saved. There is one exception: DATABASE_DOWN with the reason `outcome_unknown`.
  */
 export async function withAuditRow<Result>(
   panel: DatabasePool,
   work: (db: Changing, audit: (act: AuditedAct) => Promise<void>) => Promise<Result>,
+  isLost?: Parameters<typeof withPendingKey>[2],
 ): Promise<Result> {
   const address = callerAddress.getStore();
   let committing = false;
   const run = async (db: Changing): Promise<Result> => {
-    const result = await work(db, async ({ actor, action, entity, entityId, changes }) => {
+    const audit = async ({ actor, action, entity, entityId, changes }: AuditedAct): Promise<void> => {
       const values = { actor, action, entity, entity_id: String(entityId), changes: JSON.stringify(changes) };
       const from = address !== undefined && (await hasAddresses(db)) ? { address } : {};
       await db
         .insertInto('audit_log')
         .values({ ...values, ...from })
         .execute();
-    });
+    };
+    const result = await withPendingKey(db, () => work(db, audit), isLost);
     committing = true;
     return result;
   };
@@ -47,15 +51,6 @@ export async function withAuditRow<Result>(
 async function hasAddresses(db: Changing): Promise<boolean> {
   const column = sql`SELECT FROM pg_attribute WHERE attrelid = 'audit_log'::regclass AND attname = 'address'`;
   return (await column.execute(db)).rows.length > 0;
-}
-
-/**
- * Returns the fault for this case: the connection was lost after COMMIT was sent and before PostgreSQL answered. The change
- * may have been saved or not. Only the row itself shows it.
- */
-function outcomeUnknown(fault: Fault): Fault {
-  const sentence = `The change may have been saved or not: look before you repeat it. ${fault.message}`;
-  return new Fault('DATABASE_DOWN', sentence, { cause: fault, reasons: [{ code: 'outcome_unknown', sentence }] });
 }
 
 /** Key: a column with a secret. Value: its name in the audit log, which never contains the secret itself. */
@@ -159,9 +154,23 @@ function constrainedColumns({ constraint = '', table = '' }: pg.DatabaseError): 
 export function createAuditTrail(panel: DatabasePool): AuditTrail {
   return {
     around: (act, work) =>
-      withAuditRow(panel, async (_change, audit) => {
-        await audit(act);
-        await work();
-      }),
+      withAuditRow(
+        panel,
+        async (_change, audit) => {
+          await audit(act);
+          await work();
+        },
+        (db) => isNewestAct(db, act),
+      ),
   };
+}
+
+/**
+ * An act names the state that it starts from. So if the newest recorded act is due again, its effect is gone: the file was
+ * restored after an unknown commit, or has not reached the new main.
+ */
+async function isNewestAct(db: DatabasePool['db'], { entity, entityId, changes }: AuditedAct): Promise<boolean> {
+  const { rows } = await sql<{ same: boolean }>`SELECT changes = ${JSON.stringify(changes)}::jsonb AS same
+    FROM audit_log WHERE entity = ${entity} AND entity_id = ${String(entityId)} ORDER BY id DESC LIMIT 1`.execute(db);
+  return rows[0]?.same === true;
 }

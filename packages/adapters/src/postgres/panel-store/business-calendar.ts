@@ -1,7 +1,7 @@
 /** Days and months in the business time zone (docs/accounting.md#time-zone). PostgreSQL calculates them, as it does for RADIUS. */
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import { onlyRow } from '../../postgres/connections/session.ts';
-import type { BusinessCalendar } from '../ports.ts';
+import type { DatabasePool } from '../connections/pool.ts';
+import { onlyRow } from '../connections/session.ts';
+import type { BusinessCalendar } from '@proxpanel/panel/ports';
 
 /** Before the migration, the views use the zone of the session. */
 export async function readTimeZone(panel: DatabasePool): Promise<string> {
@@ -23,6 +23,8 @@ export function createBusinessCalendar(panel: DatabasePool): BusinessCalendar {
     onlyRow(await panel.query<{ at: string }>(text, values)).at;
   return {
     startOfDay: async (atMs) => timeOf(START_OF_DAY_SQL, [await readTimeZone(panel), new Date(atMs).toISOString()]),
+    toUtc: async (localTime) =>
+      timeOf('SELECT $2::timestamp AT TIME ZONE $1 AS at', [await readTimeZone(panel), localTime]),
     async add(atMs, count, unit) {
       // An hour has 60 minutes also when the clocks change.
       const zone = unit === 'hour' ? 'UTC' : await readTimeZone(panel);

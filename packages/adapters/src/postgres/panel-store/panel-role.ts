@@ -4,14 +4,15 @@
  */
 import { randomBytes } from 'node:crypto';
 import pg from 'pg';
-import type { Login } from '@proxpanel/contracts/peer';
+import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { withPanelLogin } from '@proxpanel/cluster/ports/shared-node-file';
 import type { LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
-import { PANEL_ROLE, type Connections } from '../../postgres/connections/connection.ts';
-import { migrate } from '../../postgres/rows/migrations.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import type { Session } from '../../postgres/connections/session.ts';
-import { ensureGroup, ensureRole, joinGroup } from '../../postgres/server/roles.ts';
+import { PANEL_ROLE, type Connections } from '../connections/connection.ts';
+import { migrate } from '../migrations/migrations.ts';
+import type { DatabasePool } from '../connections/pool.ts';
+import type { Session } from '../connections/session.ts';
+import { ensureGroup, ensureRole, joinGroup } from '../server/roles.ts';
+import { restrictPrivateFunctions } from './private-functions.ts';
 
 /** All tables that the panel's role may use. Add each new table of the panel here. */
 const PANEL_TABLES = [
@@ -19,6 +20,7 @@ const PANEL_TABLES = [
   'subscribers',
   'revoked_tokens',
   'sign_ins',
+  'api_tokens',
   'services',
   'nas_devices',
   'audit_log',
@@ -33,6 +35,8 @@ const PANEL_TABLES = [
   'added_rows',
   'newest_sessions',
   'radius_settings',
+  'notification_targets',
+  'idempotency_keys',
 ] as const;
 
 /** The views of the panel's tables that FreeRADIUS reads for authentication (`panel-migration.ts`). */
@@ -58,6 +62,7 @@ interface PreparationOptions {
 export async function prepareDatabase(options: PreparationOptions): Promise<'prepared' | 'in_recovery'> {
   const { connections, nodeFile, log } = options;
   if ((await migrate(connections, log)) === 'in_recovery') return 'in_recovery';
+  await inLockedTransaction(connections.cluster, RADIUS_ROLE_LOCK, restrictPrivateFunctions);
   await ensurePanelRole(connections.cluster, nodeFile, connections.givenPanelRole);
   if (options.radius !== null) await ensureRadiusRole(connections.cluster, options.radius);
   return 'prepared';

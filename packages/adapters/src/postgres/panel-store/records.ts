@@ -1,16 +1,16 @@
 /** Reads and writes transactions, invoices and the audit log. These lists only grow, and the newest rows are read first. */
 import { sql } from 'kysely';
-import type { PageQuery } from '@proxpanel/contracts/records';
+import type { PageQuery } from '@proxpanel/contracts/panel/records';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { RecordStore } from '../ports.ts';
+import type { RecordStore } from '@proxpanel/panel/ports';
 import { withAuditRow, differences, requireRow, requireSameVersion, type Changing } from './audit.ts';
 import { readCursor, writeCursor } from './cursor.ts';
 import { requireReseller } from './users.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 
 type Db = DatabasePool['db'];
 
-/** Creates the store. Its faults are described in `panel/ports.ts`. */
+/** Creates the store. Its faults are described in `panel/src/ports.ts`. */
 export function createRecordStore(panel: DatabasePool): RecordStore {
   const { db } = panel;
   return {

@@ -1,15 +1,16 @@
 /** Finds subscribers by filters, searches, orders and pages. Indexes make this fast even with a million rows. */
 import { sql, type Expression, type RawBuilder, type SqlBool } from 'kysely';
-import type { ListSubscribersQuery, Subscriber, SubscriberFilters } from '@proxpanel/contracts/subscribers';
-import type { Matches } from '@proxpanel/contracts/paging';
+import type { ListSubscribersQuery, Subscriber, SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
+import type { Matches } from '@proxpanel/contracts/api/paging';
 import { readCursor, writeCursor } from './cursor.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 import {
   beginningWith,
   collectMatches,
   COLLECT_LIMITS,
   containing,
   countSearched,
+  matchingAddress,
   MAX_SCANNED_ROWS,
   NAME,
   scanIndexForPage,
@@ -44,6 +45,8 @@ export function subscriberRows(db: Db) {
       'subscribers.expires_at',
       'subscribers.is_active',
       sql<boolean>`subscribers.open_sessions > 0`.as('is_online'),
+      // Through JSON, because the column is missing until main is updated.
+      sql<string | null>`to_jsonb(subscribers) ->> 'fixed_ip'`.as('fixed_ip'),
       'subscribers.note',
       'subscribers.created_at',
       'subscribers.updated_at',
@@ -82,8 +85,9 @@ function narrowing(filters: SubscriberFilters, owner: OwnerId): Expression<SqlBo
 }
 
 /** Returns all conditions, including the search text. */
-export function conditions(filters: SubscriberFilters, owner: OwnerId): Expression<SqlBool> {
-  const search = filters.search === '' ? [] : [containing(filters.search)];
+export async function conditions(db: Db, filters: SubscriberFilters, owner: OwnerId): Promise<Expression<SqlBool>> {
+  const search =
+    filters.search === '' ? [] : [(await matchingAddress(db, filters.search)) ?? containing(filters.search)];
   return allOf([...narrowing(filters, owner), ...search]);
 }
 
@@ -129,10 +133,10 @@ async function idsAlong(db: Db, order: Order, parts: readonly Expression<SqlBool
 }
 
 /** Counts the matching subscribers, up to a thousand. */
-async function countMatches(db: Db, filters: SubscriberFilters, owner: OwnerId): Promise<Matches> {
+async function countMatches(db: Db, parts: readonly Expression<SqlBool>[]): Promise<Matches> {
   const { rows } = await sql<{ count: number }>`
     SELECT count(*)::integer AS count FROM (
-      SELECT 1 FROM subscribers WHERE ${allOf(narrowing(filters, owner))} LIMIT ${COUNTED + 1}) AS counted`.execute(db);
+      SELECT 1 FROM subscribers WHERE ${allOf(parts)} LIMIT ${COUNTED + 1}) AS counted`.execute(db);
   return matchesOf(rows[0]?.count ?? 0);
 }
 
@@ -163,8 +167,10 @@ export async function listSubscribers(db: Db, query: ListSubscribersQuery, owner
   const parts = narrowing(query, owner);
   const page = { query, order, parts, wanted };
   const { search, sort } = query;
-  if (search === '') {
-    const [ids, matches] = await Promise.all([idsAlong(db, order, parts, wanted), countMatches(db, query, owner)]);
+  const byAddress = await matchingAddress(db, search);
+  if (search === '' || byAddress !== null) {
+    const all = byAddress === null ? parts : [...parts, byAddress];
+    const [ids, matches] = await Promise.all([idsAlong(db, order, all, wanted), countMatches(db, all)]);
     return { ...(await readPage(db, query, order, ids)), matches };
   }
   const met = search.length < TRIGRAM ? null : await walk(db, page, owner, limits);

@@ -6,8 +6,10 @@
  *   trigram index would find all matches, which takes tens of milliseconds with a million names.
  */
 import { sql, type Expression, type RawBuilder, type SqlBool } from 'kysely';
-import type { ListSubscribersQuery } from '@proxpanel/contracts/subscribers';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { ListSubscribersQuery } from '@proxpanel/contracts/panel/subscribers';
+import { fixedIpSchema } from '@proxpanel/contracts/panel/fixed-ip';
+import type { DatabasePool } from '../connections/pool.ts';
+import { unlessTableMissing } from './before-migration.ts';
 
 type Db = DatabasePool['db'];
 
@@ -44,6 +46,17 @@ function within(search: string): RawBuilder<SqlBool> {
 /** Finds all names that a search should find. */
 export function containing(search: string): RawBuilder<SqlBool> {
   return search.length < TRIGRAM ? beginningWith(search) : sql<SqlBool>`${NAME} LIKE ${`%${literal(search)}%`}`;
+}
+
+/** Matches the subscriber whose fixed IP address is `search`, and names that contain it. null: nobody has this address. */
+export async function matchingAddress(db: Db, search: string): Promise<RawBuilder<SqlBool> | null> {
+  const address = fixedIpSchema.safeParse(search).data;
+  if (address === undefined) return null;
+  const query = db.selectFrom('subscribers').select('id').where('fixed_ip', '=', address).executeTakeFirst();
+  const holder = await unlessTableMissing(query, undefined);
+  return holder === undefined
+    ? null
+    : sql`subscribers.id = ${holder.id} OR ${beginningWith(search)} OR ${within(search)}`;
 }
 
 export interface Order {

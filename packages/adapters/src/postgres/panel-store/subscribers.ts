@@ -1,7 +1,7 @@
 /** The panel's subscribers, in the local database. */
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
-import type { Subscriber, SubscriberFilters } from '@proxpanel/contracts/subscribers';
-import type { Owner, RowTarget, SubscriberStore, SubscriberValues } from '../ports.ts';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { Subscriber, SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
+import type { Owner, RowTarget, SubscriberStore, SubscriberValues } from '@proxpanel/panel/ports';
 import {
   differences,
   faultsOfConstraints,
@@ -12,7 +12,7 @@ import {
   type Changing,
 } from './audit.ts';
 import { requireReseller } from './users.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
+import type { DatabasePool } from '../connections/pool.ts';
 import { conditions, listSubscribers, subscriberRows, type OwnerId } from './subscriber-queries.ts';
 import { unlessTableMissing } from './before-migration.ts';
 
@@ -21,7 +21,7 @@ const EXPORT_ROWS = 500;
 
 type Db = DatabasePool['db'];
 
-/** Creates the store. It uses the panel's own PostgreSQL role. Its faults are described in `panel/ports.ts`. */
+/** Creates the store. It uses the panel's own PostgreSQL role. Its faults are described in `panel/src/ports.ts`. */
 export function createSubscriberStore(panel: DatabasePool): SubscriberStore {
   const { db } = panel;
   return {
@@ -94,7 +94,7 @@ async function ownerIdOf(db: Db | Changing, owner: Owner): Promise<OwnerId> {
 }
 
 async function find(db: Db | Changing, id: number, owner: Owner): Promise<Subscriber> {
-  const whose = conditions({ search: '' }, await ownerIdOf(db, owner));
+  const whose = await conditions(db, { search: '' }, await ownerIdOf(db, owner));
   const row = await subscriberRows(db).where('subscribers.id', '=', id).where(whose).executeTakeFirst();
   return requireRow(row, 'subscriber');
 }
@@ -142,7 +142,7 @@ async function* stream(
   filters: SubscriberFilters,
   owner: Owner,
 ): AsyncGenerator<readonly Subscriber[]> {
-  const whose = conditions(filters, await panel.guard(() => ownerIdOf(panel.db, owner)));
+  const whose = await panel.guard(async () => conditions(panel.db, filters, await ownerIdOf(panel.db, owner)));
   let after = '';
   for (;;) {
     const last = after;
@@ -170,4 +170,9 @@ function withStoredTime<Values extends SubscriberValues>(values: Values): Values
 }
 
 const taken = (username: string) =>
-  faultsOfConstraints({ duplicate: { username: `There is already a subscriber "${username}".` } });
+  faultsOfConstraints({
+    duplicate: {
+      username: `There is already a subscriber "${username}".`,
+      fixed_ip: 'Another subscriber has this IP address.',
+    },
+  });

@@ -1,8 +1,8 @@
 /** The panel's accounts: admins, viewers and resellers. */
 import { sql, type Insertable } from 'kysely';
-import type { Reseller } from '@proxpanel/contracts/resellers';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { AccountStore, ResellerStore, StoredSecondFactor, StoredUser, UserStore } from '../ports.ts';
+import type { AccountStore, ResellerStore, StoredSecondFactor, StoredUser, UserStore } from '@proxpanel/panel/ports';
 import {
   differences,
   faultsOfConstraints,
@@ -12,8 +12,8 @@ import {
   withoutSecrets,
   type Changing,
 } from './audit.ts';
-import type { DatabasePool } from '../../postgres/connections/pool.ts';
-import type { Tables } from '../../postgres/connections/tables.ts';
+import type { DatabasePool } from '../connections/pool.ts';
+import type { Tables } from '../connections/tables.ts';
 
 type Db = DatabasePool['db'];
 
@@ -27,9 +27,17 @@ const THIS_SERVER = 'this server';
 export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
   const { db } = panel;
   return {
-    findByName: (username) =>
+    findByName: (username, options) =>
       panel.guard(async () => {
-        const row = await storedUsers(db).where('username', '=', username).executeTakeFirst();
+        const rows = await storedUsers(db)
+          .where(
+            sql`lower(username COLLATE "C")`,
+            '=',
+            username.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()),
+          )
+          .execute();
+        const isUnambiguous = options?.ignoreCase === true && rows.length === 1;
+        const row = rows.find((found) => isUnambiguous || found.username === username);
         return row === undefined ? null : userOf(row);
       }),
     list: () => panel.guard(async () => (await storedUsers(db).orderBy('username').execute()).map(userOf)),
@@ -157,7 +165,7 @@ export async function requireReseller(db: Db, id: number | null | undefined): Pr
 }
 
 /**
- * Creates the store of resellers. They are the users with the role `reseller`. The faults are described in `panel/ports.ts`.
+ * Creates the store of resellers. They are the users with the role `reseller`. The faults are described in `panel/src/ports.ts`.
  */
 export function createResellerStore(panel: DatabasePool): ResellerStore {
   const { db } = panel;

@@ -1,10 +1,15 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { exportEventsQuerySchema, groupOfEvent, matchesFilters, type ClusterEvent } from '@proxpanel/contracts/events';
+import {
+  exportEventsQuerySchema,
+  groupOfEvent,
+  matchesFilters,
+  type ClusterEvent,
+} from '@proxpanel/contracts/cluster/events';
 import { eventTypeSchema, severitySchema } from '@proxpanel/contracts/roles';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { ClusterRowsPort } from '@proxpanel/cluster/ports/ports';
-import { prepareDatabase } from '../../panel/store/panel-role.ts';
+import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
 import { createClusterRows } from './cluster-rows.ts';
 
@@ -50,6 +55,7 @@ test.each([
   { actor: 'KARIM' },
   { from: '2026-01-01T05:00:00Z', to: '2026-01-01T12:00:00+02:00' },
   { q: 'dc2' },
+  { q: '\u200fdc٢' },
   { q: '%' },
   { q: 'a_b' },
   { q: 'k\\s' },

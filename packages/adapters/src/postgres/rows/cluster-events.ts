@@ -3,16 +3,18 @@
  */
 import { sql, type Kysely, type RawBuilder, type SqlBool } from 'kysely';
 import { cursorOf, placeOfCursor } from '@proxpanel/cluster/ports/shared/event-cursor';
+import { fromJournalEvent } from '@proxpanel/cluster/ports/shared/journal-event';
 import {
   groupOfEvent,
   type ClusterEvent,
   type EventFilters,
   type EventGroup,
   type ListEventsQuery,
-} from '@proxpanel/contracts/events';
+} from '@proxpanel/contracts/cluster/events';
 import { eventTypeSchema, type EventType } from '@proxpanel/contracts/roles';
 import type { Tables } from '../connections/tables.ts';
 import { storedJson } from './stored-json.ts';
+import { searchTexts } from '@proxpanel/contracts/values/text';
 
 type Condition = RawBuilder<SqlBool>;
 
@@ -28,7 +30,7 @@ export async function appendEvents(db: Kysely<Tables>, events: readonly ClusterE
   await sql`
     INSERT INTO cluster_events (id, at, type, node_id, actor, severity, message, rule, details)
     SELECT id, at, type, node_id, actor, severity, message, rule, details
-      FROM jsonb_to_recordset(${storedJson(events)}::jsonb)
+      FROM jsonb_to_recordset(${storedJson(events.map(fromJournalEvent))}::jsonb)
         AS event (id uuid, at timestamptz, type text, node_id int, actor text, severity text, message text, rule int,
                   details jsonb)
         ON CONFLICT (id) DO NOTHING`.execute(db);
@@ -70,8 +72,8 @@ function conditionsOf({ type, group, severity, node, actor = '', from, to, q = '
   if (to !== undefined) conditions.push(sql`at < ${to}::timestamptz`);
   if (q !== '') {
     // `_` and `%` are letters that a person searches for, not wild cards.
-    const text = `%${q.replace(/[\\%_]/g, '\\$&')}%`;
-    conditions.push(sql`(message ILIKE ${text} OR actor ILIKE ${text})`);
+    const texts = searchTexts(q).map((text) => `%${text.replace(/[\\%_]/g, '\\$&')}%`);
+    conditions.push(sql`(message ILIKE ANY (${texts}::text[]) OR actor ILIKE ANY (${texts}::text[]))`);
   }
   return conditions;
 }

@@ -1,7 +1,7 @@
 import pg from 'pg';
 import { expect, test } from 'vitest';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { migrate } from '../rows/migrations.ts';
+import { migrate } from '../migrations/migrations.ts';
 import { nodeOf, startPair } from '../testing/standby.ts';
 import { startPostgres } from '@proxpanel/testbed/postgres-server';
 
@@ -56,6 +56,7 @@ test('safety.md#standings: rows since an instant are counted for each panel tabl
     CREATE TABLE undated (id int)`);
   const expected = [
     { table: 'Odd "name', rows: 0 },
+    { table: 'api_tokens', rows: 0 },
     { table: 'nas_devices', rows: 0 },
     { table: 'services', rows: 0 },
     { table: 'subscribers', rows: 2 },
@@ -65,5 +66,22 @@ test('safety.md#standings: rows since an instant are counted for each panel tabl
   expect(await replication.countRowsSince(since)).toEqual(expected);
   await replication.fence(new AbortController().signal);
   expect(await replication.countRowsSince(since)).toEqual(expected);
+  await connections.close();
+});
+
+test('polls reuse their plans, and still see new values', async () => {
+  await using server = await startPostgres();
+  const { connections, replication } = nodeOf(server);
+  const { currentLsn } = await replication.positions();
+  // PostgreSQL plans the first five runs of a statement with parameters anew.
+  for (let run = 0; run < 6; run += 1) await replication.synchronousState(currentLsn);
+  const reused = await connections.cluster.query(
+    'SELECT name FROM pg_prepared_statements WHERE generic_plans > 0 ORDER BY name',
+  );
+  expect(reused).toEqual([{ name: 'synchronous_state' }, { name: 'wal_positions' }]);
+  await server.query('CREATE TABLE kept AS SELECT 1 AS id');
+  await replication.setSynchronousNodes([2]);
+  expect((await replication.positions()).currentLsn).toBeGreaterThan(currentLsn ?? Infinity);
+  expect((await replication.synchronousState(currentLsn)).nodeIds).toEqual([2]);
   await connections.close();
 });

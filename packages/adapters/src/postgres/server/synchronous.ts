@@ -2,7 +2,7 @@
  * Sets synchronous_standby_names for `durability=sync`, and reads which standbys have caught up (docs/safety.md#durability).
  */
 import type { SynchronousState } from '@proxpanel/cluster/ports/postgres-ports';
-import { formatLsn, parseLsn } from '@proxpanel/failover/lsn';
+import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
 import pg from 'pg';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
@@ -56,7 +56,8 @@ const STATE_SQL = `
  * that was read earlier.
  */
 export async function readSynchronousState(pool: DatabasePool, beyond: bigint | null): Promise<SynchronousState> {
-  const row = onlyRow(await pool.query<StateRow>(STATE_SQL, [beyond === null ? null : formatLsn(beyond)]));
+  const values = [beyond === null ? null : formatLsn(beyond)];
+  const row = onlyRow(await pool.query<StateRow>(STATE_SQL, values, { name: 'synchronous_state' }));
   const nodeIds = nodeIdsIn(row.names);
   const caughtUp = new Set(row.caught_up.flatMap(nodeIdsIn));
   return {

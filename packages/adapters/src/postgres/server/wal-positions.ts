@@ -3,12 +3,12 @@
  * calculated from them.
  */
 import type { AdapterClock } from '@proxpanel/cluster/ports/ports';
-import type { WalPositions, WalSender } from '@proxpanel/cluster/ports/postgres-ports';
+import type { ReplayFacts, WalPositions, WalSender } from '@proxpanel/cluster/ports/postgres-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { parseLsn } from '@proxpanel/failover/lsn';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
-import { readReplayFacts } from './replay-facts.ts';
+import { CONTROL_BYTES, NEEDED_SETTINGS, neededSettingsIn } from '../formats/control-file.ts';
 
 /** What the query returns, once its LSNs are parsed. */
 interface Found extends Omit<WalPositions, 'replay' | 'senders' | 'clones' | 'atMs' | 'askedMs'> {
@@ -96,7 +96,7 @@ async function readPositions(
 }
 
 async function readRow(pool: DatabasePool): Promise<Found> {
-  const row = onlyRow(await pool.query(POSITIONS_SQL));
+  const row = onlyRow(await pool.query(POSITIONS_SQL, [], { name: 'wal_positions' }));
   return withLsns(row) as Found;
 }
 
@@ -120,4 +120,26 @@ function bootMs(clock: AdapterClock): number {
  */
 function percentOf({ total_bytes: total, streamed_bytes: streamed }: Found['clones'][number]): number | null {
   return total === null || total === 0 ? null : Math.min(100, (streamed / total) * 100);
+}
+
+/** Reads the bytes of the control file, because no SQL function returns these values. */
+const SETTINGS_SQL = `
+  SELECT pg_read_binary_file('global/pg_control', 0, ${String(CONTROL_BYTES)}) AS control,
+         ARRAY[${NEEDED_SETTINGS.map((name) => `current_setting('${name}')::int`).join(', ')}] AS own`;
+
+/**
+ * Returns whether replay runs, was paused by hand, or has stopped because a setting is too low. Reads the control file only
+ * while replay is paused: PostgreSQL itself pauses replay when a setting is too low.
+ *
+ * @param pauseState the result of pg_get_wal_replay_pause_state().
+ */
+async function readReplayFacts(pool: DatabasePool, pauseState: string): Promise<ReplayFacts> {
+  if (pauseState === 'not paused') return { state: 'runs', lowerSettings: [] };
+  const [row] = await pool.query<{ control: Buffer; own: number[] }>(SETTINGS_SQL);
+  const needed = row === undefined ? null : neededSettingsIn(row.control);
+  // If the control file cannot be read, assume the worse case, `stopped`: to resume such a replay would end PostgreSQL.
+  if (row === undefined || needed === null) return { state: 'stopped', lowerSettings: [] };
+  const settings = needed.map(({ name, least }, index) => ({ name, own: row.own[index] ?? 0, mains: least }));
+  const lowerSettings = settings.filter(({ own, mains }) => own < mains);
+  return { state: lowerSettings.length > 0 ? 'stopped' : 'paused_by_hand', lowerSettings };
 }

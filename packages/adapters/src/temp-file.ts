@@ -1,0 +1,74 @@
+/** Keeps a large input out of memory. It may hold passwords, so the file has no name, and its key is only in memory. */
+import { createCipheriv, randomBytes } from 'node:crypto';
+import { open, unlink, type FileHandle } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Fault, messageOf } from '@proxpanel/contracts/fault';
+
+/** For all open files together, because PostgreSQL may be on the same disk. */
+export const MAX_TEMP_BYTES = 200_000_000;
+const BLOCK_BYTES = 16;
+
+let usedBytes = 0;
+
+export class TempFile {
+  readonly #key = randomBytes(32);
+  readonly #handle: FileHandle;
+  #size = 0;
+
+  private constructor(handle: FileHandle) {
+    this.#handle = handle;
+  }
+
+  /** Faults: BUSY, NOT_AVAILABLE, and those of `chunks`. */
+  static async from(chunks: AsyncIterable<Uint8Array>): Promise<TempFile> {
+    const path = join(tmpdir(), `proxpanel-${randomBytes(16).toString('hex')}`);
+    const file = new TempFile(await open(path, 'wx+', 0o600).catch(refuseUnwritable));
+    try {
+      await unlink(path);
+      for await (const chunk of chunks) await file.#append(chunk);
+      return file;
+    } catch (error) {
+      await file.close();
+      throw error;
+    }
+  }
+
+  get size(): number {
+    return this.#size;
+  }
+
+  async read(offset: number, length: number): Promise<Uint8Array> {
+    const { buffer, bytesRead } = await this.#handle.read(Buffer.allocUnsafe(length), 0, length, offset);
+    return this.#applyKey(buffer.subarray(0, bytesRead), offset);
+  }
+
+  async close(): Promise<void> {
+    usedBytes -= this.#size;
+    this.#size = 0;
+    // The content is given up, so an error loses nothing.
+    await this.#handle.close().catch(() => undefined);
+  }
+
+  async #append(chunk: Uint8Array): Promise<void> {
+    if (usedBytes + chunk.length > MAX_TEMP_BYTES)
+      throw new Fault('BUSY', 'Other imports are running. Try again when they have ended.');
+    const encrypted = this.#applyKey(chunk, this.#size);
+    usedBytes += chunk.length;
+    this.#size += chunk.length;
+    await this.#handle.appendFile(encrypted).catch(refuseUnwritable);
+  }
+
+  /** Counter mode encrypts and decrypts alike, from any offset. */
+  #applyKey(bytes: Uint8Array, offset: number): Uint8Array {
+    const counter = Buffer.alloc(BLOCK_BYTES);
+    counter.writeUInt32BE(Math.floor(offset / BLOCK_BYTES), BLOCK_BYTES - 4);
+    const cipher = createCipheriv('aes-256-ctr', this.#key, counter);
+    cipher.update(Buffer.alloc(offset % BLOCK_BYTES));
+    return cipher.update(bytes);
+  }
+}
+
+function refuseUnwritable(cause: unknown): never {
+  throw new Fault('NOT_AVAILABLE', `No temporary file can be written in ${tmpdir()}: ${messageOf(cause)}`, { cause });
+}
