@@ -1,20 +1,22 @@
 /**
  * Starts the BFF: reads the environment once, serves at once, and ends gracefully on SIGTERM and SIGINT
- * (docs/settings.md#environment, docs/architecture.md#the-rooms).
+ * (docs/settings.md#environment, docs/architecture.md#modules).
  */
 import { flushCompileCache } from 'node:module';
 import { extendLeaseForRestart } from '@proxpanel/cluster/lease/hold-lease';
 import { leaveIfCopied } from '@proxpanel/cluster/peers/end-membership';
+import { createHookLoop } from '@proxpanel/cluster/loops/hook-loop';
+import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
 import { createContext, type Context } from './context/context.ts';
 import { createRadiusFollower } from './context/radius-follower.ts';
-import { EnvironmentFault, readEnvironment, type Environment } from './environment/environment.ts';
+import { EnvironmentFault, readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { sendSignsOfLife } from './host/signs-of-life.ts';
-import { stateLockFault, takeStateLock } from './host/state/state-lock.ts';
+import { sendSignsOfLife } from '@proxpanel/adapters/host/systemd-watchdog';
+import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
 import { startHttpServer, type HttpServer } from './http/connections/server.ts';
 import { waitBeforeRetry } from '@proxpanel/cluster/operations/run-plan';
 import { startServices, type RunningServices } from '@proxpanel/cluster/loops/service';
-import { createLogger } from './log.ts';
+import { createLogger } from '@proxpanel/adapters/log';
 
 /** Running replies get this time to end. docker stop kills the process after 10 s. */
 const SHUTDOWN_LIMIT_MS = 5_000;
@@ -34,7 +36,8 @@ async function start(): Promise<void> {
   // until its PostgreSQL is fenced (takes no writes any more).
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);
   const radiusFollower = createRadiusFollower(environment, context.cluster);
-  const services: RunningServices = startServices([...context.services, radiusFollower], log);
+  const hooks = createHookLoop(context.cluster, createHookPort(environment, log));
+  const services: RunningServices = startServices([...context.services, radiusFollower, hooks], log);
   log.info({ host: server.address.host, port: server.address.port, version: environment.panelVersion }, 'serving');
   // Write the cache now, and not only at the end: a panel may be killed.
   flushCompileCache();

@@ -1,10 +1,11 @@
 /** Finds the panel's own variables on the host: in the shell, or in the file that the panel's service reads. */
 import { readFileSync, statSync } from 'node:fs';
 import { hostname, userInfo } from 'node:os';
-import { decodeEnvFile, parseEnvFile } from '@proxpanel/care/env-file';
-import { givenVariables, readEnvironment, type Environment } from '../environment/environment.ts';
+import { decodeEnvFile, parseEnvFile } from './env-file.ts';
+import { givenVariables, readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { isFileError } from '../host/state/state-directory.ts';
+import { isFileError } from '@proxpanel/adapters/host/state/state-directory';
+import { envFileWarnings } from './env-file-warnings.ts';
 
 /** The Debian package, and the systemd unit in docs/install.md, read this file. */
 export const PACKAGE_ENV_FILE = '/etc/proxpanel/panel.env';
@@ -47,7 +48,9 @@ export function findEnvFile(file: string | undefined): string | null {
 
 function readEnvFile(path: string): NodeJS.Dict<string> {
   try {
-    return parseEnvFile(decodeEnvFile(readFileSync(path)));
+    const text = decodeEnvFile(readFileSync(path));
+    process.stderr.write(envFileWarnings(path, text));
+    return parseEnvFile(text);
   } catch (error) {
     throw new Fault('HOST_FAULT', `The environment file ${path} cannot be read: ${messageOf(error)}.`, {
       cause: error,

@@ -1,22 +1,41 @@
 /**
  * Gives a command access to this server's cluster: through the running panel, or by doing the panel's work in this process.
  */
-import type { Environment } from '../environment/environment.ts';
-import type { OpenPanel } from '@proxpanel/commands/panel';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import type { OpenPanel } from './cluster/panel.ts';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { stateLockFault, takeStateLock } from '../host/state/state-lock.ts';
-import { localApiUrl } from '../environment/own-server.ts';
-import { createPeerHttp, type PeerHttp } from '../peer/peer-http.ts';
-import { runPanelInProcess } from './hosted-panel.ts';
+import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
+import { localApiUrl } from '@proxpanel/adapters/environment/own-server';
+import { createPeerHttp, type PeerHttp } from '@proxpanel/adapters/peer/peer-http';
 import { createPanelApi } from './panel-api.ts';
 import { clock } from './clock.ts';
-import { pollUntil } from '../poll-until.ts';
+import { pollUntil } from '@proxpanel/adapters/poll-until';
 
 /** The panel takes the lock of STATE_DIR under this name. So a command can see that the panel runs. */
 export const PANEL_PROGRAM = 'the panel';
 const STARTS_WITHIN_MS = 15_000;
 const HELLO_TIMEOUT_MS = 5_000;
 const MAIN_TIMEOUT_MS = 4_000;
+
+export interface HostedPanel {
+  /** The address for calls from this process only. */
+  readonly baseUrl: string;
+  /**
+   * Starts all loops of the panel. So interrupted operations continue, and this server makes its own decisions, for
+   * example about a failover. A second call does nothing.
+   */
+  act(): void;
+  /**
+   * Listens at the panel's own address, so that other servers and this host's scripts reach this process. Throws HOST_FAULT
+   * when the port is taken.
+   */
+  serveToOthers(): Promise<void>;
+  /** Stops everything. `leaseExtended`: main's lease was extended, so that there is time to start a panel. */
+  close(): Promise<{ readonly leaseExtended: boolean }>;
+}
+
+/** Runs a panel in this process. The entry point supplies it, because only the BFF knows the wiring. */
+export type HostPanel = (environment: Environment, verbose: boolean) => Promise<HostedPanel>;
 
 export interface ClosablePanel extends OpenPanel {
   /** `leaseExtended`: main's lease was extended, so that there is time to start a panel. */
@@ -29,6 +48,7 @@ export interface OpenOptions {
   /** The name that other processes see when they find STATE_DIR in use: "proxpanel-cluster promote". */
   readonly program: string;
   readonly verbose: boolean;
+  readonly hostPanel: HostPanel;
 }
 
 /** Throws BUSY when another command uses STATE_DIR; HOST_FAULT when the panel uses it and does not answer. */
@@ -59,7 +79,7 @@ export async function openPanel(options: OpenOptions): Promise<ClosablePanel> {
         },
       };
     }
-    const hosted = await runPanelInProcess(environment, options.verbose);
+    const hosted = await options.hostPanel(environment, options.verbose);
     return {
       ...common,
       runs: false,

@@ -1,33 +1,43 @@
 /** `proxpanel-cluster`: commands for the admin on the host, with the panel running or stopped. */
 import { Argument, Command, CommanderError } from 'commander';
-import { EnvironmentFault, type Environment } from '../environment/environment.ts';
-import { commandsOfHost } from '../environment/own-server.ts';
-import type { OpenPanel } from '@proxpanel/commands/panel';
-import { runBackupDone, type BackupDoneOptions } from '@proxpanel/commands/run-backup-done';
-import { runClaimMain, type ClaimOptions } from '@proxpanel/commands/run-claim-main';
-import { runDemote, type DemoteOptions } from '@proxpanel/commands/run-demote';
-import { runHold, type HoldOptions } from '@proxpanel/commands/run-hold';
-import { runJoin } from '@proxpanel/commands/run-join';
-import { runLeave, type LeaveOptions } from '@proxpanel/commands/run-leave';
-import { runPromote, type PromoteOptions } from '@proxpanel/commands/run-promote';
-import { runRejoin, type RejoinOptions } from '@proxpanel/commands/run-rejoin';
-import { runRename, type RenameOptions } from '@proxpanel/commands/run-rename';
-import { runSetupMain } from '@proxpanel/commands/run-setup-main';
-import { runStatus } from '@proxpanel/commands/run-status';
-import { runTls } from '@proxpanel/commands/run-tls';
-import { createTerminal } from '@proxpanel/commands/terminal';
+import { EnvironmentFault, type Environment } from '@proxpanel/adapters/environment/environment';
+import { commandsOfHost } from '@proxpanel/adapters/environment/own-server';
+import type { OpenPanel } from './cluster/panel.ts';
+import {
+  runBackupDone,
+  runBackupFailed,
+  type BackupDoneOptions,
+  type BackupFailedOptions,
+} from './cluster/backup-done.ts';
+import { runClaimMain, type ClaimOptions } from './cluster/claim-main.ts';
+import { runDemote, type DemoteOptions } from './cluster/demote.ts';
+import { runForwardWrites, type ForwardWritesOptions } from './cluster/forward-writes.ts';
+import { runHold, type HoldOptions } from './cluster/hold.ts';
+import { runJoin } from './cluster/join.ts';
+import { runLeave, type LeaveOptions } from './cluster/leave.ts';
+import { runPromote, type PromoteOptions } from './cluster/promote.ts';
+import { runRejoin, type RejoinOptions } from './cluster/rejoin.ts';
+import { runRename, type RenameOptions } from './cluster/rename.ts';
+import { runSetupMain } from './cluster/setup-main.ts';
+import { runStatus } from './cluster/status.ts';
+import { runTls } from './cluster/tls.ts';
+import { createTerminal } from './terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import { actorOfHost, switchToOwnerOf, readCliEnvironment } from './cli-environment.ts';
-import { openPanel } from './open-panel.ts';
-import { runArbiterCheck } from './commands/run-arbiter-check.ts';
-import { runBackup } from './commands/run-backup.ts';
-import { runDoctor, type DoctorOptions } from './commands/run-doctor.ts';
-import { runOldData, type OldDataOptions } from './commands/run-old-data.ts';
-import { findRadiusMisuse, runRadius, type RadiusOptions } from './commands/run-radius.ts';
-import { findSpool, runRadiusReplay } from './commands/run-radius-replay.ts';
-import { runRestore } from './commands/run-restore.ts';
-import { parseSeedNumber, runSeed, type SeedOptions } from './commands/run-seed.ts';
+import { openPanel, type HostPanel } from './open-panel.ts';
+import { runArbiterCheck } from './commands/arbiter-check.ts';
+import { runBackup } from './commands/backup.ts';
+import { runDoctor, type DoctorOptions } from './commands/doctor.ts';
+import { addImportCommand, runImport, type ImportFlags } from './commands/import.ts';
+import { runOldData, type OldDataOptions } from './commands/old-data.ts';
+import { findRadiusMisuse, runRadius, type RadiusOptions } from './commands/radius.ts';
+import { findSpool, runRadiusReplay } from './commands/radius-replay.ts';
+import { runRestore } from './commands/restore.ts';
+import { parseSeedNumber, runSeed, type SeedOptions } from './commands/seed.ts';
 import { addUser, changeUser, listUsers, turnOffSecondFactor } from './commands/users.ts';
+import { addTokenCommands } from './commands/tokens.ts';
+import { addPlacementCommands } from './cluster/placement.ts';
+import { switchArgument } from './cluster/switch-argument.ts';
 
 /** Exit code when a command was refused or failed. `status` and `doctor` have their own codes: 0, 1 and 2. */
 const REFUSED = 1;
@@ -38,11 +48,12 @@ const REFUSED = 1;
 const UNUSABLE = 3;
 
 const terminal = createTerminal();
+let hostPanel: HostPanel;
 let exitCode = 0;
 /** True for a command that only looks: its exit codes 1 and 2 say what it has found. */
 let onlyLooks = false;
 
-const program = new Command('proxpanel-cluster')
+export const program = new Command('proxpanel-cluster')
   .description('ProxPanel HA Cluster on this server, with its panel running or stopped.')
   .option('--env-file <file>', "the panel's variables; default: the shell's, else /etc/proxpanel/env or panel.env")
   .option('--verbose', 'with the panel stopped: what it would log, on standard error', false)
@@ -59,7 +70,7 @@ async function withPanel<Result>(
   const actor = actorOfHost();
   const environment = readCliEnvironment(envFile);
   switchToOwnerOf(environment.stateDir);
-  const panel = await openPanel({ environment, actor, program: `proxpanel-cluster ${name}`, verbose });
+  const panel = await openPanel({ environment, actor, program: `proxpanel-cluster ${name}`, verbose, hostPanel });
   let done = false;
   try {
     const result = await work(panel, environment);
@@ -130,9 +141,18 @@ program
 
 program
   .command('tls')
-  .addArgument(new Argument('[state]', 'without it: say what it is').choices(['on', 'off']))
+  .addArgument(switchArgument('[state]', 'without it: say what it is'))
   .description('encrypt what the servers of the cluster send each other')
   .action((state?: 'on' | 'off') => withPanel('tls', (panel) => runTls(panel, terminal, state)));
+
+program
+  .command('forward-writes')
+  .addArgument(switchArgument('[state]', 'without it: say what it is'))
+  .description("let secondaries pass the panel's writes to main")
+  .option('--yes', 'switch on TLS between the servers without asking')
+  .action((state: 'on' | 'off' | undefined, options: ForwardWritesOptions) =>
+    withPanel('forward-writes', (panel) => runForwardWrites(panel, terminal, state, options)),
+  );
 
 program
   .command('setup-main')
@@ -162,6 +182,13 @@ program
   .action((options: RejoinOptions) =>
     withPanel('rejoin', (panel, environment) => runRejoin(panel, terminal, environment, options)),
   );
+
+program
+  .command('set-address <address>')
+  .description('set the address at which other servers reach this one; it overrides NODE_ADDRESS')
+  .action(async (address: string) => {
+    await withPanel('set-address', (panel) => panel.api.call('changeAddress', { body: { address } }));
+  });
 
 // The Debian package's `proxpanel-cluster update` calls this (packaging/debian/update.sh).
 program
@@ -229,8 +256,19 @@ program
   .requiredOption('--tool <name>', 'what has made the backup, such as pg_dump')
   .option('--size <bytes>', 'how large it is')
   .option('--server <name>', 'where it was made; default: this machine')
+  .option('--verified', 'it was also restored and checked; the next one is then due in a day')
   .description('for the script of a backup tool: remember that the database was saved now')
   .action((options: BackupDoneOptions) => withPanel('backup-done', (panel) => runBackupDone(panel, options)));
+
+program
+  .command('backup-failed')
+  .argument('[reason]', 'what went wrong')
+  .option('--server <name>', 'where it ran; default: this host')
+  .option('--clear', 'end the warning, and expect no further nightly backup')
+  .description('for the script of a backup tool: warn until the next verified backup')
+  .action((reason: string | undefined, options: BackupFailedOptions) =>
+    withPanel('backup-failed', (panel) => runBackupFailed(panel, reason, options)),
+  );
 
 program
   .command('restore')
@@ -255,6 +293,12 @@ program
   .option('--seed <number>', 'another seed gives other subscribers', parseSeedNumber, 1)
   .option('--beside-real-ones', 'although the panel has subscribers that were not made up', false)
   .action((options: SeedOptions) => runSeed(readCliEnvironment(givenEnvFile()), terminal, options));
+
+addImportCommand(program).action(async (file: string, flags: ImportFlags) => {
+  exitCode = await runImport(readCliEnvironment(givenEnvFile()), terminal, file, flags);
+});
+addPlacementCommands(program, withPanel, terminal);
+addTokenCommands(program, withPanel, () => readCliEnvironment(givenEnvFile()));
 
 const user = program.command('user').description('users of the panel');
 user
@@ -312,6 +356,9 @@ function explain(error: unknown): void {
     process.stderr.write(`${String(error instanceof Error && error.stack)}\n`);
 }
 
-await program.parseAsync().catch(explain);
-// Open sockets may still keep the process alive, but no work is left.
-process.exit(exitCode);
+/** Runs the command that this process was started with, and returns its exit code. */
+export async function runCommandLine(host: HostPanel): Promise<number> {
+  hostPanel = host;
+  await program.parseAsync().catch(explain);
+  return exitCode;
+}

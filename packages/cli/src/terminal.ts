@@ -1,6 +1,6 @@
 /** Prints lines for the person at the terminal, and asks questions. */
-import { createInterface } from 'node:readline/promises';
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
+import { createInterface, type ReadLineOptions } from 'node:readline/promises';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { Fault } from '@proxpanel/contracts/fault';
 
 export interface Terminal {
@@ -12,21 +12,34 @@ export interface Terminal {
   ask(question: string): Promise<string>;
 }
 
+/** A reader such as `head` may leave early. That must not stop a switchover or an import halfway. */
+function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
+  if (error.code !== 'EPIPE') throw error;
+}
+
 export function createTerminal(): Terminal {
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', ignoreClosedPipe);
   return {
     interactive: process.stdin.isTTY && process.stderr.isTTY,
     say: (line) => void process.stdout.write(`${withLocalTimes(line)}\n`),
     print: (text) => void process.stdout.write(`${text}\n`),
-    async ask(question) {
-      // Ask on standard error: standard output may be a file.
-      const reader = createInterface({ input: process.stdin, output: process.stderr });
-      try {
-        return (await reader.question(`${question} `)).trim();
-      } finally {
-        reader.close();
-      }
-    },
+    // Ask on standard error: standard output may be a file.
+    ask: (question) => askLine({ input: process.stdin, output: process.stderr }, question),
   };
+}
+
+/** @throws Fault CONFIRMATION_NEEDED after Ctrl-C or Ctrl-D. */
+export async function askLine(streams: ReadLineOptions, question: string): Promise<string> {
+  const reader = createInterface(streams);
+  try {
+    return (await reader.question(`${question} `)).trim();
+  } catch (error) {
+    if (error instanceof Error && error.name === 'AbortError')
+      throw new Fault('CONFIRMATION_NEEDED', 'Nothing was done.');
+    throw error;
+  } finally {
+    reader.close();
+  }
 }
 
 /**

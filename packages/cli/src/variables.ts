@@ -1,5 +1,5 @@
 /** The panel's environment variables, as text (docs/settings.md#environment). */
-import { clusterSettingsSchema } from '@proxpanel/contracts/settings';
+import { clusterSettingsSchema } from '@proxpanel/contracts/cluster/settings';
 import { parseEnvFile, withVariables } from './env-file.ts';
 
 /** Variables without a secret. A support archive shows their values. */
@@ -9,6 +9,9 @@ const OPEN = [
     'POSTGRES_CONTROL',
     'ALLOW_POSTGRES',
     'RUN_SCRIPTS',
+    'TELEGRAM_API_URL',
+    'HOOKS_DIR',
+    'HOOK_TIMEOUT_MS',
     'SCRIPT_RUNNER',
     'POSTGRES_AGENT',
     'TLS_CERT_PATH',

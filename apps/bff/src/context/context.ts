@@ -3,8 +3,9 @@
  * routes. Also creates the loops.
  */
 import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { Logger } from 'pino';
-import { createArbiter } from '@proxpanel/arbiter/arbiter';
+import { createArbiter } from '@proxpanel/adapters/etcd/arbiter';
 import { balancerView } from '@proxpanel/cluster/observing/balancer-view';
 import { createClusterMemory, type ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { restoreMainsEnd } from '@proxpanel/cluster/observing/save-mains-end';
@@ -27,18 +28,22 @@ import {
   type Panel,
   type ClusterFactsForPanel,
 } from './panel.ts';
+import { connectForwarding } from './forwarding.ts';
 import { openLostRowPorts } from './lost-rows.ts';
+import { openNotificationLoops } from './notification-loops.ts';
 import { createRadiusPort } from './radius-monitoring.ts';
-import type { Environment } from '../environment/environment.ts';
-import { createClock, random } from '../host/clock.ts';
-import { createLogSpaceCheck } from '../host/log-room.ts';
-import { createHost } from '../host/machine.ts';
-import { showPassword } from '../host/show-password.ts';
-import { openNodeFile } from '../host/state/node-file-store.ts';
-import { openOperationFiles } from '../host/state/operation-files.ts';
-import { createGuardUnit } from '../host/postgres/guard-unit.ts';
-import { createPostgresControl } from '../host/postgres/postgres-control.ts';
-import { createUploadFiles } from '../host/upload-files.ts';
+import { openReadinessPort } from './readiness.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { createClock, random } from '@proxpanel/adapters/host/clock';
+import { createLogSpaceCheck } from '@proxpanel/adapters/host/log-space';
+import { createHost } from '@proxpanel/adapters/host/machine';
+import { showPassword } from '@proxpanel/adapters/host/show-password';
+import { openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
+import { openOperationFiles } from '@proxpanel/adapters/host/state/operation-files';
+import { createGuardUnit } from '@proxpanel/adapters/host/postgres/guard-unit';
+import { createPostgresControl } from '@proxpanel/adapters/host/postgres/postgres-control';
+import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
+import { createRelay } from '../http/forwarding/relay.ts';
 import { createApp, type App } from '../http/app.ts';
 import {
   createClusterLoops,
@@ -52,28 +57,32 @@ import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
 import { createSaveEndService, createOwnEndService } from '@proxpanel/cluster/loops/save-end-service';
 import { createPrepareLoop } from '@proxpanel/cluster/loops/prepare-loop';
 import { createRadiusLoops } from '@proxpanel/cluster/loops/radius-loops';
+import { isRebootPending } from '@proxpanel/adapters/host/pending-reboot';
+import { createPlacementLoop } from '@proxpanel/cluster/loops/placement-loop';
+import { createReadinessLoops } from '@proxpanel/cluster/loops/readiness-loops';
+import { ownReadiness } from '@proxpanel/cluster/readiness/read-readiness';
 import { createResumeService } from '@proxpanel/cluster/loops/resume-service';
 import type { Service } from '@proxpanel/cluster/loops/service';
-import { describeOwnServer } from '../environment/own-server.ts';
-import { ensureFirstAdmin } from '../panel/accounts/ensure-first-admin.ts';
-import { createPanelTls } from '../peer/panel-tls.ts';
-import { createPeerHttp } from '../peer/peer-http.ts';
-import { createForwardToMain } from '../peer/forward-to-main.ts';
-import { createPeerAuth } from '../peer/peer-auth.ts';
-import { createPeerClient } from '../peer/peer-client.ts';
-import { createOutsideView } from '../peer/look-from-outside.ts';
-import { createPortProbes } from '../peer/probe-ports.ts';
-import { createSeal } from '../peer/seal.ts';
-import { createClusterRows } from '../postgres/rows/cluster-rows.ts';
-import { createConnections } from '../postgres/connections/connection.ts';
-import { createDatabaseWatch } from '../postgres/connections/database-watch.ts';
-import { createGuard } from '../postgres/shutting/guard.ts';
-import { prepareDatabase } from '../panel/store/panel-role.ts';
-import { createReplication } from '../postgres/replication.ts';
-import { stopFromInside } from '../postgres/shutting/stop-from-inside.ts';
+import { describeOwnServer } from '@proxpanel/adapters/environment/own-server';
+import { ensureFirstAdmin } from '@proxpanel/panel/accounts/ensure-first-admin';
+import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
+import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
+import { createForwardToMain } from '@proxpanel/adapters/peer/forward-to-main';
+import { createPeerAuth } from '@proxpanel/adapters/peer/peer-auth';
+import { createPeerClient } from '@proxpanel/adapters/peer/peer-client';
+import { createOutsideView } from '@proxpanel/adapters/peer/probe-public-url';
+import { createPortProbes } from '@proxpanel/adapters/peer/probe-ports';
+import { createSeal } from '@proxpanel/adapters/peer/seal';
+import { createClusterRows } from '@proxpanel/adapters/postgres/rows/cluster-rows';
+import { createConnections } from '@proxpanel/adapters/postgres/connections/connection';
+import { createDatabaseWatch } from '@proxpanel/adapters/postgres/connections/database-watch';
+import { createGuard } from '@proxpanel/adapters/postgres/fencing/guard';
+import { prepareDatabase } from '@proxpanel/adapters/postgres/panel-store/panel-role';
+import { createReplication } from '@proxpanel/adapters/postgres/replication';
+import { stopFromInside } from '@proxpanel/adapters/postgres/fencing/stop-from-inside';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
-import { createReplicaAnswer } from '../redis/answer-replica.ts';
-import { createRedisAdapter } from '../redis/redis-adapter.ts';
+import { createReplicaAnswer } from '@proxpanel/adapters/redis/answer-replica';
+import { createRedisAdapter } from '@proxpanel/adapters/redis/redis-adapter';
 import { registerAboutRoutes } from '../routes/about-routes.ts';
 import { registerChangeOfMainRoutes } from '../routes/change-of-main-routes.ts';
 import { registerChecklistRoutes } from '../routes/checklist-routes.ts';
@@ -82,6 +91,7 @@ import { registerClusterScriptRoutes } from '../routes/cluster-script-routes.ts'
 import { registerClusterServerRoutes } from '../routes/cluster-server-routes.ts';
 import { forwardCall } from '../routes/forward-call.ts';
 import { registerLostRowRoutes } from '../routes/lost-row-routes.ts';
+import { withMetrics } from '../metrics/with-metrics.ts';
 import { registerRouterRoutes } from '../routes/router-routes.ts';
 import { registerSwitchoverRoutes } from '../routes/switchover-routes.ts';
 
@@ -128,12 +138,19 @@ export async function createContext(environment: Environment, log: Logger): Prom
     untilMembersAreKnown: () => holdUntilListIsNew(cluster),
   });
   const radius = createRadiusPort({ clock, log, stateDir: environment.stateDir }, outside.connections.panel);
+  const readiness = await openReadinessPort(environment, outside.connections);
   return {
     app: createRoutes(environment, log, outside, cluster, panel),
     cluster,
     radius,
     members: outside.members,
-    services: [...createServices(environment, log, outside, cluster, panel), ...createRadiusLoops(cluster, radius)],
+    services: [
+      ...createServices(environment, log, outside, cluster, panel),
+      ...(await openNotificationLoops(cluster, panel.notifier, environment.stateDir)),
+      ...createRadiusLoops(cluster, radius),
+      ...createReadinessLoops(cluster, readiness),
+      createPlacementLoop(cluster, () => cluster.own.installation.installed_by === 'debian' && isRebootPending()),
+    ],
     async close() {
       ending.abort(new Error('The panel ends.'));
       await outside.peerAuth.close();
@@ -142,6 +159,7 @@ export async function createContext(environment: Environment, log: Logger): Prom
       await outside.database.close();
       await outside.connections.close();
       await outside.arbiter.close();
+      await readiness.close();
       await outside.peerHttp.close();
     },
   };
@@ -227,17 +245,21 @@ function createRoutes(
   cluster: ClusterContext,
   panel: Panel,
 ): App['app'] {
-  const roleView = () => balancerView(cluster);
+  const roleView = () => ({ ...balancerView(cluster), connectionsTimeOut: ownReadiness(cluster).connections_time_out });
   const forward = createForwardToMain({ http: outside.peerHttp });
+  const forwarding = connectForwarding(cluster, panel, outside.connections.panel);
   const { app, register, registeredNames } = createApp({
     log,
     random,
     clock: cluster.clock,
     sessions: panel.sessions,
     browsers: panel.browsers,
+    apiTokens: panel.apiTokens,
+    keyedWrites: panel.keyedWrites,
     peerAuth: withCopyCheck(withCurrentMemberList(outside.peerAuth, cluster), cluster),
     isSecondary: () => cluster.roles.view().configured === 'secondary',
     forwardToMain: (call) => forwardCall(cluster, forward, call),
+    relay: createRelay(forwarding),
     webDist: environment.webDist,
     trustedProxies: environment.trustedProxies,
     logHasRoom: createLogSpaceCheck(),
@@ -252,7 +274,11 @@ function createRoutes(
     status.forget();
   });
   registerAboutRoutes(register, { roleView, registeredNames, version: environment.panelVersion });
-  registerPanelRoutes(register, panel, panelsView(cluster));
+  registerPanelRoutes(
+    register,
+    panel,
+    panelsView(cluster, () => forwarding.route() !== 'off'),
+  );
   registerRouterRoutes(register, cluster, panel.devices);
   registerClusterPeopleRoutes(register, cluster, status);
   registerChecklistRoutes(register, cluster, status);
@@ -261,7 +287,7 @@ function createRoutes(
   registerLostRowRoutes(register, cluster);
   registerChangeOfMainRoutes(register, cluster, status);
   registerSwitchoverRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
-  return app;
+  return withMetrics(app, register, cluster);
 }
 
 function createServices(
@@ -303,12 +329,14 @@ function createServices(
 
 /**
  * Returns everything that the panel's own part (users, subscribers, RADIUS) can learn about the cluster. There is
- * only one other link between this part and the cluster: the read-only guard, which runs before the panel's routes.
+ * only one other link between this part and the cluster: the read-only guard and write forwarding, before its routes.
  */
-function panelsView(cluster: ClusterContext): ClusterFactsForPanel {
+function panelsView(cluster: ClusterContext, relaysWrites: () => boolean): ClusterFactsForPanel {
   return {
     writes() {
       const { writesAllowed, sentence, said, mainApiUrl } = cluster.roles.view();
+      if (!writesAllowed && relaysWrites())
+        return { allowed: true, ...say('Writes are accepted.'), main_url: mainApiUrl };
       return { allowed: writesAllowed, sentence, said, main_url: mainApiUrl };
     },
     accountsFromMainSince: () => cluster.nodeFile.get().accounts_from_main_since,

@@ -1,5 +1,5 @@
 /** Does the panel's work inside the process of a command. Used when the panel is stopped on this host. */
-import { decide } from '@proxpanel/failover/decide';
+import { decide } from '@proxpanel/failover/decision/decide';
 import { pino } from 'pino';
 import { extendLease } from '@proxpanel/cluster/lease/hold-lease';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
@@ -9,35 +9,19 @@ import { observeReplication } from '@proxpanel/cluster/observing/observe-replica
 import { probePeers } from '@proxpanel/cluster/peers/probe-peers';
 import { fetchRadiusReports, measureRadius } from '@proxpanel/cluster/radius/watch-radius';
 import { bootMs } from '@proxpanel/cluster/state/peer-contact';
-import { createContext, type Context } from '../context/context.ts';
-import type { Environment } from '../environment/environment.ts';
+import { createContext, type Context } from './context.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
 import { startHttpServer, type HttpServer } from '../http/connections/server.ts';
-import { createLogger } from '../log.ts';
+import { createLogger } from '@proxpanel/adapters/log';
 import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { startServices, type RunningServices } from '@proxpanel/cluster/loops/service';
+import type { HostedPanel } from '@proxpanel/cli/open-panel';
 
 const PROBE_LIMIT_MS = 4_000;
 const ARBITER_LIMIT_MS = 2_000;
 const RADIUS_LIMIT_MS = 6_000;
 const SHUTDOWN_LIMIT_MS = 1_000;
-
-export interface HostedPanel {
-  /** The address for calls from this process only. */
-  readonly baseUrl: string;
-  /**
-   * Starts all loops of the panel. So interrupted operations continue, and this server makes its own decisions, for
-   * example about a failover. A second call does nothing.
-   */
-  act(): void;
-  /**
-   * Listens at the panel's own address, so that other servers and this host's scripts reach this process. Throws HOST_FAULT
-   * when the port is taken.
-   */
-  serveToOthers(): Promise<void>;
-  /** Stops everything. `leaseExtended`: main's lease was extended, so that there is time to start a panel. */
-  close(): Promise<{ readonly leaseExtended: boolean }>;
-}
 
 /**
  * Connects the panel's parts in this process, and reads once what a panel reads regularly. Changes nothing, with one

@@ -3,49 +3,61 @@
  * cluster.
  */
 import type { Logger } from 'pino';
-import type { MeReply } from '@proxpanel/contracts/auth';
-import type { DashboardReply } from '@proxpanel/contracts/dashboard';
-import { signInSchema, type Revocation, type SignIn } from '@proxpanel/contracts/sessions';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
+import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
+import { signInSchema, type Revocation, type SignIn } from '@proxpanel/contracts/accounts/sessions';
 import type { ClockPort, NodeFilePort, Ports, RandomPort, PanelFactsPort } from '@proxpanel/cluster/ports/ports';
-import type { Environment } from '../environment/environment.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
 import type { Register } from '../http/endpoints/call.ts';
-import { openListFile } from '../host/state/list-file.ts';
-import { openRevocationFile } from '../host/state/revocation-file.ts';
+import { openListFile } from '@proxpanel/adapters/host/state/list-file';
+import { openRevocationFile } from '@proxpanel/adapters/host/state/revocation-file';
 import { createDevices } from '../http/sessions/device-cookie.ts';
-import { createRevocationList } from '../http/sessions/revocation-list.ts';
-import { createSessions } from '../http/sessions/session.ts';
+import { createRevocationList } from '@proxpanel/panel/sessions/revocation-list';
+import { createSessions } from '@proxpanel/panel/sessions/session';
 import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
-import { createAccountList, refreshingAfterChanges } from '../panel/accounts/account-list.ts';
-import { createRevocations } from '../panel/accounts/revocations.ts';
-import { createSecondFactors } from '../panel/accounts/second-factor.ts';
-import { createSignIns } from '../panel/accounts/sign-ins.ts';
-import { createColumnSeal } from '../panel/seal-column.ts';
-import { createSignInQueue } from '../panel/accounts/sign-in-queue.ts';
-import type { PictureStore } from '../panel/ports.ts';
-import { routerLine } from '../panel/selling/router-lines.ts';
-import { createAuditTrail } from '../panel/store/audit.ts';
-import type { Connections } from '../postgres/connections/connection.ts';
-import { createCountStore } from '../panel/store/counts.ts';
-import { createPanelFacts } from '../panel/store/facts.ts';
-import { createRecordStore } from '../panel/store/records.ts';
-import { createRevocationStore } from '../panel/store/revocations.ts';
-import { createBusinessCalendar } from '../panel/store/business-calendar.ts';
-import { createRadiusSettingsStore } from '../panel/store/radius-settings.ts';
-import { createSettingsStore } from '../panel/store/settings.ts';
-import { createBandwidthRuleStore, createNasStore, createServiceStore } from '../panel/store/services.ts';
-import { listHeardRouters } from '../panel/store/heard-routers.ts';
-import { createSignInStore } from '../panel/store/sign-ins.ts';
-import { createSubscriberStore } from '../panel/store/subscribers.ts';
-import { createResellerStore, createUserStore } from '../panel/store/users.ts';
-import { createCountCache } from '../redis/count-cache.ts';
-import { createRevocationCache } from '../redis/panel-revocations.ts';
-import { connectToRedis } from '../redis/redis-connection.ts';
+import { createAccountList, refreshingAfterChanges } from '@proxpanel/panel/accounts/account-list';
+import { createRevocations } from '@proxpanel/panel/accounts/revocations';
+import { createSecondFactors } from '@proxpanel/panel/accounts/second-factor';
+import { createSignIns } from '@proxpanel/panel/accounts/sign-ins';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
+import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
+import type { PictureStore } from '@proxpanel/panel/ports';
+import { routerLine } from '@proxpanel/panel/routers/router-lines';
+import { createAuditTrail } from '@proxpanel/adapters/postgres/panel-store/audit';
+import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import { createCountStore } from '@proxpanel/adapters/postgres/panel-store/counts';
+import { createPanelFacts } from '@proxpanel/adapters/postgres/panel-store/facts';
+import { createKeyStore } from '@proxpanel/adapters/postgres/panel-store/idempotency-keys';
+import { createKeyedWrites } from '@proxpanel/panel/keyed-writes';
+import { createRecordStore } from '@proxpanel/adapters/postgres/panel-store/records';
+import { createRevocationStore } from '@proxpanel/adapters/postgres/panel-store/revocations';
+import { createBusinessCalendar } from '@proxpanel/adapters/postgres/panel-store/business-calendar';
+import { createRadiusSettingsStore } from '@proxpanel/adapters/postgres/panel-store/radius-settings';
+import { createSettingsStore } from '@proxpanel/adapters/postgres/panel-store/settings';
+import {
+  createBandwidthRuleStore,
+  createNasStore,
+  createServiceStore,
+} from '@proxpanel/adapters/postgres/panel-store/services';
+import { listHeardRouters } from '@proxpanel/adapters/postgres/panel-store/heard-routers';
+import { createSignInStore } from '@proxpanel/adapters/postgres/panel-store/sign-ins';
+import { createImportStore } from '@proxpanel/adapters/postgres/panel-store/subscriber-import';
+import { createSubscriberStore } from '@proxpanel/adapters/postgres/panel-store/subscribers';
+import { createResellerStore, createUserStore } from '@proxpanel/adapters/postgres/panel-store/users';
+import { createCountCache } from '@proxpanel/adapters/redis/count-cache';
+import { createRevocationCache } from '@proxpanel/adapters/redis/panel-revocations';
+import { connectToRedis } from '@proxpanel/adapters/redis/redis-connection';
 import { registerAuthRoutes } from '../routes/auth-routes.ts';
+import { registerChannelRoutes } from '../routes/channel-routes.ts';
+import { registerImportRoutes } from '../routes/import-routes.ts';
 import { registerPeopleRoutes } from '../routes/people-routes.ts';
 import { registerRecordRoutes } from '../routes/record-routes.ts';
 import { registerSellingRoutes } from '../routes/selling-routes.ts';
 import { registerSubscriberRoutes } from '../routes/subscriber-routes.ts';
 import { registerUploadRoutes } from '../routes/upload-routes.ts';
+import { createMirrorService, openChannels } from './channels.ts';
+import { registerTokenRoutes } from '../routes/token-routes.ts';
+import { openApiTokens, TOKENS_INTERVAL_MS } from './api-tokens.ts';
 
 /** Short, because a person waits for Redis here, and the panel also works without Redis. */
 const REDIS_TIMEOUT_MS = 1_000;
@@ -138,6 +150,7 @@ export async function createPanel(surroundings: PanelSurroundings) {
   const sessions = createSessions({ nodeFile, clock, random, revocations: list, accounts, untilMembersAreKnown });
   return {
     ...refreshingAfterChanges({ users, resellers }, accounts),
+    ...(await openChannels(surroundings, seal)),
     accounts,
     sessions,
     signIns: createSignIns({
@@ -150,9 +163,12 @@ export async function createPanel(surroundings: PanelSurroundings) {
       log,
     }),
     revocations,
+    apiTokens: await openApiTokens(surroundings, accounts, revocations),
     signInQueue: createSignInQueue(),
     browsers: createDevices(nodeFile, clock, random),
     subscribers: createSubscriberStore(connections.panel),
+    imports: createImportStore(connections.panel),
+    takesWrites: surroundings.takesWrites,
     services: createServiceStore(connections.panel),
     devices: createNasStore(connections.panel),
     records: createRecordStore(connections.panel),
@@ -164,6 +180,7 @@ export async function createPanel(surroundings: PanelSurroundings) {
     countCache: createCountCache(redis),
     pictures,
     audit: createAuditTrail(connections.panel),
+    keyedWrites: createKeyedWrites(createKeyStore(connections.panel), environment.panelEncryptionKey),
     seal,
     secondFactors: createSecondFactors({ seal, revocations, nowMs: clock.nowMs }),
     nowMs: clock.nowMs,
@@ -176,20 +193,26 @@ export async function createPanel(surroundings: PanelSurroundings) {
 export function registerPanelRoutes(register: Register, panel: Panel, view: ClusterFactsForPanel): void {
   registerAuthRoutes(register, { ...panel, ...view, keepsSecrets: panel.seal.available });
   registerPeopleRoutes(register, panel);
+  registerTokenRoutes(register, panel);
   registerSubscriberRoutes(register, panel);
+  registerImportRoutes(register, panel);
   registerSellingRoutes(register, { ...panel, ...view });
   registerRecordRoutes(register, { ...panel, ...view });
   registerUploadRoutes(register, panel);
+  registerChannelRoutes(register, panel);
 }
 
 /** `canAsk` returns true while the panel's database can answer queries. */
 export function createPanelServices(
-  { accounts, revocations, signIns }: Panel,
+  { accounts, revocations, signIns, apiTokens, channels }: Panel,
   ports: Pick<Ports, 'clock' | 'log'>,
   canAsk: () => boolean,
 ): Service[] {
   const readAccounts = async (): Promise<void> => {
     if (canAsk()) await accounts.look();
+  };
+  const readTokens = async (): Promise<void> => {
+    if (canAsk()) await apiTokens.synchronize();
   };
   let knowsRevoked = false;
   let lastAtMs = -Infinity;
@@ -207,7 +230,9 @@ export function createPanelServices(
   // Ask the database as soon as possible. Until then this server may accept a session that was signed out on another server.
   const pauseMs = () => (knowsRevoked ? intervalMs : SOON_MS);
   return [
+    createMirrorService(channels, ports, canAsk),
     createTicker(ports, { name: 'accounts', intervalMs: () => ACCOUNTS_INTERVAL_MS, tick: readAccounts }),
+    createTicker(ports, { name: 'api-tokens', intervalMs: () => TOKENS_INTERVAL_MS, tick: readTokens }),
     createTicker(ports, { name: 'revocations', intervalMs: pauseMs, tick: synchronize }),
     createTicker(ports, {
       name: 'sign-ins',

@@ -1,8 +1,8 @@
 /**
  * The web server of each panel. It serves the endpoints and the built page, and first runs the checks that all requests need
- * (docs/decisions.md#one-endpoint-table, docs/architecture.md#the-rooms).
+ * (docs/decisions.md#one-endpoint-table, docs/architecture.md#modules).
  */
-import type { EndpointName } from '@proxpanel/contracts/endpoints';
+import type { EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { IncomingMessage, RequestListener } from 'node:http';
 import express, { Router, type RequestHandler } from 'express';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -16,7 +16,7 @@ import { createReadOnlyGuard, type WritesView } from './read-only-guard.ts';
 import { createRegistrar, type RegistrarDeps } from './endpoints/register-endpoint.ts';
 import { makeSecurityHeaders } from './security-headers.ts';
 import { createErrorHandler } from './endpoints/send.ts';
-import type { Sessions } from './sessions/session.ts';
+import type { Sessions } from '@proxpanel/panel/sessions/session';
 import { servePages } from './static-pages.ts';
 import { createTurns, type Caller } from './connections/turns.ts';
 
@@ -67,7 +67,7 @@ export function createApp(deps: AppDeps): App {
       setHeaders(),
       answerLoadBalancers(deps.roleView),
       createAccessLog(deps),
-      createReadOnlyGuard(deps.writes),
+      createReadOnlyGuard(deps.writes, deps.relay.takes),
       router,
     ]),
   );

@@ -1,7 +1,7 @@
 /** Turns every thrown error into an HTTP status, a sentence and a code from a fixed list (CONTRIBUTING.md#style). */
 import { ZodError } from 'zod';
 import { Fault, type ErrorCode, type ErrorReply } from '@proxpanel/contracts/fault';
-import { faultOfZodError } from './endpoints/validation.ts';
+import { faultOfZodError } from '@proxpanel/contracts/api/parse-input';
 
 /**
  * The sentence for a refused write (docs/api.md#read-only-servers). It is the same whether the guard, PostgreSQL or Redis
@@ -58,7 +58,7 @@ export function toErrorAnswer(error: unknown, context: ErrorContext): ErrorAnswe
 }
 
 /** Returns the expected fault that this error is, or that caused it. null when there is none. */
-function faultOf(error: unknown): Fault | null {
+export function faultOf(error: unknown): Fault | null {
   for (let current = error, depth = 0; current instanceof Error && depth < 4; current = current.cause, depth += 1) {
     const fault = faultOfOne(current);
     if (fault !== null) return fault;
@@ -74,6 +74,7 @@ function faultOfOne(error: Error): Fault | null {
 
 const bodyReaderFaults: Record<string, readonly [ErrorCode, string]> = {
   'entity.parse.failed': ['INVALID_JSON', 'The body is not valid JSON.'],
+  'entity.verify.failed': ['INVALID_JSON', 'The body must be written in UTF-8.'],
   'entity.too.large': ['BODY_TOO_LARGE', 'The body is too large.'],
   'parameters.too.many': ['BODY_TOO_LARGE', 'The form has too many fields.'],
   'encoding.unsupported': ['UNSUPPORTED_MEDIA_TYPE', 'A compressed body is not accepted.'],

@@ -7,7 +7,7 @@
  *
  * Load balancers may ask every second. So these checks write no log and query no database.
  */
-import { endpoints } from '@proxpanel/contracts/endpoints';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { Role } from '@proxpanel/contracts/roles';
 import type { Request, RequestHandler, Response } from 'express';
 import type { IncomingMessage } from 'node:http';
@@ -27,6 +27,8 @@ export interface RoleView {
   readonly streamingSecondary: boolean;
   /** PostgreSQL answers, in recovery or not. */
   readonly databaseAnswers: boolean;
+  /** PostgreSQL answers only on the connections that it already has. */
+  readonly connectionsTimeOut?: boolean;
   /** Bytes of main's WAL that this secondary has not replayed yet. null: unknown, or this server is not a secondary. */
   readonly lagBytes: number | null;
 }
@@ -44,7 +46,8 @@ const follows: Question = ({ streamingSecondary, lagBytes }, maxLagBytes) =>
 
 const questions = new Map<string, Question>([
   ['primary', takesWrites],
-  ['read-write', takesWrites],
+  // Not so `/primary`: balancers end all sessions when that fails, although these still commit.
+  ['read-write', (view) => view.writable && view.connectionsTimeOut !== true],
   ['master', takesWrites],
   ['leader', takesWrites],
   // The address `/`, unless a browser opens the page. HAProxy checks this address if no path is configured. In Patroni

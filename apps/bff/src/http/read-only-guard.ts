@@ -3,7 +3,7 @@
  * It does this on a secondary, and on a server that was fenced (its writes are stopped). It reads only one value from
  * memory, because it may take at most 0.1 ms.
  */
-import type { RequestHandler } from 'express';
+import type { Request, RequestHandler } from 'express';
 import { Fault } from '@proxpanel/contracts/fault';
 import { READ_ONLY_SENTENCE } from './error-mapping.ts';
 
@@ -28,9 +28,13 @@ export function isGuarded(method: string, path: string): boolean {
   return !SESSION_PATHS.has(path) && !path.startsWith('/api/auth/sessions/');
 }
 
-export function createReadOnlyGuard(writes: () => WritesView): RequestHandler {
+/** `isRelayed` lets a write pass that this server will forward or hold. */
+export function createReadOnlyGuard(
+  writes: () => WritesView,
+  isRelayed?: (request: Request) => boolean,
+): RequestHandler {
   return (request, _response, next) => {
-    if (!isGuarded(request.method, request.path) || writes().allowed) {
+    if (!isGuarded(request.method, request.path) || writes().allowed || isRelayed?.(request) === true) {
       next();
       return;
     }

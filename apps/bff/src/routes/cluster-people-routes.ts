@@ -1,5 +1,7 @@
 /** Routes with which an admin manages the cluster (docs/api.md). Each route runs one operation. */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import { listDeliveries } from '@proxpanel/cluster/notifications/ledger';
+import { changeAddress } from '@proxpanel/cluster/membership/change-address';
 import { changeSettings } from '@proxpanel/cluster/membership/change-settings';
 import { disbandCluster } from '@proxpanel/cluster/membership/disband-cluster';
 import { installUpdate } from '@proxpanel/cluster/peers/install-update';
@@ -20,6 +22,7 @@ import { eventFile } from './event-file.ts';
 
 export function registerClusterPeopleRoutes(register: Register, context: ClusterContext, status: StatusCache): void {
   // If the status is in the cache, send its bytes as they are: every open page polls this route.
+  register('listDeliveries', () => Promise.resolve({ deliveries: listDeliveries(context) }));
   register('clusterStatus', async () => RawReply.writtenJson(status.atHand() ?? (await status.read())));
   register('setupMain', ({ body, user }) => status.after(() => setupMain(context, body, user.username)));
   register('testConnection', async ({ body }) => (await testConnection(context, body)).reply);
@@ -37,6 +40,10 @@ export function registerClusterPeopleRoutes(register: Register, context: Cluster
   register('renameNode', async ({ params, body, user }) => {
     const change = { nodeId: nodeIdOf(params.id), name: body.display_name };
     await status.after(() => renameNode(context, change, user.username));
+    return { ok: true as const };
+  });
+  register('changeAddress', async ({ body, user }) => {
+    await status.after(() => changeAddress(context, body.address, user.username));
     return { ok: true as const };
   });
   register('disband', ({ user }) => status.after(() => disbandCluster(context, user.username)));

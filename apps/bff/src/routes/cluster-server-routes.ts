@@ -8,7 +8,11 @@ export function registerClusterServerRoutes(register: Register, context: Cluster
   register('preflight', (call) => memberAnswers.preflight(context, call));
   register('heartbeat', (call) => memberAnswers.heartbeat(context, call));
   register('peerStatus', (call) => memberAnswers.peerStatus(context, call));
+  register('noteChange', (call) => memberAnswers.noteChange(context, call));
   register('radiusReport', (call) => memberAnswers.radiusReport(context, call));
+  register('readinessReport', (call) => memberAnswers.readinessReport(context, call));
+  register('notificationReport', (call) => memberAnswers.notificationReport(context, call));
+  register('notificationLedger', (call) => memberAnswers.notificationLedger(context, call));
   register('takeRotation', (call) => memberAnswers.takeRotation(context, call));
   register('renewLogins', (call) => memberAnswers.renewLogins(context, call));
   register('takeUpdate', (call) => memberAnswers.takeUpdate(context, call));

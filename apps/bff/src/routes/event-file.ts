@@ -1,9 +1,10 @@
 /** The cluster's events as a file. It is written while the events are read, so the whole file is never in memory. */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { readAllEvents } from '@proxpanel/cluster/heartbeat/list-events';
-import type { ClusterEvent, EventFilters } from '@proxpanel/contracts/events';
-import { csvFile } from '../http/csv.ts';
+import type { ClusterEvent, EventFilters } from '@proxpanel/contracts/cluster/events';
+import { csvFile } from '@proxpanel/panel/csv';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
+import { withByteOrderMark } from './byte-order-mark.ts';
 
 type Batches = AsyncIterable<readonly ClusterEvent[]>;
 
@@ -17,13 +18,13 @@ const types = { csv: 'text/csv; charset=utf-8', json: 'application/json; charset
  */
 export async function eventFile(
   context: ClusterContext,
-  filters: EventFilters,
+  { bom, ...filters }: EventFilters & { readonly bom?: boolean | undefined },
   format: keyof typeof types,
 ): Promise<StreamReply> {
   const batches = readAllEvents(context, filters);
   const day = new Date(context.clock.nowMs()).toISOString().slice(0, 10);
   return new StreamReply({
-    chunks: format === 'csv' ? asCsv(batches, await serverNames(context)) : asJson(batches),
+    chunks: format === 'csv' ? withByteOrderMark(asCsv(batches, await serverNames(context)), bom) : asJson(batches),
     contentType: types[format],
     headers: { 'Content-Disposition': `attachment; filename="cluster-events-${day}.${format}"` },
   });

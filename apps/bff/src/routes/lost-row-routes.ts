@@ -1,15 +1,19 @@
 /** Routes for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
 import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import { addAllRows } from '@proxpanel/cluster/replication/lost-rows/add-all-rows';
 import { addLostRow } from '@proxpanel/cluster/replication/lost-rows/add-lost-row';
 import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-sides';
 import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
+import { readAddedRows } from '@proxpanel/cluster/replication/lost-rows/read-added-rows';
 import { pageOfRows, readerOf, requireList, rowsOf } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
 import { asSql } from '@proxpanel/cluster/replication/lost-rows/write-sql';
-import type { LostRow, LostRowList } from '@proxpanel/contracts/lost-rows';
-import { csvFile } from '../http/csv.ts';
+import { rejoinMember } from '@proxpanel/cluster/replication/rejoin-member';
+import type { LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { csvFile } from '@proxpanel/panel/csv';
 import type { Register } from '../http/endpoints/call.ts';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
+import { withByteOrderMark } from './byte-order-mark.ts';
 
 const columns = ['at', 'by', 'table', 'act', 'old', 'main', 'is_changed_on_main'] as const;
 /** In a comparison, the other server is not main. */
@@ -28,14 +32,16 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   });
   register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
   register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
-  register('addedRows', async ({ params }) => ({
-    added: await context.addedRows.list(requireList(context, params.id).id),
-  }));
+  register('addAllRows', ({ params, body, user }) => addAllRows(context, params.id, body, user.username));
+  register('rejoinMember', ({ params }) => rejoinMember(context, params.id));
+  register('takeRejoin', (call) => memberAnswers.takeRejoin(context, call));
+  register('addedRows', ({ params }) => readAddedRows(context, params.id));
   register('lostRowsAsCsv', ({ params, query }) => {
     const reader = readerOf(context, params.id);
     const list = requireList(reader, params.id);
     const cells = asCells(rowsOf(reader, list, query.table));
-    return Promise.resolve(fileOf(list, 'csv', csvFile(reader.isCompared ? comparedColumns : columns, cells)));
+    const csv = csvFile(reader.isCompared ? comparedColumns : columns, cells);
+    return Promise.resolve(fileOf(list, 'csv', withByteOrderMark(csv, query.bom)));
   });
   register('lostRowsAsSql', ({ params, query }) => {
     const list = requireList(context, params.id);

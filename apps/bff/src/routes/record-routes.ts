@@ -1,10 +1,18 @@
 /** Routes for transactions, invoices, bandwidth rules, settings, the audit log and the dashboard (docs/api.md). */
 import type { Register } from '../http/endpoints/call.ts';
-import { idOfPath } from '../panel/panel-user.ts';
-import type { BandwidthRuleStore, RadiusSettingsStore, RecordStore, SettingsStore } from '../panel/ports.ts';
-import { createDashboard, type DashboardDeps } from '../panel/selling/read-dashboard.ts';
+import { idOfPath } from '@proxpanel/panel/ownership';
+import type {
+  BandwidthRuleStore,
+  BusinessCalendar,
+  RadiusSettingsStore,
+  RecordStore,
+  SettingsStore,
+} from '@proxpanel/panel/ports';
+import { createDashboard, type DashboardDeps } from '@proxpanel/panel/dashboard';
+import { resolveTime } from '@proxpanel/panel/business-time';
 
 export interface RecordDeps extends DashboardDeps {
+  readonly calendar: BusinessCalendar;
   readonly records: RecordStore;
   readonly bandwidthRules: BandwidthRuleStore;
   readonly settings: SettingsStore;
@@ -19,7 +27,10 @@ export function registerRecordRoutes(register: Register, deps: RecordDeps): void
   register('listTransactions', ({ query }) => records.listTransactions(query));
   register('createTransaction', ({ user, body }) => records.insertTransaction(body, user.username));
   register('listInvoices', ({ query }) => records.listInvoices(query));
-  register('createInvoice', ({ user, body }) => records.insertInvoice(body, user.username));
+  register('createInvoice', async ({ user, body }) => {
+    const dueAt = body.due_at === null ? null : await resolveTime(deps.calendar, body.due_at);
+    return records.insertInvoice({ ...body, due_at: dueAt }, user.username);
+  });
   register('changeInvoice', ({ user, params, body }) =>
     records.updateInvoice(idOfPath(params.id, 'invoice'), body, user.username),
   );

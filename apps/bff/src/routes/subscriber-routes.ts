@@ -4,9 +4,10 @@
  */
 import type { Register } from '../http/endpoints/call.ts';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
-import { changeSubscriber, createSubscriber, type SubscriberDeps } from '../panel/subscribers/save-subscriber.ts';
-import { exportSubscribers } from '../panel/subscribers/export-subscribers.ts';
-import { idOfPath, ownerOf } from '../panel/panel-user.ts';
+import { changeSubscriber, createSubscriber, type SubscriberDeps } from '@proxpanel/panel/subscribers/save-subscriber';
+import { exportSubscribers } from '@proxpanel/panel/subscribers/export-subscribers';
+import { idOfPath, ownerOf } from '@proxpanel/panel/ownership';
+import { withByteOrderMark } from './byte-order-mark.ts';
 
 const WHAT = 'subscriber';
 
@@ -16,7 +17,7 @@ export function registerSubscriberRoutes(register: Register, deps: SubscriberDep
   register('exportSubscribers', async ({ user, query }) => {
     const day = new Date(deps.nowMs()).toISOString().slice(0, 10);
     return new StreamReply({
-      chunks: exportSubscribers(deps, user, query),
+      chunks: withByteOrderMark(exportSubscribers(deps, user, query), query.bom),
       contentType: 'text/csv; charset=utf-8',
       headers: { 'Content-Disposition': `attachment; filename="subscribers-${day}.csv"` },
     });

@@ -5,11 +5,13 @@
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { configuredRole, requireMembership } from '@proxpanel/cluster/state/membership';
 import { promoteSecondary } from '@proxpanel/cluster/promotion/fail-over';
-import { readOperation } from '@proxpanel/cluster/status/read-change';
-import { recordBackup } from '@proxpanel/cluster/state/record-backup';
+import { readLastGapMs, readOperation } from '@proxpanel/cluster/status/read-change';
+import { recordBackup, recordNightlyBackup } from '@proxpanel/cluster/state/record-backup';
 import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switchover';
 import type { StatusCache } from '@proxpanel/cluster/status/status-cache';
 import { switchOver } from '@proxpanel/cluster/switchover/switch-over';
+import { changePlacement } from '@proxpanel/cluster/switchover/placement/change-placement';
+import { readPlacement } from '@proxpanel/cluster/status/status-placement';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Call, ForwardedCall, Register } from '../http/endpoints/call.ts';
 import type { RawReply } from '../http/endpoints/raw-reply.ts';
@@ -40,10 +42,24 @@ export function registerSwitchoverRoutes(
     return { operation_id: operation.id };
   });
   register('rehearse', async (call) => {
-    if (isMain(context)) return rehearseSwitchover(context, call.user.username);
+    if (isMain(context)) return rehearseSwitchover(context, call.user.username, await readLastGapMs(context));
     requireMembership(context.nodeFile.get());
     return forward({ ...passedOn(call), name: 'rehearse', method: 'POST', path: '/api/cluster/rehearse', body: {} });
   });
+  registerBackupRoutes(register, context, status, forward);
+  register('changePlacement', async ({ body, user }) => {
+    await status.after(() => changePlacement(context, body, user.username));
+    return { placement: readPlacement(context, requireMembership(context.nodeFile.get())) };
+  });
+  register('operation', ({ params }) => readOperation(context, params.id));
+}
+
+function registerBackupRoutes(
+  register: Register,
+  context: ClusterContext,
+  status: StatusCache,
+  forward: Forward,
+): void {
   register('backupDone', async (call) => {
     const { body, user } = call;
     if (configuredRole(context.nodeFile.get().membership) === 'secondary') {
@@ -52,7 +68,20 @@ export function registerSwitchoverRoutes(
     await status.after(() => recordBackup(context, body, user.username));
     return { ok: true };
   });
-  register('operation', ({ params }) => readOperation(context, params.id));
+  register('nightlyBackup', async (call) => {
+    const { body, user } = call;
+    if (configuredRole(context.nodeFile.get().membership) === 'secondary') {
+      return forward({
+        ...passedOn(call),
+        name: 'nightlyBackup',
+        method: 'POST',
+        path: '/api/cluster/nightly-backup',
+        body,
+      });
+    }
+    await status.after(() => recordNightlyBackup(context, body, user.username));
+    return { ok: true };
+  });
 }
 
 function isMain(context: ClusterContext): boolean {

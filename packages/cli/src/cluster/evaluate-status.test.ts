@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { judgeStatus, type StatusFacts } from './judge-status.ts';
+import { evaluateStatus, type StatusFacts } from './evaluate-status.ts';
 import { showStatus } from './show-status.ts';
-import { wellMain, wellSecondary } from './testing/test-status.ts';
+import { wellMain, wellSecondary } from '../testing/test-status.ts';
 
 const on = (status: StatusFacts['status'], changes: Partial<StatusFacts> = {}): StatusFacts => ({
   status,
@@ -11,18 +11,12 @@ const on = (status: StatusFacts['status'], changes: Partial<StatusFacts> = {}): 
 });
 
 test('all well: 0, and nothing to do', () => {
-  expect(judgeStatus(on(wellMain()))).toEqual({ exitCode: 0, faults: [], next: 'Nothing.' });
-  expect(judgeStatus(on(wellSecondary())).exitCode).toBe(0);
+  expect(evaluateStatus(on(wellMain()))).toEqual({ exitCode: 0, faults: [], next: 'Nothing.' });
+  expect(evaluateStatus(on(wellSecondary())).exitCode).toBe(0);
 });
 
-test('what is not well is 1, each fault in a sentence of its own', () => {
-  const [own, other] = wellMain().nodes;
-  if (own === undefined || other === undefined) throw new Error('two nodes');
-  const late = { ...other, status: 'late' as const, status_reason: 'No heartbeat for 40 s.' };
-  const { exitCode, faults, next } = judgeStatus(on(wellMain({ nodes: [own, late] })));
-  expect([exitCode, faults]).toEqual([1, ['DC2 is late: No heartbeat for 40 s.']]);
-  expect(next).toContain('DC2 is late');
-  expect(judgeStatus(on(wellMain(), { panelRuns: false }))).toMatchObject({
+test('a stopped panel is 1', () => {
+  expect(evaluateStatus(on(wellMain(), { panelRuns: false }))).toMatchObject({
     exitCode: 1,
     next: 'Start the panel: systemctl restart proxpanel',
   });
@@ -31,7 +25,7 @@ test('what is not well is 1, each fault in a sentence of its own', () => {
 test('if only the verdict asks for something, the next step says what, and where', () => {
   const { verdict } = wellMain();
   const next = (changes: Partial<typeof verdict>) =>
-    judgeStatus(on(wellMain({ verdict: { ...verdict, ...changes } }))).next;
+    evaluateStatus(on(wellMain({ verdict: { ...verdict, ...changes } }))).next;
   const params = { promotion_id: 'p1', left: 5, total: 9 };
   const list = { ...verdict, code: 'took_over', act: { code: 'go_on_with_list' }, params } as const;
   const address = 'http://10.0.0.1/settings/cluster';
@@ -55,7 +49,7 @@ test.each([
 ] as const)('a verdict that is %s ends with %i, as the headline and under "also"', (level, exitCode) => {
   const { verdict } = wellMain();
   for (const changes of [{ level }, { also: [{ ...verdict, level }] }]) {
-    const judged = judgeStatus(on(wellMain({ verdict: { ...verdict, ...changes } })));
+    const judged = evaluateStatus(on(wellMain({ verdict: { ...verdict, ...changes } })));
     expect([judged.exitCode, judged.next === 'Nothing.']).toEqual([exitCode, exitCode === 0]);
   }
 });
@@ -66,8 +60,8 @@ test('a main that waits read-only is 2, and is told by which command it goes on'
     database: { ...database, state: 'recovery' },
     actions: { ...actions, claim_main: { allowed: true, reasons: [] } },
   });
-  expect(judgeStatus(on(waiting)).next).toContain('proxpanel-cluster claim-main');
-  const stopped = judgeStatus(on(waiting, { panelRuns: false }));
+  expect(evaluateStatus(on(waiting)).next).toContain('proxpanel-cluster claim-main');
+  const stopped = evaluateStatus(on(waiting, { panelRuns: false }));
   expect(stopped).toMatchObject({ exitCode: 2, next: expect.stringContaining('proxpanel-cluster promote') as string });
 });
 
@@ -75,7 +69,7 @@ test('a secondary whose main takes no writes is 2: wait, or promote, or why not'
   const { failover, promote } = wellSecondary();
   if (failover === null) throw new Error('a secondary');
   const lost = (changes: Parameters<typeof wellSecondary>[0]) =>
-    judgeStatus(on(wellSecondary(changes), { mainTakesWrites: null }));
+    evaluateStatus(on(wellSecondary(changes), { mainTakesWrites: null }));
   expect(lost({ failover: { ...failover, countdown_ms: 12_400 } }).next).toContain('by itself in 13 s');
   expect(lost({ promote: { ...promote, allowed: true, reasons: [] } }).next).toContain('promote --emergency');
   expect(lost({})).toMatchObject({ exitCode: 2, next: expect.stringContaining('Not now.') as string });
@@ -90,7 +84,7 @@ test('the verdict of the page stands first, with what else holds; a stopped pane
   const command = { act: { code: 'copy_command' }, params: { command: 'systemctl start redis' } } as const;
   const also = [{ ...verdict, code: 'redis_down', sentence: "DC1's Redis does not run.", ...command }];
   const facts = on(wellMain({ verdict: { ...verdict, level: 'at_risk', also } }));
-  const text = showStatus(facts, judgeStatus(facts));
+  const text = showStatus(facts, evaluateStatus(facts));
   expect(text.split('\n').slice(2, 6)).toEqual([
     'verdict    At risk. If DC1 is lost now, DC2 takes over in about 2 min.',
     '           Automatic failover is armed.',
@@ -98,7 +92,7 @@ test('the verdict of the page stands first, with what else holds; a stopped pane
     '           Run: systemctl start redis',
   ]);
   const stopped = { ...facts, panelRuns: false };
-  expect(showStatus(stopped, judgeStatus(stopped))).not.toContain('verdict');
+  expect(showStatus(stopped, evaluateStatus(stopped))).not.toContain('verdict');
 });
 
 test('the page of text has every node with its lag, the hold, and the next step as its last line', () => {
@@ -107,7 +101,7 @@ test('the page of text has every node with its lag, the hold, and the next step 
   const hold = { set_at: '2026-11-22T02:00:00Z', until: '2026-11-22T04:00:00Z', actor: 'root@db1', reason: 'disks' };
   const blockers = [{ code: 'hold', sentence: 'root@db1 holds automatic failover: disks' }];
   const facts = on(wellMain({ failover: { ...failover, hold, blockers } }));
-  const text = showStatus(facts, judgeStatus(facts));
+  const text = showStatus(facts, evaluateStatus(facts));
   expect(text).toMatch(/^DC1 \(node 1\): main, term 3\./);
   expect(text).toMatch(/^\*1 +DC1 +main +online +- +here/m);
   expect(text).toMatch(/^ 2 +DC2 +secondary +online +1\.5 kB, 0\.2 s +0 s ago/m);

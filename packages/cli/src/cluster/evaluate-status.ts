@@ -1,8 +1,10 @@
 /** Tells an admin whether all is well, and what to do next. A pure function. */
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Finding } from '@proxpanel/contracts/verdict';
-import { worstOf } from '@proxpanel/contracts/verdict-levels';
+import { alarmsOf } from '@proxpanel/contracts/health/alarms';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
+import { worstOf } from '@proxpanel/contracts/health/verdict-levels';
 
 export interface StatusFacts {
   readonly status: ClusterStatus;
@@ -23,17 +25,17 @@ export interface StatusJudgement {
   readonly next: string;
 }
 
-export function judgeStatus(facts: StatusFacts): StatusJudgement {
+export function evaluateStatus(facts: StatusFacts): StatusJudgement {
   const faults = faultsOf(facts);
   const writable = isSomebodyWritable(facts);
-  return { exitCode: writable ? exitCodeOf(facts, faults) : 2, faults, next: nextStep(facts, writable, faults) };
+  return { exitCode: writable ? exitCodeOf(facts) : 2, faults, next: nextStep(facts, writable) };
 }
 
-/** The verdict decides. A fault that it does not know, such as a full disk, makes a 1 out of its 0. */
-function exitCodeOf({ status, panelRuns }: StatusFacts, faults: readonly string[]): StatusJudgement['exitCode'] {
+function exitCodeOf({ status, panelRuns }: StatusFacts): StatusJudgement['exitCode'] {
+  const alarms = alarmsOf(status, panelRuns);
+  if (alarms.some(({ severity }) => severity === 'critical')) return 2;
   // A stopped panel has no verdict.
-  const exitCode = panelRuns ? worstOf<Finding>(status.verdict).exitCode : 1;
-  return exitCode === 0 && faults.length > 0 ? 1 : exitCode;
+  return panelRuns ? worstOf<Finding>(status.verdict).exitCode : 1;
 }
 
 function isSomebodyWritable({ status, mainTakesWrites }: StatusFacts): boolean {
@@ -42,25 +44,11 @@ function isSomebodyWritable({ status, mainTakesWrites }: StatusFacts): boolean {
 }
 
 function faultsOf({ status, panelRuns }: StatusFacts): string[] {
-  const faults: string[] = [];
-  if (!panelRuns) faults.push('The panel is stopped on this server: nothing here acts by itself.');
-  if (status.database.state === 'down' || status.database.state === 'starting') faults.push(status.database.sentence);
-  if (status.redis.state === 'down') faults.push(status.redis.sentence);
-  for (const node of status.nodes) {
-    // If this server's panel is stopped, its own node cannot be online. The first fault already reports the stopped panel.
-    if (node.status === 'online' || node.status === 'removed' || (node.is_self && !panelRuns)) continue;
-    faults.push(`${node.display_name} is ${node.status}: ${node.status_reason}`);
-  }
-  const { arbiter, durability, divergence } = status;
-  if (arbiter !== null && arbiter.state !== 'ok') faults.push(arbiter.sentence);
-  if (durability?.state === 'degraded' || durability?.state === 'stalled') faults.push(durability.sentence);
-  if (divergence !== null) faults.push(divergence.reason);
-  for (const indicator of status.indicators) if (indicator.ok === false) faults.push(indicator.sentence);
-  for (const notice of status.notices) if (notice.severity === 'critical') faults.push(notice.sentence);
-  return [...new Set(faults)];
+  const faults = alarmsOf(status, panelRuns).map(({ sentence }) => withLocalTimes(sentence));
+  return panelRuns ? faults : ['The panel is stopped on this server: nothing here acts by itself.', ...faults];
 }
 
-function nextStep(facts: StatusFacts, writable: boolean, faults: readonly string[]): string {
+function nextStep(facts: StatusFacts, writable: boolean): string {
   const { status, panelRuns } = facts;
   const { server, operation, actions } = status;
   const { restart_panel: start } = server.commands;
@@ -75,11 +63,9 @@ function nextStep(facts: StatusFacts, writable: boolean, faults: readonly string
   if (server.role === 'secondary' && !writable) return secondarysNext(status);
   if (!panelRuns) return `Start the panel: ${start}`;
   if (server.role === 'standalone' && !writable) return `Bring PostgreSQL back: ${status.database.sentence}`;
-  const [fault] = faults;
-  return fault === undefined ? verdictsNext(status) : `Look into this first: ${fault}`;
+  return verdictsNext(status);
 }
 
-/** Everything works here. So only the verdict may still ask for something, such as the list after a failover. */
 function verdictsNext({ verdict, server }: ClusterStatus): string {
   const { act, params, also } = verdict;
   const { level } = worstOf<Finding>(verdict).finding;

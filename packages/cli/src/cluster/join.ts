@@ -1,11 +1,12 @@
 /** `proxpanel-cluster join`: joins a main server and waits until this server follows it. */
 import { text } from 'node:stream/consumers';
 import { Fault } from '@proxpanel/contracts/fault';
-import { recipeServers, routerRecipe } from '@proxpanel/contracts/router-recipe';
-import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/status';
-import { askPatiently } from './ask-patiently.ts';
+import { recipeServers, routerRecipe } from '@proxpanel/contracts/radius/router-recipe';
+import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
+import { offerForwarding } from './forward-writes.ts';
+import { askPatiently } from './retry.ts';
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 /** A clone of a large database over a slow link takes hours. */
 const COPY_LIMIT_MS = 24 * 3_600_000;
@@ -31,6 +32,8 @@ export async function runJoin(panel: OpenPanel, terminal: Terminal, main: string
   const joined = await waitForCopy(panel, terminal);
   terminal.say('When the page Routers shows that RADIUS answers on all servers, paste this into each MikroTik router:');
   terminal.print(`\n${routerRecipe(recipeServers(joined))}\n`);
+  terminal.say('To learn of a failure by Telegram, e-mail or webhook, open Settings > Cluster > Notifications.');
+  offerForwarding(terminal, joined);
   terminal.say('This server follows main: streaming.');
 }
 

@@ -1,9 +1,9 @@
 /** `proxpanel-cluster rename`: gives this server, or another one of the cluster, another name. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { isSameName } from '@proxpanel/contracts/names';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { isSameName } from '@proxpanel/contracts/messages/names';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenPanel } from './panel.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 export interface RenameOptions {
   /** The present name of the server, or its number. Missing: the server on which the command runs. */
@@ -23,7 +23,10 @@ export async function runRename(
   terminal.say(`"${former}" is called "${name.trim()}" now.`);
 }
 
-function serverCalled({ nodes, cluster }: ClusterStatus, wanted: string | undefined): ClusterStatus['nodes'][number] {
+export function serverCalled(
+  { nodes, cluster }: ClusterStatus,
+  wanted: string | undefined,
+): ClusterStatus['nodes'][number] {
   if (cluster === null) throw new Fault('NOT_CONFIGURED', 'This server belongs to no cluster, so it has no name.');
   const named = nodes.filter(({ is_self: isSelf, display_name: name }) =>
     wanted === undefined ? isSelf : isSameName(wanted, name),

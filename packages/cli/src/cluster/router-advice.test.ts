@@ -1,10 +1,10 @@
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { expect, test, vi } from 'vitest';
 import type { OpenPanel } from './panel.ts';
-import { runJoin } from './run-join.ts';
-import { runLeave } from './run-leave.ts';
-import type { Terminal } from './terminal.ts';
-import { wellSecondary } from './testing/test-status.ts';
+import { runJoin } from './join.ts';
+import { runLeave } from './leave.ts';
+import type { Terminal } from '../terminal.ts';
+import { wellSecondary } from '../testing/test-status.ts';
 
 async function outputOf(status: ClusterStatus, run: (panel: OpenPanel, terminal: Terminal) => Promise<void>) {
   const lines: string[] = [];
@@ -21,6 +21,7 @@ async function outputOf(status: ClusterStatus, run: (panel: OpenPanel, terminal:
 test('a join prints the recipe with both servers, and still ends with its result', async () => {
   const output = await outputOf(wellSecondary(), (panel, terminal) => runJoin(panel, terminal, '10.0.0.1'));
   expect(output).toContain(':local server1 "10.0.0.1"\n:local server2 "10.0.0.2"\n');
+  expect(output).toContain('Settings > Cluster > Notifications');
   expect(output).toMatch(/This server follows main: streaming\.$/);
 });
 

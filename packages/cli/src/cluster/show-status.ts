@@ -1,13 +1,14 @@
 /** Formats the status as a page of text. A pure function. */
-import { isInForce } from '@proxpanel/contracts/change-of-main';
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
-import type { Finding } from '@proxpanel/contracts/verdict';
-import { isOnlyLost, verdictLevelWords } from '@proxpanel/contracts/verdict-levels';
-import { bytesInWords, durationInWords } from '@proxpanel/failover/say';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { RadiusStatus } from '@proxpanel/contracts/radius-status';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { StatusFacts, StatusJudgement } from './judge-status.ts';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
+import { isOnlyLost, verdictLevelWords } from '@proxpanel/contracts/health/verdict-levels';
+import { bytesInWords, durationInWords } from '@proxpanel/contracts/messages/say';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { StatusFacts, StatusJudgement } from './evaluate-status.ts';
+import { placementLines } from './placement-lines.ts';
 
 const LABEL_WIDTH = 11;
 
@@ -35,6 +36,7 @@ export function showStatus(facts: StatusFacts, { faults, next }: StatusJudgement
   }
   if (status.nodes.length > 0) lines.push('', ...nodeTable(status));
   lines.push(...failoverLines(status), ...operationLines(status));
+  lines.push(...placementLines(status).map((line) => field('placement', line)));
   if (faults.length > 0) lines.push('', 'Not well:', ...faults.map((fault) => `  - ${fault}`));
   lines.push('', field('next', next));
   return `${lines.join('\n')}\n`;

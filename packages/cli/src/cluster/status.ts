@@ -1,9 +1,9 @@
 /** `proxpanel-cluster status`. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { judgeStatus } from './judge-status.ts';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { evaluateStatus } from './evaluate-status.ts';
 import type { OpenPanel } from './panel.ts';
 import { showStatus } from './show-status.ts';
-import type { Terminal } from './terminal.ts';
+import type { Terminal } from '../terminal.ts';
 
 /** Prints the status. Resolves with the exit code (docs/command-line.md#status). */
 export async function runStatus(
@@ -13,7 +13,7 @@ export async function runStatus(
 ): Promise<number> {
   const status = await panel.api.call('clusterStatus');
   const facts = { status, panelRuns: panel.runs, mainTakesWrites: await asksMain(panel, status) };
-  const judgement = judgeStatus(facts);
+  const judgement = evaluateStatus(facts);
   if (options.json === true) terminal.print(JSON.stringify(status, null, 2));
   else terminal.say(showStatus(facts, judgement).trimEnd());
   return judgement.exitCode;

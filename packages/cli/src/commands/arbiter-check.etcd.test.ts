@@ -1,8 +1,8 @@
-import { judgeArbiter } from '@proxpanel/care/doctor/judge-arbiter';
+import { evaluateArbiter } from '../doctor/arbiter-checks.ts';
 import { startEtcd, type EtcdServer } from '@proxpanel/testbed/etcd-server';
 import { expect, test } from 'vitest';
-import { createClock } from '../../host/clock.ts';
-import { checkEndpoints } from '@proxpanel/arbiter/check-endpoints';
+import { createClock } from '@proxpanel/adapters/host/clock';
+import { checkEndpoints } from '@proxpanel/adapters/etcd/check-endpoints';
 
 const leaseTtlMs = 600_000;
 
@@ -10,7 +10,7 @@ async function badOf(etcd: EtcdServer, changes: { username?: string; isHere?: bo
   const { url, username, password, caPath } = etcd;
   const access = { urls: [url], username: changes.username ?? username, password, caPath };
   const facts = await checkEndpoints(access, createClock(), () => changes.isHere === true);
-  return judgeArbiter(facts, leaseTtlMs)
+  return evaluateArbiter(facts, leaseTtlMs)
     .filter(({ state }) => state !== 'ok')
     .map(({ topic, state }) => `${state}: ${topic}`);
 }

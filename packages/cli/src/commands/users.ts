@@ -1,12 +1,13 @@
 /** `proxpanel-cluster user …`: the panel's accounts, also for somebody who cannot sign in to the page any more. */
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { userRoleSchema } from '@proxpanel/contracts/roles';
-import type { Environment } from '../../environment/environment.ts';
+import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
-import { createUser, newPassword } from '../../panel/accounts/create-user.ts';
-import { createUserStore } from '../../panel/store/users.ts';
+import { createUser, newPassword } from '@proxpanel/panel/accounts/create-user';
+import { createUserStore } from '@proxpanel/adapters/postgres/panel-store/users';
 import { actorOfHost } from '../cli-environment.ts';
 import { withDatabase } from '../with-database.ts';
+import { parsePasswordFile } from './password-file.ts';
 
 /** Prints each user with the role, and whether this user may sign in and has a second factor. */
 export async function listUsers(environment: Environment): Promise<void> {
@@ -108,6 +109,5 @@ export async function addUser(environment: Environment, username: string, roleTe
  */
 async function passwordFromInput(): Promise<string | null> {
   if (process.stdin.isTTY) return null;
-  const given = (await text(process.stdin)).replace(/\r?\n$/, '');
-  return given === '' ? null : given;
+  return parsePasswordFile(await buffer(process.stdin));
 }

@@ -1,10 +1,11 @@
 /** What a route's handler receives: the request, already checked against its row of the endpoint table. */
-import type { PeoplesAccess } from '@proxpanel/contracts/endpoint';
-import type { BodyOf, EndpointName, QueryOf, ReplyOf, endpoints } from '@proxpanel/contracts/endpoints';
+import type { TempFile } from '@proxpanel/adapters/temp-file';
+import type { PeoplesAccess } from '@proxpanel/contracts/api/endpoint';
+import type { BodyOf, EndpointName, QueryOf, ReplyOf, endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { RequestHandler } from 'express';
 import type { VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
 import type { RawReply, StreamReply } from './raw-reply.ts';
-import type { SessionUser } from '../sessions/session.ts';
+import type { SessionUser } from '@proxpanel/panel/sessions/session';
 
 type RowOf<Name extends EndpointName> = (typeof endpoints)[Name];
 type AccessOf<Name extends EndpointName> = RowOf<Name>['access'];
@@ -22,7 +23,11 @@ export interface Call<Name extends EndpointName> {
    * The request's body, after the schema has added defaults and transformed values. If the endpoint takes raw bytes, these
    * are the bytes. If it takes no body, the type is `never`.
    */
-  readonly body: RowOf<Name> extends { bytes: unknown } ? Uint8Array : BodyOf<Name>;
+  readonly body: RowOf<Name> extends { bytes: infer Bytes }
+    ? Bytes extends { onDisk: true }
+      ? TempFile
+      : Uint8Array
+    : BodyOf<Name>;
   /** The media type from Content-Type, without parameters; null when the caller sent none. */
   readonly mediaType: string | null;
   readonly query: QueryOf<Name>;

@@ -1,5 +1,10 @@
 /** Reads a request's body up to a limit. Media type and size are checked before the body is used. */
+import { isUtf8 } from 'node:buffer';
+import { finished } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import express, { type Request, type RequestHandler, type Response } from 'express';
+import { TempFile } from '@proxpanel/adapters/temp-file';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
 import { Fault } from '@proxpanel/contracts/fault';
 
 export const PEOPLE_LIMIT_BYTES = 256 * 1024;
@@ -15,7 +20,7 @@ const SCRIPT_TYPES = ['application/json', 'application/x-www-form-urlencoded'];
 
 // A compressed body may become a thousand times larger when it is unpacked. So compressed bodies are refused. The page, the
 // scripts and other servers never send one.
-const peopleReader = express.json({ limit: PEOPLE_LIMIT_BYTES, inflate: false });
+const peopleReader = express.json({ limit: PEOPLE_LIMIT_BYTES, inflate: false, verify: requireUtf8 });
 const scriptJsonReader = express.json({ limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const scriptFormReader = express.urlencoded({ extended: false, limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const peerReader = express.raw({ type: () => true, limit: PEER_LIMIT_BYTES, inflate: false });
@@ -51,40 +56,55 @@ export async function readPeerBytes(request: Request, response: Response, isMemb
  */
 export async function readUploadedBytes(
   request: Request,
-  { types, limitBytes }: { readonly types: readonly string[]; readonly limitBytes: number },
-): Promise<Uint8Array> {
+  response: Response,
+  { types, limitBytes, onDisk }: NonNullable<Endpoint['bytes']>,
+): Promise<Uint8Array | TempFile> {
   refuseOtherTypes(request, [...types]);
   if ((request.headers['content-encoding'] ?? 'identity') !== 'identity') {
     throw new Fault('UNSUPPORTED_MEDIA_TYPE', 'A compressed body is not accepted.');
   }
-  if (Number(request.headers['content-length'] ?? 0) > limitBytes) throw tooLarge(request, limitBytes);
-  const chunks: Buffer[] = [];
+  try {
+    if (Number(request.headers['content-length'] ?? 0) > limitBytes) throw tooLarge(limitBytes);
+    if (onDisk !== true) return await buffer(chunksOf(request, limitBytes));
+    const file = await TempFile.from(chunksOf(request, limitBytes));
+    finished(response, () => void file.close());
+    return file;
+  } catch (error) {
+    discardRest(request);
+    throw error;
+  }
+}
+
+async function* chunksOf(request: Request, limitBytes: number): AsyncGenerator<Buffer> {
   let bytes = 0;
   try {
     // Keep the connection open when the loop ends early. The server still has to send the refusal on it.
     for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       bytes += chunk.length;
-      if (bytes > limitBytes) throw tooLarge(request, limitBytes);
-      chunks.push(chunk);
+      if (bytes > limitBytes) throw tooLarge(limitBytes);
+      yield chunk;
     }
   } catch (error) {
     if (error instanceof Fault) throw error;
     throw new Fault('INVALID_REQUEST', 'The request ended before its body was complete.', { cause: error });
   }
-  return Buffer.concat(chunks);
 }
 
 /**
- * Returns the refusal. For a short time, the server still reads the rest of the body and throws it away. Then it closes the
+ * For a short time after a refusal, the server still reads the rest of the body and throws it away. Then it closes the
  * connection. If it closed the connection while the caller still sends, the caller would not get the reply.
  */
-function tooLarge(request: Request, limitBytes: number): Fault {
+function discardRest(request: Request): void {
+  if (request.destroyed) return;
   // Wait until the loop has released the stream.
   setImmediate(() => request.resume());
   const cut = setTimeout(() => request.socket.destroy(), LINGER_MS);
   request.once('close', () => {
     clearTimeout(cut);
   });
+}
+
+function tooLarge(limitBytes: number): Fault {
   return new Fault(
     'BODY_TOO_LARGE',
     `The file is too large: at most ${(limitBytes / 1_000_000).toFixed(1)} MB are taken.`,
@@ -109,4 +129,9 @@ function refuseOtherTypes(request: Request, types: string[]): void {
   const hasBody = request.headers['transfer-encoding'] !== undefined || (length !== undefined && length !== '0');
   if (!hasBody || request.is(types) !== false) return;
   throw new Fault('UNSUPPORTED_MEDIA_TYPE', `The body must be sent as ${types.join(' or ')}.`);
+}
+
+/** The reader would replace each wrong byte with U+FFFD, and the damaged text would be stored. */
+function requireUtf8(_request: unknown, _response: unknown, bytes: Buffer, charset: string): void {
+  if (charset === 'utf-8' && !isUtf8(bytes)) throw new Error('The body is not UTF-8.');
 }

@@ -3,20 +3,22 @@
  * input looks like, which server answers, and what form the reply has.
  */
 import { isIP } from 'node:net';
-import type { Endpoint } from '@proxpanel/contracts/endpoint';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import { FORWARDED_HEADER, type Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { Request, Response, Router } from 'express';
 import type { PeerAuthPort, VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { callerAddress } from '../../caller-address.ts';
-import { FORWARDED_HEADER } from '../../forwarded-header.ts';
+import { callerAddress } from '@proxpanel/panel/caller-address';
+import type { KeyedWrites } from '@proxpanel/panel/idempotency-ports';
+import { answerOnce } from './answer-once.ts';
 import type { ForwardedCall, Register, RegisterOptions } from './call.ts';
 import { compressReply, mayCompress } from './compress-reply.ts';
 import type { EndpointRegistry } from './endpoint-registry.ts';
 import { markAuthenticated } from '../connections/connections.ts';
+import type { Relay } from '../forwarding/relay.ts';
 import { RawReply, StreamReply } from './raw-reply.ts';
 import { readPeerBytes, readPeopleBody, readScriptBody, readUploadedBytes, runMiddleware } from './read-body.ts';
-import { sendReply, sendStream, signRepliesFor } from './send.ts';
+import { beginStream, sendReply, sendStream, signRepliesFor } from './send.ts';
 import {
   bearerToken,
   presentedDeviceMark,
@@ -24,12 +26,16 @@ import {
   presentedToken,
   refuseCrossSite,
 } from '../sessions/session-cookie.ts';
-import { refusalOf } from '../sessions/session-signers.ts';
-import type { Sessions, SessionUser } from '../sessions/session.ts';
-import { parseInput } from './validation.ts';
+import { refusalOf } from '@proxpanel/panel/sessions/session-signers';
+import type { Sessions, SessionUser } from '@proxpanel/panel/sessions/session';
+import { parseInput } from '@proxpanel/contracts/api/parse-input';
+import { TOKEN_PREFIX } from '@proxpanel/contracts/accounts/api-tokens';
 
 export interface RegistrarDeps {
   readonly sessions: Pick<Sessions, 'verify' | 'tokenForMain'>;
+  readonly apiTokens: { admit(token: string, endpoint: EndpointName): Promise<SessionUser> };
+  readonly keyedWrites: KeyedWrites;
+  readonly relay: Relay;
   readonly peerAuth: PeerAuthPort;
   /** True when another server is main. Then calls that only main can carry out are sent to that server. */
   readonly isSecondary: () => boolean;
@@ -115,7 +121,6 @@ async function answer(
     return deps.forwardToMain({ name, method, path, body, sessionToken: caller.sessionToken, signal });
   }
   request.body = body;
-  for (const middleware of route.options.before ?? []) await runMiddleware(middleware, request, response);
   const remoteAddress = remoteAddressOf(request);
   const call = {
     ...caller,
@@ -130,11 +135,19 @@ async function answer(
     isHttps: request.secure,
     signal,
   };
-  // Only changes get a row in the audit log.
-  const result = await (endpoint.method === 'GET'
-    ? route.work(call)
-    : callerAddress.run(remoteAddress, route.work, call));
-  return result instanceof RawReply || result instanceof StreamReply ? result : RawReply.json(result);
+  const pending = [...(route.options.before ?? [])];
+  return deps.relay.answer({ ...admitted, ...exchange, name, endpoint, remoteAddress, signal }, async () => {
+    // A rate limit counts the request once, however often it is tried.
+    for (const middleware of pending.splice(0)) await runMiddleware(middleware, request, response);
+    // Only changes get a row in the audit log.
+    const result = await (endpoint.method === 'GET'
+      ? route.work(call)
+      : answerOnce(deps.keyedWrites, { endpoint, request, user: caller.user, body }, () =>
+          callerAddress.run(remoteAddress, route.work, call),
+        ));
+    if (result instanceof StreamReply) return beginStream(result);
+    return result instanceof RawReply ? result : RawReply.json(result);
+  });
 }
 
 /** Returns the body. Raw bytes stay as they arrived. JSON is checked against the endpoint's schema. */
@@ -164,9 +177,10 @@ async function admit(
     case 'seller':
     case 'viewer':
     case 'admin': {
-      const signedIn = await admitPerson(endpoint, request, deps.sessions);
+      await deps.relay.adoptCaller(request);
+      const signedIn = await admitPersonOrProgram(name, request, deps);
       if (endpoint.bytes !== undefined) {
-        return { ...nobody, ...signedIn, input: await readUploadedBytes(request, endpoint.bytes) };
+        return { ...nobody, ...signedIn, input: await readUploadedBytes(request, response, endpoint.bytes) };
       }
       return { ...nobody, ...signedIn, input: hasBody ? await readPeopleBody(request, response) : undefined };
     }
@@ -178,6 +192,19 @@ async function admit(
     case 'server':
       return admitServer(name, endpoint, request, response, deps.peerAuth);
   }
+}
+
+async function admitPersonOrProgram(
+  name: EndpointName,
+  request: Request,
+  deps: RegistrarDeps,
+): Promise<Pick<Admitted, 'user' | 'sessionToken'>> {
+  const token = bearerToken(request);
+  if (token?.startsWith(TOKEN_PREFIX) !== true) return admitPerson(endpoints[name], request, deps.sessions);
+  const user = await deps.apiTokens.admit(token, name);
+  markAuthenticated(request.socket);
+  // A forwarded call carries the API token itself, so main checks its scope again.
+  return { user, sessionToken: token };
 }
 
 async function admitPerson(
@@ -193,7 +220,7 @@ async function admitPerson(
   // that header.
   if (presented.by === 'cookie' && endpoint.method !== 'GET') refuseCrossSite(request);
   const refusal = refusalOf(user, endpoint);
-  if (refusal !== null) throw new Fault('ADMIN_ONLY', refusal);
+  if (refusal !== null) throw refusal;
   markAuthenticated(request.socket);
   return { user, sessionToken: await sessions.tokenForMain(user, presented.token) };
 }

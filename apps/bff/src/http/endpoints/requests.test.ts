@@ -48,7 +48,7 @@ test('a body of the wrong shape is one sentence that names the field', async () 
     [{}, 'The user name is missing.', 'username'],
     [{ username: 7 }, 'username must be a string.', 'username'],
     [{ username: '' }, 'The user name is empty.', 'username'],
-    [{ username: "o'neil" }, 'The user name may hold only letters, digits and . _ @ -', 'username'],
+    [{ username: "o'neil" }, 'The user name may hold only letters, digits and . _ @ : + -', 'username'],
     [{ username: 'ann', role: 'admin' }, 'There is no field named role.', 'role'],
   ];
   for (const [body, sentence, field] of cases) {

@@ -6,7 +6,7 @@ import type { Logger } from 'pino';
 import { VerificationFault, type PeerAuthPort, type VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
 import { requestIdOf } from '../access-log.ts';
 import { toErrorAnswer } from '../error-mapping.ts';
-import { RawReply, type StreamReply } from './raw-reply.ts';
+import { RawReply, StreamReply } from './raw-reply.ts';
 import type { WritesView } from '../read-only-guard.ts';
 
 /** What is needed to sign a reply for its caller. */
@@ -47,22 +47,24 @@ export async function sendReply(
   response.end(reply.body);
 }
 
-/**
- * Sends a reply in pieces. Waits for the first piece before it sends anything. So an error before that becomes a normal
- * error reply. Stops when the caller disconnects.
- */
-export async function sendStream(response: Response, reply: StreamReply): Promise<void> {
-  const pieces = reply.chunks[Symbol.asyncIterator]();
+/** Produces the first piece. So an early error can still become a normal error reply, or be tried again. */
+export async function beginStream({ chunks, contentType, headers }: StreamReply): Promise<StreamReply> {
+  const pieces = chunks[Symbol.asyncIterator]();
   const first = await pieces.next();
-  for (const [name, value] of Object.entries(reply.headers)) response.setHeader(name, value);
-  response.setHeader('Content-Type', reply.contentType);
-  const rest = async function* () {
+  const all = async function* () {
     if (first.done === true) return;
     yield first.value;
     yield* { [Symbol.asyncIterator]: () => pieces };
   };
+  return new StreamReply({ chunks: all(), contentType, headers });
+}
+
+/** Sends a reply in pieces. Stops when the caller disconnects. */
+export async function sendStream(response: Response, reply: StreamReply): Promise<void> {
+  for (const [name, value] of Object.entries(reply.headers)) response.setHeader(name, value);
+  response.setHeader('Content-Type', reply.contentType);
   try {
-    await pipeline(Readable.from(rest()), response);
+    await pipeline(Readable.from(reply.chunks), response);
   } catch (error) {
     // It is no error of this server when a caller disconnects. After any other error the reply is incomplete. Throw the
     // error, so that it is logged.

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import { createClock } from '../../host/clock.ts';
-import { createAccountList, refreshingAfterChanges } from './account-list.ts';
-import type { Account, AccountStore, ResellerStore } from '../ports.ts';
+import { createClock } from '@proxpanel/adapters/host/clock';
+import { createAccountList, refreshingAfterChanges } from '@proxpanel/panel/accounts/account-list';
+import type { Account, AccountStore, ResellerStore, UserStore } from '@proxpanel/panel/ports';
 
 const away = new Fault('DATABASE_DOWN', 'The database of this server does not answer now.');
 
@@ -92,7 +92,7 @@ test('sessions that began before a change of the password are refused, later one
 test('who is switched off here is so when the reply is sent', async () => {
   const { accounts, state } = setUp();
   const switchOff = async () => void (state.ann = null);
-  const users = { change: switchOff } as unknown as AccountStore;
+  const users = { change: switchOff } as unknown as AccountStore & UserStore;
   const resellers = { update: switchOff } as unknown as ResellerStore;
   const stores = refreshingAfterChanges({ users, resellers }, accounts);
   for (const change of [
@@ -104,4 +104,13 @@ test('who is switched off here is so when the reply is sent', async () => {
     await change();
     expect(accounts.roleOf('ann', 0)).toBeNull();
   }
+});
+
+test.each(['users', 'resellers'] as const)('a new account in %s is known at once', async (name) => {
+  const { accounts, state } = setUp();
+  state.ann = null;
+  await accounts.look();
+  const store = { insert: async () => void (state.ann = ADMIN) } as unknown as AccountStore & UserStore & ResellerStore;
+  await refreshingAfterChanges({ users: store, resellers: store }, accounts)[name].insert({} as never, 'admin');
+  expect(accounts.roleOf('ann', 0)).toBe('admin');
 });

@@ -9,9 +9,9 @@
  * address, so they would otherwise share one limit.
  */
 import type { RequestHandler } from 'express';
-import { ipKeyGenerator, rateLimit, type ClientRateLimitInfo, type Store } from 'express-rate-limit';
-import { LRUCache } from 'lru-cache';
+import { ipKeyGenerator, rateLimit } from 'express-rate-limit';
 import { Fault } from '@proxpanel/contracts/fault';
+import { createBoundedStore } from '@proxpanel/panel/accounts/attempt-store';
 import type { Devices } from './device-cookie.ts';
 import { presentedDeviceMark } from './session-cookie.ts';
 
@@ -30,7 +30,8 @@ export function createLoginLimiters(devices: Devices, nowMs: () => number): Requ
     const mark = presentedDeviceMark(request);
     return devices.recognises(mark, nameOf(request)) ? mark : null;
   };
-  const nameAt: KeyOf = (request) => knownMark(request) ?? `${addressOf(request)} ${nameOf(request)}`;
+  // All spellings of a name open one account, so they share its attempts.
+  const nameAt: KeyOf = (request) => knownMark(request) ?? `${addressOf(request)} ${nameOf(request).toLowerCase()}`;
   return [
     limiter({
       limit: FAILURES_OF_AN_ADDRESS,
@@ -83,37 +84,4 @@ function limiter({ limit, keyGenerator, whose, nowMs, skip = () => false }: Limi
       next(new Fault('TOO_MANY_REQUESTS', sentence, { retryAfterSeconds }));
     },
   });
-}
-
-/**
- * Returns a store that counts for at most `maxKeys` keys. The library's own store has no such limit. So a caller with many
- * addresses could fill the memory.
- */
-export function createBoundedStore(
-  maxKeys: number,
-  windowMs: number,
-  nowMs: () => number,
-): Store & { readonly size: () => number } {
-  const counts = new LRUCache<string, { totalHits: number; readonly resetTime: Date }>({ max: maxKeys, ttl: windowMs });
-  return {
-    localKeys: true,
-    size: () => counts.size,
-    increment(key): ClientRateLimitInfo {
-      const counted = counts.get(key);
-      if (counted !== undefined) {
-        counted.totalHits += 1;
-        return { ...counted };
-      }
-      const first = { totalHits: 1, resetTime: new Date(nowMs() + windowMs) };
-      counts.set(key, first);
-      return { ...first };
-    },
-    decrement(key) {
-      const counted = counts.get(key);
-      if (counted !== undefined) counted.totalHits = Math.max(0, counted.totalHits - 1);
-    },
-    resetKey(key) {
-      counts.delete(key);
-    },
-  };
 }

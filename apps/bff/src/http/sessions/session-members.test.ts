@@ -1,14 +1,14 @@
 /** Sessions among the members of a cluster: whose word counts, and from when to when (docs/safety.md#leavers). */
-import { endpoints } from '@proxpanel/contracts/endpoints';
-import { LOCAL_ADMIN_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import { LOCAL_ADMIN_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { SignJWT } from 'jose';
 import { expect, test } from 'vitest';
 import type { Membership, NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { withMainsAccounts, withNewKeys, withOwnAccountsRestored } from '@proxpanel/cluster/state/member-keys';
 import { membershipOf, peerOf } from '@proxpanel/cluster/testing/node-file';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
-import { refusalOf } from './session-signers.ts';
-import { signAsServer, signToken } from './session-token.ts';
+import { refusalOf } from '@proxpanel/panel/sessions/session-signers';
+import { signAsServer, signToken } from '@proxpanel/panel/sessions/session-token';
 import { sessionsWith } from '../testing/test-ports.ts';
 
 const admin = { username: 'admin', role: 'admin' } as const;
@@ -92,7 +92,7 @@ test('a user who exists only on another member is refused, and one with another 
 test("another member's command line acts as that server and as nobody's account", async () => {
   const token = await signAsServer('admin', keysOf[2], member(1).clock.ms, 'an id');
   expect(await member(1).sessions.verify(token)).toMatchObject({
-    username: 'server 2, local admin admin',
+    username: 'admin (Node 2)',
     role: 'admin',
   });
   expect(await member(2).sessions.verify(token)).toMatchObject(admin);
@@ -161,7 +161,7 @@ test('main is asked for such an admin by his server, and no longer once that is 
   expect(await asked(before.ann)).toBe(before.ann.token);
   copy();
   const token = await asked(before.admin);
-  expect(await main.sessions.verify(token)).toMatchObject({ username: 'server 2, local admin admin', scope: 'all' });
+  expect(await main.sessions.verify(token)).toMatchObject({ username: 'admin (Node 2)', scope: 'all' });
   main.list(listOf(1, 3));
   expect(await main.sessions.verify(token)).toBeNull();
 });
@@ -225,4 +225,11 @@ test('a session of an older version, whose servers all shared one key, is over',
       .sign(new TextEncoder().encode('k'.repeat(43)));
     expect(await sessions.renew(token)).toBeNull();
   }
+});
+
+test('the refusal of a session from before the join has a reason that the page can act on', () => {
+  expect(refusalOf({ role: 'admin', scope: 'cluster' }, endpoints.dashboard)).toMatchObject({
+    code: 'ADMIN_ONLY',
+    details: { reasons: [{ code: 'session_before_join' }] },
+  });
 });

@@ -1,17 +1,17 @@
 /** For tests: the whole app behind a real listening server, with small fakes at the ports alone. */
 import { createHash } from 'node:crypto';
 import { Writable } from 'node:stream';
-import type { LoginReply } from '@proxpanel/contracts/auth';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { onTestFinished } from 'vitest';
 import { VerificationFault, type PeerAuthPort } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Logger } from 'pino';
-import { createClock, random } from '../../host/clock.ts';
-import { createLogger } from '../../log.ts';
-import { createAccountList, refreshingAfterChanges, type AccountList } from '../../panel/accounts/account-list.ts';
-import { hashPassword } from '../../panel/accounts/password.ts';
-import { memorySubscribers } from '../../panel/testing/memory-subscribers.ts';
+import { createClock, random } from '@proxpanel/adapters/host/clock';
+import { createLogger } from '@proxpanel/adapters/log';
+import { createAccountList, refreshingAfterChanges, type AccountList } from '@proxpanel/panel/accounts/account-list';
+import { hashPassword } from '@proxpanel/panel/accounts/password';
+import { memorySubscribers } from '@proxpanel/panel/testing/memory-subscribers';
 import type {
   AccountStore,
   BusinessCalendar,
@@ -19,12 +19,12 @@ import type {
   ServiceStore,
   StoredUser,
   UserStore,
-} from '../../panel/ports.ts';
-import { createRevocations } from '../../panel/accounts/revocations.ts';
-import { createSecondFactors } from '../../panel/accounts/second-factor.ts';
-import { createSignIns } from '../../panel/accounts/sign-ins.ts';
-import { createColumnSeal } from '../../panel/seal-column.ts';
-import { createSignInQueue } from '../../panel/accounts/sign-in-queue.ts';
+} from '@proxpanel/panel/ports';
+import { createRevocations } from '@proxpanel/panel/accounts/revocations';
+import { createSecondFactors } from '@proxpanel/panel/accounts/second-factor';
+import { createSignIns } from '@proxpanel/panel/accounts/sign-ins';
+import { createColumnSeal } from '@proxpanel/panel/seal-column';
+import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
 import { registerAuthRoutes } from '../../routes/auth-routes.ts';
 import { registerAboutRoutes } from '../../routes/about-routes.ts';
 import { registerSubscriberRoutes } from '../../routes/subscriber-routes.ts';
@@ -34,10 +34,14 @@ import { createDevices, type Devices } from '../sessions/device-cookie.ts';
 import type { RoleView } from '../load-balancer.ts';
 import { RawReply } from '../endpoints/raw-reply.ts';
 import type { WritesView } from '../read-only-guard.ts';
-import { createRevocationList, type RevocationList } from '../sessions/revocation-list.ts';
+import { createRevocationList, type RevocationList } from '@proxpanel/panel/sessions/revocation-list';
 import { startHttpServer, type HttpServer } from '../connections/server.ts';
-import { createSessions, type Sessions } from '../sessions/session.ts';
+import { createSessions, type Sessions } from '@proxpanel/panel/sessions/session';
 import { fakeNodeFile, nothing, revocationStore, signInStore } from './test-ports.ts';
+import type { ApiTokens } from '@proxpanel/panel/tokens/api-tokens';
+import { createRelay, type RelayDeps } from '../forwarding/relay.ts';
+import { relayDeps } from './test-relay.ts';
+import { memoryTokens } from './test-tokens.ts';
 
 const clock = createClock();
 
@@ -63,6 +67,7 @@ export interface TestApp {
   readonly app: App;
   readonly server: HttpServer;
   readonly sessions: Sessions;
+  readonly apiTokens: ApiTokens;
   readonly browsers: Devices;
   readonly nodeFile: ReturnType<typeof fakeNodeFile>;
   /** What the database holds: the end of each revoked session. */
@@ -80,6 +85,7 @@ export interface TestAppOptions {
   readonly logLevel?: 'trace';
   readonly trustedProxies?: string[];
   readonly peerAuth?: PeerAuthPort;
+  readonly relay?: Partial<RelayDeps>;
   readonly encryptionKey?: string;
 }
 
@@ -162,13 +168,17 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const sessions = createSessions({ ...parts, clock: { nowMs: () => state.nowMs }, random });
   const seal = createColumnSeal(options.encryptionKey ?? null);
   const browsers = createDevices(nodeFile, { nowMs: () => state.nowMs }, random);
+  const apiTokens = memoryTokens(state, { accounts, revocations, log });
   const app = createApp({
+    keyedWrites: async (_request, write) => ({ reply: await write(), isReplay: false }),
+    apiTokens,
     log,
     clock,
     random,
     sessions,
     browsers,
     peerAuth: options.peerAuth ?? fakePeerAuth,
+    relay: createRelay(relayDeps(options.relay)),
     isSecondary: () => state.isSecondary,
     forwardToMain: async (call) => {
       state.forwarded.push(call);
@@ -212,6 +222,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     state,
     app,
     server,
+    apiTokens,
     sessions,
     browsers,
     nodeFile,
