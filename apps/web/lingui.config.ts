@@ -4,9 +4,15 @@ import { formatter } from '@lingui/format-po';
 import { serverTexts } from './server-texts.ts';
 
 /** What the servers say, the page translates. */
-const servers = ['packages/failover', 'packages/cluster', 'packages/care', 'apps/bff'].map(
-  (name) => `<rootDir>/../../${name}/src`,
-);
+const servers = [
+  'packages/failover',
+  'packages/cluster',
+  'packages/contracts',
+  'packages/panel',
+  'packages/adapters',
+  'packages/cli',
+  'apps/bff',
+].map((name) => `<rootDir>/../../${name}/src`);
 
 export default defineConfig({
   sourceLocale: 'en',

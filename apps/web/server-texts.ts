@@ -1,6 +1,6 @@
 /**
  * Collects the texts of the servers' sentences for the catalogs of translations: the first argument of each call of `say`
- * (packages/failover/src/say.ts). So the build fails if one of them has no translation.
+ * (packages/contracts/src/messages/say.ts). So the build fails if one of them has no translation.
  */
 import { relative } from 'node:path';
 import type { defineConfig } from '@lingui/cli';
@@ -11,10 +11,7 @@ type Extractor = NonNullable<Parameters<typeof defineConfig>[0]['extractors']>[n
 const repository = new URL('../..', import.meta.url).pathname;
 
 export const serverTexts: Extractor = {
-  match: (file) =>
-    /^(packages\/(failover|cluster|care)|apps\/bff)\/src\/(?!.*(\.test\.|\/testing\/))/.test(
-      relative(repository, file),
-    ),
+  match: (file) => /^(packages\/[^/]+|apps\/bff)\/src\/(?!.*(\.test\.|\/testing\/))/.test(relative(repository, file)),
   async extract(file, code, found) {
     if (!/\/say(\.ts)?';/.test(code)) return;
     // The loader of lingui.config.ts cannot load Vite at the start.

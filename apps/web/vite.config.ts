@@ -1,8 +1,9 @@
 import { lingui } from '@lingui/vite-plugin';
-import type * as Table from '@proxpanel/contracts/endpoints';
+import type * as Table from '@proxpanel/contracts/api/endpoints';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
+import { serverCatalog } from './server-catalog.ts';
 
 const bffUrl = process.env['BFF_URL'] ?? 'http://127.0.0.1:8080';
 
@@ -17,7 +18,7 @@ const endpointsWithoutSchemas: Plugin = {
   name: 'endpoints-without-schemas',
   apply: 'build',
   async load(id) {
-    if (!id.endsWith('/contracts/src/endpoints.ts')) return null;
+    if (!id.endsWith('/contracts/src/api/endpoints.ts')) return null;
     const { endpoints } = (await import(id)) as typeof Table;
     const rows = Object.entries(endpoints).map(([name, { method, path, access, ...row }]) => {
       return [name, { method, path, access, ...('body' in row ? { body: {} } : {}) }];
@@ -66,6 +67,7 @@ export default defineConfig({
   plugins: [
     endpointsWithoutSchemas,
     firstPaint,
+    serverCatalog,
     lingui({ cwd: import.meta.dirname, macroTransform: true, ...untranslated }),
     react(),
     tailwindcss(),

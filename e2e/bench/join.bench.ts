@@ -8,22 +8,20 @@
  *
  *   npm run bench -- join
  */
-import { appendFile, chown, mkdir, rm, stat } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { PostgresServer } from '@proxpanel/testbed/postgres-server';
-import { readPostmasterFile } from '@proxpanel/testbed/postmaster';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { withTestbed, type Testbed } from '@proxpanel/testbed/testbed';
-import { waitFor } from '@proxpanel/testbed/wait-for';
+import { withTestbed } from '@proxpanel/testbed/testbed';
+import { cloneByHand, letBareClonesIn } from '@proxpanel/testbed/ha/bare-clone';
 import { medianOf, report, say } from '@proxpanel/testbed/bench-report';
 
 const rounds = 3;
 const databaseBytes = 2 ** 30;
 const limitMs = 300_000;
-const bareRole = 'bare_clone';
 
 await withTestbed({}, async (testbed) => {
   const main = await testbed.addServer('main');
@@ -77,13 +75,6 @@ async function databaseSize(postgres: PostgresServer): Promise<number> {
   return Number(row?.bytes);
 }
 
-/** Allows a clone by hand without a password. So the time by hand contains no sign-in, and only the script pays for one. */
-async function letBareClonesIn(postgres: PostgresServer): Promise<void> {
-  await postgres.query(`CREATE ROLE ${bareRole} REPLICATION LOGIN`);
-  await appendFile(join(postgres.dataDirectory, 'pg_hba.conf'), `host replication ${bareRole} 127.0.0.1/32 trust\n`);
-  await postgres.query('SELECT pg_reload_conf()');
-}
-
 /** Runs the join script. Returns the seconds from its start until it prints that the server streams. */
 async function joinByScript(main: TestServer, secondary: TestServer, clusterSecret: string): Promise<number> {
   const panel = await secondary.panel().signIn();
@@ -113,42 +104,6 @@ async function joinByScript(main: TestServer, secondary: TestServer, clusterSecr
   await child;
   if (Number.isNaN(streamingAfter)) throw new Error(`${script} never said that it streams`);
   say(`script  ${streamingAfter.toFixed(2)} s  (${phases.join(', ')})`);
-  return streamingAfter;
-}
-
-/**
- * Clones main with the commands that an expert would type, and returns the seconds until the clone streams. Does nothing
- * else that the script does: no checks, no stop of PostgreSQL, and no move of the old data.
- */
-async function cloneByHand(testbed: Testbed, main: TestServer, secondary: TestServer): Promise<number> {
-  const { postgres } = secondary;
-  const directory = join(secondary.directory, 'by-hand');
-  const data = join(directory, 'data');
-  const { uid, gid } = await stat(postgres.socketDirectory);
-  await mkdir(directory);
-  await chown(directory, uid, gid);
-  const source = `host=${main.postgres.host} port=${String(main.postgres.port)} user=${bareRole} application_name=by_hand`;
-  const started = performance.now();
-  const clone = [`--pgdata=${data}`, `--dbname=${source}`, '-X', 'stream', '-c', 'fast', '--write-recovery-conf'];
-  await postgres.runProgram('pg_basebackup', clone, limitMs);
-  const clonedAfter = (performance.now() - started) / 1_000;
-  // This standby accepts connections only over its Unix socket, because the other standby uses the port.
-  const settings = `listen_addresses = ''\nunix_socket_directories = '${directory}'\n`;
-  await appendFile(join(data, 'postgresql.auto.conf'), settings);
-  const control = (action: string[]) =>
-    postgres.runProgram('pg_ctl', [...action, `--pgdata=${data}`, '--wait'], limitMs);
-  await control(['start', `--log=${join(directory, 'log')}`]);
-  testbed.workspace.recordProcess(readPostmasterFile(data)?.pid);
-  const startedAfter = (performance.now() - started) / 1_000;
-  await waitFor(() => main.postgres.query(`SELECT state FROM pg_stat_replication WHERE application_name = 'by_hand'`), {
-    describe: 'the clone by hand to stream',
-    until: ([row]) => row?.['state'] === 'streaming',
-    intervalMs: 10,
-  });
-  const streamingAfter = (performance.now() - started) / 1_000;
-  say(`by hand ${streamingAfter.toFixed(2)} s  (cloned ${clonedAfter.toFixed(2)}, started ${startedAfter.toFixed(2)})`);
-  await control(['stop', '--mode=immediate']);
-  await rm(directory, { recursive: true });
   return streamingAfter;
 }
 

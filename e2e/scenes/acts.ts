@@ -1,9 +1,10 @@
 /** What happens to servers in the scenes: an admin's click, or a real fault. */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { FiguresReply } from '@proxpanel/contracts/figures';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
+import { setTimeout as pause } from 'node:timers/promises';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { FiguresReply } from '@proxpanel/contracts/health/metrics';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { runChecked } from '@proxpanel/testbed/command';
 import { isSystemError } from '@proxpanel/testbed/errors';
 import { pauseProcess } from '@proxpanel/testbed/pause-process';
@@ -81,8 +82,16 @@ export async function leaveListOut(cluster: SceneCluster, place: Place): Promise
   await cluster.waitFor(leaveOut, { describe: 'the checklist to be closed', intervalMs: 250 });
 }
 
-/** A quiet day of a pair: a backup, a rehearsal, and some writes until the page has its 48 heartbeats. */
+/**
+ * A quiet day of a pair: a backup, a rehearsal, and some writes until the page has its 48 heartbeats. The charts show an hour, so
+ * for the docs' screenshots GALLERY_WRITE_MINUTES lets the writes go on for longer.
+ */
 export async function workAsUsual(cluster: SceneCluster, main: Place): Promise<void> {
+  const untilMs = Date.now() + Number(process.env['GALLERY_WRITE_MINUTES'] ?? 0) * 60_000;
+  while (Date.now() < untilMs) {
+    await writeWal(cluster, main, 1 + Math.sin(Date.now() / 200_000) / 2 + Math.random() / 4);
+    await pause(5_000, undefined, { signal: cluster.signal });
+  }
   const server = cluster.server(main);
   const dump = join(server.directory, 'backup.dump');
   await runChecked(['pg_dump', '--format=custom', `--file=${dump}`, server.postgres.url()]);

@@ -6,7 +6,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor, type WaitForOptions } from '@proxpanel/testbed/wait-for';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Browser, BrowserContext } from 'playwright';
 import { showOwnLoad } from './own-load.ts';
 import { signInAsAdmin } from '../sign-in.ts';
@@ -205,6 +205,8 @@ export async function openCluster(
           await testbed.addServer(place, {
             environment: { ...environment, ...options.environment },
             redisAppendOnly: true,
+            // A new installation lacks this setting, so Configure as Main asks for a restart.
+            postgresSettings: { wal_log_hints: options.joined ?? true },
           }),
         ] as const;
       }),

@@ -1,6 +1,6 @@
 /**
  * Renews the pictures of the docs from those of the gallery, which have the same names. Needs pngquant, a package of Debian.
- * Run it after `pnpm gallery`:
+ * Run it after `GALLERY_WRITE_MINUTES=45 pnpm gallery`, which fills the charts:
  *
  *   node e2e/scenes/docs-pictures.ts                        those that both have
  *   node e2e/scenes/docs-pictures.ts held-1280-light-en     also this one
@@ -17,7 +17,7 @@ const from = join(import.meta.dirname, '../gallery');
 const to = join(import.meta.dirname, '../../docs/pictures');
 const phone = { x: 0, y: 0, width: 360, height: 780 };
 
-// The gallery has no picture of the demo, and after `--only` it has few others.
+// After `--only`, the gallery has few pictures.
 const taken = new Set((await readdir(from)).filter((file) => file.endsWith('.png')));
 const present = (await readdir(to)).filter((file) => taken.has(file)).map((file) => parse(file).name);
 const browser = await chromium.launch(chromiumOptions);

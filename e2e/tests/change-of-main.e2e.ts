@@ -2,17 +2,18 @@
  * What an admin can do while both servers are healthy: pause automatic failover (hold), rehearse a switchover, and do a
  * planned switchover (docs/failover.md).
  */
+import { waitForCompletion } from '@proxpanel/testbed/ha/change-main';
 import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectEvent, expectStreaming, serverCard } from './steps/cluster-page.ts';
-import { card, goToClusterPage, openClusterTab } from './steps/panel-page.ts';
+import { addSubscriber, card, goToSubscribers, goToClusterPage, openClusterTab } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
 const MAIN = 'DC1 Primary';
 const SECOND = 'DC2 Standby';
 const testbed = testbedOfFile({ timers: 'long' }, ['main', 'second']);
 
-// Both tests use the same cluster, so they must run in this order.
+// All tests use the same cluster, so they must run in this order.
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
@@ -20,26 +21,26 @@ test.beforeAll(async () => {
   await joinSecondary(testbed().server('main'), testbed().server('second'), configured.clusterSecret, SECOND);
 });
 
-test('"Hold automatic failover" asks why, stands on both pages, and is ended on either', async ({ browser }) => {
+test('"Pause automatic failover" asks why, stands on both pages, and is ended on either', async ({ browser }) => {
   const main = await openClusterTab(browser, testbed().server('main'));
   await goToClusterPage(main, 'Protection');
-  await card(main, 'Automatic failover').getByRole('button', { name: 'Hold automatic failover' }).click();
-  const dialog = main.getByRole('dialog', { name: 'Hold automatic failover' });
-  const hold = dialog.getByRole('button', { name: 'Hold', exact: true });
+  await card(main, 'Automatic failover').getByRole('button', { name: 'Pause failover…' }).click();
+  const dialog = main.getByRole('dialog', { name: 'Pause automatic failover' });
+  const hold = dialog.getByRole('button', { name: 'Pause', exact: true });
   await expect(hold).toBeDisabled();
   await expect(dialog.getByText('Say why first.')).toBeVisible();
   await dialog.getByRole('radio', { name: /2 hours/ }).check();
   await dialog.getByLabel('Reason').fill('Work on the link');
   await hold.click();
   await expect(dialog).toBeHidden();
-  const sentence = /On hold until .*set by admin: Work on the link/;
+  const sentence = /Until .*set by admin: Work on the link/;
   await expect(card(main, 'Automatic failover').getByText(sentence)).toBeVisible();
 
   const second = await openClusterTab(browser, testbed().server('second'));
   await goToClusterPage(second, 'Protection');
   const there = card(second, 'Automatic failover');
   await expect(there.getByText(sentence)).toBeVisible({ timeout: 60_000 });
-  await there.getByRole('button', { name: 'End the hold' }).click();
+  await there.getByRole('button', { name: 'Resume' }).click();
   await expect(there.getByText(sentence)).toBeHidden();
   await expect(card(main, 'Automatic failover').getByText(sentence)).toBeHidden({ timeout: 60_000 });
 });
@@ -71,12 +72,68 @@ test('a planned switchover from the secondary’s page: rehearsed, followed phas
   await expectStreaming(page, MAIN);
   await expectStreaming(main, MAIN);
   await expect(serverCard(main, SECOND)).toContainText('Takes writes');
-  // The rehearsal was recorded by the old main. The new one knows it too.
+  // Now a pause has been measured.
   await page.getByRole('button', { name: 'Promote to Main' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Rehearse' }).click();
   await expect(page.getByRole('dialog').getByText(/writes pause for about \d/)).toBeVisible();
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expectEvent(page, 'Switchover completed');
 });
+
+test('with write forwarding, forms on both servers are saved once through a switchover', async ({ browser }) => {
+  // The test above has swapped the roles.
+  const [oldMain, newMain] = [testbed().server('second'), testbed().server('main')];
+  const page = await openClusterTab(browser, newMain);
+  await goToClusterPage(page, 'Configure');
+  await page.getByRole('button', { name: 'Switch on forwarding…' }).click();
+  await page.getByRole('button', { name: 'Switch on forwarding and TLS' }).click();
+  await expect(card(page, 'Write forwarding')).toContainText('Forwarded to main', { timeout: 90_000 });
+  await goToClusterPage(page, 'Overview');
+  await expectStreaming(page, MAIN);
+  await addSubscriber(page, 'forwarded');
+  await expect(page.getByRole('region', { name: 'Read-only' })).toBeHidden();
+
+  // The old main saves this one, but the browser never learns of it.
+  const unsure = await openClusterTab(browser, oldMain);
+  const repeat = await typeSubscriber(unsure, 'repeated');
+  await unsure.route('**/api/subscribers', async (route) => {
+    await route.fetch();
+    await route.abort();
+  });
+  await repeat.click();
+  await expect(unsure.getByRole('alert')).toContainText('This may have been saved.');
+  await unsure.unrouteAll();
+
+  const other = await openClusterTab(browser, oldMain);
+  const buttons = [await typeSubscriber(page, 'via-new-main'), await typeSubscriber(other, 'via-old-main')];
+  // A click may take longer than the pause in writes. So click first, and release both requests when the pause begins.
+  const pause = Promise.withResolvers<undefined>();
+  for (const each of [page, other])
+    await each.route('**/api/subscribers', (route) => pause.promise.then(() => route.continue()));
+  await Promise.all(buttons.map((button) => button.click()));
+  const panel = await newMain.panel().signIn();
+  const started = await panel.expectOk(
+    panel.post<{ operation_id: string }>('/api/cluster/promote', { mode: 'switchover' }),
+  );
+  await expect.poll(async () => (await other.request.get('/read-write')).status(), { intervals: [10] }).toBe(503);
+  pause.resolve(undefined);
+  await expect(page.getByRole('cell', { name: 'via-new-main', exact: true })).toBeVisible();
+  await expect(other.getByRole('cell', { name: 'via-old-main', exact: true })).toBeVisible();
+  await waitForCompletion(panel, started.operation_id);
+
+  // Without its key, the new main would refuse the name as a duplicate.
+  await repeat.click();
+  await expect(unsure.getByRole('cell', { name: /^(forwarded|repeated|via-\w+-main)$/ })).toHaveCount(4);
+});
+
+/** Fills in the form of a new subscriber, and returns the button that sends it. */
+async function typeSubscriber(page: Page, username: string): Promise<Locator> {
+  await goToSubscribers(page);
+  await page.getByRole('button', { name: 'Add subscriber' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Add a subscriber' });
+  await dialog.getByLabel('User name').fill(username);
+  return dialog.getByRole('button', { name: 'Add subscriber' });
+}
 
 /** Waits until the page of the change shows the steps of both servers as done, and how long nobody could write. */
 async function expectWholeChange(page: Page): Promise<void> {

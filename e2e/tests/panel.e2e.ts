@@ -132,7 +132,7 @@ const PAGES: readonly [address: string, shown: (page: Page) => Locator][] = [
   ['/routers', (page) => card(page, 'Router recipe')],
   ['/resellers', (page) => page.getByText('There is no reseller yet.')],
   ['/invoices', (page) => page.getByText('There is no invoice yet.')],
-  ['/audit-log', (page) => page.getByRole('cell', { name: new RegExp('subscriber') }).first()],
+  ['/audit-log', (page) => page.getByText(`Create subscriber ${SUBSCRIBER}`)],
   ['/settings/company', (page) => page.getByRole('button', { name: 'Change' })],
   ['/settings/branding', (page) => page.getByRole('button', { name: 'Upload Logo' })],
   ['/settings/license', (page) => page.getByRole('list', { name: 'Versions' })],

@@ -49,7 +49,7 @@ export async function testConnection(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Test Connection' }).click();
   const dialog = page.getByRole('dialog', { name: 'Test Connection' });
   await expect(dialog.getByRole('list', { name: 'Checks' })).toBeVisible();
-  await expect(dialog.getByRole('button', { name: 'Close' })).toBeVisible({ timeout: 60_000 });
+  await expect(dialog.getByRole('button', { name: /^(Close|Continue)$/ })).toBeVisible({ timeout: 60_000 });
   return dialog;
 }
 

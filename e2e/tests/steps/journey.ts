@@ -89,7 +89,7 @@ async function join({ main: mainPage, secondary: page }: Pages, main: TestServer
   const checks = dialog.getByRole('list', { name: 'Checks' }).getByRole('listitem');
   expect(await checks.count()).toBeGreaterThanOrEqual(10);
   for (const check of await checks.all()) await expect(check).toContainText(/^(ok|warning)/);
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await dialog.getByRole('button', { name: 'Continue' }).click();
   await joinCluster(page);
   await expect(serverCard(mainPage, SECONDARY)).toContainText('Has joined');
 }
@@ -127,8 +127,8 @@ async function clone({ main: mainPage, secondary: page }: Pages, main: TestServe
  */
 async function signInAnew(page: Page, main: TestServer): Promise<void> {
   await goToSubscribers(page);
-  await expect(page.getByText("sign in again with one of main's accounts")).toBeVisible();
-  await page.getByRole('button', { name: 'Sign out' }).click();
+  await expect(page.getByText('now uses the main server’s accounts')).toBeVisible();
+  await page.getByRole('button', { name: 'Sign in again' }).click();
   await sendSignIn(page, 'admin', main.adminPassword);
   await expect(page.getByRole('button', { name: 'Sign out' })).toBeVisible();
 }
@@ -195,7 +195,7 @@ async function promote(page: Page): Promise<void> {
 
 async function goOn(page: Page): Promise<void> {
   await expect(serverCard(page, MAIN)).toContainText('Takes writes');
-  await expect(serverCard(page, MAIN)).toContainText('term 3');
+  await expect(serverCard(page, MAIN)).toContainText('online');
   await expectEvent(page, 'asked to promote');
   await expectEvent(page, 'Failover completed');
   await addSubscriber(page, 'bilal');

@@ -83,7 +83,12 @@ export async function findSubscriber(page: Page, username: string): Promise<void
 export async function expectReadOnly(page: Page, mainUrl: string, buttons: readonly string[]): Promise<void> {
   const banner = page.getByRole('region', { name: 'Read-only' });
   await expect(banner).toContainText('This server is a copy and takes no changes.');
-  await expect(banner.getByRole('link', { name: mainUrl })).toHaveAttribute('href', mainUrl);
+  const link = banner.getByRole('link', { name: mainUrl });
+  // The address may still change, because a search reaches it after a pause in typing.
+  await expect(async () => {
+    const { pathname, search } = new URL(page.url());
+    expect(await link.getAttribute('href')).toBe(`${mainUrl}${pathname}${search}`);
+  }).toPass({ timeout: 30_000 });
   for (const name of buttons) {
     const button = page.getByRole('button', { name, exact: true });
     await expect(button).toBeDisabled();

@@ -9,12 +9,17 @@ import {
   type EndpointName,
   type QueryInputOf,
   type ReplyOf,
-} from '@proxpanel/contracts/endpoints';
-import { pathWith, type Endpoint } from '@proxpanel/contracts/endpoint';
+} from '@proxpanel/contracts/api/endpoints';
+import { pathWith, type Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { IDEMPOTENCY_HEADER, takesIdempotencyKey } from '@proxpanel/contracts/api/idempotency';
 import type { ErrorReply } from '@proxpanel/contracts/fault';
-import { ACCESS_LIFETIME_MS } from '@proxpanel/contracts/session-lifetimes';
+import { ACCESS_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { ApiError, isNotSignedIn } from './errors.ts';
 import { isErrorCode, translatedFault } from './fault-words.ts';
+import { withIdempotencyKey } from './idempotency.ts';
+
+/** Longer than the server holds a write during a switchover. */
+const PANEL_WRITE_MS = 60_000;
 
 type PathOf<Name extends EndpointName> = (typeof endpoints)[Name]['path'];
 type ParamIn<Path extends string> = Path extends `${string}:${infer Rest}`
@@ -34,7 +39,7 @@ type QueryPart<Name extends EndpointName> = [QueryInputOf<Name>] extends [never]
 
 export type CallOptions<Name extends EndpointName> = {
   signal?: AbortSignal;
-  /** How long to wait for the reply. Default: 15 000 ms. */
+  /** How long to wait for the reply. Default: 15 000 ms, and `PANEL_WRITE_MS` for a write of the panel's data. */
   timeout_ms?: number;
 } & ParamsPart<Name> &
   BodyPart<Name> &
@@ -47,6 +52,7 @@ interface LooseOptions {
   params?: Record<string, string | number>;
   body?: unknown;
   file?: File;
+  headers?: Record<string, string>;
   query?: Record<string, string | number | undefined>;
   signal?: AbortSignal;
   timeout_ms?: number;
@@ -91,7 +97,7 @@ async function send(endpoint: Endpoint, options: LooseOptions): Promise<Arriving
       method: endpoint.method,
       credentials: 'same-origin',
       signal,
-      headers: { accept: '*/*', ...(sent === null ? {} : { 'content-type': sent.type }) },
+      headers: { accept: '*/*', ...options.headers, ...(sent === null ? {} : { 'content-type': sent.type }) },
       body: sent?.content ?? null,
     });
     return { response, timeout, signal: options.signal };
@@ -140,9 +146,12 @@ async function refusalOf(arriving: Arriving): Promise<ApiError> {
   const { response } = arriving;
   const reply = await bodyOf(arriving, 'json');
   if (!isErrorReply(reply)) return unexpectedReply(response);
+  return errorOfReply(reply, response.status, response.headers.get('x-main-server'));
+}
+
+export function errorOfReply(reply: ErrorReply, status: number, mainServer: string | null = null): ApiError {
   const { error, code, field, reasons, operation_id: operationId } = reply;
-  const mainServer = response.headers.get('x-main-server');
-  const facts = { code, status: response.status, field, reasons, mainServer, operationId };
+  const facts = { code, status, field, reasons, mainServer, operationId };
   const translation = translatedFault(code);
   return translation === null ? new ApiError(error, facts) : new ApiError(translation, { ...facts, original: error });
 }
@@ -215,6 +224,21 @@ function checkedReply(endpoint: Endpoint, name: string, reply: unknown): unknown
   return reply;
 }
 
+/** Sends a request and reads its JSON reply. A write counts as confirmed only when the whole reply has arrived. */
+function exchange(name: EndpointName, options: LooseOptions, sendWith: typeof sendOnce): Promise<unknown> {
+  const endpoint: Endpoint = endpoints[name];
+  const { method, path, access } = endpoint;
+  const ask = async (defaults: LooseOptions): Promise<unknown> =>
+    checkedReply(endpoint, name, await bodyOf(await sendWith(endpoint, { ...defaults, ...options }), 'json'));
+  // A sign-in between two attempts must not end their key.
+  if (method === 'GET' || access === 'everyone') return ask({});
+  const isKeyStored = takesIdempotencyKey(endpoint);
+  const write = { method, url: urlOf(path, options), content: contentOf(endpoint, options)?.content, isKeyStored };
+  return withIdempotencyKey(write, (key) =>
+    ask({ headers: { [IDEMPOTENCY_HEADER]: key }, ...(isKeyStored ? { timeout_ms: PANEL_WRITE_MS } : {}) }),
+  );
+}
+
 /**
  * Calls one endpoint with JSON in and out. Rejects with ApiError. If `options.signal` aborts the call, rejects with that
  * abort error.
@@ -223,18 +247,16 @@ export async function call<Name extends EndpointName>(
   name: Name,
   ...[options]: CallArguments<Name>
 ): Promise<ReplyOf<Name>> {
-  const endpoint: Endpoint = endpoints[name];
-  const arriving = await sendSignedIn(endpoint, (options ?? {}) as LooseOptions);
-  return checkedReply(endpoint, name, await bodyOf(arriving, 'json')) as ReplyOf<Name>;
+  return (await exchange(name, (options ?? {}) as LooseOptions, sendSignedIn)) as ReplyOf<Name>;
 }
 
 /**
  * Calls an endpoint that sends its reply in lines of JSON, and passes each line to `take` as soon as it arrives. Rejects like
  * `call`. The time-out is for the whole reply.
  */
-export async function callLines<Name extends 'connectionChecks'>(
+export async function callLines<Name extends 'connectionChecks' | 'importSubscribers'>(
   name: Name,
-  options: CallOptions<Name>,
+  options: CallOptions<Name> & { file?: File },
   take: (reply: ReplyOf<Name>) => void,
 ): Promise<void> {
   const endpoint: Endpoint = endpoints[name];
@@ -278,7 +300,5 @@ export async function callWithFile<Name extends 'putUpload'>(
   options: { file: File; timeout_ms: number } & ParamsPart<Name>,
 ): Promise<ReplyOf<Name>> {
   await keepSignedIn();
-  const endpoint: Endpoint = endpoints[name];
-  const arriving = await sendOnce(endpoint, options);
-  return checkedReply(endpoint, name, await bodyOf(arriving, 'json')) as ReplyOf<Name>;
+  return (await exchange(name, options, sendOnce)) as ReplyOf<Name>;
 }

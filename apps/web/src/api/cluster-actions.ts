@@ -1,6 +1,6 @@
 /** Actions of an admin on the cluster. After each one the page reads the status again, also after a failure. */
-import type { ShownOperation } from '@proxpanel/contracts/operations';
-import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/endpoints';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
+import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { isRunning } from './cluster-status.ts';
@@ -74,6 +74,10 @@ export function useRenameNode(onSuccess: () => void) {
       call('renameNode', { params: { id: nodeId }, body }),
     onSuccess,
   );
+}
+
+export function useChangePlacement(onSuccess?: () => void) {
+  return useClusterAction((body: BodyInputOf<'changePlacement'>) => call('changePlacement', { body }), onSuccess);
 }
 
 export function useDisband() {

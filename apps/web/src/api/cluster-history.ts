@@ -1,6 +1,6 @@
 /** Events, metric history and generated scripts. They are read only when a part of the page shows them. */
-import type { EventFilters, EventListReply } from '@proxpanel/contracts/events';
-import type { FiguresReply } from '@proxpanel/contracts/figures';
+import type { EventFilters, EventListReply } from '@proxpanel/contracts/cluster/events';
+import type { FiguresReply } from '@proxpanel/contracts/health/metrics';
 import { keepPreviousData, useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import { addressOf, call, callText } from './client.ts';
 import { queryKeys } from './query-keys.ts';
@@ -38,7 +38,7 @@ export function useKnownActors(): string[] {
 /** Returns the address of a file with all events that match the filters. */
 export function eventFileAddress(format: 'csv' | 'json', filters: EventFilters): string {
   return format === 'csv'
-    ? addressOf('eventsAsCsv', { query: filters })
+    ? addressOf('eventsAsCsv', { query: { ...filters, bom: 'true' } })
     : addressOf('eventsAsJson', { query: filters });
 }
 

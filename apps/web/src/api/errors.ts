@@ -29,6 +29,8 @@ export class ApiError extends Error {
   readonly mainServer: string | null;
   /** Only with BUSY: the operation that runs now. */
   readonly operationId: string | null;
+  /** The outcome of a write is unknown, and its key makes a repeat safe (idempotency.ts). */
+  mayBeSaved = false;
 
   constructor(message: string, facts: ApiErrorFacts) {
     super(message);

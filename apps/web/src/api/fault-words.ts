@@ -59,9 +59,12 @@ const sentences: Readonly<Record<ErrorCode, MessageDescriptor>> = {
   DUPLICATE: msg`This exists already.`,
   ROW_CHANGED: msg`Somebody else has changed this meanwhile.`,
   IN_USE: msg`This is still in use, so it cannot be removed.`,
+  KEY_REUSED: msg`The key of this request was used for another request.`,
+  ALREADY_DONE: msg`This change was already saved.`,
   // This server cannot reach another server, or got a bad reply from it.
   MAIN_UNRESOLVABLE: msg`The name of the main server leads to no address.`,
   MAIN_UNREACHABLE: msg`The main server cannot be reached.`,
+  OUTCOME_UNKNOWN: msg`It is unknown whether the change was saved.`,
   MAIN_TIMEOUT: msg`The main server did not answer in time.`,
   MAIN_IS_SECONDARY: msg`The server at this address is not the main server.`,
   MAIN_REFUSED: msg`The main server refused this.`,

@@ -1,16 +1,19 @@
 /** Converts errors of API calls for forms and dialogs. */
+import { t } from '@lingui/core/macro';
 import { ApiError, originalOf, sentenceOf } from './errors.ts';
 import { refusedBy } from './reasons.ts';
 
 /** Returns what a dialog shows for an error. null: there is no error. */
 export function shownFault(error: Error | null) {
   if (error === null) return null;
-  const isReadOnly = error instanceof ApiError && error.code === 'READ_ONLY';
+  const mayBeSaved = error instanceof ApiError && error.mayBeSaved;
+  const advice = mayBeSaved ? [t`This may have been saved. Send it again here, unchanged: it is not saved twice.`] : [];
+  const isReadOnly = error instanceof ApiError && error.code === 'READ_ONLY' && !mayBeSaved;
   const mainServer = isReadOnly ? error.mainServer : null;
   return {
     sentence: sentenceOf(error),
     original: originalOf(error),
-    reasons: refusedBy(error),
+    reasons: [...refusedBy(error), ...advice],
     isReadOnly,
     mainServer,
   };

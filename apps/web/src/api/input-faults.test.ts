@@ -8,15 +8,18 @@ import { translatedInputFault } from './input-faults.ts';
 const contracts = path.resolve(import.meta.dirname, '../../../../packages/contracts/src');
 /** The forms use the schemas of these files. */
 const files = [
-  'auth',
-  'checklist',
-  'nas',
-  'panel-primitives',
+  'accounts/auth',
+  'cluster/checklist',
+  'cluster/notifications',
+  'panel/fixed-ip',
+  'panel/nas',
+  'panel/primitives',
   'primitives',
-  'records',
-  'resellers',
-  'services',
-  'subscribers',
+  'panel/records',
+  'panel/resellers',
+  'panel/services',
+  'panel/subscribers',
+  'values/name',
 ];
 
 /** Finds the sentences in single quotes. */

@@ -25,6 +25,7 @@ export const queryKeys = {
   rules: ['panel', 'rules'],
   nas: ['panel', 'nas'],
   routerLine: (id: number) => ['panel', 'router_line', id],
+  tokens: ['panel', 'tokens'],
   people: ['panel', 'people'],
   secondFactor: ['panel', 'second_factor'],
   /** `username`: whose sessions. null: the own ones. */

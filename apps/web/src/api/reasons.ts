@@ -1,12 +1,17 @@
 /** Converts reasons for buttons and error messages (docs/decisions.md#reasons-not-booleans). */
-import type { Availability } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { Availability } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { ApiError } from './errors.ts';
 import { saidText } from './said.ts';
 
 /** Returns the sentences that say why an action is not allowed now. Empty: it is allowed. */
 export function blockedBy({ allowed, reasons }: Availability): string[] {
   return allowed ? [] : reasons.map(saidText);
+}
+
+/** Like `blockedBy`, for an action that a secondary passes on to main. */
+export function blockedOnAnyMember({ allowed, reasons }: Availability): string[] {
+  return blockedBy({ allowed, reasons: reasons.filter((reason) => !names('not_main', [reason])) });
 }
 
 /** Returns the sentences that say why the server refused a call. */

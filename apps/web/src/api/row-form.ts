@@ -3,11 +3,12 @@
  * person's change.
  */
 import { t } from '@lingui/core/macro';
-import { useState, type SubmitEvent } from 'react';
+import { useEffect, useState, type SubmitEvent } from 'react';
 import { useForm, type DefaultValues, type FieldPath, type FieldValues } from 'react-hook-form';
 import type { z } from 'zod';
 import { ApiError, wholeTextOf } from './errors.ts';
 import { isRowChanged, shownFault } from './faults.ts';
+import { forgetUnconfirmedWrite } from './idempotency.ts';
 import { inputResolver } from './input-faults.ts';
 import { usePanelChange } from './panel-changes.ts';
 import { useWrites } from './writes.ts';
@@ -43,6 +44,7 @@ export function useRowForm<Row, Values extends FieldValues, Body extends object,
     resolver: inputResolver(schema),
     defaultValues: valuesOf(row) as DefaultValues<Values>,
   });
+  useEffect(() => forgetUnconfirmedWrite, []);
   const { isDirty, dirtyFields } = form.formState;
   const save = usePanelChange(
     (body: Body) => (row === null ? options.add(body) : options.change(row, onlyNamed(body, dirtyFields))),

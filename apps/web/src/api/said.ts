@@ -1,11 +1,11 @@
 /** Translates the sentences of the servers. The English sentence always comes with them (docs/api.md#sentences). */
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import { isolated, translate } from '@proxpanel/contracts/messages/translate';
 import type { Said, Sentence } from '@proxpanel/contracts/primitives';
 import { i18n } from '@lingui/core';
-import { t } from '@lingui/core/macro';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
-import { leftToRight } from '../stores/language.ts';
-import { bytesText, measuredText, saidDurationText } from '../ui/format.ts';
+import { leftToRight, locale } from '../stores/language.ts';
+import { bytesText } from '../ui/format.ts';
 
 /**
  * Returns the sentence in the language of the page, with local times. Without a translation it stays English, and its words
@@ -25,7 +25,7 @@ export function withoutMarks(text: string, said: Said | undefined): string {
   return (
     names
       .filter(isName)
-      .flatMap((name) => [name, isolated(name)])
+      .flatMap((name) => [name, isolated(withLocalTimes(name))])
       // With a text in place of the function, a name such as "A$$B" would lose a character.
       .reduce((shown, name) => shown.replaceAll(`"${name}"`, () => name), text)
   );
@@ -35,43 +35,12 @@ export function withoutMarks(text: string, said: Said | undefined): string {
  * Like `saidText`, but returns null if the sentence is known in English only, because an error or an older server said it. Use
  * it where the page can mark English words.
  */
-export function translationOf({ sentence, said }: Sentence): string | null {
-  if (i18n.locale === 'en') return withLocalTimes(sentence);
-  const parts = said?.map(partText) ?? [null];
-  return parts.includes(null) ? null : parts.join(' ');
+export function translationOf(of: Sentence): string | null {
+  if (i18n.locale === 'en') return withLocalTimes(of.sentence);
+  return translate(of, { locale: locale(), lookUp, withTimes: withLocalTimes, bytesText, innerText: saidText });
 }
 
-type Values = Exclude<Said[number], string>['values'];
-
-function partText(part: Said[number]): string | null {
-  if (typeof part === 'string') return isolated(part);
-  const id = String(generateMessageId(part.text));
-  if (i18n.messages[id] === undefined) return null;
-  const values = Object.entries(part.values).map(([name, value]) => [name, valueText(name, value)]);
-  return i18n._(id, Object.fromEntries(values) as Record<string, unknown>);
-}
-
-/** The last part of a value's name is its unit. A value without a unit stays a number, because plural forms need one. */
-function valueText(name: string, value: Values[string]): string | number {
-  if (typeof value === 'string') return isolated(value);
-  if (typeof value !== 'number') return 'sentence' in value ? saidText(value) : namesText(value);
-  if (name.endsWith('pause_ms') && value < 1_000) return measuredText(value);
-  // From 2 min on, a remaining time is shown without seconds. Otherwise the sentence would change each second.
-  if (/(left|full_in)_ms$/.test(name) && value >= 120_000) {
-    return saidDurationText(Math.round(value / 60_000) * 60_000);
-  }
-  if (name.endsWith('ms')) return saidDurationText(value);
-  return name.endsWith('bytes') ? bytesText(value) : value;
-}
-
-function namesText(names: readonly (string | Sentence)[]): string {
-  if (names.length === 0) return t`no server`;
-  return new Intl.ListFormat(i18n.locale, { type: 'conjunction' }).format(
-    names.map((name) => (typeof name === 'string' ? isolated(name) : saidText(name))),
-  );
-}
-
-/** Keeps names, commands and English words in their own direction inside a text that is read from right to left. */
-function isolated(text: string): string {
-  return `\u2068${withLocalTimes(text)}\u2069`;
+function lookUp(text: string, values: Record<string, string | number>): string | null {
+  const id = String(generateMessageId(text));
+  return i18n.messages[id] === undefined ? null : i18n._(id, values);
 }

@@ -1,6 +1,6 @@
 /** Subscribers: the list, one subscriber, and a subscriber's traffic. */
-import type { BodyInputOf, QueryInputOf } from '@proxpanel/contracts/endpoints';
-import type { Subscriber } from '@proxpanel/contracts/subscribers';
+import type { BodyInputOf, QueryInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { addressOf, call } from './client.ts';
 import { usePanelChange } from './panel-changes.ts';
@@ -48,5 +48,5 @@ export function useRemoveSubscriber(onSuccess: () => void) {
 
 /** Returns the address of a CSV file with all subscribers that match the filters. */
 export function exportAddress(filters: QueryInputOf<'exportSubscribers'>): string {
-  return addressOf('exportSubscribers', { query: filters });
+  return addressOf('exportSubscribers', { query: { ...filters, with_fixed_ip: 'true', bom: 'true' } });
 }

@@ -1,5 +1,5 @@
 /** The checklist after a failover, as an admin goes through it. */
-import type { Checklist } from '@proxpanel/contracts/checklist';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -16,7 +16,9 @@ const path = `/api/cluster/checklists/${PROMOTION_ID}`;
 function listIs(list: Checklist = checklist()): { sent: unknown[] } {
   const sent: unknown[] = [];
   let now = list;
-  statusIs(() => tookOver());
+  // Made together with the list, because the page matches the two by their times.
+  const status = tookOver();
+  statusIs(() => status);
   server.use(
     http.get(path, () => HttpResponse.json(now)),
     http.patch(path, async ({ request }) => {
@@ -39,7 +41,7 @@ test('the Overview says that a server took over, and leads to the list', async (
   const user = openPanel('/settings/cluster');
   const verdict = await screen.findByRole('region', { name: 'State of the cluster' });
   expect(verdict.textContent).toContain('DC2 Secondary took over from DC1 Primary');
-  await user.click(within(verdict).getByRole('link', { name: 'Go on with the list' }));
+  await user.click(within(verdict).getByRole('link', { name: 'Open checklist' }));
   await screen.findByRole('heading', { name: 'DC2 Secondary took over from DC1 Primary' });
   expect(shownAddress()).toBe(address);
 });
@@ -50,14 +52,14 @@ test('what happened stands in one row, and each line says how it is known', asyn
   const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
   expect(facts.textContent).toContain('Nobody could write2 min 2 sat most');
   expect(facts.textContent).toContain('Lost184 kB');
-  const writes = await lineOf('Writes are accepted here');
+  const writes = await lineOf('Accept writes');
   expect(writes.textContent).toMatch(/done.*The database took a write at/);
   expect(within(writes).queryByRole('checkbox')).toBeNull();
-  const old = await lineOf('DC1 Primary follows this server');
+  const old = await lineOf('Rejoin DC1 Primary');
   expect(old.textContent).toMatch(/not yet.*Silent since/);
   expect(within(old).queryByRole('checkbox'), 'the server itself sees when this is done').toBeNull();
-  expect((await lineOf('Backups run here')).textContent).toMatch(/rania left this out at .*: The nightly one runs/);
-  const tower = await lineOf('Tower 3 reaches the cluster');
+  expect((await lineOf('Resume backups')).textContent).toMatch(/rania skipped this at .*: The nightly one runs/);
+  const tower = await lineOf('Check router Tower 3');
   expect(tower.textContent).toContain('/radius set [find] address=10.0.0.2');
   expect(within(tower).getByRole('button', { name: /Copy.*the line for Tower 3/ })).toHaveProperty('disabled', false);
 });
@@ -65,12 +67,12 @@ test('what happened stands in one row, and each line says how it is known', asyn
 test('a person ticks a line off, and takes that back', async () => {
   const { sent } = listIs();
   const user = openPanel(address);
-  await user.click(await screen.findByRole('checkbox', { name: 'Somebody has been told' }));
+  await user.click(await screen.findByRole('checkbox', { name: 'Notify your team' }));
   await waitFor(() => {
-    expect(screen.getByRole('checkbox', { name: 'Somebody has been told' })).toHaveProperty('checked', true);
+    expect(screen.getByRole('checkbox', { name: 'Notify your team' })).toHaveProperty('checked', true);
   });
-  expect((await lineOf('Somebody has been told')).textContent).toContain('admin ticked this off');
-  await user.click(screen.getByRole('checkbox', { name: 'Somebody has been told' }));
+  expect((await lineOf('Notify your team')).textContent).toContain('admin ticked this off');
+  await user.click(screen.getByRole('checkbox', { name: 'Notify your team' }));
   await waitFor(() => {
     expect(sent).toEqual([
       { keys: ['tell'], state: 'done' },
@@ -82,16 +84,16 @@ test('a person ticks a line off, and takes that back', async () => {
 test('a line is left out with a reason only', async () => {
   const { sent } = listIs();
   const user = openPanel(address);
-  await user.click(await screen.findByRole('button', { name: 'Leave out… DC1 Primary follows this server' }));
-  const dialog = await screen.findByRole('dialog', { name: 'Leave this out?' });
-  expect(within(dialog).getByRole('button', { name: 'Leave out' })).toHaveProperty('disabled', true);
+  await user.click(await screen.findByRole('button', { name: 'Skip… Rejoin DC1 Primary' }));
+  const dialog = await screen.findByRole('dialog', { name: 'Skip this task?' });
+  expect(within(dialog).getByRole('button', { name: 'Skip' })).toHaveProperty('disabled', true);
   await user.type(within(dialog).getByLabelText('Reason'), 'Its disk is dead');
-  await user.click(within(dialog).getByRole('button', { name: 'Leave out' }));
+  await user.click(within(dialog).getByRole('button', { name: 'Skip' }));
   await waitFor(() => {
     expect(screen.queryByRole('dialog')).toBeNull();
   });
   expect(sent).toEqual([{ keys: ['old_main'], state: 'waived', reason: 'Its disk is dead' }]);
-  expect((await lineOf('DC1 Primary follows this server')).textContent).toContain('admin left this out');
+  expect((await lineOf('Rejoin DC1 Primary')).textContent).toContain('admin skipped this');
   expect(shownAddress()).toBe(address);
 });
 
@@ -118,12 +120,12 @@ test('what stands in a field stays there when the page gets news, also if a prog
   const user = openPanel(address);
   const field = await screen.findByLabelText<HTMLInputElement>('Name of the panel');
   field.value = 'panel.example.net';
-  await user.click(screen.getByRole('checkbox', { name: 'Somebody has been told' }));
+  await user.click(screen.getByRole('checkbox', { name: 'Notify your team' }));
   await screen.findByText(/admin ticked this off/);
   expect(field.value).toBe('panel.example.net');
 });
 
-test('Acknowledge says what it changes', async () => {
+test('Resume acknowledges the failover', async () => {
   listIs();
   let acknowledged = false;
   server.use(
@@ -134,8 +136,8 @@ test('Acknowledge says what it changes', async () => {
   );
   const user = openPanel(address);
   const part = await screen.findByRole('region', { name: 'Acknowledge the failover' });
-  expect(part.textContent).toContain('from now on a second failover may happen by itself');
-  await user.click(within(part).getByRole('button', { name: 'Acknowledge' }));
+  expect(part.textContent).toContain('Automatic failover is paused.');
+  await user.click(within(part).getByRole('button', { name: 'Resume' }));
   await waitFor(() => {
     expect(acknowledged).toBe(true);
   });
@@ -148,7 +150,7 @@ test('many routers have a card of their own, and one click for all', async () =>
   );
   const user = openPanel(address);
   const card = await screen.findByRole('region', { name: 'Routers' });
-  expect(card.textContent).toContain('12 of 12 left');
+  expect(card.textContent).toContain('12 tasks open');
   await user.click(within(card).getByRole('button', { name: 'All 12 are done' }));
   await within(card).findByText('all done');
   expect(sent).toEqual([{ keys: routers.map(({ key }) => key), state: 'done' }]);
@@ -159,4 +161,12 @@ test('a list that is not there is said to be so', async () => {
   server.use(http.get(path, () => refusal(404, 'NOT_FOUND', 'There is no checklist of such a failover.')));
   openPanel(address);
   expect(await screen.findByText('There is no checklist of such a failover.')).toBeTruthy();
+});
+
+test('an obsolete list keeps its facts, and offers no task or router command', async () => {
+  listIs(checklist({ is_obsolete: true }));
+  openPanel(address);
+  await screen.findByText(/its tasks no longer apply/);
+  expect(screen.getByRole('heading', { name: 'DC2 Secondary took over from DC1 Primary' })).toBeTruthy();
+  expect(screen.queryByText(/radius set/)).toBeNull();
 });

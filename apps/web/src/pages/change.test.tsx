@@ -1,4 +1,4 @@
-import type { ShownOperation } from '@proxpanel/contracts/operations';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -49,15 +49,15 @@ test('while main changes, each path says what is true at this step, and not what
   let operation = switchover('check');
   statusIs(() => mainStatus({ poll_after_ms: 500, operation }));
   openPanel('/settings/cluster');
-  expect(await pathTexts(both)).toEqual(['APIboth hear each other', 'WALstreaming, 0 B behind', 'Redislinked']);
+  expect(await pathTexts(both)).toEqual(['APIconnected', 'WALstreaming, 0 B behind', 'Redislinked']);
   operation = switchover('receive');
   await screen.findByText('the last writes arrive');
   operation = switchover('grant');
   await screen.findByText('waits for the change');
   expect(await pathTexts(both)).toEqual([
-    'APIboth hear each other',
+    'APIconnected',
     'WALwaits for the change',
-    'Redisturns round after the promotion',
+    'Redisreverses after the promotion',
   ]);
 });
 
@@ -129,7 +129,7 @@ test('how a change ended stays on the Overview until it is put away, and then ov
   const card = within(await screen.findByRole('region', { name: 'Planned switchover' }));
   expect(card.getByText('taken back')).toBeTruthy();
   expect(card.getByText(operation.outcome ?? '')).toBeTruthy();
-  await user.click(card.getByRole('button', { name: 'Put this report away' }));
+  await user.click(card.getByRole('button', { name: 'Dismiss' }));
   expect(screen.queryByText(operation.outcome ?? '')).toBeNull();
   expect(window.localStorage.getItem('proxpanel.dismissed_operation')).toBe(operation.id);
 });

@@ -21,6 +21,7 @@ test('remove asks first, removes only then, and shows the new secret', async () 
   await user.click(await screen.findByRole('button', { name: 'Remove DC2 Secondary' }));
   const dialog = await screen.findByRole('dialog', { name: 'Remove DC2 Secondary?' });
   expect(removed).toEqual([]);
+  expect(dialog.textContent).toContain('No secondary will be left');
   await user.click(within(dialog).getByRole('button', { name: 'Remove' }));
   await waitFor(() => {
     expect(removed).toEqual(['2']);

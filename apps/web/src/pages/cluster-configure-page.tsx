@@ -1,7 +1,9 @@
 import { t } from '@lingui/core/macro';
+import { ForwardingCard } from '../features/cluster/cluster-settings/forwarding-card.tsx';
 import { NumbersCard } from '../features/cluster/cluster-settings/numbers-card.tsx';
 import { TlsCard } from '../features/cluster/cluster-settings/tls-card.tsx';
 import { DangerZone } from '../features/cluster/membership/danger-zone.tsx';
+import { PlacementCard } from '../features/cluster/placement/placement-card.tsx';
 import { Said, sentenceIn } from '../features/cluster/said.tsx';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { ClusterContent } from './cluster-content.tsx';
@@ -16,6 +18,8 @@ export function ClusterConfigurePage() {
       <ErrorBoundary part={t`The list of timers`}>
         <NumbersCard status={status} />
       </ErrorBoundary>
+      <ForwardingCard status={status} />
+      <PlacementCard status={status} />
       <TlsCard status={status} />
       {cluster === null && !actions.leave.allowed ? (
         <p className="text-muted">{t`This server is in no cluster: there is nothing to configure.`}</p>

@@ -1,4 +1,4 @@
-import { connectionCheckNames, type ConnectionCheckName } from '@proxpanel/contracts/membership';
+import { connectionCheckNames, type ConnectionCheckName } from '@proxpanel/contracts/cluster/membership';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -121,7 +121,7 @@ test('after a failed test the form is there again; after a good one the admin mu
     true,
   );
   await screen.findByText(/^Everything needed is in place to join/);
-  await user.click(screen.getByRole('button', { name: 'Close' }));
+  await user.click(screen.getByRole('button', { name: 'Continue' }));
   expect(await screen.findByText('Step 2 of 5')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Join Cluster' }));
   expect(screen.getByText(/^Tick this box to go on/)).toBeTruthy();

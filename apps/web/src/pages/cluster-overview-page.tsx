@@ -1,12 +1,11 @@
 import { t } from '@lingui/core/macro';
-import type { Availability } from '@proxpanel/contracts/nodes';
-import type { Verdict } from '@proxpanel/contracts/verdict';
-import type { VerdictLevel } from '@proxpanel/contracts/verdict-levels';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { useEffect } from 'react';
 import { runningChange, useClusterStatus, useStatus } from '../api/cluster-status.ts';
 import { membersOf } from '../api/members.ts';
-import { blockedBy, firmReasons } from '../api/reasons.ts';
-import { PromoteButtons } from '../features/cluster/promote/promote-buttons.tsx';
+import { blockedBy } from '../api/reasons.ts';
+import { promotePlace } from '../features/cluster/overview/promote-place.ts';
+import { PromoteButton } from '../features/cluster/promote-buttons.tsx';
 import { canBeHeld } from '../features/cluster/shown-findings.ts';
 import { useShownVerdict } from '../features/cluster/verdict/shown-verdict.ts';
 import { VerdictAct } from '../features/cluster/verdict/verdict-act.tsx';
@@ -39,12 +38,6 @@ function Head() {
   );
 }
 
-/**
- * In these states, usually no server can be promoted, and the admin knows why. So the button is shown only if it can be
- * used.
- */
-const withoutPromotion: ReadonlySet<VerdictLevel> = new Set<VerdictLevel>(['unprotected', 'changing', 'no_news']);
-
 /** Main is lost, and this server does not take over by itself. So the promotion is the admin's most important button. */
 const promotionNeeded: ReadonlySet<string> = new Set(['main_lost_blocked', 'main_lost_by_hand']);
 
@@ -55,9 +48,9 @@ const promotionNeeded: ReadonlySet<string> = new Set(['main_lost_blocked', 'main
 const promotionNotAdvised: ReadonlySet<string> = new Set(['main_lost_counting', 'fenced']);
 
 function VerdictButtons({ verdict }: { verdict: Verdict }) {
-  const { promote, actions, isHoldUseful } = useStatus((status) => ({
+  const { promote, place, isHoldUseful } = useStatus((status) => ({
     promote: status.promote,
-    actions: status.actions,
+    place: promotePlace(status),
     isHoldUseful: canBeHeld(status),
   }));
   // Another secondary has at least as much of main's WAL, and takes over first. If both did it, there would be two mains.
@@ -65,31 +58,36 @@ function VerdictButtons({ verdict }: { verdict: Verdict }) {
   const isNeeded = promotionNeeded.has(verdict.code) && !isOtherFirst;
   const isAdvised =
     isNeeded || (verdict.act?.code === 'promote' && !isOtherFirst && !promotionNotAdvised.has(verdict.code));
-  // After a failover, the checklist is more important. So the button is shown only if it can be used.
-  const isNoNews = withoutPromotion.has(verdict.level) || verdict.code === 'took_over';
+  const canRehearse = verdict.level === 'protected' && promote.mode === 'switchover';
   const act = <VerdictAct finding={verdict} />;
   return (
     <>
       {isNeeded ? null : act}
-      {isNoNews && firmReasons(promote).length > 0 ? null : (
-        <PromoteButtons promote={promote} actions={actions} isAdvised={isAdvised} />
-      )}
+      {place === 'verdict' ? (
+        <div>
+          <PromoteButton kind={isAdvised ? 'primary' : 'plain'} />
+        </div>
+      ) : null}
+      {canRehearse ? <ActionButton action="rehearse" label={t`Rehearse`} /> : null}
       {isNeeded ? act : null}
-      {verdict.code.startsWith('main_lost') && isHoldUseful ? <HoldButton hold={actions.hold} /> : null}
+      {verdict.code.startsWith('main_lost') && isHoldUseful ? (
+        <ActionButton action="hold" label={t`Pause failover…`} />
+      ) : null}
     </>
   );
 }
 
-function HoldButton({ hold }: { hold: Availability }) {
+function ActionButton({ action, label }: { action: 'hold' | 'rehearse'; label: string }) {
+  const reasons = useStatus(({ actions }) => blockedBy(actions[action]));
   const open = useOpenDialog();
   return (
     <ReasonedButton
-      reasons={blockedBy(hold)}
+      reasons={reasons}
       onClick={() => {
-        open({ kind: 'hold' });
+        open({ kind: action });
       }}
     >
-      {t`Hold…`}
+      {label}
     </ReasonedButton>
   );
 }

@@ -5,8 +5,7 @@ import { expect, test } from 'vitest';
 import { arbiterAnswers, failoverReady } from '../testing/change-fixtures.ts';
 import { figures, goodPaths, pathEnd } from '../testing/figure-fixtures.ts';
 import { mainAloneStatus } from '../testing/join-fixtures.ts';
-import { agoIso, mainNode, refused, secondaryNode } from '../testing/node-fixtures.ts';
-import { promotion } from '../testing/operation-fixtures.ts';
+import { agoIso, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { openPanel, server, serveInTests, shownAddress, statusIs } from '../testing/panel.tsx';
 import { mainStatus, secondaryStatus, verdict } from '../testing/status-fixtures.ts';
 
@@ -26,13 +25,13 @@ test('the picture shows both servers, which one this is, and what each end of a 
   expect(within(screen.getByRole('article', { name: 'DC2 Secondary' })).getByText('Read-only')).toBeTruthy();
   const paths = screen.getByRole('list', { name: 'Paths between DC1 Primary and DC2 Secondary' });
   expect(linesOf(paths)).toEqual([
-    expect.stringMatching(/^APIboth hear each otherDC1 Primary: heard \d s agoDC2 Secondary: heard \d+ s ago$/),
+    expect.stringMatching(/^APIconnectedDC1 Primary: heard \d s agoDC2 Secondary: heard \d+ s ago$/),
     'WALstreaming, 0 B behindDC1 Primary: sendsDC2 Secondary: receives',
     'RedislinkedDC1 Primary: mainDC2 Secondary: replica',
   ]);
 });
 
-test('a cut in one direction is told by both ends, and an end that is silent by the age of its last word', async () => {
+test('a cut in one direction is told by both ends, and an end that is silent is unknown', async () => {
   const [api, wal, redis] = goodPaths();
   if (api === undefined || wal === undefined || redis === undefined) throw new Error('The fixture has no paths.');
   const deaf = { ...api, state: 'one_way', secondary: pathEnd({ works: false, heard_at: agoIso(90_000) }) } as const;
@@ -48,19 +47,7 @@ test('a cut in one direction is told by both ends, and an end that is silent by 
   const [first, second] = linesOf(paths);
   expect(first).toContain('only DC1 Primary hears the other');
   expect(first).toMatch(/DC2 Secondary: heard 1 min 3\d s ago$/);
-  expect(second).toMatch(/^WALnothing flowsDC1 Primary: sends nothingDC2 Secondary: not known for 4\d s$/);
-});
-
-test('the card of a secondary does not deny what the verdict promises, when only a planned change is not possible', async () => {
-  const promote = { ...mainStatus().promote, ...refused('candidate_silent', 'One call had no answer.'), node_id: 2 };
-  const promise = verdict({ params: { other: 'DC2 Secondary' } });
-  let status = mainStatus({ promote, verdict: promise, poll_after_ms: 500 });
-  statusIs(() => status);
-  openPanel('/settings/cluster');
-  const card = within(await screen.findByRole('article', { name: 'DC2 Secondary' }));
-  expect(card.getByText(/, ready to take over$/)).toBeTruthy();
-  status = { ...status, verdict: verdict({ code: 'no_wal', level: 'at_risk', params: { other: 'DC2 Secondary' } }) };
-  expect(await card.findByText(/, not able to take over now$/)).toBeTruthy();
+  expect(second).toMatch(/^WALnothing flowsDC1 Primary: sends nothingDC2 Secondary: unknown$/);
 });
 
 test('a main whose PostgreSQL is down is not silent: its panel says so', async () => {
@@ -82,14 +69,14 @@ test('a secondary that gets no WAL is not called copied: that word is for the co
   statusIs(() => mainStatus({ nodes: [mainNode(), cutOff, copied] }));
   openPanel('/settings/cluster');
   const card = async (name: string) => within(await screen.findByRole('article', { name }));
-  expect((await card('DC2 Secondary')).getByText('Secondary')).toBeTruthy();
+  expect((await card('DC2 Secondary')).queryByText('Being copied')).toBeNull();
   expect((await card('DC3 Spare')).getByText('Being copied')).toBeTruthy();
 });
 
 test('an arbiter that has lost its data answers, and the picture does not deny that', async () => {
   statusIs(() => mainStatus({ arbiter: arbiterAnswers({ state: 'forgetful', lease_node_id: null }) }));
   openPanel('/settings/cluster');
-  expect(await screen.findByRole('link', { name: 'The arbiter has lost what it knew' })).toBeTruthy();
+  expect(await screen.findByRole('link', { name: 'The arbiter has lost its data' })).toBeTruthy();
 });
 
 test('while PostgreSQL does not answer, the page does not claim that nothing has happened', async () => {
@@ -105,11 +92,11 @@ test('the four figures, and what is not known is no 0', async () => {
   openPanel('/settings/cluster');
   const tile = async (name: string): Promise<string | null> => (await screen.findByRole('group', { name })).textContent;
   await waitFor(async () => {
-    expect(await tile('Heartbeats')).toMatch(/^Heartbeats48 of 48Last one \d+ s ago, one each 30 s24 min ago1 late$/);
+    expect(await tile('Heartbeats')).toMatch(/^Heartbeats48 of 48Every 30 s, last \d+ s ago24 min ago1 late$/);
   });
   expect(await tile('Behind main')).toBe('Behind main0 B · 0 sCaught up1 h agolimit 5 s');
   expect(await tile('Writes')).toMatch(/^Writes\d+ kB\/sPeak 2\.\d MB\/s at \d\d:\d\d1 h agonow$/);
-  expect(await tile('WAL kept for DC2 Secondary')).toContain('64.0 MB of 212 GBIf it left, the disk would last 9 days');
+  expect(await tile('WAL kept for DC2 Secondary')).toContain('64.0 MB of 212 GBSpace for 9 days offline');
   // The charts above these texts run from left to right in every language.
   expect(screen.getAllByText('1 h ago').map((text) => text.closest('p')?.dir)).toEqual(['ltr', 'ltr']);
 });
@@ -123,7 +110,7 @@ test('with three servers the reader chooses whose figures are shown, and the che
   });
   statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode(), third] }));
   const user = openPanel('/settings/cluster');
-  const choice = within(await screen.findByRole('group', { name: 'Figures of' }));
+  const choice = within(await screen.findByRole('group', { name: 'Metrics of' }));
   expect(choice.getByRole('button', { name: 'DC2 Secondary' }).getAttribute('aria-pressed')).toBe('true');
   expect(screen.getByRole('group', { name: 'Behind main' }).textContent).toContain('0 B · 0 s');
   await user.click(choice.getByRole('button', { name: 'DC3' }));
@@ -137,7 +124,7 @@ test('on a secondary of three servers there is nothing to choose: it knows its o
   statusIs(() => secondaryStatus({ nodes: [mainNode({ is_self: false }), secondaryNode({ is_self: true }), third] }));
   openPanel('/settings/cluster');
   await screen.findByRole('group', { name: 'WAL kept for DC2 Secondary' });
-  expect(screen.queryByRole('group', { name: 'Figures of' })).toBeNull();
+  expect(screen.queryByRole('group', { name: 'Metrics of' })).toBeNull();
 });
 
 test('figures that cannot be read say so, and the rest of the page lives', async () => {
@@ -164,7 +151,7 @@ test('figures that nobody knows are said to be unknown', async () => {
     http.get('/api/cluster/figures', () => HttpResponse.json(figures({ points: [], heartbeats: [], kept_wal: [] }))),
   );
   openPanel('/settings/cluster');
-  const tiles = await screen.findByRole('region', { name: 'Figures of the last hour' });
+  const tiles = await screen.findByRole('region', { name: 'Metrics of the last hour' });
   const figuresShown = within(tiles)
     .getAllByRole('group')
     .map((tile) => tile.querySelector('h3 + p')?.textContent);
@@ -193,7 +180,7 @@ test('while main is lost, what a person can check takes the place of the figures
   expect(linesOf(screen.getByRole('list', { name: 'Conditions of automatic failover' }))).toEqual([
     'Main ran another version.',
   ]);
-  expect(screen.queryByRole('region', { name: 'Figures of the last hour' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'Metrics of the last hour' })).toBeNull();
 });
 
 test('a dialog has an address: a link opens it, and closing it leads to its page', async () => {
@@ -217,20 +204,20 @@ test('Protection says how long a report on a secondary may run', async () => {
 test('a dialog that a button opened closes to the page of that button', async () => {
   statusIs(() => mainStatus());
   const user = openPanel('/settings/cluster/protection');
-  await user.click(await screen.findByRole('button', { name: 'Hold automatic failover' }));
+  await user.click(await screen.findByRole('button', { name: 'Pause failover…' }));
   expect(shownAddress()).toBe('/settings/cluster/protection/hold');
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Cancel' }));
   await waitFor(() => {
     expect(shownAddress()).toBe('/settings/cluster/protection');
   });
-  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Hold automatic failover' }));
+  expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Pause failover…' }));
 });
 
 test('a main without a second server says how one joins, and leads to the list of what is left', async () => {
   statusIs(() => mainAloneStatus());
   const user = openPanel('/settings/cluster');
   expect(await screen.findByText('No second server yet')).toBeTruthy();
-  await user.click(screen.getByRole('link', { name: 'Show how the other joins' }));
+  await user.click(screen.getByRole('link', { name: 'Add a secondary' }));
   expect(await screen.findByText('DC1 Primary waits for a second server')).toBeTruthy();
   expect(shownAddress()).toBe('/settings/cluster/set-up/main');
 });
@@ -239,7 +226,7 @@ test('the page of a server has the last hour as a table too, for everybody who c
   statusIs(() => mainStatus());
   const user = openPanel('/settings/cluster/servers/2');
   await user.click(await screen.findByRole('button', { name: 'Show as table' }));
-  const rows = within(screen.getByRole('region', { name: 'Figures of the last hour' })).getAllByRole('row');
+  const rows = within(screen.getByRole('region', { name: 'Metrics of the last hour' })).getAllByRole('row');
   expect(rows).toHaveLength(13);
   expect(rows.slice(1).filter((row) => row.textContent.includes('unknown'))).toHaveLength(1);
 });
@@ -269,22 +256,4 @@ test('until a server has its copy of the data, WAL and Redis are not called brok
   openPanel('/settings/cluster');
   const shown = linesOf(await screen.findByRole('list', { name: 'Paths between DC1 Primary and DC2 Secondary' }));
   expect(shown.slice(1)).toEqual(['WALbegins after the copy', 'Redisbegins after the copy']);
-});
-
-test('a silent main is not shown with the term of the server that takes over from it', async () => {
-  let operation: ReturnType<typeof promotion> | null = null;
-  const lost = mainNode({ is_self: false, status: 'offline', takes_writes: null });
-  statusIs(() =>
-    secondaryStatus({
-      poll_after_ms: 500,
-      operation,
-      ...(operation === null ? {} : { nodes: [lost, secondaryNode({ is_self: true })], paths: [] }),
-    }),
-  );
-  openPanel('/settings/cluster');
-  const card = within(await screen.findByRole('article', { name: 'DC1 Primary' }));
-  expect(card.getByText(/term 1/)).toBeTruthy();
-  operation = promotion();
-  await card.findByText('Unknown: dead, or only cut off');
-  expect(card.queryByText(/term/)).toBeNull();
 });

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Suspense } from 'react';
 import { NavLink, Outlet, useLocation } from 'react-router';
 import { usePolledStatus, useStatus } from '../api/cluster-status.ts';
@@ -59,6 +59,7 @@ const pages = () => [
   { address: CLUSTER_TAB, name: t`Overview` },
   { address: `${CLUSTER_TAB}/history`, name: t`History` },
   { address: `${CLUSTER_TAB}/protection`, name: t`Protection` },
+  { address: `${CLUSTER_TAB}/notifications`, name: t`Notifications` },
   { address: `${CLUSTER_TAB}/configure`, name: t`Configure` },
 ];
 const repair = () => ({ address: `${CLUSTER_TAB}/repair`, name: t`Repair` });
@@ -85,14 +86,14 @@ function Pages() {
   const tabs = useTabInView(`${pathname} ${String(shown.length)}`);
   if (shown.length === 0) return <span />;
   return (
-    <nav ref={tabs} aria-label={t`Cluster`} className="flex min-w-0 gap-1 overflow-x-auto">
+    <nav ref={tabs} aria-label={t`Cluster`} className="flex min-w-0 overflow-x-auto sm:gap-1">
       {shown.map(({ address, name }) => (
         <NavLink
           key={address}
           to={address}
           end={address === CLUSTER_TAB}
           className={({ isActive }) =>
-            `flex min-h-(--touch) items-center rounded-md px-2.5 py-1.5 font-medium whitespace-nowrap focus-visible:-outline-offset-2 ${isActive ? 'bg-sunken text-ink' : 'text-muted hover:text-ink'}`
+            `flex min-h-(--touch) items-center rounded-md px-2.5 py-1.5 max-sm:px-1.5 font-medium whitespace-nowrap focus-visible:-outline-offset-2 ${isActive ? 'bg-sunken text-ink' : 'text-muted hover:text-ink'}`
           }
         >
           {name}

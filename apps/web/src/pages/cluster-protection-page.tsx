@@ -14,7 +14,7 @@ import { useClusterView } from './cluster-view.ts';
 
 /** The cards of the page. If one fails, the others stay, and `part` says which one is missing. */
 const cards = () => [
-  { part: t`What holds now`, Card: WhatHolds },
+  { part: t`If main is lost`, Card: WhatHolds },
   { part: t`Automatic failover`, Card: FailoverCard },
   { part: t`Durability`, Card: DurabilityCard },
   { part: t`The arbiter`, Card: ArbiterCard },

@@ -8,6 +8,7 @@ const Overview = lazyPage(async () => (await import('./cluster-overview-page.tsx
 const SetUp = lazyPage(async () => (await import('./cluster-set-up-page.tsx')).ClusterSetUpPage);
 const History = lazyPage(async () => (await import('./cluster-history-page.tsx')).ClusterHistoryPage);
 const Protection = lazyPage(async () => (await import('./cluster-protection-page.tsx')).ClusterProtectionPage);
+const Notifications = lazyPage(async () => (await import('./cluster-notifications-page.tsx')).ClusterNotificationsPage);
 const Configure = lazyPage(async () => (await import('./cluster-configure-page.tsx')).ClusterConfigurePage);
 const Repair = lazyPage(async () => (await import('./cluster-repair-page.tsx')).ClusterRepairPage);
 const Server = lazyPage(async () => (await import('./cluster-server-page.tsx')).ClusterServerPage);
@@ -25,6 +26,7 @@ export const clusterRoutes = (
     <Route element={<Overview />}>
       <Route index element={null} />
       {dialogs('promote', 'rehearse', 'hold', 'claim_main', 'demote', 'allow_async', 'settings', 'rejoin', 'leave')}
+      {dialogs('remove_node')}
     </Route>
     <Route path="change/:id" element={<Change />} />
     <Route path="set-up" element={<SetUp />} />
@@ -38,6 +40,7 @@ export const clusterRoutes = (
     <Route path="protection" element={<Protection />}>
       {dialogs('rehearse', 'hold', 'allow_async', 'settings')}
     </Route>
+    <Route path="notifications" element={<Notifications />} />
     <Route path="configure" element={<Configure />}>
       {dialogs('settings', 'rotate_secret', 'leave', 'disband', 'remove_node')}
     </Route>

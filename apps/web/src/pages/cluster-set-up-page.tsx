@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link, Navigate } from 'react-router';
 import { blockedBy } from '../api/reasons.ts';
 import { MainWizard } from '../features/cluster/configure-main/main-wizard.tsx';
@@ -43,7 +43,7 @@ function contentOf(status: ClusterStatus, way: 'main' | 'join' | null) {
   return (
     <>
       <JoinedWizard status={status} join={join} />
-      <Notices />
+      <Notices hasVerdict={false} />
     </>
   );
 }

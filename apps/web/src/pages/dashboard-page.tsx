@@ -12,7 +12,7 @@ export function DashboardPage() {
   const dashboard = useDashboard();
   return (
     <>
-      <h1 className="mb-2 text-2xl font-semibold">{t`Dashboard`}</h1>
+      <h1 className="mb-5 text-2xl font-semibold">{t`Dashboard`}</h1>
       <OpenList />
       {dashboard.data === undefined || dashboard.isError ? <NotLoaded {...notLoaded(dashboard)} /> : null}
       {dashboard.data === undefined ? null : <Dashboard dashboard={dashboard.data} />}

@@ -4,7 +4,7 @@ import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { dashboard } from '../testing/panel-fixtures.ts';
 import { PROMOTION_ID } from '../testing/checklist-fixtures.ts';
-import { openPanel, server, serveInTests, signedInAs, statusIs } from '../testing/panel.tsx';
+import { openPanel, refusal, server, serveInTests, signedInAs, statusIs } from '../testing/panel.tsx';
 import { tookOver } from '../testing/scenes.ts';
 
 serveInTests();
@@ -29,7 +29,7 @@ test('after a failover, the dashboard leads to what is left to do', async () => 
   statusIs(() => tookOver());
   server.use(http.get('/api/dashboard', () => HttpResponse.json(dashboard())));
   openPanel('/dashboard');
-  const link = await screen.findByRole('link', { name: 'Go on with the list' });
+  const link = await screen.findByRole('link', { name: 'Open checklist' });
   expect(link.getAttribute('href')).toBe(`/settings/cluster/after/${PROMOTION_ID}`);
   expect(link.parentElement?.textContent).toMatch(/^DC2 Secondary took over from DC1 Primary at/);
 });
@@ -42,4 +42,21 @@ test('a reseller’s dashboard has no figures of the server', async () => {
   openPanel('/');
   await screen.findByRole('link', { name: /^Subscribers\s*12,480/ });
   expect(screen.queryByRole('region', { name: 'This server' })).toBeNull();
+});
+
+test('a session from before the join is led to a new sign-in', async () => {
+  const reasons = [{ code: 'session_before_join', sentence: 'Sign in again.' }];
+  server.use(
+    signedInAs('admin'),
+    http.get('/api/dashboard', () => refusal(403, 'ADMIN_ONLY', 'Sign in again.', { reasons })),
+    http.post('/api/auth/logout', () => {
+      server.use(http.all('/api/*', () => refusal(401, 'NOT_SIGNED_IN', 'Sign in first.')));
+      return HttpResponse.json({ ok: true });
+    }),
+  );
+  const user = openPanel('/dashboard');
+  const button = await screen.findByRole('button', { name: 'Sign in again' });
+  expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull();
+  await user.click(button);
+  expect(await screen.findByRole('dialog', { name: 'Sign in again' })).toBeTruthy();
 });

@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -71,9 +71,9 @@ test('a hold is set for one of three spans, with a reason', async () => {
     }),
   );
   const user = openPanel('/settings/cluster/protection');
-  await user.click(await screen.findByRole('button', { name: 'Hold automatic failover' }));
+  await user.click(await screen.findByRole('button', { name: 'Pause failover…' }));
   const dialog = await screen.findByRole('dialog');
-  const confirm = within(dialog).getByRole('button', { name: 'Hold' });
+  const confirm = within(dialog).getByRole('button', { name: 'Pause' });
   expect(confirm).toHaveProperty('disabled', true);
   await user.click(within(dialog).getByRole('radio', { name: '2 hours' }));
   await user.type(within(dialog).getByLabelText('Reason'), ' Moving the rack ');
@@ -85,7 +85,7 @@ test('a hold is set for one of three spans, with a reason', async () => {
   const spanMs = Date.parse(bodies[0]?.until ?? '') - pressedAt;
   // The page updates its copy of the server's time only once a second. So `until` is not exact.
   expect(Math.abs(spanMs - 7_200_000)).toBeLessThan(60_000);
-  expect(within(await failoverCard()).getByText('on hold')).toBeTruthy();
+  expect(within(await failoverCard()).getByText('paused')).toBeTruthy();
 });
 
 test('a hold is ended; a refusal is said; a hold whose end has passed holds nothing', async () => {
@@ -102,10 +102,10 @@ test('a hold is ended; a refusal is said; a hold whose end has passed holds noth
     }),
   );
   const user = openPanel('/settings/cluster/protection');
-  await user.click(await screen.findByRole('button', { name: 'End the hold' }));
+  await user.click(await screen.findByRole('button', { name: 'Resume' }));
   expect(await screen.findByText('This server is busy.')).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'End the hold' }));
-  expect(await screen.findByRole('button', { name: 'Hold automatic failover' })).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Resume' }));
+  expect(await screen.findByRole('button', { name: 'Pause failover…' })).toBeTruthy();
   expect(screen.queryByText(/Moving the rack/)).toBeNull();
 });
 
@@ -125,20 +125,22 @@ test('the last automatic failover is acknowledged', async () => {
     }),
   );
   const user = openPanel('/settings/cluster/protection');
-  expect(await screen.findByText(/1\d min \d+ s ago and began term 4/)).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'Acknowledge' }));
-  expect(await screen.findByText(/It has been acknowledged/)).toBeTruthy();
-  expect(screen.queryByRole('button', { name: 'Acknowledge' })).toBeNull();
+  expect(await screen.findByText(/1\d min \d+ s ago/)).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Resume' }));
+  await waitFor(() => {
+    expect(screen.queryByRole('button', { name: 'Resume' })).toBeNull();
+  });
+  expect(acknowledged).toBe(true);
 });
 
 test('the arbiter: who holds the lease, how long writes go on without it, and whether the guard lives', async () => {
   statusIs(() => mainStatus({ arbiter: arbiterAnswers({ guard_alive: false }) }));
   openPanel('/settings/cluster/protection');
   const card = await screen.findByRole('region', { name: 'Arbiter' });
-  expect(within(card).getByText('answers')).toBeTruthy();
-  expect(within(card).getByText('Main’s lease is held by').nextElementSibling?.textContent).toBe('DC1 Primary');
-  expect(within(card).getByText('is not running')).toBeTruthy();
-  expect(within(card).getByText(/^(for about [1-9] s|no longer, unless)/)).toBeTruthy();
+  expect(within(card).getByText('online')).toBeTruthy();
+  expect(within(card).getByText('Lease holder').nextElementSibling?.textContent).toBe('DC1 Primary');
+  expect(within(card).getByText('not running')).toBeTruthy();
+  expect(within(card).getByText(/^(in about [1-9] s|passed, unless)/)).toBeTruthy();
 });
 
 test('an arbiter that is away is shown as that; without one the page says what it would change', async () => {
@@ -148,7 +150,7 @@ test('an arbiter that is away is shown as that; without one the page says what i
   const card = await screen.findByRole('region', { name: 'Arbiter' });
   expect(within(card).getByText(/a main that is cut off stops writing/)).toBeTruthy();
   arbiter = arbiterAnswers({ state: 'away', lease_node_id: null, deadline_in_ms: null, guard_alive: null });
-  expect(await screen.findByText('away')).toBeTruthy();
+  expect(await screen.findByText('unreachable')).toBeTruthy();
   expect(within(screen.getByRole('region', { name: 'Arbiter' })).getByText('nobody')).toBeTruthy();
 });
 

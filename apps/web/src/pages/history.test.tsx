@@ -1,6 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import { beforeEach, expect, test } from 'vitest';
 import { event, eventReply, history } from '../testing/event-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, shownAddress, statusIs } from '../testing/panel.tsx';
@@ -62,7 +62,7 @@ test('filters stand in the address, are the server’s, and are in the exported 
   expect(asked.at(-1)).toBe('?limit=50&group=change_of_main&node=1');
   await user.click(screen.getByRole('button', { name: 'Export' }));
   const file = await screen.findByRole('link', { name: 'CSV file' });
-  expect(file.getAttribute('href')).toBe('/api/cluster/events.csv?group=change_of_main&node=1');
+  expect(file.getAttribute('href')).toBe('/api/cluster/events.csv?group=change_of_main&node=1&bom=true');
 });
 
 test('a link with days asks for these days in the reader’s time zone, whichever is first', async () => {

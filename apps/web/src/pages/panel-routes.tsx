@@ -19,12 +19,14 @@ const SignInPage = lazyPage(async () => (await import('./sign-in-page.tsx')).Sig
 const DashboardPage = lazyPage(async () => (await import('./dashboard-page.tsx')).DashboardPage);
 const SubscribersPage = lazyPage(async () => (await import('./subscribers-page.tsx')).SubscribersPage);
 const SubscriberPage = lazyPage(async () => (await import('./subscriber-page.tsx')).SubscriberPage);
+const SubscriberImportPage = lazyPage(async () => (await import('./subscriber-import-page.tsx')).SubscriberImportPage);
 const ServicesPage = lazyPage(async () => (await import('./services-page.tsx')).ServicesPage);
 const NasPage = lazyPage(async () => (await import('./nas-page.tsx')).NasPage);
 const ResellersPage = lazyPage(async () => (await import('./resellers-page.tsx')).ResellersPage);
 const InvoicesPage = lazyPage(async () => (await import('./invoices-page.tsx')).InvoicesPage);
 const AuditPage = lazyPage(async () => (await import('./audit-page.tsx')).AuditPage);
 const AccountPage = lazyPage(async () => (await import('./account-page.tsx')).AccountPage);
+const TokensPage = lazyPage(async () => (await import('./tokens-page.tsx')).TokensPage);
 const PeoplePage = lazyPage(async () => (await import('./people-page.tsx')).PeoplePage);
 const AppearancePage = lazyPage(async () => (await import('./appearance-page.tsx')).AppearancePage);
 const CompanyPage = lazyPage(async () => (await import('./company-page.tsx')).CompanyPage);
@@ -45,6 +47,7 @@ export const panelRoutes = (
         <Route index element={<Navigate to="/dashboard" replace />} />
         <Route path="/dashboard" element={<DashboardPage />} />
         <Route path="/subscribers" element={<SubscribersPage />} />
+        <Route path="/subscribers/import" element={<SubscriberImportPage />} />
         <Route path="/subscribers/:id" element={<SubscriberPage />} />
         <Route element={<NotForResellers />}>
           <Route path="/services" element={<ServicesPage />} />
@@ -59,6 +62,7 @@ export const panelRoutes = (
           <Route path="account" element={<AccountPage />} />
           <Route element={<NotForResellers />}>
             <Route path="people" element={<PeoplePage />} />
+            <Route path="tokens" element={<TokensPage />} />
             <Route path="company" element={<CompanyPage />} />
             <Route path="branding" element={<BrandingPage />} />
             <Route path="license" element={<LicensePage />} />

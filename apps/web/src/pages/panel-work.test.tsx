@@ -140,7 +140,13 @@ test('a payment and an invoice are sent to the cent', async () => {
 });
 
 test('the audit log says who did what, in words, page by page', async () => {
-  const older = auditEntry({ id: 99, action: 'create', entity: 'bandwidth_rule', entity_id: '7', changes: {} });
+  const older = auditEntry({
+    id: 99,
+    action: 'create',
+    entity: 'bandwidth_rule',
+    entity_id: '7',
+    changes: { name: 'Night' },
+  });
   server.use(
     signedInAs('admin'),
     http.get('/api/audit-log', ({ request }) =>
@@ -158,7 +164,8 @@ test('the audit log says who did what, in words, page by page', async () => {
   ).toEqual(['Note: nothing → “pays in cash”', 'Password: changed']);
   expect(screen.getByRole('cell', { name: /^admin ?203\.0\.113\.7$/ })).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Next' }));
-  expect(await screen.findByRole('cell', { name: 'Create bandwidth rule 7' })).toBeTruthy();
+  const created = await screen.findByRole('cell', { name: /^Create bandwidth rule Night/ });
+  expect(created.querySelector('details')?.open).toBe(false);
   expect(screen.getByRole('button', { name: 'Next' })).toHaveProperty('disabled', true);
 });
 

@@ -11,18 +11,18 @@ const label = 'DC2 Secondary compared with main';
 test('while all is the same, one calm line says so and names what was compared', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster/protection');
-  const region = await screen.findByRole('region', { name: 'What PostgreSQL does not replicate' });
+  const region = await screen.findByRole('region', { name: 'Not replicated' });
   const [line, ...more] = within(within(region).getByRole('list', { name: label })).getAllByRole('listitem');
   expect(more).toEqual([]);
   expect(line?.textContent).toBe(
-    'same: The same on both. Uploads, environment, TLS certificate, clock, panel version, PostgreSQL version.',
+    'same: Identical. Uploads, environment, TLS certificate, clock, panel version, PostgreSQL version.',
   );
 });
 
 test('every line is there when somebody asks', async () => {
   statusIs(() => mainStatus());
   const user = openPanel('/settings/cluster/protection');
-  await user.click(await screen.findByRole('button', { name: 'Show every line' }));
+  await user.click(await screen.findByRole('button', { name: 'Details' }));
   expect(within(screen.getByRole('list', { name: label })).getAllByRole('listitem')).toHaveLength(6);
 });
 
@@ -45,5 +45,5 @@ test('a server that stands alone is compared with nobody', async () => {
   statusIs(() => standaloneStatus());
   openPanel('/settings/cluster');
   await screen.findByRole('button', { name: 'Configure as Main Server' });
-  expect(screen.queryByRole('region', { name: 'What PostgreSQL does not replicate' })).toBeNull();
+  expect(screen.queryByRole('region', { name: 'Not replicated' })).toBeNull();
 });

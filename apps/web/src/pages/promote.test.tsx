@@ -1,4 +1,4 @@
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -104,7 +104,11 @@ test('each warning has its tick, and the name is typed only if the server wants 
   await user.type(drawer.getByLabelText(/Type the display name/), 'DC2 Secondary');
   await user.click(drawer.getByRole('checkbox', { name: 'I accept this loss.' }));
   expect(promote()).toHaveProperty('disabled', true);
-  await user.click(drawer.getByRole('checkbox', { name: 'I have made sure that DC1 Primary is off or cut off.' }));
+  await user.click(
+    drawer.getByRole('checkbox', {
+      name: 'I have made sure that DC1 Primary is off, or that no router and no person can reach it.',
+    }),
+  );
   await user.click(promote());
   expect(await drawer.findByText('The lag is over the limit.')).toBeTruthy();
   expect(bodies).toEqual([{ mode: 'emergency', node_id: 2, confirm: 'DC2 Secondary' }]);
@@ -119,7 +123,11 @@ test('a silent main may only be cut off: its name is typed, and the drawer shows
   expect(within(drawer.getByRole('list', { name: 'How to check' })).getAllByRole('listitem')).toHaveLength(3);
   const name = drawer.getByLabelText('Type the display name “DC1 Primary” to confirm');
   await user.type(name, 'DC2 Secondary');
-  await user.click(drawer.getByRole('checkbox', { name: 'I have made sure that DC1 Primary is off or cut off.' }));
+  await user.click(
+    drawer.getByRole('checkbox', {
+      name: 'I have made sure that DC1 Primary is off, or that no router and no person can reach it.',
+    }),
+  );
   expect(promote()).toHaveProperty('disabled', true);
   await user.clear(name);
   await user.type(name, 'DC1 Primary');
@@ -293,7 +301,6 @@ test('without the arbiter, a server can still be promoted, also before the page 
   statusIs(() => secondaryStatus({ promote: { ...promote, allowed: false, reasons: [away] }, verdict: starting }));
   openPanel('/settings/cluster');
   expect(await screen.findByRole('button', { name: 'Promote to Main' })).toHaveProperty('disabled', false);
-  expect(screen.getByText(/, able to take over$/)).toBeTruthy();
 });
 
 test('a name with invisible characters is typed as it looks', async () => {

@@ -47,7 +47,7 @@ function serveRows(): void {
 
 /** Each page, with the buttons on it that change something. */
 const pages: readonly [address: string, buttons: readonly string[]][] = [
-  ['/subscribers', ['Add subscriber', 'Edit amina']],
+  ['/subscribers?search=amina', ['Add subscriber', 'Edit amina']],
   ['/subscribers/1', ['Edit', 'Remove']],
   ['/services', ['Add service', 'Edit Silver', 'Remove Silver', 'Add rule to Silver', 'Edit Night', 'Remove Night']],
   ['/routers', ['Add router', 'Edit Tower 1', 'Remove Tower 1']],
@@ -64,7 +64,7 @@ test.each(pages)('%s: the banner leads to main, and each button says why it does
   const banner = within(await screen.findByRole('region', { name: 'Read-only' }));
   expect(banner.getByText(/This server is a copy and takes no changes\./)).toBeTruthy();
   expect(banner.getByText(new RegExp(closedWrites.sentence.replace(/[()]/g, '\\$&')))).toBeTruthy();
-  expect(banner.getByRole('link', { name: 'http://10.0.0.1' }).getAttribute('href')).toBe('http://10.0.0.1');
+  expect(banner.getByRole('link', { name: 'http://10.0.0.1' }).getAttribute('href')).toBe(`http://10.0.0.1${address}`);
   for (const name of buttons) {
     const button = await screen.findByRole('button', { name });
     expect(button.getAttribute('aria-disabled'), name).toBe('true');
@@ -141,7 +141,8 @@ test('a change that meets a server which has just become a copy names the main s
   await user.type(dialog.getByLabelText('Support contact'), '.org');
   await user.click(dialog.getByRole('button', { name: 'Save' }));
   const link = await dialog.findByRole('link', { name: 'http://10.0.0.1' });
-  expect(link.getAttribute('href')).toBe('http://10.0.0.1');
+  expect(link.getAttribute('href')).toBe('http://10.0.0.1/settings/company');
+  expect(link.getAttribute('target')).toBe('_blank');
   expect(dialog.queryByRole('alert')).toBeNull();
   // The form keeps the typed text, so that the person can copy it to the main server's page.
   expect(dialog.getByLabelText('Support contact')).toHaveProperty(

@@ -1,5 +1,5 @@
 /** The page of one server: what it shows while main, or this server, is not heard. */
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { cleanup, screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test, vi } from 'vitest';
@@ -10,7 +10,8 @@ import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx'
 import { mainStatus, secondaryStatus, verdict } from '../testing/status-fixtures.ts';
 import type { TimeChartProps } from '../ui/time-chart.tsx';
 
-vi.mock('../ui/lazy-chart.tsx', () => ({
+vi.mock('../ui/lazy-chart.tsx', async (importOriginal) => ({
+  ...(await importOriginal<object>()),
   LazyChart: ({ times_s, until_s, span_s, marks_s }: TimeChartProps) => (
     <>
       <p>{`${String(span_s / 3_600)} h, gap of ${((until_s - (times_s.at(-1) ?? 0)) / 60).toFixed(0)} min`}</p>

@@ -22,6 +22,7 @@ const everybodysTabs = (): readonly Tab[] => [
 
 const tabsOfAll = (): readonly Tab[] => [
   { address: '/settings/people', name: t`People` },
+  { address: '/settings/tokens', name: t`API tokens` },
   { address: '/settings/company', name: t`Company` },
   { address: '/settings/branding', name: t`Branding` },
   { address: '/settings/license', name: t`License` },

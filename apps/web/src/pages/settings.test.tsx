@@ -1,4 +1,4 @@
-import { defaultClusterSettings } from '@proxpanel/contracts/settings';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -33,16 +33,17 @@ test('the sentence beside a timer says what it leads to while somebody types, an
   statusIs(() => mainStatus());
   const bodies = settingsAreSaved();
   const user = openPanel('/settings/cluster/configure');
-  const field = await screen.findByLabelText('Lost after');
+  const field = await screen.findByLabelText('Failover timeout');
   expect(descriptionOf(field)).toMatch(
-    /^s DC1 Primary is called lost after 2 min: 4 missed probes\. Then DC2 Secondary/,
+    /^s DC1 Primary counts as lost after 2 min: 4 missed probes\. Then DC2 Secondary/,
   );
   const save = screen.getByRole('button', { name: 'Save' });
   expect(save).toHaveProperty('disabled', true);
   await user.clear(field);
   expect(descriptionOf(field)).toContain('Type a number.');
+  expect(screen.getByText('Type a number.').hidden).toBe(false);
   await user.type(field, '45.5');
-  expect(descriptionOf(field)).toContain('after 45.5 s: 1 missed probe.');
+  expect(screen.getByText(/after 45\.5 s: 1 missed probe\./).hidden).toBe(false);
   expect(
     screen.getByRole('img', { name: /^Timers on one axis: taken over after 45\.5 s, late after 1 min/ }),
   ).toBeTruthy();
@@ -113,12 +114,24 @@ test('numbers that were typed on a main that is a secondary now can only be undo
   expect(screen.queryByText('Not saved yet.')).toBeNull();
 });
 
+test.each([
+  ['protection', 'Maintenance pause', /^For work on a server/],
+  ['configure', 'Maximum lag', /only if its lag is at most 30 s/],
+])('%s explains "%s" on demand, also on a secondary', async (page, label, text) => {
+  statusIs(() => secondaryStatus());
+  const user = openPanel(`/settings/cluster/${page}`);
+  const help = await screen.findByText(text);
+  expect(help.hidden).toBe(true);
+  await user.click(screen.getByRole('button', { name: 'Help', description: label }));
+  expect(help.hidden).toBe(false);
+});
+
 test('a limit may be taken away', async () => {
   statusIs(() => mainStatus());
   const bodies = settingsAreSaved();
   const user = openPanel('/settings/cluster/configure');
-  expect(await screen.findByLabelText('At most')).toHaveProperty('value', '64');
-  await user.click(screen.getByRole('checkbox', { name: 'At most: No limit' }));
+  expect(await screen.findByLabelText('Maximum data loss')).toHaveProperty('value', '64');
+  await user.click(screen.getByRole('checkbox', { name: 'Maximum data loss: No limit' }));
   await user.click(screen.getByRole('button', { name: 'Save' }));
   await waitFor(() => {
     expect(bodies).toEqual([{ max_failover_lag_bytes: 'no_limit' }]);
@@ -130,8 +143,8 @@ test('a secondary shows the numbers, says once where they are changed, and offer
   openPanel('/settings/cluster/configure');
   const card = await screen.findByRole('region', { name: 'Timers and limits' });
   expect(within(card).getAllByText('This is done on the main server.')).toHaveLength(1);
-  expect(within(card).getByLabelText('Lost after').closest('fieldset')).toHaveProperty('disabled', true);
-  expect(within(card).queryByRole('button')).toBeNull();
+  expect(within(card).getByLabelText('Failover timeout').closest('fieldset')).toHaveProperty('disabled', true);
+  expect(within(card).queryByRole('button', { name: /Save|Undo/ })).toBeNull();
 });
 
 test('the way to sync says what it means before it changes anything', async () => {
@@ -180,19 +193,20 @@ test('while TLS is being switched on, the page says for which server main waits'
 test('without an arbiter, an old main waits for the admin', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster/protection');
-  expect(await screen.findByText('An old main waits for you')).toBeTruthy();
-  expect(screen.queryByRole('button', { name: 'Always by itself…' })).toBeNull();
+  expect(await screen.findByText('Manual')).toBeTruthy();
+  expect(screen.queryByRole('button', { name: 'Always automatic…' })).toBeNull();
 });
 
 test('with an arbiter, the admin may let an old main come back by itself, also always', async () => {
   statusIs(() => ({ ...mainStatus(), arbiter: arbiterAnswers() }));
   const bodies = settingsAreSaved();
   const user = openPanel('/settings/cluster/protection');
-  expect(await screen.findByText('An old main comes back by itself')).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'Always by itself…' }));
-  const dialog = await screen.findByRole('dialog', { name: 'Let an old main always come back by itself' });
+  const title = await screen.findByRole('heading', { name: 'Rejoin of an old main' });
+  expect(title.parentElement?.nextElementSibling?.textContent).toBe('Automatic');
+  await user.click(screen.getByRole('button', { name: 'Always automatic…' }));
+  const dialog = await screen.findByRole('dialog', { name: 'Always rejoin automatically' });
   expect(within(dialog).getByText(/bring back what is missing/)).toBeTruthy();
-  await user.click(within(dialog).getByRole('button', { name: 'Let an old main always come back by itself' }));
+  await user.click(within(dialog).getByRole('button', { name: 'Always rejoin automatically' }));
   await waitFor(() => {
     expect(bodies).toEqual([{ auto_rejoin: 'always' }]);
   });
@@ -202,7 +216,7 @@ test('the admin may let an old main keep all its old data', async () => {
   statusIs(() => ({ ...mainStatus(), arbiter: arbiterAnswers() }));
   const bodies = settingsAreSaved();
   const user = openPanel('/settings/cluster/protection');
-  expect(await screen.findByText('An old main keeps its last writes')).toBeTruthy();
+  expect(await screen.findByText('Last writes')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Keep all old data…' }));
   const dialog = await screen.findByRole('dialog', { name: 'Keep all old data' });
   await user.click(within(dialog).getByRole('button', { name: 'Keep all old data' }));
@@ -219,15 +233,15 @@ test('with an arbiter, an old main still waits if its panel may not stop Postgre
     server: { ...status.server, may_repair_itself: false },
   }));
   openPanel('/settings/cluster/protection');
-  expect(await screen.findByText('An old main waits for you')).toBeTruthy();
+  expect(await screen.findByText('Manual')).toBeTruthy();
   expect(screen.getByText(/may not stop and start PostgreSQL/)).toBeTruthy();
 });
 
 test('the page Protection answers five questions, each with a way to what changes it', async () => {
   statusIs(() => mainStatus());
   const user = openPanel('/settings/cluster/protection');
-  const card = await screen.findByRole('region', { name: 'What holds now' });
-  const questions = within(card).getAllByRole('term');
+  const card = await screen.findByRole('region', { name: 'If main is lost' });
+  const questions = within(card).getAllByRole('heading', { level: 3 });
   expect(questions.map(({ textContent }) => textContent)).toEqual([
     'Can data be lost?',
     'Can two servers write?',

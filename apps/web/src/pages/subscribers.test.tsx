@@ -156,7 +156,7 @@ test('filters, order and search stand in the address, are asked for, and can be 
     );
   });
   expect(screen.getByRole('link', { name: 'Export as CSV' }).getAttribute('href')).toBe(
-    '/api/subscribers.csv?search=ami&state=expired&service_id=1&reseller_id=5',
+    '/api/subscribers.csv?search=ami&state=expired&service_id=1&reseller_id=5&with_fixed_ip=true&bom=true',
   );
 });
 

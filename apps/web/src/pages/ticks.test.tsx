@@ -46,7 +46,7 @@ test('while automatic failover is on hold, the time that is left goes on without
   const hold = { set_at: agoIso(60_000), until: agoIso(-600_000), actor: 'rania', reason: 'New disk' };
   statusIs(() => mainStatus({ poll_after_ms: 60_000, failover: failoverReady({ hold }) }));
   openPanel('/settings/cluster/protection');
-  await screen.findByText(/^On hold until .* \(for another 9 min \d+ s\), set by rania: New disk$/);
+  await screen.findByText(/^Until .* \(9 min \d+ s left\), set by rania: New disk$/);
   await expectTextWithoutRender();
 });
 

@@ -1,7 +1,7 @@
 /** What the verdict offers to do, and that the rest of the Overview does not offer or say it again. */
-import { usualCommands } from '@proxpanel/contracts/host-commands';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -39,7 +39,7 @@ test('where a hold keeps a server from taking over, it can be ended, and nobody 
   openPanel('/settings/cluster');
   const state = await stateOfCluster();
   const names = state.getAllByRole('button').map(({ textContent }) => textContent);
-  expect(names).toEqual(['Promote to Main', 'End the hold']);
+  expect(names).toEqual(['Promote to Main', 'Resume']);
   expect(state.getByRole('button', { name: 'Promote to Main' }).className).toContain('bg-ink');
   expect(screen.getByText('If it still serves customers, do not take over')).toBeTruthy();
   // The verdict has said the first reason.
@@ -56,7 +56,7 @@ test('if another secondary goes first, the page does not advise to promote this 
   openPanel('/settings/cluster');
   const state = await stateOfCluster();
   expect(state.getByRole('button', { name: 'Promote to Main' }).className).not.toContain('bg-ink');
-  expect(state.getByRole('button', { name: 'Hold…' })).toBeTruthy();
+  expect(state.getByRole('button', { name: 'Pause failover…' })).toBeTruthy();
 });
 
 test('with an arbiter, the page does not say that two servers decide alone', async () => {

@@ -1,5 +1,5 @@
 /** The verdict on the page: first on the Cluster tab, and on every page by the chip, the title and the tab's icon. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { afterEach, expect, test } from 'vitest';
@@ -76,8 +76,8 @@ test('main is lost: countdown and both acts stand in the verdict, and no old rep
   expect(within(state).getByText(/^until it takes over, at \d\d:\d\d:\d\d/)).toBeTruthy();
   expect(within(state).getByRole('button', { name: 'Promote to Main' })).toHaveProperty('disabled', false);
   expect(screen.queryByText('All went well.')).toBeNull();
-  await user.click(within(state).getByRole('button', { name: 'Hold…' }));
-  expect(await screen.findByRole('dialog', { name: 'Hold automatic failover' })).toBeTruthy();
+  await user.click(within(state).getByRole('button', { name: 'Pause failover…' }));
+  expect(await screen.findByRole('dialog', { name: 'Pause automatic failover' })).toBeTruthy();
 });
 
 test('the figures of a silent server are empty', async () => {
@@ -116,7 +116,7 @@ test('the report of a change gives way to what else holds once it is put away', 
   const state = await stateOfCluster();
   expect(within(state).getByRole('heading', { name: sentence })).toBeTruthy();
   expect(screen.getByRole('link', { name: /Main · at risk/ })).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'Put this report away' }));
+  await user.click(screen.getByRole('button', { name: 'Dismiss' }));
   // The label beside every page must not contradict the page.
   expect(await screen.findByRole('link', { name: /Main · protected/ })).toBeTruthy();
   expect(within(state).getByRole('heading', { name: /DC2 Secondary takes over in about 2 min/ })).toBeTruthy();

@@ -13,7 +13,7 @@ export function serverAddress(nodeId: number): string {
 
 /**
  * Settings without a number: an admin chooses the durability, who decides about a failover, how an old main comes back,
- * and TLS between the servers.
+ * TLS between the servers, and write forwarding.
  */
 export const settingChoices = [
   'sync',
@@ -27,6 +27,8 @@ export const settingChoices = [
   'keep_wal',
   'tls_on',
   'tls_off',
+  'forward_on',
+  'forward_off',
 ] as const;
 export type SettingChoice = (typeof settingChoices)[number];
 
@@ -94,7 +96,9 @@ export function pageBehind(pathname: string): string {
  * focus again afterwards.
  */
 function addressOn(page: string, dialog: ClusterDialog): string {
-  if (dialog.kind === 'remove_node') return `${CLUSTER_TAB}/configure/remove/${String(dialog.nodeId)}`;
+  // The page of a server ends with its removal, so the dialog cannot open there.
+  if (dialog.kind === 'remove_node')
+    return `${page === CLUSTER_TAB ? page : `${CLUSTER_TAB}/configure`}/remove/${String(dialog.nodeId)}`;
   // The overview shows the script's command and its progress afterwards.
   if (dialog.kind === 'rejoin') return `${CLUSTER_TAB}/${dialogPaths.rejoin}`;
   return `${page}/${dialogPaths[dialog.kind]}${queryOf(dialog)}`;

@@ -1,5 +1,6 @@
 /** The language of the page. Stored in this browser's localStorage. */
 import { i18n } from '@lingui/core';
+import { LOCALES } from '@proxpanel/contracts/messages/languages';
 import { withNamesInOrder } from './names-in-order.ts';
 
 export type Language = 'en' | 'ar';
@@ -9,19 +10,17 @@ const STORAGE_KEY = 'proxpanel.language';
 /** Each language by its own name, so that a reader finds it even if the page is in another one. */
 export const languageNames: Readonly<Record<Language, string>> = { en: 'English', ar: 'العربية' };
 
-/**
- * Locales for `Intl`. Arabic uses Latin digits, because operators paste numbers into commands and other tools, and 24 hours, as
- * logs do.
- */
-const locales: Readonly<Record<Language, string>> = { en: 'en-GB', ar: 'ar-u-hc-h23-nu-latn' };
-
+/** Returns the chosen language. Without a choice, the first of the browser's languages that the page has. */
 export function language(): Language {
-  return window.localStorage.getItem(STORAGE_KEY) === 'ar' ? 'ar' : 'en';
+  const preferred = navigator.languages.map((tag) => tag.toLowerCase().split('-')[0]);
+  return (
+    [window.localStorage.getItem(STORAGE_KEY), ...preferred].find((code) => code === 'en' || code === 'ar') ?? 'en'
+  );
 }
 
 /** The locale for `Intl` and `toLocaleString`. */
 export function locale(): string {
-  return locales[language()];
+  return LOCALES[language()];
 }
 
 /** Arabic is read from right to left. */

@@ -1,5 +1,5 @@
 /** Test data: the checklist after DC2 Secondary took over from DC1 Primary. */
-import type { Checklist, ChecklistLine } from '@proxpanel/contracts/checklist';
+import type { Checklist, ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
 import { agoIso } from './node-fixtures.ts';
 
 export const PROMOTION_ID = '1c9d7f10-0b1a-4e2f-9f3a-5d6e7f809101';
@@ -68,7 +68,7 @@ export function checklist(changes: Partial<Checklist> = {}): Checklist {
         name: 'panel.north.example',
         code: 'leads_elsewhere',
         by_hand: true,
-        sentence: 'panel.north.example leads to 10.0.0.1 (DC1 Primary), and this server is 10.0.0.2.',
+        sentence: 'panel.north.example leads to 10.0.0.1 (DC1 Primary), and the new main is 10.0.0.2.',
       }),
       line({ kind: 'certificate', sentence: 'For panel.north.example, 71 days left.', by_hand: true, ...foundDone }),
       router(1, 'Tower 1', { ...foundDone, sentence: 'Its accounting comes to this server.' }),

@@ -1,7 +1,7 @@
 /** States of the cluster for the page /ui (testing/ui-page.tsx). */
-import type { ClusterPath } from '@proxpanel/contracts/paths';
-import type { ShownOperation } from '@proxpanel/contracts/operations';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterPath } from '@proxpanel/contracts/health/paths';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { answersWhileLost } from './answer-fixtures.ts';
 import { arbiterAnswers, failoverReady } from './change-fixtures.ts';
 import { history } from './event-fixtures.ts';
@@ -118,7 +118,7 @@ export function tookOver(changes: Partial<ClusterStatus> = {}): ClusterStatus {
       since: agoIso(360_000),
       act: { code: 'go_on_with_list' },
       params: { promotion_id: PROMOTION_ID },
-      sentence: `DC2 Secondary took over from DC1 Primary at ${agoIso(360_000)}; nobody could write for up to 2 min 2 s. 4 of 9 things are left.`,
+      sentence: `DC2 Secondary took over from DC1 Primary at ${agoIso(360_000)}; any outage lasted at most 2 min 2 s. 4 of 9 things are left.`,
       consequence: 'If only the link to DC1 Primary is cut, it may still take writes: make sure that it is off.',
       also: [
         verdict({

@@ -1,27 +1,44 @@
-import type { ReactNode } from 'react';
+import { useId, useState, type ReactNode } from 'react';
+import { HelpButton } from './help-button.tsx';
+import { usePrinting } from './use-printing.ts';
 
 interface ActRowProps {
-  title: string;
-  /** What holds now, or what the act would do. */
+  title: ReactNode;
+  /** The present value, or what the action does, in a few words. Warnings belong here, not in `help`. */
   children: ReactNode;
+  /** Hidden until the reader asks for it. */
+  help?: ReactNode;
   /** The buttons, at the other end of the row. */
   act?: ReactNode;
 }
 
 /** Rows of a card, with a line between them. */
 export function ActRows({ children }: { children: ReactNode }) {
-  return <div className="flex flex-col divide-y divide-line *:py-3.5 *:first:pt-0.5 *:last:pb-0">{children}</div>;
+  return <div className="flex flex-col divide-y divide-line *:py-2.5 *:first:pt-0.5 *:last:pb-0">{children}</div>;
 }
 
-/** One thing that a person can change: its name, what it means, and the button. */
-export function ActRow({ title, children, act }: ActRowProps) {
+/** One setting: label, value, buttons, and help on demand. */
+export function ActRow({ title, children, help, act }: ActRowProps) {
+  const id = useId();
+  const [isOpen, setOpen] = useState(false);
+  const isPrinting = usePrinting();
   return (
-    <div className="flex flex-wrap items-start justify-between gap-x-8 gap-y-2.5">
-      <div className="min-w-0 flex-1 basis-72">
-        <h3 className="font-medium">{title}</h3>
-        <div className="mt-0.5 max-w-prose text-pretty text-muted">{children}</div>
+    <div>
+      <div className="flex flex-wrap items-center gap-x-6 gap-y-1.5">
+        <div className="flex w-full items-center md:w-56">
+          <h3 id={id} className="font-medium">
+            {title}
+          </h3>
+          {help === undefined ? null : (
+            <HelpButton labelId={id} helpId={`${id}-help`} isOpen={isOpen} onChange={setOpen} />
+          )}
+        </div>
+        <div className="min-w-0 flex-1 basis-36 text-pretty text-ink-2">{children}</div>
+        {act === undefined ? null : <div className="flex max-w-full flex-wrap items-start gap-2">{act}</div>}
       </div>
-      {act === undefined ? null : <div className="flex max-w-full flex-wrap items-start gap-2">{act}</div>}
+      <div id={`${id}-help`} hidden={!isOpen && !isPrinting} className="mt-1.5 max-w-prose text-pretty text-muted">
+        {help}
+      </div>
     </div>
   );
 }

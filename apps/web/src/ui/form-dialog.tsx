@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { useId, type ReactNode, type SubmitEvent } from 'react';
+import { useEffect, useId, useRef, type ReactNode, type SubmitEvent } from 'react';
 import { Banner } from './banner.tsx';
 import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
@@ -39,6 +39,7 @@ interface FormDialogProps {
 export function FormDialog(props: FormDialogProps) {
   const { title, description, action, busy, reasons, fault, conflict = null, replaced = null, wide = false } = props;
   const id = useId();
+  const noteInput = useUnloadWarning();
   return (
     <Dialog
       title={title}
@@ -55,7 +56,7 @@ export function FormDialog(props: FormDialogProps) {
       }
     >
       {replaced === null ? null : <ReplacedNotice replaced={replaced} />}
-      <form id={id} noValidate className="flex flex-col gap-4" onSubmit={props.onSubmit}>
+      <form id={id} noValidate className="flex flex-col gap-4" onInput={noteInput} onSubmit={props.onSubmit}>
         {props.children}
       </form>
       {conflict === null ? null : (
@@ -72,6 +73,23 @@ export function FormDialog(props: FormDialogProps) {
       <FormFault fault={fault} />
     </Dialog>
   );
+}
+
+/** After the returned function was called, the browser asks before it reloads or closes the page. */
+function useUnloadWarning(): () => void {
+  const hasInput = useRef(false);
+  useEffect(() => {
+    const warn = (event: Event): void => {
+      if (hasInput.current) event.preventDefault();
+    };
+    window.addEventListener('beforeunload', warn);
+    return () => {
+      window.removeEventListener('beforeunload', warn);
+    };
+  }, []);
+  return () => {
+    hasInput.current = true;
+  };
 }
 
 function ReplacedNotice({ replaced }: { replaced: readonly Replaced[] }) {

@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Banner, Failure, Original } from './banner.tsx';
+import { SamePageLink } from './same-page-link.tsx';
 
 /** Why an action failed, in words for people. */
 export interface ShownFault {
@@ -19,15 +20,8 @@ export function FormFault({ fault }: { fault: ShownFault | null }) {
   return <Failure sentence={fault.sentence} original={fault.original} reasons={fault.reasons} />;
 }
 
-/** Returns a server's address as URL for a link. null: it is not a valid address. */
-export function webAddress(address: string): string | null {
-  const text = /^https?:\/\//.test(address) ? address : `http://${address}`;
-  return URL.canParse(text) ? text : null;
-}
-
 /** Shown if a read-only server refuses a change. This is no error, so it links to main (docs/api.md#read-only-servers). */
 function ReadOnlyNotice({ sentence, original, mainServer }: ShownFault) {
-  const href = mainServer === null ? null : webAddress(mainServer);
   return (
     <Banner tone="info" role="status">
       <p>{t`This server is a copy and takes no changes now; nothing was saved. (${sentence})`}</p>
@@ -36,14 +30,8 @@ function ReadOnlyNotice({ sentence, original, mainServer }: ShownFault) {
         <p>{t`Make the change on the main server.`}</p>
       ) : (
         <p>
-          {t`Make the change on the main server:`}{' '}
-          {href === null ? (
-            <strong dir="ltr">{mainServer}</strong>
-          ) : (
-            <a dir="ltr" className="font-medium underline" href={href}>
-              {mainServer}
-            </a>
-          )}
+          {t`Make the change on the main server:`} {/* A new tab, so that this one keeps what was typed. */}
+          <SamePageLink server={mainServer} target="_blank" />
         </p>
       )}
     </Banner>

@@ -84,18 +84,6 @@ export function spanText(ms: number): string {
 }
 
 /**
- * Formats a duration in ms with the same rounding as the servers' English sentences (`durationInWords` in packages/failover):
- * "0.4 s", "119 s", "2 min", "2 min 30 s", "5 h". Only days differ: "2 d" here, "2 days" there.
- */
-export function saidDurationText(ms: number): string {
-  const seconds = ms / 1_000;
-  if (seconds < 10) return secondsPart(Math.floor(seconds * 10) / 10);
-  if (seconds < 120) return secondsPart(Math.floor(seconds));
-  if (seconds < 7_200) return twoParts(minutesPart(Math.floor(seconds / 60)), Math.floor(seconds % 60), secondsPart);
-  return seconds < 172_800 ? hoursPart(Math.floor(seconds / 3_600)) : daysPart(Math.floor(seconds / 86_400));
-}
-
-/**
  * Formats a measured duration in ms, with decimals if it is short: "0.13 s", "4.2 s", "48 s", "3 min 5 s". null: "unknown".
  */
 export function measuredText(ms: number | null): string {

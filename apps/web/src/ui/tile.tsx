@@ -18,7 +18,7 @@ interface TileProps {
 /** One figure with its last hour. Several tiles stand in one `Tiles`. */
 export function Tile({ label, figure, beside, note, scale, children }: TileProps) {
   return (
-    <div role="group" aria-label={label} className="flex min-w-0 flex-col bg-surface p-4 max-md:p-3.5">
+    <div role="group" aria-label={label} className="flex min-w-0 flex-col bg-surface p-4 max-md:px-3 max-md:py-2">
       <h3 className="text-xs text-ink-2">{label}</h3>
       <p className={`mt-0.5 text-2xl/6.5 md:truncate font-semibold ${figure === null ? 'text-muted' : ''}`}>
         {figure ?? unknownText()}
@@ -26,7 +26,8 @@ export function Tile({ label, figure, beside, note, scale, children }: TileProps
           <span className="text-sm font-normal text-ink-2"> {beside}</span>
         )}
       </p>
-      <p className="min-h-4.5 text-xs text-muted">{note}</p>
+      {/* A note that wraps after a poll would move everything below it. */}
+      <p className="line-clamp-2 h-9 text-xs text-muted xl:line-clamp-1 xl:h-4.5">{note}</p>
       <div className="mt-auto flex h-10 flex-col justify-center pt-1.5">{children}</div>
       {/* In the same order as the chart above, whose time runs from left to right in every language. */}
       <p dir="ltr" className="mt-1.5 flex flex-wrap justify-between gap-x-2 text-2xs text-muted">

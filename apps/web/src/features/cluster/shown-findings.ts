@@ -1,6 +1,6 @@
 /** What the verdict shows to the admin, so that the other cards of the page do not show it again. */
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Finding, Verdict } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
 
 /** How many other findings the page shows below the headline. If there are more, it shows only their number. */
 export const SHOWN_ALSO = 3;
@@ -12,13 +12,6 @@ export function commandOf({ code, act, params }: Finding): string | null {
   const { command } = params;
   const isShownHere = act?.code === 'copy_command' && code !== 'script_waits';
   return isShownHere && typeof command === 'string' ? command : null;
-}
-
-/** Returns the commands that the verdict shows. The rest of the page does not show them again. */
-export function shownCommands(verdict: Verdict): ReadonlySet<string | null> {
-  return new Set<string | null>(
-    [verdict, ...verdict.also.slice(0, SHOWN_ALSO)].flatMap((finding) => commandOf(finding) ?? []),
-  );
 }
 
 /** Returns the finding that something is left to do after a failover. null: nothing is left. */

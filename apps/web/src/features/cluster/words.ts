@@ -3,12 +3,12 @@
  * They stand here again so that the page can translate them. A test compares the two.
  */
 import { plural, t } from '@lingui/core/macro';
-import type { ChecklistLine } from '@proxpanel/contracts/checklist';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { Role } from '@proxpanel/contracts/roles';
-import type { Indicator } from '@proxpanel/contracts/status';
-import type { Finding } from '@proxpanel/contracts/verdict';
-import { isOnlyLost, type VerdictLevel } from '@proxpanel/contracts/verdict-levels';
+import type { Indicator } from '@proxpanel/contracts/health/status';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
+import { isOnlyLost, type VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { locale } from '../../stores/language.ts';
 import { bytesText, countText } from '../../ui/format.ts';
 
@@ -38,7 +38,7 @@ export function goodCheckText(name: Indicator['name']): string {
   const words: Record<Indicator['name'], string> = {
     main_heartbeat: t`Main is heard`,
     secondary_heartbeat: t`The secondary is heard`,
-    replication_lag: t`Nothing left to replay`,
+    replication_lag: t`Replication lag is low`,
     slot_active: t`Replication slot in use`,
     in_recovery: t`Database in recovery`,
     versions_equal: t`Both run the same version`,
@@ -99,31 +99,29 @@ export function actorText(actor: string): string {
   return actor === 'system' ? t`system` : actor;
 }
 
-/** Returns what is true once a line of the checklist is done (`titleOfLine`). */
+/** Returns the task of a checklist's line (`titleOfLine`). */
 export function lineText({ kind, name }: Pick<ChecklistLine, 'kind' | 'name'>): string {
   switch (kind) {
     case 'writes':
-      return t`Writes are accepted here`;
+      return t`Accept writes`;
     case 'redis':
-      return t`Redis is main here`;
+      return t`Promote Redis`;
     case 'dns':
-      return name === null ? t`The name of the panel leads here` : t`${name} leads here`;
+      return name === null ? t`Update DNS` : t`Update DNS for ${name}`;
     case 'certificate':
-      return t`The certificate is valid`;
+      return t`Check the certificate`;
     case 'router':
-      return name === null ? t`The routers ask this server` : t`${name} reaches the cluster`;
+      return name === null ? t`Check the routers` : t`Check router ${name}`;
     case 'uploads':
-      return t`The pictures are here`;
+      return t`Check the images`;
     case 'old_main':
-      return name === null ? t`The old main follows this server` : t`${name} follows this server`;
+      return name === null ? t`Rejoin the old main` : t`Rejoin ${name}`;
     case 'kept_rows':
-      return name === null
-        ? t`Nothing is missing that only the old main had`
-        : t`Nothing is missing that only ${name} had`;
+      return name === null ? t`Review the rows that only the old main had` : t`Review the rows that only ${name} had`;
     case 'backup':
-      return t`Backups run here`;
+      return t`Resume backups`;
     case 'tell':
-      return t`Somebody has been told`;
+      return t`Notify your team`;
     default:
       return name ?? kind;
   }

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
-import { WAITS_FOR_ADMIN_MS } from '@proxpanel/contracts/change-of-main';
-import type { Takeover } from '@proxpanel/contracts/checklist';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { WAITS_FOR_ADMIN_MS } from '@proxpanel/contracts/cluster/role-change';
+import type { Takeover } from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useAcknowledgeFailover } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
@@ -27,7 +27,7 @@ export function Acknowledgement({ status, takeover }: { status: ClusterStatus; t
     return (
       <p className="flex items-start gap-2 rounded-lg border border-line bg-surface px-5 py-3 max-md:px-3.5">
         <Sign state="good" word={t`done`} />
-        {t`This failover is acknowledged: a second one may happen by itself.`}
+        {t`This failover is acknowledged.`}
       </p>
     );
   }
@@ -37,10 +37,8 @@ export function Acknowledgement({ status, takeover }: { status: ClusterStatus; t
       className="flex flex-wrap items-center justify-between gap-3 rounded-lg border border-warn/40 bg-warn-soft px-5 py-3 max-md:px-3.5"
     >
       <div className="min-w-0 flex-1 basis-80">
-        <p className="font-medium">
-          {t`Until you acknowledge this failover, a second one within the hour waits for you.`}
-        </p>
-        <p className="text-ink-2">{t`If you do, from now on a second failover may happen by itself.`}</p>
+        <p className="font-medium">{t`Automatic failover is paused.`}</p>
+        <p className="text-ink-2">{t`The pause ends one hour after this failover.`}</p>
       </div>
       <ReasonedButton
         reasons={blockedBy(status.actions.acknowledge_failover)}
@@ -49,7 +47,7 @@ export function Acknowledgement({ status, takeover }: { status: ClusterStatus; t
           acknowledge.mutate(undefined);
         }}
       >
-        {t`Acknowledge`}
+        {t`Resume`}
       </ReasonedButton>
       <FormFault fault={shownFault(acknowledge.error)} />
     </section>

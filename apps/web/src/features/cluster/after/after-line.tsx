@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { Checklist, ChecklistLine } from '@proxpanel/contracts/checklist';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { Checklist, ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { CLUSTER_TAB, serverAddress } from '../../../stores/cluster-address.ts';
 import { Button, buttonClass } from '../../../ui/button.tsx';
@@ -47,7 +47,7 @@ export function AfterLine({ line, list, status, mayChange, isBusy, onSettle, onL
         <LineAct line={line} list={list} status={status} />
         {isOpen && mayChange ? (
           <Button compact kind="quiet" className="text-ink-2!" onClick={onLeaveOut}>
-            {t`Leave out…`} <span className="sr-only">{title}</span>
+            {t`Skip…`} <span className="sr-only">{title}</span>
           </Button>
         ) : null}
         {line.state === 'waived' && mayChange ? (
@@ -59,7 +59,7 @@ export function AfterLine({ line, list, status, mayChange, isBusy, onSettle, onL
               onSettle('open');
             }}
           >
-            {t`Put back`} <span className="sr-only">{title}</span>
+            {t`Reopen`} <span className="sr-only">{title}</span>
           </Button>
         ) : null}
       </div>
@@ -74,7 +74,7 @@ function howKnown(line: ChecklistLine): string {
   const { by, reason } = settled;
   const time = localTime(settled.at);
   if (state === 'waived') {
-    return reason === null ? t`${by} left this out at ${time}.` : t`${by} left this out at ${time}: ${reason}`;
+    return reason === null ? t`${by} skipped this at ${time}.` : t`${by} skipped this at ${time}: ${reason}`;
   }
   return reason === null ? t`${by} ticked this off at ${time}.` : t`${by} ticked this off at ${time}: ${reason}`;
 }

@@ -1,6 +1,6 @@
-import { t } from '@lingui/core/macro';
-import type { Checklist } from '@proxpanel/contracts/checklist';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { plural, t } from '@lingui/core/macro';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { useSettleLines } from '../../../api/checklist.ts';
 import { shownFault } from '../../../api/faults.ts';
@@ -22,13 +22,18 @@ const MANY_ROUTERS = 4;
 
 /** The checklist after a failover. A line keeps its place when its state changes. */
 export function AfterList({ status, list }: AfterListProps) {
+  if (list.is_obsolete === true) {
+    return (
+      <p className="text-muted">{t`The main server has changed since this failover, so its tasks no longer apply.`}</p>
+    );
+  }
   if (list.lines.length === 0) return <p className="text-muted">{t`The new main checks what is already right…`}</p>;
   const routers = list.lines.filter(({ kind }) => kind === 'router');
   const isSplit = routers.length >= MANY_ROUTERS;
   const lines = isSplit ? list.lines.filter(({ kind }) => kind !== 'router') : list.lines;
   return (
     <>
-      <LineCard title={t`What has to be right now`} lines={lines} status={status} list={list} />
+      <LineCard title={t`Tasks for ${{ name: list.takeover.to_name }}`} lines={lines} status={status} list={list} />
       {isSplit ? <LineCard title={t`Routers`} lines={routers} status={status} list={list} /> : null}
     </>
   );
@@ -45,7 +50,7 @@ function LineCard({ title, lines, status, list }: AfterListProps & { title: stri
       title={title}
       beside={
         <Badge tone={left.length === 0 ? 'good' : 'warn'}>
-          {left.length === 0 ? t`all done` : t`${{ left: left.length }} of ${{ all: lines.length }} left`}
+          {left.length === 0 ? t`all done` : plural(left.length, { one: '# task open', other: '# tasks open' })}
         </Badge>
       }
       aside={

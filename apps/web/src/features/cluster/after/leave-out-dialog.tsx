@@ -19,13 +19,13 @@ export function LeaveOutDialog({ promotionId, keys }: { promotionId: string; key
   };
   return (
     <ConfirmDialog
-      title={t`Leave this out?`}
+      title={t`Skip this task?`}
       description={
         lines.length === 0
           ? t`This line counts as settled.`
           : t`${{ titles: listText(lines.map((line) => `“${lineText(line)}”`)) }} counts as settled, though nobody has done it.`
       }
-      action={t`Leave out`}
+      action={t`Skip`}
       kind="primary"
       busy={settle.isPending}
       reasons={reason.trim() === '' ? [t`Say why first.`] : []}
@@ -33,7 +33,7 @@ export function LeaveOutDialog({ promotionId, keys }: { promotionId: string; key
       onConfirm={send}
       onClose={close}
     >
-      <ReasonField isNeeded hint={t`Stands in the list and in the history.`} value={reason} onChange={setReason} />
+      <ReasonField isNeeded hint={t`Shown in the list and in the history.`} value={reason} onChange={setReason} />
     </ConfirmDialog>
   );
 }

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ChecklistLine } from '@proxpanel/contracts/checklist';
+import type { ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
 import { Check, CircleDashed, Minus } from 'lucide-react';
 import type { ReactNode } from 'react';
 
@@ -19,7 +19,7 @@ export function LineMark({ line, title, isBusy, onSettle }: LineMarkProps) {
   const isDone = state === 'done';
   if (state === 'waived') {
     return (
-      <Round colour="border-line bg-sunken text-muted" word={t`left out`}>
+      <Round colour="border-line bg-sunken text-muted" word={t`skipped`}>
         <Minus className="size-3.5" />
       </Round>
     );

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Takeover } from '@proxpanel/contracts/checklist';
+import type { Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { locale, ownOrder } from '../../../stores/language.ts';
 import { bytesText, dateTimeText, durationText, unknownText } from '../../../ui/format.ts';
 import { isByPerson, reasonText, withoutWritesMs } from './takeover-words.ts';
@@ -67,6 +67,7 @@ function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
 function lossNote({ lost_known_at: at, lost_bytes: bytes, proved_lost_bytes: proved }: Takeover): string {
   if (proved === 0) return t`confirmed: nothing was lost`;
   if (proved != null) return t`confirmed by the old main`;
-  if (bytes === null) return '';
+  if (bytes === null)
+    return at === null ? '' : t`anything written after ${{ time: new Date(at).toLocaleTimeString(locale()) }}`;
   return at === null ? t`as far as is known` : t`known until ${{ time: new Date(at).toLocaleTimeString(locale()) }}`;
 }

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ShownOperation } from '@proxpanel/contracts/operations';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'react-router';
@@ -53,7 +53,7 @@ export function LastChange({ operation, nodes, isTold }: ChangeCardProps & { isT
               dismiss(operation.id);
             }}
           >
-            {t`Put this report away`}
+            {t`Dismiss`}
           </Button>
         </div>
       )}

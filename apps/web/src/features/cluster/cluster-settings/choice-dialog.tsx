@@ -1,10 +1,10 @@
 import { t } from '@lingui/core/macro';
-import type { SettingsPatch } from '@proxpanel/contracts/settings';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { SettingsPatch } from '@proxpanel/contracts/cluster/settings';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { toast } from 'sonner';
 import { useChangeSettings } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { blockedBy } from '../../../api/reasons.ts';
+import { blockedBy, blockedOnAnyMember } from '../../../api/reasons.ts';
 import { useCloseDialog, type SettingChoice } from '../../../stores/cluster-address.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 
@@ -16,7 +16,7 @@ interface Choice {
   effects: readonly string[];
 }
 
-const choices = (): Record<SettingChoice, Choice> => ({
+const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
   sync: {
     title: t`Switch to sync`,
     patch: { durability: 'sync' },
@@ -48,10 +48,10 @@ const choices = (): Record<SettingChoice, Choice> => ({
     title: t`Switch off automatic failover`,
     patch: { auto_failover: false },
     meaning: t`If main is lost, nobody can write until a person promotes another server.`,
-    effects: [t`For a short piece of work, set a hold instead: it ends by itself.`],
+    effects: [t`For maintenance, pause it instead: a pause ends by itself.`],
   },
   return: {
-    title: t`Let an old main come back by itself`,
+    title: t`Rejoin automatically`,
     patch: { auto_rejoin: 'on' },
     meaning: t`After a failover, the old main repairs itself and follows the new one. So there soon is a spare server again.`,
     effects: [
@@ -60,22 +60,23 @@ const choices = (): Record<SettingChoice, Choice> => ({
     ],
   },
   return_always: {
-    title: t`Let an old main always come back by itself`,
+    title: t`Always rejoin automatically`,
     patch: { auto_rejoin: 'always' },
-    meaning: t`The old main also comes back if its clients believe that its last rows are saved.`,
+    meaning: t`An old main rejoins even if it has acknowledged writes that the new main lacks. They are kept in a list.`,
     effects: [
       t`Look at the list of these rows soon, and bring back what is missing.`,
       t`If the list cannot be made, the old main waits for you.`,
     ],
   },
   return_by_hand: {
-    title: t`Let an old main wait for you`,
+    title: t`Rejoin manually`,
     patch: { auto_rejoin: 'off' },
     meaning: t`After a failover, the old main stays read-only until you have it repaired.`,
     effects: [t`Until then, no other server can take over.`],
   },
   ...oldDataChoices(),
   ...tlsChoices(),
+  ...forwardingChoices(status),
 });
 
 const oldDataChoices = (): Record<'keep_data' | 'keep_wal', Choice> => ({
@@ -114,10 +115,44 @@ const tlsChoices = (): Record<'tls_on' | 'tls_off', Choice> => ({
   },
 });
 
+function forwardingChoices(status: ClusterStatus): Record<'forward_on' | 'forward_off', Choice> {
+  const tls = status.cluster?.settings.tls;
+  const on: Choice = {
+    title: t`Switch on forwarding`,
+    patch: { forward_writes: true },
+    meaning: t`With forwarding, staff and programs can use the address of any server, also during a switchover.`,
+    effects: [
+      t`A secondary passes each write to main, as the same person.`,
+      t`During a switchover, writes wait for the new main.`,
+    ],
+  };
+  const withTls: Choice = {
+    ...on,
+    title: t`Switch on forwarding and TLS`,
+    patch: { ...on.patch, tls: 'on' },
+    effects: [
+      ...on.effects,
+      t`Writes are forwarded only encrypted, so TLS between the servers is switched on too.`,
+      ...tlsChoices().tls_on.effects,
+    ],
+  };
+  return {
+    forward_on: tls === 'on' || tls === 'starting' ? on : withTls,
+    forward_off: {
+      title: t`Switch off forwarding`,
+      patch: { forward_writes: false },
+      meaning: t`A secondary then refuses writes, and links to main.`,
+      effects: [t`After a switchover, staff and programs must use the address of the new main.`],
+    },
+  };
+}
+
 /** Explains one setting of the whole cluster, and then changes it. */
 export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: SettingChoice }) {
   const close = useCloseDialog();
-  const { title, patch, meaning, effects } = choices()[to];
+  const { title, patch, meaning, effects } = choices(status)[to];
+  // The end of a join offers forwarding, and that is on a secondary.
+  const reasonsOf = 'forward_writes' in patch ? blockedOnAnyMember : blockedBy;
   const change = useChangeSettings(() => {
     toast.success(t`The setting is saved.`);
     close();
@@ -128,7 +163,7 @@ export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: Settin
       description={meaning}
       kind="primary"
       busy={change.isPending}
-      reasons={blockedBy(status.actions.change_settings)}
+      reasons={reasonsOf(status.actions.change_settings)}
       fault={shownFault(change.error)}
       onConfirm={() => {
         change.mutate(patch);

@@ -1,7 +1,7 @@
 import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useId } from 'react';
 import { toast } from 'sonner';
 import { useChangeSettings } from '../../../api/cluster-actions.ts';
@@ -12,6 +12,7 @@ import { useTypedSettings } from '../../../stores/cluster-page.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
+import { saidText } from '../said.tsx';
 import { NumberRow } from './number-row.tsx';
 import {
   checkTyped,
@@ -22,10 +23,10 @@ import {
   type TypingErrors,
 } from './number-settings.ts';
 import { TimerDrawing } from './timer-drawing.tsx';
-import { consequenceOf, placesOf } from './timer-words.ts';
+import { consequenceOf, isUnused, placesOf } from './timer-words.ts';
 
 /**
- * The timers and limits of the cluster. A sentence beside each number explains its effect. If two numbers contradict each
+ * The timers and limits of the cluster. An edited number shows its effect. If two numbers contradict each
  * other, the page says so while the admin types.
  */
 export function NumbersCard({ status }: { status: ClusterStatus }) {
@@ -47,32 +48,31 @@ function Numbers({ status, saved }: { status: ClusterStatus; saved: ClusterSetti
   const isTouched = Object.keys(patch).length > 0 || Object.keys(errors).length > 0;
   return (
     <Card title={t`Timers and limits`}>
-      <p className="mb-3 text-muted">
-        {blocked.length === 0 ? t`They count on every server of the cluster.` : blocked.join(' ')}
-      </p>
+      <p className="mb-3 text-muted">{blocked.length === 0 ? t`These apply to all servers.` : blocked.join(' ')}</p>
       <TimerDrawing settings={settings} places={places} />
-      <fieldset disabled={blocked.length > 0} className="min-w-0">
-        {numberGroups.map((group) => (
-          <section key={group.title.id} aria-label={i18n._(group.title)} className="mt-5">
-            <h3 className="border-b border-line pb-2 text-sm text-muted">{i18n._(group.title)}</h3>
-            <div className="flex flex-col divide-y divide-line">
-              {group.settings.map((setting) => (
-                <NumberRow
-                  key={setting.name}
-                  setting={setting}
-                  value={typed[setting.name] === undefined ? typedValue(setting, saved) : (typed[setting.name] ?? null)}
-                  consequence={consequenceOf(setting.name, settings, places)}
-                  error={shownErrors[setting.name]}
-                  onChange={(value) => {
-                    if (change.isError) change.reset();
-                    setTyped(withValue(typed, setting, value, saved));
-                  }}
-                />
-              ))}
-            </div>
-          </section>
-        ))}
-      </fieldset>
+      {numberGroups.map((group) => (
+        <section key={group.title.id} aria-label={i18n._(group.title)} className="mt-5">
+          <h3 className="border-b border-line pb-2 text-sm text-muted">{i18n._(group.title)}</h3>
+          <div className="flex flex-col divide-y divide-line">
+            {group.settings.map((setting) => (
+              <NumberRow
+                key={setting.name}
+                setting={setting}
+                value={typed[setting.name] === undefined ? typedValue(setting, saved) : (typed[setting.name] ?? null)}
+                consequence={consequenceOf(setting.name, settings, places)}
+                isEdited={setting.name in patch}
+                isUnused={isUnused(setting.name, settings, places)}
+                disabled={blocked.length > 0}
+                error={shownErrors[setting.name]}
+                onChange={(value) => {
+                  if (change.isError) change.reset();
+                  setTyped(withValue(typed, setting, value, saved));
+                }}
+              />
+            ))}
+          </div>
+        </section>
+      ))}
       {Object.keys(refused).length === 0 ? <FormFault fault={shownFault(change.error)} /> : null}
       {blocked.length > 0 && !isTouched ? null : (
         <SaveBar
@@ -130,7 +130,7 @@ function SaveBar({ canSave, isTouched, errors, isSaving, onUndo, onSave }: SaveB
 function whyNot(isTouched: boolean, errors: TypingErrors): string | null {
   if (!isTouched) return t`Nothing is changed yet.`;
   const wrong = numberSettings.find(({ name }) => errors[name] !== undefined);
-  return wrong === undefined ? null : t`Correct “${{ name: i18n._(wrong.label) }}” first.`;
+  return wrong === undefined ? null : t`Correct “${{ name: saidText(wrong.label) }}” first.`;
 }
 
 /**

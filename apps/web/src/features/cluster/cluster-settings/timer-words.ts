@@ -1,9 +1,11 @@
 /** Explains the effect of each number in the cluster's settings. The sentence changes while an admin types. */
 import { plural, t } from '@lingui/core/macro';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { settingOf } from '@proxpanel/contracts/cluster/settings-table';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { membersOf } from '../../../api/members.ts';
 import { spanText } from '../../../ui/format.ts';
+import { saidText } from '../said.tsx';
 import { inUnit, type NumberName } from './number-settings.ts';
 
 /** Facts about the cluster that the sentences use. */
@@ -45,44 +47,44 @@ function lostAfter(settings: ClusterSettings, { main, other, leaseMs }: Places):
   if (!settings.auto_failover) return t`Not used now: automatic failover is off.`;
   const after = spanText(afterMs);
   if (afterMs < probeMs) {
-    return t`${main} is called lost after ${after}, which is less than one probe: a short cut of the link is enough, and ${other} takes over.`;
+    return t`${main} counts as lost after ${after}, which is less than one probe: a short cut of the link is enough, and ${other} takes over.`;
   }
   const missed = missedProbes(afterMs, probeMs);
-  return t`${main} is called lost after ${after}: ${missed}. Then ${other} takes over. Shorter: false alarms on a slow link; longer: a longer outage.`;
+  return t`${main} counts as lost after ${after}: ${missed}. Then ${other} takes over. Shorter: false alarms on a slow link; longer: a longer outage.`;
 }
 
-function writesAgain(settings: ClusterSettings, { main, leaseMs }: Places): string {
+function writesAgain(settings: ClusterSettings, places: Places): string {
+  const { main } = places;
   const { self_promote_after_ms: afterMs } = settings;
   if (afterMs === null)
     return t`After a restart, ${main} waits until another server, or you, confirm that it is still main.`;
   const effect = t`After a restart, ${main} takes writes again after ${{ after: spanText(afterMs) }}, even if no other server answers.`;
-  if (leaseMs === null && !settings.auto_failover) return effect;
+  if (!isUnused('self_promote_after_ms', settings, places)) return effect;
   return `${effect} ${t`Not used now: it counts only without an arbiter, and while automatic failover is off.`}`;
 }
 
-const words: Record<NumberName, (settings: ClusterSettings, places: Places) => string> = {
+/** The effects that depend on other settings. The rest are the `help` of the settings table. */
+const words: Partial<Record<NumberName, (settings: ClusterSettings, places: Places) => string>> = {
   failover_after_ms: lostAfter,
-  db_down_after_ms: ({ db_down_after_ms: afterMs }, { main, other }) =>
-    t`If only ${main}’s PostgreSQL stops, its panel waits ${{ after: spanText(afterMs) }}. Then it starts it again, or hands over to ${other}.`,
   self_promote_after_ms: writesAgain,
-  max_failover_lag_bytes: ({ max_failover_lag_bytes: limit }, { main, other }) =>
-    limit === 'no_limit'
-      ? t`${{ other: upper(other) }} takes over by itself, however much of ${main}’s writes it lacks.`
-      : t`${{ other: upper(other) }} takes over by itself only if it lacks at most ${{ limit: inUnit(limit, 1_048_576) }} MiB of what ${main} wrote. If it lacks more, you decide.`,
-  max_failover_lag_seconds: ({ max_failover_lag_seconds: limit }, { other }) =>
-    limit === 'no_limit'
-      ? t`${{ other: upper(other) }} takes over by itself, however long it has lacked something.`
-      : t`${{ other: upper(other) }} takes over by itself only if it has lacked nothing for longer than ${{ limit: spanText(limit * 1_000) }}.`,
-  probe_interval_ms: ({ probe_interval_ms: everyMs }) =>
-    t`Servers ask each other every ${{ interval: spanText(everyMs) }} whether they are well. So two mains find each other within that time after a cut link works again.`,
-  heartbeat_interval_ms: ({ heartbeat_interval_ms: everyMs }, { main, other }) =>
-    t`${{ other: upper(other) }} reports to ${main} every ${{ interval: spanText(everyMs) }}: its load, its lag, its version.`,
   late_after_ms: ({ late_after_ms: afterMs, heartbeat_interval_ms: everyMs }, { other }) =>
     t`${{ other: upper(other) }} is shown as late after ${{ after: spanText(afterMs) }}: ${{ missed: missedHeartbeats(afterMs, everyMs) }}.`,
   offline_after_ms: ({ offline_after_ms: afterMs, heartbeat_interval_ms: everyMs }, { other }) =>
     t`${{ other: upper(other) }} is shown as offline after ${{ after: spanText(afterMs) }}: ${{ missed: missedHeartbeats(afterMs, everyMs) }}. If main was heard within this time, a promotion asks for a typed name.`,
 };
 
+/** Says whether the arbiter or the failover mode keeps this number from having an effect. */
+export function isUnused(name: NumberName, settings: ClusterSettings, { leaseMs }: Places): boolean {
+  if (name === 'failover_after_ms') return leaseMs !== null || !settings.auto_failover;
+  return name === 'self_promote_after_ms' && settings[name] !== null && (leaseMs !== null || settings.auto_failover);
+}
+
 export function consequenceOf(name: NumberName, settings: ClusterSettings, places: Places): string {
-  return words[name](settings, places);
+  const help = settingOf(name).help?.(settings[name], {
+    ...places,
+    otherCapitalized: upper(places.other),
+    duration: spanText,
+    mebibytes: (bytes) => inUnit(bytes, 1_048_576),
+  });
+  return help === undefined ? (words[name]?.(settings, places) ?? '') : saidText(help);
 }

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
@@ -18,6 +18,13 @@ const states = (): Record<Tls, string> => ({
   starting: t`being switched on`,
   on: t`on`,
   ending: t`being switched off`,
+});
+
+const values = (): Record<Tls, string> => ({
+  off: t`Not encrypted`,
+  starting: t`Partly encrypted`,
+  on: t`Encrypted`,
+  ending: t`Partly encrypted`,
 });
 
 const meanings = (): Record<Tls, string> => ({
@@ -38,7 +45,8 @@ export function TlsCard({ status }: { status: ClusterStatus }) {
   return (
     <Card title={t`TLS between the servers`} anchor="tls" beside={<Badge tone={tones[tls]}>{states()[tls]}</Badge>}>
       <ActRow
-        title={t`PostgreSQL, Redis and the panels`}
+        title={t`PostgreSQL, Redis, API`}
+        help={meanings()[tls]}
         act={
           <ReasonedButton
             align="end"
@@ -51,7 +59,7 @@ export function TlsCard({ status }: { status: ClusterStatus }) {
           </ReasonedButton>
         }
       >
-        <p>{meanings()[tls]}</p>
+        <p>{values()[tls]}</p>
         {waiting === undefined ? null : (
           <p className="text-ink">
             <Said of={waiting} />

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus, DurabilityStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus, DurabilityStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
@@ -19,9 +19,9 @@ const tones: Record<DurabilityStatus['state'], Tone> = {
   unknown: 'neutral',
 };
 
-const titles = (): Record<DurabilityStatus['wanted'], string> => ({
-  async: t`A write is saved when main has it`,
-  sync: t`A write is saved when a second server has it, too`,
+const values = (): Record<DurabilityStatus['wanted'], string> => ({
+  async: t`Main only`,
+  sync: t`Main and a secondary`,
 });
 
 const states = (): Record<DurabilityStatus['state'], string> => ({
@@ -43,6 +43,7 @@ export function DurabilityCard({ status, isActTold = false }: DurabilityCardProp
   const open = useOpenDialog();
   const { durability, actions } = status;
   if (durability === null) return null;
+  const isFailing = durability.state === 'degraded' || durability.state === 'stalled';
   return (
     <Card
       title={t`Durability`}
@@ -50,7 +51,8 @@ export function DurabilityCard({ status, isActTold = false }: DurabilityCardProp
       beside={<Badge tone={tones[durability.state]}>{states()[durability.state]}</Badge>}
     >
       <ActRow
-        title={titles()[durability.wanted]}
+        title={t`Commits wait for`}
+        help={isFailing ? undefined : <State durability={durability} />}
         act={
           <>
             {isActTold ? null : (
@@ -79,8 +81,15 @@ export function DurabilityCard({ status, isActTold = false }: DurabilityCardProp
           </>
         }
       >
-        <State durability={durability} />
+        {values()[durability.state === 'degraded' ? 'async' : durability.wanted]}
       </ActRow>
+      {isFailing ? (
+        <div className="mt-3">
+          <Banner tone={tones[durability.state]}>
+            <State durability={durability} />
+          </Banner>
+        </div>
+      ) : null}
     </Card>
   );
 }
@@ -92,18 +101,9 @@ function State({ durability }: { durability: DurabilityStatus }) {
       <TimeText
         className="text-sm"
         title={dateTimeText(at)}
-        read={(nowMs) => t`So for ${{ duration: durationText(nowMs - Date.parse(at)) }}.`}
+        read={(nowMs) => t`Since ${{ duration: durationText(nowMs - Date.parse(at)) }} ago.`}
       />
     );
-  if (durability.state === 'degraded' || durability.state === 'stalled') {
-    return (
-      <Banner tone={tones[durability.state]}>
-        <p>
-          <Said of={durability} /> {since}
-        </p>
-      </Banner>
-    );
-  }
   return (
     <p>
       <Said of={durability} /> {since}

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { ActRow, ActRows } from '../../../ui/act-row.tsx';
 import { Card } from '../../../ui/card.tsx';
 
@@ -9,11 +9,17 @@ export function ReportsCard({ status }: { status: ClusterStatus }) {
   return (
     <Card title={t`Long reports on a secondary`} anchor="reports">
       <ActRows>
-        <ActRow title={t`A report may run for two hours`}>
-          {t`Main keeps the old rows that the report still needs, so its tables grow meanwhile. After two hours, the panel ends the report.`}
+        <ActRow
+          title={t`Maximum run time`}
+          help={t`Main keeps the old rows that the report still needs, so its tables grow meanwhile. After two hours, the panel ends the report.`}
+        >
+          {t`2 hours`}
         </ActRow>
-        <ActRow title={t`A report never delays the copy for long`}>
-          {t`Some changes on main need a whole table, for example TRUNCATE. If a report reads this table, the secondary waits for at most 30 s, and then ends the report. A promotion ends all reports at once.`}
+        <ActRow
+          title={t`Maximum replay delay`}
+          help={t`Some changes on main need a whole table, for example TRUNCATE. If a report reads this table, the secondary waits for at most 30 s, and then ends the report. A promotion ends all reports at once.`}
+        >
+          {t`30 s`}
         </ActRow>
       </ActRows>
     </Card>

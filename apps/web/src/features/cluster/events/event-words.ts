@@ -1,7 +1,7 @@
 /** Words for what an event's details contain. The sentence itself comes from the server. */
 import { t } from '@lingui/core/macro';
-import type { ClusterEvent, EventGroup } from '@proxpanel/contracts/events';
-import { withLocalTimes } from '@proxpanel/contracts/local-times';
+import type { ClusterEvent, EventGroup } from '@proxpanel/contracts/cluster/events';
+import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { EventType, Severity } from '@proxpanel/contracts/roles';
 import { bytesText, measuredText, wordText } from '../../../ui/format.ts';
 import { listText } from '../words.ts';
@@ -28,6 +28,7 @@ export function typeText(type: EventType): string {
     node_joined: t`Node joined`,
     node_left: t`Node left`,
     node_removed: t`Node removed`,
+    hook_ran: t`Hook ran`,
     node_renamed: t`Node renamed`,
     node_offline: t`Node offline`,
     node_online: t`Node online`,
@@ -58,6 +59,7 @@ export function typeText(type: EventType): string {
     arbiter_back: t`Arbiter back`,
     rehearsed: t`Rehearsed`,
     backup_done: t`Backup done`,
+    nightly_backup: t`Nightly backup`,
   };
   // A server with a newer version may have written a type that is not known here.
   return new Map<string, string>(Object.entries(words)).get(type) ?? wordText(type);

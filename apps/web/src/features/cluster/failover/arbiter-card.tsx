@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { ArbiterStatus, ClusterStatus } from '@proxpanel/contracts/status';
+import type { ArbiterStatus, ClusterStatus } from '@proxpanel/contracts/health/status';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { durationText } from '../../../ui/format.ts';
@@ -9,8 +10,8 @@ import { Said } from '../said.tsx';
 import { serverText } from '../words.ts';
 
 const states = (): Record<ArbiterStatus['state'], { tone: Tone; word: string }> => ({
-  ok: { tone: 'good', word: t`answers` },
-  away: { tone: 'bad', word: t`away` },
+  ok: { tone: 'good', word: t`online` },
+  away: { tone: 'bad', word: t`unreachable` },
   forgetful: { tone: 'bad', word: t`has lost its data` },
 });
 
@@ -18,18 +19,18 @@ const states = (): Record<ArbiterStatus['state'], { tone: Tone; word: string }> 
 function NoArbiter() {
   return (
     <Card title={t`Arbiter`} anchor="arbiter" beside={<Badge>{t`none`}</Badge>}>
-      <p className="max-w-prose text-muted">
-        {t`A third machine can give the right to write to one server at a time. Then a main that is cut off stops writing, and a secondary takes over about 10 s after main is lost.`}
-      </p>
-      <details className="mt-2">
-        <summary className="w-fit text-ink-2 hover:text-ink">{t`How to add one`}</summary>
-        {/* Without logins and a certificate, everybody who reaches the arbiter can stop main's writes. So one command is not enough. */}
-        <p className="mt-3 max-w-prose text-muted">
+      <ActRow
+        title={t`Split-brain prevention`}
+        help={t`A third machine can give the right to write to one server at a time. Then a main that is cut off stops writing, and a secondary takes over about 10 s after main is lost.`}
+      >
+        <p>{t`Needs an arbiter`}</p>
+        <details>
+          <summary className="w-fit text-muted hover:text-ink">{t`How to add one`}</summary>
           <Trans>
             The commands are in <bdi dir="ltr">docs/arbiter.md</bdi> of the documentation.
           </Trans>
-        </p>
-      </details>
+        </details>
+      </ActRow>
     </Card>
   );
 }
@@ -46,23 +47,25 @@ export function ArbiterCard({ status }: { status: ClusterStatus }) {
   const { tone, word } = states()[arbiter.state];
   return (
     <Card title={t`Arbiter`} anchor="arbiter" beside={<Badge tone={tone}>{word}</Badge>}>
-      <p className="mb-3 max-w-prose text-muted">
-        <Said of={arbiter} />
-      </p>
+      {arbiter.state === 'ok' ? null : (
+        <p className="mb-3 max-w-prose text-muted">
+          <Said of={arbiter} />
+        </p>
+      )}
       <dl className="grid grid-cols-2 gap-x-6 gap-y-3 md:grid-cols-4">
-        <Fact label={t`Main’s lease is held by`}>
+        <Fact label={t`Lease holder`}>
           {arbiter.lease_node_id === null ? t`nobody` : (holder?.display_name ?? serverText(arbiter.lease_node_id))}
         </Fact>
-        <Fact label={t`A lease lasts`}>{durationText(arbiter.lease_ttl_ms)}</Fact>
+        <Fact label={t`Lease length`}>{durationText(arbiter.lease_ttl_ms)}</Fact>
         {arbiter.deadline_in_ms === null ? null : (
-          <Fact label={t`Writes go on without a renewal`}>
+          <Fact label={t`Write deadline`}>
             <Deadline inMs={arbiter.deadline_in_ms} asOf={status.as_of} />
           </Fact>
         )}
         {arbiter.guard_alive === null ? null : (
-          <Fact label={t`Guard beside PostgreSQL`}>
+          <Fact label={t`Guard (watchdog)`}>
             <Badge tone={arbiter.guard_alive ? 'good' : 'bad'}>
-              {arbiter.guard_alive ? t`lives` : t`is not running`}
+              {arbiter.guard_alive ? t`running` : t`not running`}
             </Badge>
           </Fact>
         )}
@@ -75,8 +78,8 @@ export function ArbiterCard({ status }: { status: ClusterStatus }) {
 function Deadline({ inMs, asOf }: { inMs: number; asOf: string }) {
   const textAt = (nowMs: number): string => {
     const leftMs = inMs - Math.max(0, nowMs - Date.parse(asOf));
-    if (leftMs <= 0) return t`no longer, unless it was renewed since`;
-    return t`for about ${{ duration: durationText(Math.ceil(leftMs / 1_000) * 1_000) }}`;
+    if (leftMs <= 0) return t`passed, unless renewed`;
+    return t`in about ${{ duration: durationText(Math.ceil(leftMs / 1_000) * 1_000) }}`;
   };
   return <TimeText read={textAt} />;
 }

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { isInForce } from '@proxpanel/contracts/change-of-main';
-import type { ClusterStatus, FailoverStatus } from '@proxpanel/contracts/status';
+import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import type { ClusterStatus, FailoverStatus } from '@proxpanel/contracts/health/status';
 import { useAcknowledgeFailover, useEndHold } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
@@ -10,8 +10,8 @@ import { Badge, type Tone } from '../../../ui/badge.tsx';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
-import { agoText, dateTimeText, durationText } from '../../../ui/format.ts';
-import { TimeText, useServerTime } from '../../../ui/server-time.tsx';
+import { dateTimeText, durationText } from '../../../ui/format.ts';
+import { Ago, TimeText, useServerTime } from '../../../ui/server-time.tsx';
 import { Said } from '../said.tsx';
 import { OldDataRow, OldMainRow } from './old-main-row.tsx';
 
@@ -49,7 +49,7 @@ export function FailoverCard({ status }: Pick<FailoverProps, 'status'>) {
   return (
     <Card title={t`Automatic failover`} anchor="automatic-failover" beside={<Badge tone={tone}>{word}</Badge>}>
       <ActRows>
-        <Takeover status={status} failover={failover} hold={hold} />
+        <Takeover status={status} failover={failover} />
         <Hold status={status} hold={hold} />
         <OldMainRow status={status} />
         <OldDataRow status={status} />
@@ -60,19 +60,19 @@ export function FailoverCard({ status }: Pick<FailoverProps, 'status'>) {
 }
 
 function standing(status: ClusterStatus, failover: FailoverStatus, hold: HoldInForce): { tone: Tone; word: string } {
-  if (hold !== null) return { tone: 'warn', word: t`on hold` };
+  if (hold !== null) return { tone: 'warn', word: t`paused` };
   if (status.cluster?.settings.auto_failover === false) return { tone: 'neutral', word: t`off` };
-  if (failover.countdown_ms !== null) return { tone: 'warn', word: t`counts down` };
+  if (failover.countdown_ms !== null) return { tone: 'warn', word: t`counting down` };
   return obstacles(failover).length === 0 ? { tone: 'good', word: t`on` } : { tone: 'warn', word: t`blocked` };
 }
 
-function Takeover({ status, failover, hold }: FailoverProps & { failover: FailoverStatus }) {
+function Takeover({ status, failover }: { status: ClusterStatus; failover: FailoverStatus }) {
   const open = useOpenDialog();
   const isOn = status.cluster?.settings.auto_failover !== false;
-  const isFree = obstacles(failover).length === 0 && hold === null;
   return (
     <ActRow
-      title={isOn ? titleWhileOn(isFree) : t`Only a person makes another server main`}
+      title={t`Mode`}
+      help={<Said of={failover} />}
       act={
         <ReasonedButton
           align="end"
@@ -85,21 +85,11 @@ function Takeover({ status, failover, hold }: FailoverProps & { failover: Failov
         </ReasonedButton>
       }
     >
-      {failover.countdown_ms === null ? (
-        <p>
-          <Said of={failover} />
-        </p>
-      ) : (
-        <Countdown dueMs={Date.parse(status.as_of) + failover.countdown_ms} />
-      )}
+      <p>{isOn ? t`Automatic` : t`Manual`}</p>
+      {failover.countdown_ms === null ? null : <Countdown dueMs={Date.parse(status.as_of) + failover.countdown_ms} />}
       <Obstacles failover={failover} />
     </ActRow>
   );
-}
-
-/** If there are reasons why no server takes over, the title must not promise a failover. */
-function titleWhileOn(isFree: boolean): string {
-  return isFree ? t`A secondary takes over by itself` : t`Switched on, but no server takes over by itself now`;
 }
 
 /** Between two polls the page itself counts down. This is not exact, so the text says "about". */
@@ -135,7 +125,8 @@ function Hold({ status, hold }: FailoverProps) {
   const end = useEndHold();
   return (
     <ActRow
-      title={t`Hold`}
+      title={t`Maintenance pause`}
+      help={t`For work on a server or on the link: no server takes over by itself until a time that you choose.`}
       act={
         <>
           <ReasonedButton
@@ -145,7 +136,7 @@ function Hold({ status, hold }: FailoverProps) {
               open({ kind: 'hold' });
             }}
           >
-            {hold === null ? t`Hold automatic failover` : t`Change the hold`}
+            {hold === null ? t`Pause failover…` : t`Change pause…`}
           </ReasonedButton>
           {hold === null ? null : (
             <ReasonedButton
@@ -156,14 +147,14 @@ function Hold({ status, hold }: FailoverProps) {
                 end.mutate(undefined);
               }}
             >
-              {t`End the hold`}
+              {t`Resume`}
             </ReasonedButton>
           )}
         </>
       }
     >
       {hold === null ? (
-        <p>{t`For work on a server or on the link: no server takes over by itself until a time that you choose.`}</p>
+        <p>{t`None`}</p>
       ) : (
         <p className="text-ink">
           <TimeText read={(nowMs) => holdText(hold, nowMs)} />
@@ -176,7 +167,7 @@ function Hold({ status, hold }: FailoverProps) {
 
 function holdText({ until, actor, reason }: NonNullable<FailoverStatus['hold']>, nowMs: number): string {
   const left = durationText(Date.parse(until) - nowMs);
-  return t`On hold until ${{ time: dateTimeText(until) }} (for another ${left}), set by ${actor}: ${reason}`;
+  return t`Until ${{ time: dateTimeText(until) }} (${left} left), set by ${actor}: ${reason}`;
 }
 
 function LastFailover({ status }: Pick<FailoverProps, 'status'>) {
@@ -186,6 +177,7 @@ function LastFailover({ status }: Pick<FailoverProps, 'status'>) {
   return (
     <ActRow
       title={t`Last automatic failover`}
+      help={t`After a failover, automatic failover pauses for an hour, or until you resume it.`}
       act={
         last.acknowledged ? undefined : (
           <ReasonedButton
@@ -196,18 +188,13 @@ function LastFailover({ status }: Pick<FailoverProps, 'status'>) {
               acknowledge.mutate(undefined);
             }}
           >
-            {t`Acknowledge`}
+            {t`Resume`}
           </ReasonedButton>
         )
       }
     >
-      <p title={dateTimeText(last.at)}>
-        <TimeText
-          read={(nowMs) => t`It was ${{ ago: agoText(last.at, nowMs) }} and began term ${{ term: last.term }}.`}
-        />{' '}
-        {last.acknowledged
-          ? t`It has been acknowledged.`
-          : t`Until somebody acknowledges it, no other one happens within an hour of it.`}
+      <p>
+        <Ago at={last.at} />
       </p>
       <FormFault fault={shownFault(acknowledge.error)} />
     </ActRow>

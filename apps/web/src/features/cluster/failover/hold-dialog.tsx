@@ -24,16 +24,16 @@ export function HoldDialog() {
   const toServerMs = useServerClock();
   const close = useCloseDialog();
   const hold = useHold(() => {
-    toast.success(t`Automatic failover is on hold.`);
+    toast.success(t`Automatic failover is paused.`);
     close();
   });
   const [durationMs, setDurationMs] = useState(30 * MINUTE_MS);
   const [reason, setReason] = useState('');
   return (
     <ConfirmDialog
-      title={t`Hold automatic failover`}
-      description={t`No server promotes itself while the hold lasts. It ends by itself; Promote to Main stays possible.`}
-      action={t`Hold`}
+      title={t`Pause automatic failover`}
+      description={t`No server takes over by itself until the pause ends. Promote to Main still works.`}
+      action={t`Pause`}
       kind="primary"
       busy={hold.isPending}
       reasons={reason.trim() === '' ? [t`Say why first.`] : []}
@@ -58,12 +58,7 @@ export function HoldDialog() {
           />
         ))}
       </fieldset>
-      <ReasonField
-        isNeeded
-        hint={t`Stands on every server’s page and in the history.`}
-        value={reason}
-        onChange={setReason}
-      />
+      <ReasonField isNeeded hint={t`Shown on every server and in the history.`} value={reason} onChange={setReason} />
     </ConfirmDialog>
   );
 }

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterSettings } from '@proxpanel/contracts/settings';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog, type SettingChoice } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
@@ -8,15 +8,15 @@ import { ReasonedButton } from '../../../ui/button.tsx';
 
 type AutoRejoin = ClusterSettings['auto_rejoin'];
 
-const titles = (): Record<AutoRejoin, string> => ({
-  on: t`An old main comes back by itself`,
-  always: t`An old main always comes back by itself`,
-  off: t`An old main waits for you`,
+const values = (): Record<AutoRejoin, string> => ({
+  on: t`Automatic`,
+  always: t`Always automatic`,
+  off: t`Manual`,
 });
 
 const meanings = (): Record<AutoRejoin, string> => ({
-  on: t`It waits for you if its clients believe that rows are saved which only it has.`,
-  always: t`It does so also if its clients believe that rows are saved which only it has. A list keeps these rows.`,
+  on: t`An old main rejoins by itself, unless it has acknowledged writes that the new main lacks.`,
+  always: t`An old main rejoins even if it has acknowledged writes that the new main lacks. They are kept in a list.`,
   off: t`After a failover, the old main stays read-only until you have it repaired.`,
 });
 
@@ -24,12 +24,12 @@ const withoutControl = () =>
   t`The panel of this server may not stop and start PostgreSQL. So after a failover, this server waits until you have it repaired.`;
 
 const changes = (): readonly { value: AutoRejoin; to: SettingChoice; text: string }[] => [
-  { value: 'on', to: 'return', text: t`By itself…` },
-  { value: 'always', to: 'return_always', text: t`Always by itself…` },
-  { value: 'off', to: 'return_by_hand', text: t`By hand…` },
+  { value: 'on', to: 'return', text: t`Automatic…` },
+  { value: 'always', to: 'return_always', text: t`Always automatic…` },
+  { value: 'off', to: 'return_by_hand', text: t`Manual…` },
 ];
 
-/** Shows whether an old main that has diverged comes back by itself (docs/failover.md#the-old-main-comes-back). */
+/** Shows whether an old main that has diverged comes back by itself (docs/failover.md#automatic-rejoin). */
 export function OldMainRow({ status }: { status: ClusterStatus }) {
   const open = useOpenDialog();
   const { cluster, arbiter, actions } = status;
@@ -39,7 +39,8 @@ export function OldMainRow({ status }: { status: ClusterStatus }) {
   const meaning = mayRepair || now === 'off' ? meanings()[now] : withoutControl();
   return (
     <ActRow
-      title={arbiter === null || !mayRepair ? titles().off : titles()[now]}
+      title={t`Rejoin of an old main`}
+      help={arbiter === null ? t`Automatic rejoin needs an arbiter.` : meaning}
       act={
         arbiter === null
           ? undefined
@@ -59,7 +60,7 @@ export function OldMainRow({ status }: { status: ClusterStatus }) {
               ))
       }
     >
-      <p>{arbiter === null ? t`Without an arbiter, only you can say whose rows stay after a failover.` : meaning}</p>
+      {values()[arbiter === null || !mayRepair ? 'off' : now]}
     </ActRow>
   );
 }
@@ -72,7 +73,12 @@ export function OldDataRow({ status }: { status: ClusterStatus }) {
   const keepsAll = cluster.settings.keep_old_data;
   return (
     <ActRow
-      title={keepsAll ? t`An old main keeps all its old data` : t`An old main keeps its last writes`}
+      title={t`Data kept after a rejoin`}
+      help={
+        keepsAll
+          ? t`An old main that repairs itself keeps its whole old database beside the new one.`
+          : t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`
+      }
       act={
         <ReasonedButton
           align="end"
@@ -85,11 +91,7 @@ export function OldDataRow({ status }: { status: ClusterStatus }) {
         </ReasonedButton>
       }
     >
-      <p>
-        {keepsAll
-          ? t`An old main that repairs itself keeps its whole old database beside the new one.`
-          : t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`}
-      </p>
+      {keepsAll ? t`Whole database` : t`Last writes`}
     </ActRow>
   );
 }

@@ -1,15 +1,16 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useRehearsals } from '../../../api/cluster-history.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { dateTimeText, measuredText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
-import { useServerTime } from '../../../ui/server-time.tsx';
+import { Ago, useServerTime } from '../../../ui/server-time.tsx';
 import { Table } from '../../../ui/table.tsx';
 import { actorText } from '../words.ts';
 
@@ -22,26 +23,24 @@ export function RehearsalsCard({ status }: { status: ClusterStatus }) {
   const { rehearsal, actions, cluster } = status;
   if (cluster === null) return null;
   return (
-    <Card
-      title={t`Rehearsals`}
-      anchor="rehearsals"
-      aside={
-        <ReasonedButton
-          align="end"
-          reasons={blockedBy(actions.rehearse)}
-          onClick={() => {
-            open({ kind: 'rehearse' });
-          }}
-        >
-          {t`Rehearse`}
-        </ReasonedButton>
-      }
-    >
+    <Card title={t`Rehearsals`} anchor="rehearsals">
       <div className="flex flex-col gap-3">
-        <p className="text-muted">
-          {t`A rehearsal checks both servers for a planned change of main. It changes nothing, and writes go on.`}
-        </p>
-        {rehearsal === null ? <p>{t`This cluster has not been rehearsed yet.`}</p> : <Past at={rehearsal.at} />}
+        <ActRow
+          title={t`Last rehearsal`}
+          help={t`A dry run of a switchover on both servers. It changes nothing.`}
+          act={
+            <ReasonedButton
+              align="end"
+              reasons={blockedBy(actions.rehearse)}
+              onClick={() => {
+                open({ kind: 'rehearse' });
+              }}
+            >{t`Rehearse`}</ReasonedButton>
+          }
+        >
+          {rehearsal === null ? t`Never` : <Ago at={rehearsal.at} />}
+        </ActRow>
+        {rehearsal === null ? null : <Past at={rehearsal.at} />}
       </div>
     </Card>
   );

@@ -1,8 +1,9 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Answer } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Answer } from '@proxpanel/contracts/health/verdict';
 import { Link } from 'react-router';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
+import { ActRow, ActRows } from '../../../ui/act-row.tsx';
 import { Card, CARD_LINK_CLASS } from '../../../ui/card.tsx';
 import { Said, sentenceIn } from '../said.tsx';
 
@@ -25,40 +26,30 @@ const asked = (): Record<Answer['question'], Asked> => ({
 export function WhatHolds({ status: { answers } }: { status: ClusterStatus }) {
   if (answers.length === 0) return null;
   return (
-    <Card title={t`What holds now`} beside={<span className="text-sm text-muted">{t`if main is lost`}</span>}>
-      <dl className="flex flex-col divide-y divide-line">
+    <Card title={t`If main is lost`}>
+      <ActRows>
         {answers.map((answer) => (
           <Row key={answer.question} answer={answer} />
         ))}
-      </dl>
+      </ActRows>
     </Card>
   );
 }
 
 function Row({ answer }: { answer: Answer }) {
   const { words, place, to } = asked()[answer.question];
+  const link = to.startsWith('#') ? (
+    <a href={to} className={CARD_LINK_CLASS}>
+      {place}
+    </a>
+  ) : (
+    <Link to={to} className={CARD_LINK_CLASS}>
+      {place}
+    </Link>
+  );
   return (
-    <div className="grid gap-x-6 gap-y-1 py-3 first:pt-1 last:pb-0 md:grid-cols-[12rem_minmax(0,1fr)_9rem]">
-      <dt className="text-muted">{words}</dt>
-      <dd>
-        <p className="font-medium">
-          <Said of={sentenceIn(answer, 'answer')} />
-        </p>
-        <p className="mt-0.5 max-w-prose text-pretty text-muted">
-          <Said of={sentenceIn(answer, 'reason')} />
-        </p>
-      </dd>
-      <dd className="md:text-end">
-        {to.startsWith('#') ? (
-          <a href={to} className={CARD_LINK_CLASS}>
-            {place}
-          </a>
-        ) : (
-          <Link to={to} className={CARD_LINK_CLASS}>
-            {place}
-          </Link>
-        )}
-      </dd>
-    </div>
+    <ActRow title={words} help={<Said of={sentenceIn(answer, 'reason')} />} act={link}>
+      <Said of={sentenceIn(answer, 'answer')} />
+    </ActRow>
   );
 }

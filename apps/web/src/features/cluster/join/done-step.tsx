@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { recipeServers } from '@proxpanel/contracts/router-recipe';
-import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/status';
+import { recipeServers } from '@proxpanel/contracts/radius/router-recipe';
+import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { buttonClass } from '../../../ui/button.tsx';
@@ -10,7 +10,19 @@ import { StepFoot } from '../../../ui/wizard.tsx';
 import { RouterRecipe } from '../../router-recipe.tsx';
 import { Said, sentenceIn } from '../said.tsx';
 
-const offers = () => [
+const forwardingOffer = () => ({
+  name: t`Switch on forwarding`,
+  text: t`Accept writes at this server’s address too.`,
+  to: `${CLUSTER_TAB}/configure/settings?to=forward_on`,
+});
+
+const offers = ({ cluster }: ClusterStatus) => [
+  ...(cluster?.settings.forward_writes === false ? [forwardingOffer()] : []),
+  {
+    name: t`Set up notifications`,
+    text: t`Learn of a failure by Telegram, e-mail or webhook.`,
+    to: `${CLUSTER_TAB}/notifications`,
+  },
   {
     name: t`Rehearse a switchover`,
     text: t`Checks everything that a change of main needs, and changes nothing.`,
@@ -43,8 +55,8 @@ export function DoneStep({ status, join }: { status: ClusterStatus; join: JoinPr
       </p>
       <h3 className="font-semibold">{t`Router recipe`}</h3>
       <RouterRecipe servers={recipeServers(status)} />
-      <ul aria-label={t`Useful next`} className="grid gap-3 md:grid-cols-3">
-        {offers().map(({ name, text, to }) => (
+      <ul aria-label={t`Useful next`} className="grid gap-3 md:grid-cols-2">
+        {offers(status).map(({ name, text, to }) => (
           <li key={name}>
             <Link to={to} className="block h-full rounded-md border border-line p-3.5 hover:border-line-strong">
               <span className="font-medium">{name}</span>

@@ -1,5 +1,5 @@
 import { plural, t } from '@lingui/core/macro';
-import { connectionCheckNames } from '@proxpanel/contracts/membership';
+import { connectionCheckNames } from '@proxpanel/contracts/cluster/membership';
 import type { ConnectionTest } from '../../../api/connection-test.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { Button } from '../../../ui/button.tsx';
@@ -28,7 +28,7 @@ export function TestConnectionDialog({ test, onClose }: TestConnectionDialogProp
             {summaryOf(test)}
           </p>
           <Button kind={outcome === 'passed' ? 'primary' : 'plain'} onClick={onClose}>
-            {outcome === 'running' ? t`Stop` : t`Close`}
+            {{ running: t`Stop`, passed: t`Continue`, failed: t`Close` }[outcome]}
           </Button>
         </>
       }

@@ -1,6 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { ReactNode } from 'react';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog, type ClusterDialog } from '../../../stores/cluster-address.ts';
 import { ActRow, ActRows } from '../../../ui/act-row.tsx';
@@ -11,7 +10,7 @@ import { ServerList } from './server-list.tsx';
 type ActionName = 'rotate_secret' | 'leave' | 'disband';
 
 /**
- * Dangerous actions, such as leaving the cluster. Beside each, the page says what is lost and how to come back. On main the
+ * Dangerous actions, such as leaving the cluster. Beside each, the page says what is lost; the help, how to undo it. On main the
  * actions are always visible; if one is not allowed, the page says why. A secondary has only Leave, also if its cluster no
  * longer exists.
  */
@@ -25,48 +24,40 @@ export function DangerZone({ status }: { status: ClusterStatus }) {
         {offered('rotate_secret') ? (
           <ActRow
             title={t`Replace the cluster secret`}
+            help={t`Members get the new secret automatically. A server that joins later needs the new one.`}
             act={<Act status={status} action="rotate_secret" label={t`Rotate secret`} />}
           >
-            <Effects lost={t`The old secret: a server that joins later needs the new one.`}>
-              {t`Nothing to do. The members take the new secret by themselves.`}
-            </Effects>
+            {t`The old secret stops working.`}
           </ActRow>
         ) : null}
         {server.role === 'secondary' || actions.leave.allowed ? (
-          <ActRow title={t`Take this server out`} act={<Act status={status} action="leave" label={t`Leave Cluster`} />}>
-            <Effects lost={t`This copy stays as it is then: it follows main no more, and cannot take over.`}>
-              {t`Join as Secondary, which copies main’s whole database again.`}
-            </Effects>
+          <ActRow
+            title={t`Take this server out`}
+            help={t`It keeps its data. Joining again copies main’s whole database.`}
+            act={<Act status={status} action="leave" label={t`Leave Cluster`} />}
+          >
+            {t`It stops replicating and cannot take over.`}
           </ActRow>
         ) : null}
         {cluster === null ? null : (
-          <ActRow title={t`Remove a server`}>
-            <Effects lost={t`Its place as a copy. It keeps the data that it has copied, and the secret is replaced.`}>
-              {t`It joins again with the new secret, and copies main’s whole database.`}
-            </Effects>
+          <ActRow
+            title={t`Remove a server`}
+            help={t`It keeps its data, and the secret is rotated. Joining again copies main’s whole database.`}
+          >
             <ServerList status={status} />
           </ActRow>
         )}
         {offered('disband') ? (
-          <ActRow title={t`End the cluster`} act={<Act status={status} action="disband" label={t`Disband Cluster`} />}>
-            <Effects lost={t`Every live copy: if main is lost later, so is everything since the last backup.`}>
-              {t`Configure as Main Server, and let each server join again. Every server keeps its data until then.`}
-            </Effects>
+          <ActRow
+            title={t`End the cluster`}
+            help={t`Every server keeps its data. To undo this, use Configure as Main Server and join each server again.`}
+            act={<Act status={status} action="disband" label={t`Disband Cluster`} />}
+          >
+            {t`No server can take over afterwards.`}
           </ActRow>
         ) : null}
       </ActRows>
     </Card>
-  );
-}
-
-function Effects({ lost, children }: { lost: string; children: ReactNode }) {
-  return (
-    <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 gap-y-0.5">
-      <dt className="text-ink-2">{t`Lost`}</dt>
-      <dd>{lost}</dd>
-      <dt className="text-ink-2">{t`Way back`}</dt>
-      <dd>{children}</dd>
-    </dl>
   );
 }
 

@@ -1,31 +1,20 @@
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useId } from 'react';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
-import { Badge, type Tone } from '../../../ui/badge.tsx';
-import { IconButton } from '../../../ui/button.tsx';
+import { Badge } from '../../../ui/badge.tsx';
 import { Fact } from '../../../ui/card.tsx';
 import { bytesText, countText, dateTimeText, percentText, secondsText } from '../../../ui/format.ts';
 import { ProgressBar } from '../../../ui/meter.tsx';
 import { Ago } from '../../../ui/server-time.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { Said, sentenceIn } from '../said.tsx';
-import { copiedText, listText, roleText, statusText } from '../words.ts';
+import { copiedText, listText, roleText } from '../words.ts';
+import { StatusBadge, statusBadgeOf, VersionBadge } from '../node-badges.tsx';
 import { NodeMeters } from './node-meters.tsx';
-
-const statusTones: Record<StatusNode['status'], Tone> = {
-  joining: 'info',
-  syncing: 'info',
-  online: 'good',
-  late: 'warn',
-  offline: 'bad',
-  unreachable: 'warn',
-  fenced: 'bad',
-  diverged: 'bad',
-  removed: 'neutral',
-};
+import { RemoveButton } from '../remove-button.tsx';
 
 function walText(state: StatusNode['wal']['state']): string {
   const words: Record<StatusNode['wal']['state'], string> = {
@@ -78,23 +67,13 @@ export function NodeCard({ node, isSilent, versionsDiffer }: NodeCardProps) {
             </WriteButton>
           </div>
           <div className="mt-1 flex flex-wrap gap-1.5">
-            <Badge tone={statusTones[node.status]}>{statusText(node.status)}</Badge>
+            <StatusBadge {...statusBadgeOf(node)} />
             <Badge tone={node.is_main ? 'info' : 'neutral'}>{roleText(node.role)}</Badge>
-            <Badge tone={versionsDiffer ? 'warn' : 'neutral'} title={versionsDiffer ? t`The versions differ` : ''}>
-              {node.version === 'unknown' ? t`version unknown` : <bdi dir="ltr">{node.version}</bdi>}
-            </Badge>
+            <VersionBadge version={node.version} differs={versionsDiffer} />
             {node.is_self ? <Badge>{t`this server`}</Badge> : null}
           </div>
         </div>
-        <IconButton
-          aria-label={t`Remove ${{ name: node.display_name }}`}
-          reasons={blockedBy(node.remove)}
-          onClick={() => {
-            open({ kind: 'remove_node', nodeId: node.id });
-          }}
-        >
-          ×
-        </IconButton>
+        <RemoveButton node={node} />
       </div>
       <p className="min-h-6 text-sm text-muted">
         <Said of={sentenceIn(node, 'status_reason')} />

@@ -1,13 +1,14 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import { routerRemovalLine } from '@proxpanel/contracts/router-recipe';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import { routerRemovalLine } from '@proxpanel/contracts/radius/router-recipe';
 import { toast } from 'sonner';
 import { useRemoveNode } from '../../../api/cluster-actions.ts';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';
+import { Banner } from '../../../ui/banner.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { RouterRemoval } from '../router-removal.tsx';
 import { saidText } from '../said.tsx';
@@ -18,6 +19,9 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
   const close = useCloseDialog();
   const showSecret = useClusterPage((state) => state.showSecret);
   const routerLine = useStatus((status) => routerRemovalLine(status, node));
+  const isLast = useStatus(({ nodes }) =>
+    nodes.every((each) => each.is_main || each.id === node.id || each.status === 'removed'),
+  );
   const remove = useRemoveNode((reply) => {
     close();
     const secret = reply.cluster_secret;
@@ -39,6 +43,11 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
       }}
       onClose={close}
     >
+      {isLast ? (
+        <Banner tone="warn">
+          <p>{t`No secondary will be left: if the main server fails, nothing takes over.`}</p>
+        </Banner>
+      ) : null}
       <ul className="list-disc ps-5">
         {node.slot_name === null ? null : (
           <li>

@@ -1,7 +1,7 @@
 import { plural, t } from '@lingui/core/macro';
-import type { FiguresReply } from '@proxpanel/contracts/figures';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { FiguresReply } from '@proxpanel/contracts/health/metrics';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { memo, useState } from 'react';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { useFigures } from '../../../api/cluster-history.ts';
@@ -65,7 +65,7 @@ export function Figures() {
   if (isLoading || query.data === undefined) {
     const skeleton = (
       <Skeletons>
-        <Skeleton className="h-40 max-md:h-98" />
+        <Skeleton className="h-40 max-md:h-85" />
       </Skeletons>
     );
     return <NotLoaded {...notLoaded(query)} isPending={isLoading} skeleton={skeleton} />;
@@ -74,7 +74,7 @@ export function Figures() {
     <>
       <SecondaryChoice secondaries={secondaries} chosen={node} onChoose={setChosenId} />
       <Tiles
-        label={t`Figures of the last hour`}
+        label={t`Metrics of the last hour`}
         more={{ address: serverAddress(node.id), label: t`More about ${{ name: node.display_name }}` }}
       >
         <Lag node={node} />
@@ -205,10 +205,7 @@ function LastBeat({ from, interval }: { from: number | null; interval: string })
   );
   if (at == null) return null;
   return (
-    <TimeText
-      title={dateTimeText(at)}
-      read={(nowMs) => t`Last one ${{ ago: agoText(at, nowMs) }}, one each ${interval}`}
-    />
+    <TimeText title={dateTimeText(at)} read={(nowMs) => t`Every ${interval}, last ${{ ago: agoText(at, nowMs) }}`} />
   );
 }
 
@@ -220,7 +217,7 @@ function KeptWal({ node }: { node: Secondary }) {
         node,
       ),
     ).data ?? null;
-  const unknown = node.is_self ? t`The main server knows it` : t`No slot is known`;
+  const unknown = node.is_self ? t`Shown on the main server` : t`No slot is known`;
   return (
     <Tile
       label={t`WAL kept for ${{ name: node.display_name }}`}
@@ -255,10 +252,10 @@ function keptNote(
   { limit_bytes: limit, disk_lasts_ms: lastsMs }: FiguresReply['kept_wal'][number],
   { slot_active: isUsed }: Secondary,
 ): string {
-  if (limit !== null) return t`Beyond the limit it must be cloned anew`;
-  if (lastsMs === null) return t`The whole disk may be used`;
+  if (limit !== null) return t`Released at the limit`;
+  if (lastsMs === null) return t`Released before the disk fills`;
   const duration = lastsText(lastsMs);
-  return isUsed === false ? t`The disk lasts ${duration}` : t`If it left, the disk would last ${duration}`;
+  return isUsed === false ? t`Space for ${duration}` : t`Space for ${duration} offline`;
 }
 
 /** From two days on, shows only the days. */

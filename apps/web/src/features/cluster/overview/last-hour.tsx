@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { FigurePoint } from '@proxpanel/contracts/figures';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { FigurePoint } from '@proxpanel/contracts/health/metrics';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useMemo, useState } from 'react';
 import { useFigures } from '../../../api/cluster-history.ts';
 import { useStatus } from '../../../api/cluster-status.ts';
@@ -91,7 +91,7 @@ export function HourTable({ points, node }: { points: readonly FigurePoint[]; no
   const rows = points.filter((_point, index) => (points.length - 1 - index) % ROW_POINTS === 0).toReversed();
   return (
     <Table
-      label={t`Figures of the last hour`}
+      label={t`Metrics of the last hour`}
       rows={rows}
       rowKey={({ at }) => at}
       columns={[

@@ -1,9 +1,9 @@
 /** Shown while main is lost. Lists what only a person can check, and says why this server takes over or does not. */
-import { quoted } from '@proxpanel/contracts/host-commands';
+import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Badge } from '../../../ui/badge.tsx';
@@ -51,7 +51,8 @@ function BeforeYou({ status }: { status: ClusterStatus }) {
           <p>
             {canBeHeld(status) ? (
               <Trans>
-                If it still serves customers: <strong className="font-semibold">Hold</strong>, do not take over
+                If it still serves customers: <strong className="font-semibold">pause failover</strong>, do not take
+                over
               </Trans>
             ) : (
               t`If it still serves customers, do not take over`
@@ -81,7 +82,7 @@ function WhyItTakesOver({ status, verdict }: LostMainProps) {
             ? t`Other reasons why it does not take over`
             : t`Why it does not take over`
       }
-      beside={isFree ? <Badge tone="good">{t`Nothing stands against it`}</Badge> : null}
+      beside={isFree ? <Badge tone="good">{t`No blockers`}</Badge> : null}
     >
       <ul aria-label={t`Conditions of automatic failover`} className="flex flex-col divide-y divide-line">
         {isFree
@@ -106,7 +107,7 @@ function conditionsMet({ arbiter }: ClusterStatus): string[] {
     arbiter === null ? t`No path to main works: API, PostgreSQL’s port, WAL` : t`Main’s lease at the arbiter has ended`,
     t`This copy is whole, and fresh enough`,
     t`Main ran the same version`,
-    t`Switched on, no hold, no other failover within the hour`,
+    t`Automatic failover is on and not paused`,
   ];
 }
 

@@ -1,11 +1,8 @@
 /** Short texts about the servers in the picture. The page of each server has the details. */
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import { runningChange } from '../../../api/cluster-status.ts';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { membersOf } from '../../../api/members.ts';
-import { firmReasons } from '../../../api/reasons.ts';
-import type { Tone } from '../../../ui/badge.tsx';
 
 const silentStates: ReadonlySet<StatusNode['status']> = new Set<StatusNode['status']>([
   'late',
@@ -56,25 +53,6 @@ export function shownSecondary(status: ClusterStatus): StatusNode | null {
   return wanted ?? secondaries[0] ?? null;
 }
 
-const odd = (): Partial<Record<StatusNode['status'], { word: string; tone: Tone }>> => ({
-  joining: { word: t`Has joined`, tone: 'info' },
-  syncing: { word: t`Being copied`, tone: 'info' },
-  fenced: { word: t`Read-only`, tone: 'bad' },
-  diverged: { word: t`Other rows`, tone: 'bad' },
-});
-
-/** The label in the corner of a server's card: its role, or a state that is more important. */
-export function tagOf(node: Pick<StatusNode, 'is_main' | 'status' | 'clone' | 'takes_writes'>): {
-  word: string;
-  tone: Tone;
-} {
-  const role = node.is_main ? t`Main` : t`Secondary`;
-  // The status `syncing` also means that no WAL arrives. Then nothing is copied.
-  const isIdle = node.status === 'syncing' && node.clone === null;
-  if (isBesideMain(node)) return { word: role, tone: 'bad' };
-  return (isIdle ? undefined : odd()[node.status]) ?? { word: role, tone: node.is_main ? 'info' : 'neutral' };
-}
-
 type Doing = 'writes' | 'writes_too' | 'read_only' | 'shut' | 'unknown';
 
 /** Says whether this secondary takes writes. Only main may. */
@@ -90,23 +68,6 @@ export function doingOf(
   if (silent) return { kind: 'unknown', words: t`Unknown: dead, or only cut off` };
   if (isBesideMain(node)) return { kind: 'writes_too', words: t`Takes writes, but must not` };
   if (node.takes_writes === true) return { kind: 'writes', words: t`Takes writes` };
-  if (node.takes_writes === null) return { kind: 'unknown', words: t`Not known what it does` };
+  if (node.takes_writes === null) return { kind: 'unknown', words: t`Unknown` };
   return node.is_main ? { kind: 'shut', words: t`Writes are shut` } : { kind: 'read_only', words: t`Read-only` };
-}
-
-/**
- * Says whether the secondary could take over if main were lost. null: this server does not know it, or a join or a
- * change of main is running. The button "Promote to Main" shows the reasons.
- */
-export function abilityText(node: StatusNode, status: ClusterStatus): string | null {
-  const { promote, verdict } = status;
-  if (node.is_main || promote.node_id !== node.id || isJoining(node, status) || runningChange(status) !== null)
-    return null;
-  const isProtected = verdict.level === 'protected';
-  // A planned change needs more than an automatic failover, for example an answer to the last call. So the button may be disabled
-  // while the verdict promises that this server takes over.
-  const isPromised = isProtected && verdict.params['other'] === node.display_name;
-  if (firmReasons(promote).length > 0 && !isPromised) return t`not able to take over now`;
-  const isByItself = isProtected || verdict.code === 'main_lost_counting';
-  return isByItself ? t`ready to take over` : t`able to take over`;
 }

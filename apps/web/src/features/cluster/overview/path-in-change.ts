@@ -3,9 +3,9 @@
  * time to time. So the page could still say "streaming" after main has stopped its writes.
  */
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { Change, ChangeStepName, ShownOperation } from '@proxpanel/contracts/operations';
-import type { ClusterPath } from '@proxpanel/contracts/paths';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { Change, ChangeStepName, ShownOperation } from '@proxpanel/contracts/cluster/operations';
+import type { ClusterPath } from '@proxpanel/contracts/health/paths';
 
 export interface PathInChange {
   text: string;
@@ -27,7 +27,7 @@ export function pathInChange(path: ClusterPath, operation: ShownOperation | null
   if (path.kind === 'api' || operation?.kind !== 'switchover' || change === undefined) return null;
   if (!hasReached(change, 'shut')) return null;
   if (path.kind === 'redis' && !hasReached(change, 'redis')) {
-    return { text: t`turns round after the promotion`, state: 'waiting' };
+    return { text: t`reverses after the promotion`, state: 'waiting' };
   }
   if (path.kind === 'wal' && !hasReached(change, 'grant')) return { text: t`the last writes arrive`, state: 'moving' };
   if (path.kind === 'wal' && !hasReached(change, 'record')) return { text: t`waits for the change`, state: 'waiting' };

@@ -3,10 +3,10 @@
  * says.
  */
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterPath, PathEnd } from '@proxpanel/contracts/paths';
-import { SLOW_ANSWER_MS } from '@proxpanel/contracts/slow-answer';
-import { agoText, bytesText, durationText } from '../../../ui/format.ts';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterPath, PathEnd } from '@proxpanel/contracts/health/paths';
+import { SLOW_ANSWER_MS } from '@proxpanel/contracts/health/slow-answer';
+import { agoText, bytesText } from '../../../ui/format.ts';
 
 export const pathNames: Record<ClusterPath['kind'], string> = { api: 'API', wal: 'WAL', redis: 'Redis' };
 
@@ -19,7 +19,7 @@ interface Ends {
 export function pathText({ kind, state, main, rtt_ms: rttMs }: ClusterPath, ends: Ends): string {
   switch (state) {
     case 'unknown':
-      return t`cannot be told`;
+      return t`unknown`;
     case 'one_way': {
       const { display_name: name } = main.works === true ? ends.main : ends.secondary;
       return kind === 'api' ? t`only ${name} hears the other` : t`only ${name} says that it works`;
@@ -30,7 +30,7 @@ export function pathText({ kind, state, main, rtt_ms: rttMs }: ClusterPath, ends
     case 'late':
       if (kind === 'wal') return walText(ends.secondary);
       if (kind === 'redis') return t`linked`;
-      if (state === 'ok') return t`both hear each other`;
+      if (state === 'ok') return t`connected`;
       return rttMs !== null && rttMs >= SLOW_ANSWER_MS
         ? t`answers in ${{ count: rttMs.toFixed(0) }} ms`
         : t`heard late`;
@@ -50,17 +50,9 @@ const works = (): Works => ({
   redis: { main: [t`main`, t`not main`], secondary: [t`replica`, t`no link to main`] },
 });
 
-/**
- * Returns what the server at one end of the path has said about it. If that server is silent now, returns for how long the
- * state has not been known.
- */
+/** Returns what the server at one end of the path says about it. Only its card says how long a server has been silent. */
 export function endText(kind: ClusterPath['kind'], side: 'main' | 'secondary', end: PathEnd, nowMs: number): string {
-  if (end.works === null)
-    return end.as_of === null
-      ? t`says nothing`
-      : nowMs - Date.parse(end.as_of) < 1_000
-        ? t`not known now`
-        : t`not known for ${{ duration: durationText(nowMs - Date.parse(end.as_of)) }}`;
+  if (end.works === null) return t`unknown`;
   if (kind === 'api') return end.heard_at === null ? t`never heard` : t`heard ${{ ago: agoText(end.heard_at, nowMs) }}`;
   return works()[kind][side][end.works ? 0 : 1];
 }

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterPath } from '@proxpanel/contracts/paths';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterPath } from '@proxpanel/contracts/health/paths';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CircleHelp, TriangleAlert, X, type LucideIcon } from 'lucide-react';
 import { memo } from 'react';
 import { runningChange, useLastReply, useStatus } from '../../../api/cluster-status.ts';
@@ -63,7 +63,7 @@ export function Paths({ secondaryId }: Pick<PathProps, 'secondaryId'>) {
   return (
     <ul
       aria-label={t`Paths between ${{ main: names.main }} and ${{ secondary: names.secondary }}`}
-      className="flex min-w-0 flex-col justify-center gap-4 max-md:ms-5 max-md:gap-2.5 md:mx-1.5"
+      className="flex min-w-0 flex-col justify-center gap-4 max-md:ms-5 max-md:gap-1 md:mx-1.5"
     >
       {paths.map((path) => (
         <PathLine key={path.kind} path={path} names={names} secondaryId={secondaryId} />

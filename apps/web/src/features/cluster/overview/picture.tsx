@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { joinAddress } from '../../../api/members.ts';
@@ -22,13 +22,13 @@ export function Picture() {
   return (
     <section
       aria-label={t`Servers and paths`}
-      className="grid gap-y-4 rounded-lg border border-line bg-surface p-5 pt-6 max-md:p-2.5 max-md:pt-4 md:grid-cols-[17rem_minmax(0,1fr)]"
+      className="grid gap-y-3 rounded-lg border border-line bg-surface px-5 pt-5 pb-4 max-md:p-2.5 max-md:pt-4 md:grid-cols-[17rem_minmax(0,1fr)]"
     >
       <ServerCard nodeId={main} />
       <div className="flex min-w-0 flex-col gap-4">
         {secondaries.map((id, index) => (
-          <div key={id} className="grid gap-y-4 md:grid-cols-[minmax(0,1fr)_17rem]">
-            <div className="flex min-w-0 flex-col justify-center gap-3">
+          <div key={id} className="grid gap-y-3 md:grid-cols-[minmax(0,1fr)_17rem]">
+            <div className="flex min-w-0 flex-col justify-center gap-3 max-md:gap-1.5">
               {index === 0 ? <Arbiter /> : null}
               <Paths secondaryId={id} />
             </div>
@@ -62,10 +62,10 @@ function arbiterText(status: ClusterStatus): string {
   if (arbiter === null) {
     return nodes.some((node) => isSilent(node, status))
       ? t`No arbiter: a cut link looks the same as a dead server`
-      : t`No arbiter · what that means`;
+      : t`No arbiter`;
   }
   if (arbiter.state === 'away') return t`The arbiter does not answer`;
-  if (arbiter.state === 'forgetful') return t`The arbiter has lost what it knew`;
+  if (arbiter.state === 'forgetful') return t`The arbiter has lost its data`;
   const holder = nodes.find((node) => node.id === arbiter.lease_node_id);
   if (holder === undefined) return t`Arbiter · no server holds the lease`;
   return t`Arbiter · ${{ name: holder.display_name }} holds the lease`;

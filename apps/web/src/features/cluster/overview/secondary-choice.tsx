@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 
 type Choice = Pick<StatusNode, 'id' | 'display_name'>;
 
@@ -13,9 +13,9 @@ interface SecondaryChoiceProps {
 export function SecondaryChoice({ secondaries, chosen, onChoose }: SecondaryChoiceProps) {
   if (secondaries.length < 2) return null;
   return (
-    <div role="group" aria-label={t`Figures of`} className="flex flex-wrap items-center gap-1">
+    <div role="group" aria-label={t`Metrics of`} className="flex flex-wrap items-center gap-1">
       <span aria-hidden="true" className="me-1 text-sm text-muted">
-        {t`Figures of`}
+        {t`Metrics of`}
       </span>
       {secondaries.map(({ id, display_name: name }) => (
         <button

@@ -1,20 +1,24 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { StatusNode } from '@proxpanel/contracts/nodes';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CircleHelp, Lock, MapPin, OctagonPause, Pencil, TriangleAlert, type LucideIcon } from 'lucide-react';
 import { useId } from 'react';
 import { Link } from 'react-router';
 import { runningChange, useStatus } from '../../../api/cluster-status.ts';
 import { haveVersionsThatDiffer } from '../../../api/members.ts';
 import { serverAddress } from '../../../stores/cluster-address.ts';
-import { leftToRight } from '../../../stores/language.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { durationText } from '../../../ui/format.ts';
 import { Meter } from '../../../ui/meter.tsx';
 import { Ago, TimeText } from '../../../ui/server-time.tsx';
-import { listText, subscribersText } from '../words.ts';
-import { abilityText, doingOf, isSilent, tagOf } from './node-words.ts';
+import { StatusBadge, statusBadgeOf, VersionBadge } from '../node-badges.tsx';
+import { RemoveButton } from '../remove-button.tsx';
+import { PromoteButton } from '../promote-buttons.tsx';
+import { subscribersText } from '../words.ts';
+import { doingOf, isSilent } from './node-words.ts';
+import { promotePlace } from './promote-place.ts';
+import { Lag, LastSeen, Radius } from './server-lines.tsx';
 
 type Doing = ReturnType<typeof doingOf>['kind'];
 
@@ -32,28 +36,27 @@ const colours: Partial<Record<Doing, string>> = { writes: 'text-good', writes_to
 function cardOf(status: ClusterStatus, nodeId: number) {
   const node = status.nodes.find(({ id }) => id === nodeId);
   if (node === undefined) return null;
-  const { is_self, is_main, display_name, address, version, clone, takes_writes, subscriber_count } = node;
+  const { is_self, is_main, display_name, address, version, remove, takes_writes, subscriber_count } = node;
   // If this server hears nothing from the other one, the other one's last figures may have changed. So the card hides them.
   const silent = isSilent(node, status);
-  // During a change, the cluster may already have the term of the next main.
-  const isMainsTerm = is_main && runningChange(status) === null && !silent;
   return {
+    id: nodeId,
     is_self,
     is_main,
     display_name,
     address,
     version,
-    clone,
+    remove,
     takes_writes,
     subscriber_count,
-    status: node.status,
+    badge: statusBadgeOf(node),
     silent,
     turn: turnOf(node, status),
-    term: isMainsTerm ? (status.cluster?.term ?? null) : null,
     versionsDiffer: haveVersionsThatDiffer(status),
     lastSeenAt: silent ? node.last_seen_at : null,
     wasMain: is_main || wasReplaced(node, status),
-    ability: abilityText(node, status),
+    hasRemove: status.server.role === 'main' && !is_self && !is_main,
+    hasPromote: status.promote.node_id === nodeId && promotePlace(status) === 'card',
   };
 }
 
@@ -79,41 +82,67 @@ export function ServerCard({ nodeId }: { nodeId: number }) {
   const titleId = useId();
   const node = useStatus((status) => cardOf(status, nodeId));
   if (node === null) return null;
-  const { silent, lastSeenAt, term } = node;
+  const { silent, lastSeenAt } = node;
   const { kind, words } = doingOf(node, silent);
   const Icon = icons[kind];
   const look = silent ? 'border-dashed border-bad-fill bg-hatched' : 'border-line bg-surface';
   return (
     <article
       aria-labelledby={titleId}
-      className={`relative flex min-w-0 flex-col gap-2 self-start rounded-lg border p-3.5 hover:border-line-strong ${node.is_self ? 'border-ink-2 ring-3 ring-sunken' : look}`}
+      className={`relative flex min-w-0 flex-col gap-1 self-start rounded-lg border px-3.5 pt-3.5 pb-2.5 hover:border-line-strong ${node.is_self ? 'border-ink-2 ring-3 ring-sunken' : look}`}
     >
       {node.is_self ? <Here /> : null}
       <div className="flex items-start justify-between gap-2">
-        <h3 id={titleId} className={`min-w-0 text-lg font-semibold break-words ${silent ? 'text-muted' : ''}`}>
+        <h3 id={titleId} className={`min-w-0 flex-1 text-lg font-semibold break-words ${silent ? 'text-muted' : ''}`}>
           <Link to={serverAddress(nodeId)} dir="auto" className="after:absolute after:inset-0 after:rounded-lg">
             {node.display_name}
           </Link>
         </h3>
-        {silent ? <Silent since={lastSeenAt} /> : <Role node={node} />}
+        {silent ? null : <Role node={node} />}
+        {node.hasRemove ? (
+          <span className="-ms-1 -me-2 flex h-5.5 items-center">
+            <RemoveButton node={node} />
+          </span>
+        ) : null}
       </div>
-      <p className={`flex items-center gap-2 ${silent ? 'text-muted' : ''}`}>
-        <Icon aria-hidden="true" className={`size-3.5 shrink-0 ${colours[kind] ?? 'text-muted'}`} />
-        {words}
-      </p>
-      <div className="min-h-9 text-xs text-muted">
-        {lastSeenAt === null ? null : <LastSeen at={lastSeenAt} isMain={node.wasMain} />}
-        <p className="break-words">
-          <bdi className="font-medium text-ink-2">{node.address}</bdi> ·{' '}
-          <Version version={node.version} differs={node.versionsDiffer} />
-          {term === null ? null : <> · {t`term ${term}`}</>}
+      <div className="flex flex-wrap gap-1.5">
+        {silent ? <Silent since={lastSeenAt} /> : <StatusBadge {...node.badge} />}
+        <VersionBadge version={node.version} differs={node.versionsDiffer} />
+      </div>
+      <div className="flex flex-wrap items-center justify-between gap-x-2 md:min-h-(--control-compact)">
+        <p className={`flex items-center gap-2 ${silent ? 'text-muted' : ''}`}>
+          <Icon aria-hidden="true" className={`size-3.5 shrink-0 ${colours[kind] ?? 'text-muted'}`} />
+          {words}
         </p>
-        {silent ? null : (
-          <p>{listText([subscribersText(node.subscriber_count), ...(node.ability === null ? [] : [node.ability])])}</p>
-        )}
+        {node.hasPromote ? <PromoteButton compact className="relative" /> : null}
       </div>
+      <Facts node={node} />
       <Load nodeId={nodeId} silent={silent} />
     </article>
+  );
+}
+
+function Facts({ node }: { node: ShownServer }) {
+  const address = <bdi className="min-w-0 font-medium break-words text-ink-2">{node.address}</bdi>;
+  if (node.silent) {
+    return (
+      <div className="min-h-13.5 text-xs text-muted">
+        <p>{address}</p>
+        {node.lastSeenAt === null ? null : <LastRole at={node.lastSeenAt} isMain={node.wasMain} />}
+      </div>
+    );
+  }
+  return (
+    <div className="text-xs text-muted">
+      <p className="flex flex-wrap justify-between gap-x-2">
+        {address} <span>{node.subscriber_count === null ? null : subscribersText(node.subscriber_count)}</span>
+      </p>
+      <p className="flex justify-between gap-2">
+        <LastSeen nodeId={node.id} />
+        {node.is_main ? null : <Lag nodeId={node.id} />}
+      </p>
+      <Radius nodeId={node.id} />
+    </div>
   );
 }
 
@@ -128,7 +157,7 @@ function Load({ nodeId, silent }: { nodeId: number; silent: boolean }) {
     };
   });
   return (
-    <div className="flex flex-col gap-0.5">
+    <div className="flex flex-col">
       <Meter label={t`CPU`} percent={cpu} />
       <Meter label={t`Mem`} percent={memory} />
       <Meter label={t`Disk`} percent={disk} />
@@ -141,7 +170,7 @@ function rounded(percent: number | null | undefined): number | null {
   return percent == null ? null : Math.round(percent);
 }
 
-function LastSeen({ at, isMain }: { at: string; isMain: boolean }) {
+function LastRole({ at, isMain }: { at: string; isMain: boolean }) {
   return (
     <p>
       {isMain ? (
@@ -168,7 +197,7 @@ function Here() {
 
 function Role({ node }: { node: ShownServer }) {
   if (node.turn !== null) return <Badge tone="info">{node.turn}</Badge>;
-  return <Badge tone={tagOf(node).tone}>{tagOf(node).word}</Badge>;
+  return <Badge tone={node.is_main ? 'info' : 'neutral'}>{node.is_main ? t`Main` : t`Secondary`}</Badge>;
 }
 
 function Silent({ since }: { since: string | null }) {
@@ -178,9 +207,4 @@ function Silent({ since }: { since: string | null }) {
       <TimeText read={(nowMs) => t`Silent ${{ age: durationText(nowMs - Date.parse(since)) }}`} />
     </Badge>
   );
-}
-
-function Version({ version, differs }: { version: string; differs: boolean }) {
-  const text = version === 'unknown' ? t`version unknown` : t`version ${{ version: leftToRight(version) }}`;
-  return <span className={differs ? 'font-medium text-warn' : ''}>{differs ? t`${text} (differs)` : text}</span>;
 }

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { NodeParity, ParityLine } from '@proxpanel/contracts/parity';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { NodeParity, ParityLine } from '@proxpanel/contracts/health/parity';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { Card } from '../../../ui/card.tsx';
 import { Sign } from '../../../ui/sign.tsx';
@@ -35,7 +35,7 @@ export function ParityCard({ status }: { status: ClusterStatus }) {
   const names = new Map(status.nodes.map((node) => [node.id, node.display_name]));
   return (
     <Card
-      title={t`What PostgreSQL does not replicate`}
+      title={t`Not replicated`}
       anchor="not-replicated"
       aside={
         parity.length === 0 ? undefined : (
@@ -47,7 +47,7 @@ export function ParityCard({ status }: { status: ClusterStatus }) {
               setWhole(!isWhole);
             }}
           >
-            {t`Show every line`}
+            {t`Details`}
           </button>
         )
       }
@@ -102,5 +102,5 @@ function allTheSame(lines: readonly ParityLine[]): Shown {
     const title = titles()[name];
     return index === 0 ? title : title.replace(/^(?!TLS|PostgreSQL)./, (letter) => letter.toLowerCase());
   });
-  return { title: t`The same on both`, state: 'same', sentence: `${listText(named)}.` };
+  return { title: t`Identical`, state: 'same', sentence: `${listText(named)}.` };
 }

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import type { RehearseReply } from '@proxpanel/contracts/change-of-main';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { RehearseReply } from '@proxpanel/contracts/cluster/role-change';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useEffect, useRef, type ComponentProps } from 'react';
 import { useRehearse } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
@@ -32,7 +32,7 @@ function Outcome({ reply }: { reply: RehearseReply }) {
           {!ok
             ? t`A switchover would be refused now.`
             : gapMs === null
-              ? t`Both servers are ready for a planned switchover. How long writes would pause cannot be told.`
+              ? t`Both servers are ready for a planned switchover.`
               : t`Both servers are ready for a planned switchover. Writes would pause for about ${pause}.`}
         </p>
       </Banner>
@@ -111,7 +111,11 @@ function LastRehearsal({ rehearsal }: Pick<ClusterStatus, 'rehearsal'>) {
   const pause = measuredText(gapMs);
   return (
     <p className="text-muted">
-      {ok ? (
+      {ok && gapMs === null ? (
+        <Trans>
+          Last rehearsed <Ago at={at} /> by {by}: both servers were ready.
+        </Trans>
+      ) : ok ? (
         <Trans>
           Last rehearsed <Ago at={at} /> by {by}: writes would pause for {pause}.
         </Trans>

@@ -1,9 +1,9 @@
-import { quoted } from '@proxpanel/contracts/host-commands';
+import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { CheckField } from '../../../ui/field.tsx';
-import { mainName, type Tick } from './promote-facts.ts';
+import { mainName, type Tick } from '../promote-facts.ts';
 
 interface TicksProps {
   status: ClusterStatus;
@@ -18,7 +18,7 @@ export function Ticks({ status, ticks, ticked, onChange }: TicksProps) {
   const main = mainName(status);
   const labels: Record<Tick, string> = {
     loss: t`I accept this loss.`,
-    main_off: t`I have made sure that ${main} is off or cut off.`,
+    main_off: t`I have made sure that ${main} is off, or that no router and no person can reach it.`,
     no_arbiter: t`Promote without the arbiter: I have made sure that ${main} is down.`,
   };
   return (

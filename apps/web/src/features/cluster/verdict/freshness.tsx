@@ -6,14 +6,14 @@ import { useIsStale } from './shown-verdict.ts';
 
 /**
  * Shows the age of the data, but not on narrow screens. New data: a filled circle and "Live". Old data: an empty circle and
- * "Last news 34 s ago".
+ * "Updated 34 s ago".
  */
 export function Freshness() {
   const isStale = useIsStale();
   const readReply = useLastReply();
   const textAt = (nowMs: number): string => {
     const age = durationText(nowMs - (readReply()?.serverMs ?? nowMs));
-    return isStale ? t`Last news ${age} ago` : t`Live · ${age} ago`;
+    return isStale ? t`Updated ${age} ago` : t`Live · ${age} ago`;
   };
   return (
     <p className="flex items-center gap-2 text-sm whitespace-nowrap text-muted max-md:hidden">

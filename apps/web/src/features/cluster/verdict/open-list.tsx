@@ -20,7 +20,7 @@ export function OpenList() {
       <p>
         {findingText(finding).sentence}{' '}
         <Link to={page} className="font-medium underline">
-          {t`Go on with the list`}
+          {t`Open checklist`}
         </Link>
       </p>
     </Banner>

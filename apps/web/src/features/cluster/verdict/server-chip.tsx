@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Role } from '@proxpanel/contracts/roles';
-import type { Verdict } from '@proxpanel/contracts/verdict';
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { memo } from 'react';
 import { Link } from 'react-router';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
@@ -29,7 +29,7 @@ export const ServerChip = memo(function ServerChip({ place, role, verdict }: Ser
         <LevelIcon level={level} />
       </span>
       <span className="min-w-0">
-        <span className="block font-medium break-words max-md:max-w-32 max-md:truncate">
+        <span className="block font-medium break-words max-md:max-w-32 max-md:break-words">
           {/* A narrow window has no room for the place, the countdown and the name of the panel. */}
           <bdi className={untilMs === null ? '' : 'max-md:sr-only'}>{place}</bdi>
           {untilMs === null ? null : <Countdown untilMs={untilMs} />}

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
-import type { Finding } from '@proxpanel/contracts/verdict';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { Link } from 'react-router';
 import { useAcknowledgeFailover, useEndHold } from '../../../api/cluster-actions.ts';
 import { useStatus } from '../../../api/cluster-status.ts';
@@ -53,7 +53,7 @@ export function VerdictAct({ finding }: { finding: Finding }) {
     case 'go_on_with_list':
       return (
         <Link to={page} className={buttonClass('primary')}>
-          {t`Go on with the list`}
+          {t`Open checklist`}
         </Link>
       );
     case 'end_hold':
@@ -61,13 +61,13 @@ export function VerdictAct({ finding }: { finding: Finding }) {
     case 'compare':
       return <PageLink to={page} label={t`Compare both sides`} kind="primary" />;
     case 'look_at_arbiter':
-      return <PageLink to={page} label={t`Look at the arbiter`} />;
+      return <PageLink to={page} label={t`View arbiter`} />;
     case 'look_at_server':
       return <LookAtServer actions={actions} server={server} page={page} code={finding.code} />;
     case 'look_at_updates':
-      return <PageLink to={page} label={t`Show the updates`} />;
+      return <PageLink to={page} label={t`View updates`} />;
     case 'show_join':
-      return <PageLink to={page} label={t`Show how the other joins`} />;
+      return <PageLink to={page} label={t`Add a secondary`} />;
     case 'leave':
       return <DialogButton dialog={{ kind: 'leave' }} label={t`Leave Cluster`} reasons={blockedBy(actions.leave)} />;
     case 'copy_command': {
@@ -92,7 +92,7 @@ interface LookAtServerProps extends Pick<ClusterStatus, 'actions'> {
 
 function LookAtServer({ actions, code, page, server }: LookAtServerProps) {
   const labels: Readonly<Record<string, string>> = { no_wal: t`Show the likely causes`, behind: t`See the last hour` };
-  const label = labels[code] ?? t`Look at ${{ name: server }}`;
+  const label = labels[code] ?? t`View ${{ name: server }}`;
   return (
     <>
       <PageLink to={page} label={label} />
@@ -133,12 +133,12 @@ function PageLink({ to, label, kind = 'plain' }: { to: string; label: string; ki
 
 function Acknowledge({ actions }: Pick<ClusterStatus, 'actions'>) {
   const acknowledge = useAcknowledgeFailover();
-  return <RequestButton act={acknowledge} label={t`Acknowledge`} reasons={blockedBy(actions.acknowledge_failover)} />;
+  return <RequestButton act={acknowledge} label={t`Resume`} reasons={blockedBy(actions.acknowledge_failover)} />;
 }
 
 function EndHold({ actions }: Pick<ClusterStatus, 'actions'>) {
   const end = useEndHold();
-  return <RequestButton act={end} label={t`End the hold`} reasons={blockedBy(actions.end_hold)} />;
+  return <RequestButton act={end} label={t`Resume`} reasons={blockedBy(actions.end_hold)} />;
 }
 
 interface RequestButtonProps {

@@ -1,6 +1,7 @@
 import { plural, t } from '@lingui/core/macro';
-import type { Finding, Verdict } from '@proxpanel/contracts/verdict';
-import type { VerdictLevel } from '@proxpanel/contracts/verdict-levels';
+import type { Finding, Verdict } from '@proxpanel/contracts/health/verdict';
+import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
+import { Info } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { Link } from 'react-router';
 import { CommandLine } from '../../../ui/copy.tsx';
@@ -89,11 +90,16 @@ function Also({ verdict: { also } }: { verdict: Verdict }) {
   const more = also.length - most;
   return (
     <ul aria-label={t`Also`} className="mt-4 flex flex-col gap-1 border-t border-line pt-3 text-sm">
-      {also.slice(0, most).map((finding) => (
-        <li key={finding.code} className="flex items-start gap-2">
-          <LevelIcon level={finding.level} />
+      {also.slice(0, most).map((finding, index) => (
+        <li key={`${finding.code} ${String(index)}`} className="flex items-start gap-2">
+          {/* A note has the level `protected`, but a green shield would contradict a warning above it. */}
+          {finding.level === 'protected' ? (
+            <Info aria-hidden="true" className="size-4 shrink-0 text-muted" />
+          ) : (
+            <LevelIcon level={finding.level} />
+          )}
           <div className="min-w-0">
-            <span className="sr-only">{findingLevelText(finding)}: </span>
+            {finding.level === 'protected' ? null : <span className="sr-only">{findingLevelText(finding)}: </span>}
             <FindingLink finding={finding} />
             <Command finding={finding} />
           </div>

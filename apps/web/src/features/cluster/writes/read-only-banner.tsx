@@ -4,6 +4,7 @@ import { usePolledStatus } from '../../../api/cluster-status.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
+import { SamePageLink } from '../../../ui/same-page-link.tsx';
 import { localTime } from '../said.tsx';
 
 /**
@@ -43,10 +44,7 @@ export function ReadOnlyBanner({ seesAll }: { seesAll: boolean }) {
         </p>
         {mainUrl === null ? null : (
           <p>
-            {t`Changes are made on the main server:`}{' '}
-            <a className="font-medium underline" href={mainUrl}>
-              {mainUrl}
-            </a>
+            {t`Changes are made on the main server:`} <SamePageLink server={mainUrl} />
           </p>
         )}
       </Banner>

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { AuditEntry } from '@proxpanel/contracts/records';
+import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
 import { useAuditLog } from '../../../api/audit.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
@@ -9,59 +9,66 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { changeTexts } from './change-text.ts';
-import { actorText, deedText } from './deed-text.ts';
+import { actorText, deedText, subjectText } from './deed-text.ts';
 
 const sizes = [25, 50, 100, 200] as const;
 
+/** An entry with more fields shows them on demand. */
+const MAX_OPEN_FIELDS = 3;
+
 const columns = (): readonly Column<AuditEntry>[] => [
   {
-    key: 'at',
-    title: t`When`,
-    cell: ({ at }) => (
-      <time dateTime={at} className="text-sm sm:whitespace-nowrap">
-        {dateTimeText(at)}
-      </time>
+    key: 'what',
+    title: t`What`,
+    cell: (entry) => (
+      <div className="min-w-32 py-1 wrap-anywhere md:w-[min(34rem,36vw)]">
+        <Deed entry={entry} />
+      </div>
     ),
   },
   {
     key: 'actor',
     title: t`Who`,
     cell: ({ actor, address }) => (
-      <>
-        <bdi className="break-all">{actorText(actor)}</bdi>
+      <div className="flex min-w-16 flex-wrap items-baseline gap-x-2 wrap-anywhere">
+        <bdi>{actorText(actor)}</bdi>
         {address === null ? null : (
-          <div className="text-sm text-muted">
-            <bdi dir="ltr" className="break-all">
-              {address}
-            </bdi>
-          </div>
+          <bdi dir="ltr" className="text-xs text-muted">
+            {address}
+          </bdi>
         )}
-      </>
+      </div>
     ),
   },
   {
-    key: 'what',
-    title: t`What`,
-    cell: (entry) => (
-      <>
-        {deedText(entry)} <bdi className="text-muted">{entry.entity_id}</bdi>
-        <Changes changes={entry.changes} />
-      </>
+    key: 'at',
+    title: t`When`,
+    alignEnd: true,
+    cell: ({ at }) => (
+      <time dateTime={at} className="text-sm text-muted lg:whitespace-nowrap">
+        {dateTimeText(at)}
+      </time>
     ),
   },
 ];
 
-function Changes({ changes }: Pick<AuditEntry, 'changes'>) {
-  const texts = changeTexts(changes);
-  if (texts.length === 0) return null;
+function Deed({ entry }: { entry: AuditEntry }) {
+  const texts = changeTexts(entry.changes);
+  const title = (
+    <>
+      {deedText(entry)} <bdi className="font-semibold">{subjectText(entry)}</bdi>
+    </>
+  );
+  if (texts.length === 0) return title;
   return (
-    <ul className="text-sm text-muted">
-      {texts.map((text) => (
-        <li key={text} className="break-words">
-          {text}
-        </li>
-      ))}
-    </ul>
+    <details open={entry.action === 'change' && texts.length <= MAX_OPEN_FIELDS}>
+      <summary className="w-fit">{title}</summary>
+      <ul className="ps-4 text-sm text-muted">
+        {texts.map((text) => (
+          <li key={text}>{text}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

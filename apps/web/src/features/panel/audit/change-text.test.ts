@@ -13,14 +13,21 @@ test('each changed field is one line, with before and after', () => {
   expect(changeTexts(changes)).toEqual([
     'Note: “old” → “new”',
     'Service id: nothing → 3',
-    'Is active: yes → no',
+    'Active: yes → no',
     'Password: changed',
     'Username: “ali”',
-    'Pool: nothing',
   ]);
 });
 
 test('times and the program’s own words are shown as everywhere on the page', () => {
   const changes = { status: ['open', 'paid'], expiry_unit: 'month', due_at: new Date(2027, 0, 31, 12).toISOString() };
   expect(changeTexts(changes)).toEqual(['Status: open → paid', 'Expiry unit: Month', 'Due at: 31 Jan 2027, 12:00:00']);
+});
+
+test('amounts have the units of the forms', () => {
+  expect(changeTexts({ download_kbps: [512, 10_000], price_minor: 1_250, daily_quota_bytes: 1_400_000_000 })).toEqual([
+    'Download speed: 0.512 Mbit/s → 10 Mbit/s',
+    'Price: 12.50',
+    'Daily quota: 1.4 GB',
+  ]);
 });

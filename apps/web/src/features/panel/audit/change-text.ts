@@ -1,26 +1,36 @@
 /** Converts the changes of an audit row into readable text. */
 import { t } from '@lingui/core/macro';
 import { leftToRight } from '../../../stores/language.ts';
-import { dateTimeText } from '../../../ui/format.ts';
+import { bytesText, dateTimeText, moneyText, speedText } from '../../../ui/format.ts';
 import { fieldWord, secretWord, valueWord } from './field-words.ts';
 
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 
+const isEmpty = (value: unknown): boolean => value === null || value === undefined || value === '';
+
 function valueText(field: string, value: unknown): string {
-  if (value === null || value === undefined || value === '') return t`nothing`;
+  if (isEmpty(value)) return t`nothing`;
   if (typeof value === 'boolean') return value ? t`yes` : t`no`;
+  if (typeof value === 'number') {
+    if (field.endsWith('_kbps')) return speedText(value);
+    if (field.endsWith('_bytes')) return bytesText(value);
+    // The entry does not say which currency the panel had then.
+    if (field.endsWith('_minor')) return moneyText(value, '');
+  }
   if (typeof value !== 'string') return leftToRight(JSON.stringify(value));
   return TIME.test(value) ? dateTimeText(value) : (valueWord(field, value) ?? `“${value}”`);
 }
 
 /** Returns one line for each changed field, with its old and new value if both are known. Secrets appear without values. */
 export function changeTexts(changes: Readonly<Record<string, unknown>>): string[] {
-  return Object.entries(changes).map(([field, change]) => {
-    const name = fieldWord(field);
-    if (Array.isArray(change) && change.length === 2)
-      return t`${name}: ${{ before: valueText(field, change[0]) }} → ${{ after: valueText(field, change[1]) }}`;
-    // For a secret, the value is only a word, such as "changed" or "set".
-    const isSecret = change === 'changed' || change === 'set';
-    return t`${name}: ${{ value: isSecret ? secretWord(change) : valueText(field, change) }}`;
-  });
+  return Object.entries(changes)
+    .filter(([, change]) => !isEmpty(change))
+    .map(([field, change]) => {
+      const name = fieldWord(field);
+      if (Array.isArray(change) && change.length === 2)
+        return t`${name}: ${{ before: valueText(field, change[0]) }} → ${{ after: valueText(field, change[1]) }}`;
+      // For a secret, the value is only a word, such as "changed" or "set".
+      const isSecret = change === 'changed' || change === 'set';
+      return t`${name}: ${{ value: isSecret ? secretWord(change) : valueText(field, change) }}`;
+    });
 }

@@ -1,12 +1,13 @@
 /** Says in words what somebody has done. */
 import { t } from '@lingui/core/macro';
-import type { AuditEntry } from '@proxpanel/contracts/records';
+import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import { wordText } from '../../../ui/format.ts';
 
 const actions = (): Readonly<Record<string, string>> => ({
   create: t`Create`,
   change: t`Change`,
   remove: t`Remove`,
+  import: t`Import`,
   upload: t`Upload`,
 });
 
@@ -14,9 +15,11 @@ const things = (): Readonly<Record<string, string>> => ({
   subscriber: t`subscriber`,
   service: t`service`,
   bandwidth_rule: t`bandwidth rule`,
-  nas: t`nas`,
+  nas: t`router`,
   reseller: t`reseller`,
   user: t`user`,
+  api_token: t`API token`,
+  notification_target: t`notification channel`,
   invoice: t`invoice`,
   transaction: t`transaction`,
   settings: t`settings`,
@@ -33,4 +36,10 @@ export function actorText(actor: string): string {
 export function deedText({ action, entity }: Pick<AuditEntry, 'action' | 'entity'>): string {
   const deed = actions()[action] ?? wordText(action);
   return `${deed} ${things()[entity] ?? entity.replaceAll('_', ' ')}`;
+}
+
+/** Returns the name of the record, if the entry has it, and otherwise its id. */
+export function subjectText({ entity_id: id, changes }: Pick<AuditEntry, 'entity_id' | 'changes'>): string {
+  const names = [changes['username'] ?? changes['name'] ?? changes['number']].flat();
+  return names.findLast((name) => typeof name === 'string') ?? id;
 }

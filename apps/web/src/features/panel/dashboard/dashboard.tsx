@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
-import type { DashboardReply } from '@proxpanel/contracts/dashboard';
+import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
 import { Link } from 'react-router';
 import { Card, Fact } from '../../../ui/card.tsx';
-import { agoText, countText, dateTimeText } from '../../../ui/format.ts';
+import { agoText, countText, dateTimeText, percentText } from '../../../ui/format.ts';
 import { Meter } from '../../../ui/meter.tsx';
 import { TimeText } from '../../../ui/server-time.tsx';
 
@@ -21,16 +21,23 @@ export function Dashboard({ dashboard }: { dashboard: DashboardReply }) {
   const { subscribers, sessions, server } = dashboard;
   return (
     <div className="flex flex-col gap-5">
-      <CountsAge dashboard={dashboard} />
-      <ul aria-label={t`Counts`} className="grid grid-cols-2 gap-3 sm:grid-cols-3 lg:grid-cols-5">
+      <ul
+        aria-label={t`Counts`}
+        className="grid grid-cols-2 gap-px overflow-hidden rounded-lg border border-line bg-line forced-color-adjust-none lg:grid-cols-5"
+      >
         {tiles().map(({ count, label, address }) => (
-          <li key={count}>
+          <li key={count} className="bg-surface max-lg:first:col-span-2">
             <Link
               to={address}
-              className="flex h-full flex-col rounded-lg border border-line bg-surface px-4 py-3 hover:border-accent"
+              className="flex h-full flex-col gap-0.5 p-4 -outline-offset-2 hover:bg-sunken/60 md:px-5"
             >
-              <span className="text-sm text-muted">{label}</span>
+              <span className="text-xs text-ink-2">{label}</span>
               <span className="text-2xl font-semibold">{countText(subscribers[count])}</span>
+              {count === 'total' ? (
+                <CountsAge at={dashboard.counted_at} />
+              ) : (
+                <Share count={subscribers[count]} total={subscribers.total} />
+              )}
             </Link>
           </li>
         ))}
@@ -38,8 +45,12 @@ export function Dashboard({ dashboard }: { dashboard: DashboardReply }) {
       <div className="grid gap-5 md:grid-cols-2">
         <Card title={t`Sessions`}>
           <dl className="grid grid-cols-2 gap-x-6 gap-y-3">
-            <Fact label={t`Open now`}>{countText(sessions.open)}</Fact>
-            <Fact label={t`Started today`}>{countText(sessions.started_today)}</Fact>
+            <Fact label={t`Open now`}>
+              <span className="text-2xl font-semibold">{countText(sessions.open)}</span>
+            </Fact>
+            <Fact label={t`Started today`}>
+              <span className="text-2xl font-semibold">{countText(sessions.started_today)}</span>
+            </Fact>
           </dl>
         </Card>
         {server === null ? null : (
@@ -56,14 +67,24 @@ export function Dashboard({ dashboard }: { dashboard: DashboardReply }) {
   );
 }
 
-function CountsAge({ dashboard: { counted_at, source } }: { dashboard: DashboardReply }) {
-  const textAt = (nowMs: number): string => {
-    const age = agoText(counted_at, nowMs);
-    return source === 'database' ? t`Counted ${age}, by the database itself` : t`Counted ${age}`;
-  };
+/** A count's share of all subscribers. Not a `Meter`, which warns of a high value. */
+function Share({ count, total }: { count: number; total: number }) {
+  if (total === 0) return null;
+  const percent = (100 * count) / total;
   return (
-    <p className="text-sm text-muted" title={dateTimeText(counted_at)}>
-      <TimeText read={textAt} />
-    </p>
+    <span aria-hidden="true" className="mt-auto flex items-center gap-2 text-xs text-muted">
+      <span className="h-1 flex-1 overflow-hidden rounded-full bg-sunken">
+        <span className="block h-full bg-line-strong" style={{ width: `${String(percent)}%` }} />
+      </span>
+      {percentText(percent)}
+    </span>
+  );
+}
+
+function CountsAge({ at }: { at: string }) {
+  return (
+    <span className="text-xs text-muted" title={dateTimeText(at)}>
+      <TimeText read={(nowMs) => t`Counted ${{ age: agoText(at, nowMs) }}`} />
+    </span>
   );
 }

@@ -1,7 +1,7 @@
 import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
-import { panelCommand } from '@proxpanel/contracts/host-commands';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { toast } from 'sonner';
@@ -23,7 +23,7 @@ const SHOWN_SUBSCRIBERS = 6;
 const actions = () => [
   { name: t`Promote to Main…`, path: dialogPaths.promote },
   { name: t`Rehearse a switchover…`, path: dialogPaths.rehearse },
-  { name: t`Hold automatic failover…`, path: dialogPaths.hold },
+  { name: t`Pause automatic failover…`, path: dialogPaths.hold },
 ];
 
 interface PaletteProps {

@@ -18,6 +18,7 @@ export const pageKeys: readonly PageKey[] = [
   { code: 'KeyO', letter: 'O', name: msg`Overview`, address: CLUSTER_TAB },
   { code: 'KeyH', letter: 'H', name: msg`History`, address: `${CLUSTER_TAB}/history` },
   { code: 'KeyP', letter: 'P', name: msg`Protection`, address: `${CLUSTER_TAB}/protection` },
+  { code: 'KeyN', letter: 'N', name: msg`Notifications`, address: `${CLUSTER_TAB}/notifications` },
   { code: 'KeyC', letter: 'C', name: msg`Configure`, address: `${CLUSTER_TAB}/configure` },
 ];
 

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { createNasBodySchema, nasSchema, nasTypeSchema, type Nas } from '@proxpanel/contracts/nas';
+import { createNasBodySchema, nasSchema, nasTypeSchema, type Nas } from '@proxpanel/contracts/panel/nas';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { changeNas, createNas, readNas } from '../../../api/nas.ts';
@@ -7,13 +7,14 @@ import { useRowForm } from '../../../api/row-form.ts';
 import { useMe } from '../../../api/session.ts';
 import { SecretField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { optionalAmount, unlessEmpty } from '../../../ui/typed-fields.ts';
+import { optionalAmount, unlessEmpty } from '../../../api/typed-fields.ts';
 import { nasTypeWords } from './nas-type-words.ts';
+import { normalizeAddress } from '@proxpanel/contracts/values/address';
 
 const wire = nasSchema.shape;
 const shared = {
   name: wire.name,
-  address: z.string().trim().pipe(wire.address),
+  address: z.string().overwrite(normalizeAddress).pipe(wire.address),
   type: wire.type,
   ports: optionalAmount(0, () => t`Type a whole number, or nothing.`).pipe(wire.ports),
 };

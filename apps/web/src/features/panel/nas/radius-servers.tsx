@@ -1,26 +1,18 @@
 import { t } from '@lingui/core/macro';
-import type { RadiusState, RadiusStatus } from '@proxpanel/contracts/radius-status';
-import { recipeServers } from '@proxpanel/contracts/router-recipe';
+import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
+import { recipeServers } from '@proxpanel/contracts/radius/router-recipe';
 import { usePolledStatus } from '../../../api/cluster-status.ts';
 import { routerRecipeAddress } from '../../../api/nas.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { Badge, type Tone } from '../../../ui/badge.tsx';
+import { Badge } from '../../../ui/badge.tsx';
 import { Card, CARD_LINK_CLASS } from '../../../ui/card.tsx';
-import { bytesText, durationText, unknownText } from '../../../ui/format.ts';
+import { bytesText, durationText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
+import { radiusWords } from '../../radius-words.ts';
 import { RouterRecipe } from '../../router-recipe.tsx';
 
 type Server = ReturnType<typeof recipeServers>[number];
-
-const stateWords = (): Record<RadiusState, [Tone, string]> => ({
-  answering: ['good', t`Answering`],
-  no_database: ['bad', t`No database`],
-  silent: ['bad', t`Not answering`],
-  off: ['warn', t`Turned off`],
-  not_set_up: ['neutral', t`Not set up`],
-  unknown: ['neutral', unknownText()],
-});
 
 /** The servers that routers ask, and the recipe that enters them into a router. */
 export function RadiusServers() {
@@ -54,7 +46,7 @@ function columns(): Column<Server>[] {
       key: 'state',
       title: t`State`,
       cell: ({ radius }) => {
-        const [tone, word] = stateWords()[radius?.state ?? 'unknown'];
+        const [tone, word] = radiusWords()[radius?.state ?? 'unknown'];
         return <Badge tone={tone}>{word}</Badge>;
       },
     },

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Subscriber } from '@proxpanel/contracts/subscribers';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { toast } from 'sonner';
@@ -64,7 +64,7 @@ export function SubscriberDetails({ subscriber, onRemoved }: { subscriber: Subsc
 }
 
 function Facts({ subscriber, seesAll }: { subscriber: Subscriber; seesAll: boolean }) {
-  const { service_name, reseller_name, expires_at, note } = subscriber;
+  const { service_name, reseller_name, expires_at, fixed_ip, note } = subscriber;
   return (
     <dl className="grid grid-cols-2 gap-x-6 gap-y-3 md:grid-cols-4">
       <Fact label={t`Service`}>{service_name === null ? t`none` : <bdi>{service_name}</bdi>}</Fact>
@@ -72,6 +72,7 @@ function Facts({ subscriber, seesAll }: { subscriber: Subscriber; seesAll: boole
         <Fact label={t`Reseller`}>{reseller_name === null ? t`none` : <bdi>{reseller_name}</bdi>}</Fact>
       ) : null}
       <Fact label={t`Expires`}>{expires_at === null ? t`never` : dateTimeText(expires_at)}</Fact>
+      {fixed_ip == null ? null : <Fact label={t`Fixed IP address`}>{fixed_ip}</Fact>}
       <Fact label={t`Password`}>{subscriber.has_password ? t`stored` : t`none`}</Fact>
       <Fact label={t`Added`}>{dateTimeText(subscriber.created_at)}</Fact>
       <Fact label={t`Last change`}>{dateTimeText(subscriber.updated_at)}</Fact>

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Subscriber } from '@proxpanel/contracts/subscribers';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import type { UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { useRowForm } from '../../../api/row-form.ts';
@@ -59,6 +59,7 @@ export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps)
       [t`Service`, nameIn(services, values.service_id)],
       [t`Reseller`, nameIn(resellers, values.reseller_id)],
       [t`Expires`, values.expires_at === '' ? t`never` : values.expires_at.replace('T', ' ')],
+      [t`Fixed IP address`, values.fixed_ip],
       [t`Active`, values.is_active ? t`yes` : t`no`],
       [t`Note`, values.note],
     ] as const;
@@ -139,6 +140,15 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
         error={errors.expires_at?.message}
         {...register('expires_at')}
       />
+      {seesAll ? (
+        <TextField
+          label={t`Fixed IP address`}
+          dir="ltr"
+          hint={t`Empty: an address from the pool.`}
+          error={errors.fixed_ip?.message}
+          {...register('fixed_ip')}
+        />
+      ) : null}
       <TextField label={t`Note`} error={errors.note?.message} {...register('note')} />
       <CheckField
         label={t`Active`}

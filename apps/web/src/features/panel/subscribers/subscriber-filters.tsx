@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { subscriberStateSchema } from '@proxpanel/contracts/subscribers';
+import { subscriberStateSchema } from '@proxpanel/contracts/panel/subscribers';
 import { useResellers } from '../../../api/resellers.ts';
 import { useServices } from '../../../api/services.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
@@ -33,7 +33,7 @@ export function SubscriberFilters({ view, onChange }: SubscriberFiltersProps) {
       <TextField
         label={t`Search`}
         type="search"
-        placeholder={t`Part of a user name`}
+        placeholder={t`User name or fixed IP`}
         maxLength={64}
         value={search}
         onChange={(event) => {

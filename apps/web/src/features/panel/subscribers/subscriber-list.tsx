@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import type { Matches } from '@proxpanel/contracts/paging';
-import type { Subscriber } from '@proxpanel/contracts/subscribers';
+import type { Matches } from '@proxpanel/contracts/api/paging';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
@@ -84,6 +84,7 @@ function ListActions({ view, onAdd }: { view: ListView; onAdd: () => void }) {
   const writes = useWrites();
   return (
     <div className="flex flex-wrap gap-2">
+      <Link className={buttonClass('plain')} to="/subscribers/import">{t`Import`}</Link>
       <a className={buttonClass('plain')} href={exportAddress(filtersOf(view))} download="subscribers.csv">
         {t`Export as CSV`}
       </a>

@@ -1,21 +1,26 @@
 /** The values of the subscriber form, and how they become a request. */
-import type { BodyInputOf } from '@proxpanel/contracts/endpoints';
-import { accountNameSchema } from '@proxpanel/contracts/panel-primitives';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import { fixedIpSchema } from '@proxpanel/contracts/panel/fixed-ip';
+import { subscriberNameSchema } from '@proxpanel/contracts/values/name';
 import {
   changeSubscriberBodySchema,
   subscriberPasswordSchema,
   type Subscriber,
-} from '@proxpanel/contracts/subscribers';
+} from '@proxpanel/contracts/panel/subscribers';
 import { z } from 'zod';
 import { timeInputText } from '../../../ui/format.ts';
-import { chosenId, optionalTime, unlessEmpty } from '../../../ui/typed-fields.ts';
+import { chosenId, optionalTime, unlessEmpty } from '../../../api/typed-fields.ts';
 
 export const subscriberFormSchema = z.object({
-  username: accountNameSchema,
+  username: subscriberNameSchema,
   password: unlessEmpty(subscriberPasswordSchema),
   service_id: chosenId,
   reseller_id: chosenId,
   expires_at: optionalTime,
+  fixed_ip: z
+    .string()
+    .transform((text) => (text.trim() === '' ? null : text))
+    .pipe(fixedIpSchema.nullable()),
   is_active: z.boolean(),
   note: changeSubscriberBodySchema.shape.note.unwrap(),
 });
@@ -35,6 +40,7 @@ export function valuesOf(subscriber: Subscriber | null): SubscriberValues {
     service_id: idText(subscriber?.service_id ?? null),
     reseller_id: idText(subscriber?.reseller_id ?? null),
     expires_at: timeInputText(subscriber?.expires_at ?? null),
+    fixed_ip: subscriber?.fixed_ip ?? '',
     is_active: subscriber?.is_active ?? true,
     note: subscriber?.note ?? '',
   };
@@ -45,10 +51,11 @@ export function valuesOf(subscriber: Subscriber | null): SubscriberValues {
  * choose the reseller.
  */
 export function createBody(output: SubscriberOutput, seesAll: boolean): BodyInputOf<'createSubscriber'> {
-  const { expires_at, reseller_id, ...rest } = output;
+  const { expires_at, reseller_id, fixed_ip, ...rest } = output;
   return {
     ...rest,
     ...(expires_at === null ? {} : { expires_at }),
+    ...(fixed_ip === null ? {} : { fixed_ip }),
     ...(seesAll ? { reseller_id } : {}),
   };
 }
