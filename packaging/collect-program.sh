@@ -7,33 +7,14 @@ tree=$(realpath "$1")
 cd "$(dirname "$0")/debian"
 repository=$(realpath ../..)
 bff=$repository/apps/bff
-# The Node of the package. The libraries in ../lib come with it.
-node=$(realpath "$repository/node_modules/.bin/node")
 library=$tree/usr/lib/proxpanel
-documents=$tree/usr/share/doc/proxpanel
 
 put() { install -D -m "$1" "$2" "$tree/$3"; }
 
-put_node() {
-  home=$(dirname "$(dirname "$node")")
-  put 0755 "$node" usr/lib/proxpanel/nodejs/bin/node
-  ldd "$node" | sed -n "s|.* => \($home/.*\) (.*|\1|p" | while read -r file; do
-    put 0644 "$file" "usr/lib/proxpanel/nodejs/lib/$(basename "$file")"
-  done
-  find "$library/nodejs" -type f -exec strip --strip-unneeded {} +
-  # Their licences are beside Node, or in the packages of conda-forge that it came from.
-  if [ -e "$home/LICENSE" ]; then put 0644 "$home/LICENSE" usr/share/doc/proxpanel/licenses/nodejs; fi
-  for record in "$home"/conda-meta/*.json; do
-    [ -e "$record" ] || continue
-    from=$(sed -n 's/.*"extracted_package_dir": *"\([^"]*\)".*/\1/p' "$record")/info/licenses
-    mkdir -p "$documents/licenses"
-    if [ -d "$from" ]; then cp -R "$from" "$documents/licenses/$(basename "$record" .json)"; fi
-  done
-  [ -d "$documents/licenses" ] || { echo "The licence of $node was not found." >&2 && exit 1; }
-}
-put_node
+sh ../collect-node.sh "$repository/node_modules/.bin/node" "$tree"
+find "$library/nodejs" -type f -exec strip --strip-unneeded {} +
 
-# The program finds the page and the native addon by their places relative to itself (apps/bff/src/built-page.ts).
+# The program finds the page and the native addon by their places relative to itself (packages/adapters/src/built-page.ts).
 mkdir -p "$library/apps/bff/node_modules/@node-rs" "$library/apps/web"
 cp -R "$bff/dist" "$library/apps/bff/dist"
 rm -rf "$library/apps/bff/dist/compile-cache"
@@ -48,6 +29,11 @@ done
 put 0755 proxpanel-cluster.sh usr/bin/proxpanel-cluster
 put 0755 proxpanel-script.sh usr/bin/proxpanel-script
 put 0755 proxpanel-setup.sh usr/sbin/proxpanel-setup
+put 0755 proxpanel-arbiter.sh usr/sbin/proxpanel-arbiter
+put 0644 setup-arbiter.sh usr/lib/proxpanel/setup-arbiter.sh
+put 0755 "$repository/ops/hooks/update-dns.sh" usr/lib/proxpanel/examples/update-dns.sh
+put 0644 "$repository/ops/prometheus/alerts.yaml" usr/lib/proxpanel/examples/prometheus/alerts.yaml
+put 0644 "$repository/ops/grafana/cluster.json" usr/lib/proxpanel/examples/grafana/cluster.json
 put 0755 ask-agent.pl usr/lib/proxpanel/ask-agent
 put 0755 env-file.sh usr/lib/proxpanel/env-file
 put 0755 node.sh usr/lib/proxpanel/bin/node

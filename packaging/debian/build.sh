@@ -19,6 +19,9 @@ sh ../collect-program.sh "$tree"
 bash write-manual.sh "$tree" "$version"
 put 0644 setup-on-debian.sh usr/lib/proxpanel/setup-here
 put 0644 setup-radius.sh usr/lib/proxpanel/setup-radius.sh
+put 0644 former-settings.sh usr/lib/proxpanel/former-settings.sh
+sh ../backup/collect.sh debian "$tree/usr/lib/proxpanel/backup"
+ln -s ../lib/proxpanel/backup/proxpanel-backup "$tree/usr/sbin/proxpanel-backup"
 put 0755 update.sh usr/lib/proxpanel/update
 put 0644 system/apt-daily-upgrade.conf lib/systemd/system/apt-daily-upgrade.service.d/proxpanel.conf
 put 0644 system/postgresql-service.conf 'lib/systemd/system/postgresql@.service.d/proxpanel.conf'
@@ -27,12 +30,12 @@ put 0644 system/needrestart.conf etc/needrestart/conf.d/proxpanel.conf
 put 0644 system/apt-preferences etc/apt/preferences.d/proxpanel
 put 0755 root-agent.sh usr/lib/proxpanel/root-agent
 put 0755 pg_ctlcluster.sh usr/lib/proxpanel/bin/pg_ctlcluster
-# Elsewhere, PostgreSQL starts the same guard (apps/bff/src/postgres/shutting/guard.ts).
-bff_postgres=../../apps/bff/src/postgres
+# Elsewhere, PostgreSQL starts the same guard (packages/adapters/src/postgres/fencing/guard.ts).
+postgres_adapter=../../packages/adapters/src/postgres
 {
-  cat guard-start.sh "$bff_postgres/shutting/sh/now-ms.sh"
-  echo "write_standby_signal() { $(cat "$bff_postgres/server/write-standby-signal.sh"); }"
-  cat "$bff_postgres/shutting/sh/guard.sh"
+  cat guard-start.sh "$postgres_adapter/fencing/sh/now-ms.sh"
+  echo "write_standby_signal() { $(cat "$postgres_adapter/server/write-standby-signal.sh"); }"
+  cat "$postgres_adapter/fencing/sh/guard.sh"
 } | put 0755 /dev/stdin usr/lib/proxpanel/proxpanel-guard
 for unit in proxpanel.service proxpanel-agent.socket proxpanel-agent@.service proxpanel-guard@.service; do
   put 0644 "system/$unit" "lib/systemd/system/$unit"

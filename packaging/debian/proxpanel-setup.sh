@@ -5,7 +5,7 @@ set -euo pipefail
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8
 umask 077
 # Somebody may paste main's secret line before this program asks for it. It must not appear on the screen.
-if [[ -t 0 && " $* " == *' --join '* ]]; then
+if [[ -t 0 && " $* " =~ \ --(join|arbiter)\  ]]; then
   stty -echo
   trap 'stty echo' EXIT
 fi
@@ -20,6 +20,7 @@ usage() {
   cat <<'USAGE'
 usage: proxpanel-setup ADDRESS               this server becomes main, and prints a line for the other server
        proxpanel-setup ADDRESS --join MAIN   this server joins MAIN; standard input: the line that main printed
+       proxpanel-setup --arbiter [FILE]      this server uses the arbiter; FILE or standard input: its token from proxpanel-arbiter
        proxpanel-setup --undo                stops the panel and RADIUS; PostgreSQL and Redis get their old settings back
 
 ADDRESS is the address at which the other server reaches this one. Repeat the first command to see the line again.
@@ -45,7 +46,7 @@ change() {
 }
 
 parse_arguments() {
-  ADDRESS='' MAIN='' DRY_RUN=no UNDO=no REPLACE_DATA=no KEY_IS_LOST=no RADIUS=''
+  ADDRESS='' MAIN='' DRY_RUN=no UNDO=no REPLACE_DATA=no KEY_IS_LOST=no RADIUS='' ARBITER=no
   while (($# > 0)); do
     case $1 in
       --join)
@@ -53,6 +54,7 @@ parse_arguments() {
         [[ -n $MAIN ]] || fail '--join needs the address of main.'
         shift
         ;;
+      --arbiter) ARBITER=yes ;;
       --dry-run) DRY_RUN=yes ;;
       --undo) UNDO=yes ;;
       --replace-data) REPLACE_DATA=yes ;;
@@ -69,9 +71,17 @@ parse_arguments() {
     shift
   done
   require_account
+  if [[ $ARBITER == yes ]]; then
+    [[ -z $MAIN$RADIUS && $UNDO == no ]] || fail '--arbiter is a step of its own; see --help.'
+    return
+  fi
   if [[ $UNDO == yes ]]; then return; fi
   [[ -n $ADDRESS ]] || { usage >&2; exit 2; }
   [[ $ADDRESS =~ ^[A-Za-z0-9.:_-]+$ ]] || fail "\"$ADDRESS\" is neither an address nor a name."
+  # The panel reads 010 as ten; libpq and curl would read it as eight.
+  if [[ $ADDRESS =~ ^0*([0-9]+)\.0*([0-9]+)\.0*([0-9]+)\.0*([0-9]+)$ ]]; then
+    printf -v ADDRESS '%s.%s.%s.%s' "${BASH_REMATCH[@]:1}"
+  fi
   if [[ $ADDRESS =~ ^[0-9.]+$|: && " $(hostname -I) " != *" $ADDRESS "* ]]; then
     say "Please check: no network card of this server has the address $ADDRESS."
   fi
@@ -153,6 +163,38 @@ check_key() {
   if [[ ! -e $ENV_FILE ]]; then create_variables; fi
   ((code == 2)) || fail 'The key could not be tried on the database.'
   fail "Put the database's key into $ENV_FILE, and repeat this command. If nobody has it any more, add --key-is-lost."
+}
+
+# The server that has created a cluster keeps its address in node.json, where it overrides NODE_ADDRESS.
+correct_address() {
+  local stored read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).address ?? ""'
+  # A new server has no such file.
+  stored=$(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) || return 0
+  if [[ -z $stored || $stored == "$ADDRESS" ]]; then return; fi
+  change "This server's address: $ADDRESS instead of $stored" proxpanel-cluster set-address "$ADDRESS"
+}
+
+# Prints why this member cannot have the address; nothing if it can. It reads node.json, because the panel may be stopped. A main
+# that once joined has its address only in NODE_ADDRESS: with a wrong one, the others would lose it, and might take over.
+ADDRESS_REFUSAL='
+  const [, wanted, variable] = process.argv;
+  const { address, membership } = JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json"));
+  const present = address ?? variable;
+  if (!membership?.is_active || wanted === present) process.exit();
+  const others = membership.peers.filter((peer) => peer.node_id !== membership.node_id && peer.status !== "removed");
+  if (others.some((peer) => peer.address === wanted)) {
+    console.log("%s is the address of another member. This server has %s.", wanted, present);
+  } else if (others.length > 0 && membership.main_node_id === membership.node_id) {
+    console.log("The other servers follow this one at %s. To change its address, first switch over, or remove them.", present);
+  }'
+
+protect_address() {
+  local variable refusal
+  variable=$(known NODE_ADDRESS)
+  if [[ -z $variable || $variable == "$ADDRESS" ]]; then return; fi
+  # Before the panel's first start, there is no node.json.
+  refusal=$(as_panel /usr/lib/proxpanel/bin/node -e "$ADDRESS_REFUSAL" "$ADDRESS" "$variable" 2>/dev/null) || return 0
+  [[ -z $refusal ]] || fail "$refusal"
 }
 
 write_variables() {
@@ -245,7 +287,7 @@ become_main() {
 show_line() {
   local secret read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).membership.secret'
   secret=$(as_panel /usr/lib/proxpanel/bin/node -p "$read_it")
-  say 'On the other server, run this, and paste the long line when it asks:'
+  say 'On the other server, run this, and paste the join token when it asks:'
   say "  $SETUP ITS-ADDRESS --join $ADDRESS"
   say "  $secret-$(known PANEL_ENCRYPTION_KEY)"
 }
@@ -265,7 +307,7 @@ join_main() {
 
 # The line that main printed has the cluster's secret and the key that both servers need.
 read_secret() {
-  if [[ -t 0 ]]; then printf 'Paste the long line that main printed, and press Enter (it is not shown here): ' >&2; fi
+  if [[ -t 0 ]]; then printf 'Paste the join token that main printed, and press Enter (it is not shown here): ' >&2; fi
   IFS= read -rs line || true
   if [[ -t 0 ]]; then
     stty echo
@@ -290,6 +332,14 @@ remember_radius_choice() {
 }
 
 parse_arguments "$@"
+if [[ $ARBITER == yes ]]; then
+  # shellcheck source=/dev/null
+  source /usr/lib/proxpanel/setup-arbiter.sh
+  connect_arbiter "$ADDRESS"
+  exit
+fi
+# The panel would start on a part of the data, and the restore could not be repeated.
+[[ ! -e $ENV_FILE.restoring ]] || fail 'A restore has not finished, so data may be missing. Repeat: proxpanel-backup restore FILE ADDRESS'
 CHANGED=no ENCRYPTION_KEY=''
 # Ask first: the checks below take some seconds.
 if [[ -n $MAIN && $DRY_RUN == no ]]; then read_secret; fi
@@ -300,6 +350,7 @@ CONTROL=$(known POSTGRES_CONTROL)
 if [[ -z $CONTROL || $CONTROL == pg_ctlcluster:* ]]; then CONTROL=pg_ctlcluster:$VERSION/$CLUSTER; fi
 if [[ $UNDO == yes ]]; then undo; exit; fi
 if [[ -n $MAIN ]]; then protect_data; fi
+protect_address
 remember_radius_choice
 configure_postgres
 make_login
@@ -308,8 +359,11 @@ if [[ -z $MAIN ]]; then
   restore_key
   check_key
 fi
+# A running panel can refuse the address before the variables change.
+if [[ $DRY_RUN == no ]] && panel_runs; then correct_address; fi
 write_variables
 start_panel
+correct_address
 if [[ -n $MAIN ]]; then change "Copy the database of $MAIN and follow it" join_main; fi
 set_up_radius
 if [[ -n $MAIN ]]; then exit; fi

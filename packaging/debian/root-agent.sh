@@ -67,6 +67,25 @@ start_service() { timeout 60 systemctl start "$UNIT"; }
 
 stop_service() { systemctl stop "$UNIT"; }
 
+control_data() { # version, data directory
+  as_postgres "/usr/lib/postgresql/$1/bin/pg_controldata" -D "$2"
+}
+
+# Stops PostgreSQL and prints its control data. In a switchover nobody can write meanwhile. So this finds the directory first, and
+# does not wait for the service, whose pg_ctl looks only ten times a second. PostgreSQL removes postmaster.pid after all its
+# children have ended. If this fails, the panel asks for a plain stop, which says why.
+stop_and_report() { # version, name
+  local directory stopping
+  directory=$(data_directory "$1" "$2") && [[ -e $directory/postmaster.pid ]] || return 1
+  exec {stopping}< <(stop_service "$1" "$2" </dev/null 2>&1)
+  while [[ -e $directory/postmaster.pid ]]; do
+    # A pause that starts no program. Code 1: the stop has ended.
+    read -r -t 0.003 -u "$stopping"
+    if (($? == 1)); then break; fi
+  done
+  [[ ! -e $directory/postmaster.pid ]] && control_data "$1" "$directory"
+}
+
 # A fast stop may wait for clients and for the archiver. This makes it an immediate one.
 end_stop() {
   [[ $(systemctl show --property=ActiveState --value "$UNIT") == deactivating ]] || return 0
@@ -92,6 +111,10 @@ case $verb in
     find_cluster "$object" "$name"
     stop_service "$object" "$name" 2>&1
     ;;
+  stop-and-report)
+    find_cluster "$object" "$name"
+    stop_and_report "$object" "$name" 2>&1
+    ;;
   end-stop)
     find_cluster "$object" "$name"
     end_stop "$object" "$name" 2>&1
@@ -106,8 +129,7 @@ case $verb in
     ;;
   control-data)
     find_cluster "$object" "$name"
-    directory=$(data_directory "$object" "$name") &&
-      as_postgres "/usr/lib/postgresql/$object/bin/pg_controldata" -D "$directory" 2>&1
+    directory=$(data_directory "$object" "$name") && control_data "$object" "$directory" 2>&1
     ;;
   processes)
     find_cluster "$object" "$name"

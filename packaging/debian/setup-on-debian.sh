@@ -6,6 +6,8 @@ SETUP=proxpanel-setup
 SHOW_LOG='journalctl -u proxpanel'
 # shellcheck source=/dev/null
 source "${BASH_SOURCE[0]%/*}/setup-radius.sh"
+# shellcheck source=/dev/null
+source "${BASH_SOURCE[0]%/*}/former-settings.sh"
 
 require_account() { [[ $EUID -eq 0 ]] || fail 'Run this as root.'; }
 
@@ -64,6 +66,7 @@ wal_log_hints = on"
 
 # PostgreSQL's user owns this directory, and could make it a link to another place. So root does not write there.
 write_postgres_file() { # text
+  if [[ ! -e $POSTGRES_FILE ]]; then save_former_settings; fi
   (umask 022 && as_postgres tee "$POSTGRES_FILE" <<<"$1" >/dev/null)
   under_hold systemctl restart "postgresql@$VERSION-$CLUSTER"
 }
@@ -140,7 +143,12 @@ restart_service() {
 # PostgreSQL does not read a file with this other name. Both files of these functions go last, so that a repetition finds them if
 # the restart is still missing.
 restore_postgres() {
-  if [[ -e $POSTGRES_FILE ]]; then as_postgres mv "$POSTGRES_FILE" "$POSTGRES_FILE.undone"; fi
+  if [[ -e $POSTGRES_FILE ]]; then
+    restore_former_settings
+    remove_hba_block
+    as_postgres mv "$POSTGRES_FILE" "$POSTGRES_FILE.undone"
+  fi
+  rm -f "$FORMER_SETTINGS"
   systemctl restart "postgresql@$VERSION-$CLUSTER"
   as_postgres rm "$POSTGRES_FILE.undone"
 }

@@ -47,6 +47,9 @@ IS_WELL='status.server.role === "standalone" || status.nodes.some((node) => node
 CAN_HAND_OVER='status.promote.allowed && status.promote.warnings.every(({ code }) => code === "versions_differ")'
 OBSTACLES='[...status.promote.reasons, ...status.promote.warnings].map(({ sentence }) => sentence).join(" ")'
 CANDIDATE='status.nodes.find(({ id }) => id === status.promote.node_id).display_name'
+IS_MANUAL_ONLY='status.placement?.manual_only_node_ids.includes(status.promote.node_id)'
+# The new main tells by a switchover's reason whether to give the role back (packages/cluster/src/switchover/placement/update-placement.ts).
+UNATTENDED="Debian's unattended updates"
 OTHERS='status.nodes.filter((node) => !node.is_self && node.status !== "removed")
   .map((node) => node.api_url + " " + node.display_name).join("\n")'
 # True if this server's FreeRADIUS answers in place of one that has failed. An update may restart it.
@@ -85,6 +88,9 @@ hand_over() { # reason
   [[ -n $role ]] || fail 'The panel does not answer, so nothing was installed.'
   [[ $role == main ]] || return 0
   wait_until 60 "$CAN_HAND_OVER" || fail "No other server can become main now, so nothing was changed. $(fact "$OBSTACLES")"
+  if [[ $1 == "$UNATTENDED" && $(fact "$IS_MANUAL_ONLY") == true ]]; then
+    fail "Nothing was installed, because $(fact "$CANDIDATE") is never promoted automatically. Run: proxpanel-cluster os-update"
+  fi
   proxpanel-cluster promote --switchover --yes --confirm "$(fact "$CANDIDATE")" --reason "$1"
   wait_until 300 "$IS_WELL" || fail 'This server does not follow the new main, so nothing was installed: proxpanel-cluster status'
 }
@@ -193,13 +199,13 @@ MY_TURN="/Debian's updates on (.*)/.exec($HOLD)?.[1] === status.server.address"
 # needrestart restarts services only while this file exists (needrestart.conf).
 TURN_FILE=/run/proxpanel-turn
 
-take_turn() {
+take_turn() { # reason
   # Without panel.env, this server was never set up.
-  if [[ $IN_PLACE == no && -e /etc/proxpanel/panel.env && $(fact "$ROLE") != standalone ]]; then wait_for_turn; fi
+  if [[ $IN_PLACE == no && -e /etc/proxpanel/panel.env && $(fact "$ROLE") != standalone ]]; then wait_for_turn "$1"; fi
   touch "$TURN_FILE"
 }
 
-wait_for_turn() {
+wait_for_turn() { # reason
   local end=$((SECONDS + 3 * 3600)) holder
   until [[ $(fact "$MY_TURN") == true ]]; do
     holder=$(fact "$HOLD")
@@ -211,7 +217,7 @@ wait_for_turn() {
   done
   wait_until 600 'status.nodes.every((node) => node.status === "online" || node.status === "removed")' ||
     fail 'Nothing was installed, because not all servers of the cluster are online.'
-  hand_over "Debian's updates"
+  hand_over "$1"
 }
 
 # While the machine shuts down, the panel is stopped. Then the hold ends by itself.
@@ -225,7 +231,7 @@ end_turn() {
 os_update() {
   apt-get update
   trap end_turn EXIT
-  take_turn
+  take_turn "Debian's updates"
   apt-get upgrade --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold
   if [[ -e /run/reboot-required ]]; then say 'Debian wants a restart of this machine. Do it now, before the other server.'; fi
 }
@@ -233,7 +239,7 @@ os_update() {
 # systemd calls this before Debian's automatic updates. On a night without updates, main stays where it is.
 before_automatic_updates() {
   [[ $(apt-config dump APT::Periodic::Unattended-Upgrade) =~ \"([1-9]|always) ]] || return 0
-  if grep '^Packages that will be upgraded: .' < <(unattended-upgrade --dry-run --verbose 2>&1); then take_turn; fi
+  if grep '^Packages that will be upgraded: .' < <(unattended-upgrade --dry-run --verbose 2>&1); then take_turn "$UNATTENDED"; fi
 }
 
 main() {

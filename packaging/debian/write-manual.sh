@@ -78,8 +78,12 @@ write() { # program, sentence
 add_with_children
 add 'proxpanel-cluster update' "$(usage_in update.sh)"
 add 'proxpanel-cluster os-update' "$(usage_in update.sh)"
+add proxpanel-backup "$(usage_in ../backup/proxpanel-backup.sh)"
 add proxpanel-setup "$(usage_in proxpanel-setup.sh)"
+add proxpanel-arbiter "$(usage_in proxpanel-arbiter.sh)"
 add proxpanel-script "$(sed -n "s/^ *echo '\(usage: .*\)' >&2\$/\1/p" proxpanel-script.sh)"
 write proxpanel-cluster "looks after ProxPanel's cluster on this server"
+write proxpanel-backup 'makes, verifies and restores backups of ProxPanel'
 write proxpanel-setup 'sets up ProxPanel on this server'
+write proxpanel-arbiter 'sets up the arbiter on a third machine'
 write proxpanel-script 'runs a script that the panel has made'

@@ -48,7 +48,7 @@ CMD ["/usr/lib/proxpanel/start-radius"]
 FROM base AS api
 # Docker gives a user other than root no capabilities. This copy of setpriv may pass on the one for the ports 80 and 443.
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends libcap2-bin \
+    && apt-get install --yes --no-install-recommends bind9-dnsutils libcap2-bin \
     && install -D --mode=0755 /usr/bin/setpriv /usr/lib/proxpanel/bin/setpriv-for-ports \
     && setcap cap_net_bind_service=p /usr/lib/proxpanel/bin/setpriv-for-ports \
     && apt-get purge --yes --auto-remove libcap2-bin \
@@ -57,6 +57,8 @@ RUN apt-get update \
     && ln -s /var/lib/proxpanel/etc /etc/proxpanel \
     && ln -s /var/lib/proxpanel-db/agent.sock /run/proxpanel-agent.sock
 COPY api/ /
+# Not in /etc/proxpanel, which the panel's user owns here. The example hook needs bind9-dnsutils.
+ENV HOOKS_DIR=/etc/proxpanel-hooks
 # Node stores the compiled program here, so the next command is faster.
 ENV NODE_COMPILE_CACHE=/tmp/compile-cache
 USER proxpanel

@@ -33,6 +33,9 @@ put setup-in-container.sh api setup-here
 
 put start-radius.sh radius start-radius
 
+sh ../backup/collect.sh docker "$context/backup"
+ln -s backup/proxpanel-backup "$context/proxpanel-backup"
+
 cp Dockerfile "$context"
 # Prints a name for what is in this image. So an update of the panel replaces the database's container only if its image has
 # changed. The stages of Dockerfile are paragraphs.

@@ -51,6 +51,7 @@ services:
     depends_on: [proxpanel-db, proxpanel-redis]
     volumes:
       - panel:/var/lib/proxpanel
+      - /etc/proxpanel/hooks.d:/etc/proxpanel-hooks:ro
       - scripts:/var/lib/proxpanel-scripts
       - radius:/var/lib/proxpanel-radius
       - database-agent:/var/lib/proxpanel-db:ro

@@ -25,6 +25,7 @@ while [[ $stopping == no ]]; do
     pause
     continue
   fi
+  /usr/lib/proxpanel/env-file warn /etc/proxpanel/panel.env
   # A program may bind port 80 or 443 if it has this ambient capability. A copy of setpriv may give it (see Dockerfile).
   /usr/lib/proxpanel/bin/setpriv-for-ports --inh-caps=+net_bind_service --ambient-caps=+net_bind_service -- \
     /usr/lib/proxpanel/with-settings /usr/lib/proxpanel/bin/node /usr/lib/proxpanel/apps/bff/dist/main.js &

@@ -1,6 +1,6 @@
 #!/bin/bash
 # The main program of the container proxpanel-radius: runs FreeRADIUS with the configuration that the panel's container writes.
-# That container gives its orders by two files there (apps/bff/src/host/radius-setup/radius-service.ts):
+# That container gives its orders by two files there (packages/adapters/src/radius/setup/radius-service.ts):
 #   off      FreeRADIUS must not run.
 #   reload   Check the configuration, and restart. Deleted when that is done; after a failure, the file "refusal" says why.
 set -uo pipefail

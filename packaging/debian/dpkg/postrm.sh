@@ -27,6 +27,11 @@ purge_radius() {
 }
 
 purge_radius
+# `proxpanel-backup on` has written these. The backups stay.
+if [ -e /etc/systemd/system/proxpanel-backup.timer ]; then
+  systemctl disable --now --quiet proxpanel-backup.timer || true
+  rm -f /etc/systemd/system/proxpanel-backup.timer /etc/systemd/system/proxpanel-backup.service
+fi
 deb-systemd-helper purge proxpanel-agent.socket proxpanel.service >/dev/null || true
 rm -rf /var/lib/proxpanel-scripts /var/cache/proxpanel
 answer=false
