@@ -11,8 +11,11 @@ const here = fileURLToPath(new URL('.', import.meta.url));
 const [target = 'dist', doublesDirectory] = process.argv.slice(2);
 if (doublesDirectory !== undefined && target === 'dist')
   throw new Error('A build with doubles must not be written to dist.');
-const entryPoints = { main: 'src/main.ts', cli: 'src/cli/main.ts', 'env-file': 'src/cli/env-file-main.ts' };
-const present = Object.fromEntries(Object.entries(entryPoints).filter(([, file]) => existsSync(`${here}${file}`)));
+const entryPoints = {
+  main: 'src/main.ts',
+  cli: 'src/main-cli.ts',
+  'env-file': '../../packages/cli/src/env-file-main.ts',
+};
 
 // Some libraries call require() for Node's own modules. An ES module has no require(), so the bundle makes one.
 const banner = `import { createRequire as proxpanelCreateRequire } from 'node:module';
@@ -83,10 +86,9 @@ const stampedVersion = {
   setup(builder) {
     const version = process.env.PROXPANEL_BUILD;
     if (version === undefined || version === '') return;
-    builder.onLoad({ filter: /apps\/bff\/package\.json$/ }, () => ({
-      contents: JSON.stringify({ version }),
-      loader: 'json',
-    }));
+    builder.onLoad({ filter: /package\.json$/ }, ({ path }) =>
+      path === join(here, '../../package.json') ? { contents: JSON.stringify({ version }), loader: 'json' } : undefined,
+    );
   },
 };
 
@@ -94,8 +96,8 @@ const doubles = {
   name: 'doubles',
   setup(builder) {
     if (doublesDirectory === undefined) return;
-    builder.onResolve({ filter: /^\.{1,2}\/.*\.ts$/ }, ({ path, resolveDir }) => {
-      const double = `${here}${doublesDirectory}/${basename(path)}`;
+    builder.onResolve({ filter: /^(\.{1,2}\/.*\.ts|@proxpanel\/.*)$/ }, ({ path, resolveDir }) => {
+      const double = `${here}${doublesDirectory}/${basename(path, '.ts')}.ts`;
       // A double may import the file that it replaces.
       return existsSync(double) && !resolveDir.endsWith(doublesDirectory) ? { path: double } : undefined;
     });
@@ -106,7 +108,7 @@ const doubles = {
 const fresh = `${target}.${String(process.pid)}`;
 const result = await build({
   absWorkingDir: here,
-  entryPoints: present,
+  entryPoints,
   outdir: fresh,
   bundle: true,
   platform: 'node',

@@ -52,8 +52,9 @@ requirements_of() {
     package | package-docker) echo strip ;;
     test-install) echo servers strip namespaces docker machines ;;
     dev | bench-panel | fuzz) echo servers ;;
-    bench-failover | bench-flood) echo servers etcd namespaces mounts ;;
-    bench-radius) echo servers etcd namespaces mounts radius ;;
+    bench-failover) echo servers etcd namespaces mounts strip machines ;;
+    bench-flood) echo servers etcd namespaces mounts ;;
+    bench-radius | bench-writes) echo servers etcd namespaces mounts radius ;;
     bench | gallery) echo servers etcd namespaces mounts browser ;;
     *) fail "There is no command \"$1\": see the scripts in package.json." ;;
   esac

@@ -1,12 +1,12 @@
 /**
- * Tests that an old main comes back by itself (docs/failover.md#the-old-main-comes-back). Each server has a host of its own, and the
+ * Tests that an old main comes back by itself (docs/failover.md#automatic-rejoin). Each server has a host of its own, and the
  * arbiter is on a third one. `npm run bench:failover -- --only comes-back-sync` measures the same with `sync`.
  */
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { ReplyOf } from '@proxpanel/contracts/endpoints';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { cutCable } from '@proxpanel/testbed/ha/faults';
 import type { HaCluster, HaNode } from '@proxpanel/testbed/ha/ha-cluster';
 import { makeCluster } from '@proxpanel/testbed/ha/make-cluster';

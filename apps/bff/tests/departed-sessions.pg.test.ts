@@ -67,7 +67,7 @@ test("an admin of before the join goes on with that server's cluster, and acts o
   await formerPanel.expectOk(formerPanel.patch('/api/cluster/settings', { max_failover_lag_seconds: 29 }));
   const { events } = await readStatus(mainPanel);
   const change = events.find(({ type }) => type === 'settings_changed');
-  expect(change?.message).toContain(`server ${String(going.nodeId)}, local admin admin`);
+  expect(change?.message).toContain('admin (Goes)');
   expect((await readStatus(formerPanel)).server.role).toBe('secondary');
   // Only main's accounts may read the panel's data. This session belongs to an account from before the join.
   expectRefusal(await formerPanel.get('/api/subscribers'), 'ADMIN_ONLY');

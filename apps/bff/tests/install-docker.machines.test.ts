@@ -5,25 +5,29 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { runChecked } from '@proxpanel/testbed/command';
 import { buildImages, DockerHost } from '@proxpanel/testbed/docker-host';
-import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
+import { bootMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { installPackages } from './support/debian-packages.ts';
 import { shellBlocksOf } from './support/documents.ts';
 import { lookingCommands, restartCommands } from './support/printed-commands.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 
 const SETUP_LIMIT_MS = 240_000;
+const ROUTER_SECRET = 'a-secret-of-the-router';
 
 let workspace: Workspace;
+let network: HostNetwork;
 let main: DockerHost;
 let secondary: DockerHost;
 let directory: string;
 let password: string;
-let commands: { installMain: string; installSecondary: string; update: string; remove: string };
+let commands: { installMain: string; installSecondary: string; https: string; update: string; remove: string };
 
 beforeAll(async () => {
   workspace = await openWorkspace();
@@ -32,7 +36,7 @@ beforeAll(async () => {
   await runChecked(['tar', '--extract', '--file', process.env['PROXPANEL_DOCKER'] ?? '', '--directory', files]);
   directory = join(files, 'proxpanel');
   await buildImages(workspace, directory);
-  const network = await openHostNetwork(workspace);
+  network = await openHostNetwork(workspace);
   main = new DockerHost(workspace, await network.addHost('main'));
   secondary = new DockerHost(workspace, await network.addHost('secondary'));
   await Promise.all([main, secondary].map((server) => server.start()));
@@ -42,9 +46,9 @@ afterAll(() => workspace.dispose());
 
 async function readCommands() {
   const blocks = await shellBlocksOf('install-docker.md');
-  const [installMain = '', installSecondary = '', update = '', remove = '', ...others] = blocks;
+  const [installMain = '', installSecondary = '', https = '', update = '', remove = '', ...others] = blocks;
   expect(others).toEqual([]);
-  return { installMain, installSecondary, update, remove };
+  return { installMain, installSecondary, https, update, remove };
 }
 
 /**
@@ -55,6 +59,7 @@ const follow = (server: DockerHost, block: string, input = '') => {
   const script = block
     .replaceAll('203.0.113.10', main.host.address)
     .replaceAll('203.0.113.11', secondary.host.address)
+    .replaceAll('203.0.113.12', server.host.address)
     .replaceAll('docker compose', 'docker-compose')
     .replaceAll('exec -it', 'exec -i');
   return server.check(['bash', '-ec', script], { cwd: directory, input, timeoutMs: SETUP_LIMIT_MS });
@@ -185,7 +190,7 @@ test('an update replaces only the container of the panel', async () => {
   const before = { panel: await idOf('proxpanel-api'), database: await idOf('proxpanel-db') };
   const file = join(directory, 'compose.yaml');
   const [, image = ''] = /image: (proxpanel-api:\S+)/.exec(await readFile(file, 'utf8')) ?? [];
-  await secondary.check(['docker', 'tag', image, `${image}.newer`]);
+  for (const server of [main, secondary]) await server.check(['docker', 'tag', image, `${image}.newer`]);
   await writeFile(file, (await readFile(file, 'utf8')).replace(image, `${image}.newer`));
   await follow(secondary, commands.update);
   expect(await idOf('proxpanel-api')).not.toBe(before.panel);
@@ -252,7 +257,94 @@ test('a refresh restarts FreeRADIUS in its container, unless it refuses the file
   expect((await radiusOf(secondary)).pid).not.toBe(pid);
 });
 
+const waitUntilProtected = (server: DockerHost) =>
+  waitFor(
+    async () => (JSON.parse(await inPanel(server, 'proxpanel-cluster', 'status', '--json')) as ClusterStatus).verdict,
+    {
+      describe: 'the protection of the arbiter',
+      until: ({ code }) => code === 'protected_arbiter',
+      intervalMs: 2_000,
+      deadlineMs: 120_000,
+    },
+  );
+
+test('each server takes its token of the arbiter, and no PostgreSQL restarts', async () => {
+  const [setUp = '', , connect = ''] = await shellBlocksOf('arbiter.md');
+  const arbiter = await bootMachine(workspace, await network.addHost('arbiter'));
+  const files = join(workspace.makeDirectory('machines'), 'arbiter');
+  await installPackages(files, ['--download-only', 'etcd-server', 'etcd-client', 'openssl']);
+  await arbiter.put(join(directory, 'api/usr/sbin/proxpanel-arbiter'), 'root/proxpanel-arbiter');
+  const script = `cd ~; ${setUp.replace('203.0.113.9', arbiter.host.address)}`;
+  const tokens = (await arbiter.check(['bash', '-ec', script], { timeoutMs: SETUP_LIMIT_MS })).match(/ppa_\S+/g);
+  // Since the failover, `main` follows `secondary`.
+  const servers = [main, secondary];
+  const checkpointer = "SELECT backend_start FROM pg_stat_activity WHERE backend_type = 'checkpointer'";
+  const readStarts = () => Promise.all(servers.map((server) => sql(server, checkpointer)));
+  const before = await readStarts();
+  for (const [index, server] of servers.entries())
+    expect(await follow(server, connect, tokens?.[index])).toContain('This server uses the arbiter');
+  await waitUntilProtected(secondary);
+  expect(await readStarts()).toEqual(before);
+});
+
+const signInByRadius = (server: DockerHost) =>
+  waitFor(
+    () =>
+      follow(
+        server,
+        `docker exec proxpanel-radius radtest anna anna-password 127.0.0.1 1 ${ROUTER_SECRET} 0 127.0.0.1`,
+      ),
+    { describe: 'RADIUS to accept the subscriber' },
+  );
+
+test('a new subscriber signs in through RADIUS', async () => {
+  const panel = await panelOf(secondary).signIn();
+  await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret: ROUTER_SECRET }));
+  const { id } = await panel.expectOk(
+    panel.post<{ id: number }>('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 }),
+  );
+  await panel.expectOk(panel.post('/api/subscribers', { username: 'anna', password: 'anna-password', service_id: id }));
+  expect(await signInByRadius(secondary)).toContain('Received Access-Accept');
+});
+
+test('both panels change to https with a key that only root can read, and find each other again', async () => {
+  await expect(follow(main, commands.https)).rejects.toThrow('https.crt');
+  expect(await inPanel(main, 'cat', '/etc/proxpanel/panel.env')).not.toContain('TLS_CERT_PATH');
+  await inPanel(secondary, 'proxpanel-cluster', 'hold', '--for', '15m', '--reason', 'https');
+  for (const server of [main, secondary]) {
+    const address = server.host.managementAddress;
+    const names = `-subj /CN=panel -addext subjectAltName=IP:${address}`;
+    await follow(
+      server,
+      `openssl req -x509 -newkey rsa:2048 -nodes -days 90 ${names} -keyout https.key -out https.crt`,
+    );
+    await follow(server, commands.https);
+    await waitFor(() => follow(server, `curl -fsS --cacert https.crt https://${address}/health`), {
+      describe: 'https',
+    });
+  }
+  await waitUntilItFollows(main);
+  await inPanel(secondary, 'proxpanel-cluster', 'hold', '--end');
+  for (const server of [main, secondary]) await waitUntilProtected(server);
+});
+
+test('a backup passes its test restore', async () => {
+  const [, , turnOn = ''] = await shellBlocksOf('backup.md');
+  // These hosts have no systemd.
+  const said = await follow(secondary, turnOn.replace('/var/backups/proxpanel', 'backups --no-timer'));
+  expect(said).toContain('passed its test restore');
+});
+
 test('after the last command, nothing of the server is left', async () => {
   await follow(main, commands.remove);
   expect(await main.check(['docker', 'volume', 'ls', '--quiet'])).toBe('');
+});
+
+test('after the loss of both servers, the backup brings back the accounts and RADIUS', async () => {
+  const [, , , restore = ''] = await shellBlocksOf('backup.md');
+  await secondary.crash();
+  await follow(main, `cp backups/*.tar .; ${restore}`);
+  await waitUntilItTakesWrites(main);
+  await panelOf(main).signIn();
+  expect(await signInByRadius(main)).toContain('Received Access-Accept');
 });

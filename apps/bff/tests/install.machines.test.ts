@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ClusterStatus } from '@proxpanel/contracts/status';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
@@ -197,6 +197,9 @@ test('bash completes what the command line knows, and the manual has it, too', a
 });
 
 test('a planned change between two versions works after a warning; the old main follows', async () => {
+  await secondary.check(['sh', '-c', 'cat >"$0"; chmod 0755 "$0"', '/etc/proxpanel/hooks.d/who'], {
+    input: '#!/bin/sh\necho "$(id -un) $PROXPANEL_ROLE" >/var/lib/proxpanel/hook-ran\n',
+  });
   const promote = ['proxpanel-cluster', 'promote', '--switchover', '--yes'];
   const refused = await secondary.run(promote, { timeoutMs: SETUP_LIMIT_MS });
   expect(refused.stdout + refused.stderr).toContain('They can work together.');
@@ -209,6 +212,27 @@ test('a planned change between two versions works after a warning; the old main 
     describe: "main's old Redis to follow",
     until: (text: string) => text.includes('master_link_status:up'),
   });
+});
+
+test('the new main has run its hook, serves metrics for a token, and sends a webhook in Arabic', async () => {
+  const ran = await waitFor(() => secondary.check(['cat', '/var/lib/proxpanel/hook-ran']), { describe: 'the hook' });
+  expect(ran).toBe('proxpanel main');
+
+  const created = await secondary.check(['proxpanel-cluster', 'token', 'create', 'monitor', '--scope', 'metrics']);
+  const url = `http://${secondary.host.managementAddress}`;
+  const headers = { authorization: `Bearer ${/ppt_\S+/.exec(created)?.[0] ?? ''}` };
+  expect(await (await fetch(`${url}/metrics`, { headers })).text()).toContain('proxpanel_term');
+
+  const receiver = 'http.createServer((q, r) => q.pipe(fs.createWriteStream("/run/sent")).on("close", () => r.end()))';
+  await secondary.check(['systemd-run', '/usr/lib/proxpanel/bin/node', '-e', `${receiver}.listen(8099, "127.0.0.1")`]);
+  const channel = { kind: 'webhook', name: 'chat', language: 'ar', url: 'http://127.0.0.1:8099/' };
+  await waitFor(() => secondary.check(['curl', '-sw', '%{http_code}', channel.url]), { describe: 'the receiver' });
+  const panel = await new PanelClient(url, password).signIn();
+  const channels = '/api/cluster/notifications/channels';
+  const { id } = await panel.expectOk(panel.post<{ id: string }>(channels, channel));
+  expect((await panel.post(`${channels}/${id}/test`, {})).body).toMatchObject({ delivered: true });
+  await panel.expectOk(panel.delete(`${channels}/${id}`));
+  expect(await secondary.check(['cat', '/run/sent'])).toMatch(/\p{Script=Arabic}/u);
 });
 
 test('safety.md#replay: a standby with lower settings than main is started with higher ones', async () => {

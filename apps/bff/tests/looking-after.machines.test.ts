@@ -1,6 +1,6 @@
 /**
- * Runs the commands of docs/network.md, arbiter.md, backup.md and drill.md on Debian machines: a cluster of two, an arbiter, and
- * a new server that is made out of a backup after everything else was lost.
+ * Runs the commands of docs/network.md, backup.md and drill.md on Debian machines: a cluster of two, and
+ * new servers that are made out of a backup after everything else was lost.
  */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -13,6 +13,14 @@ import { installPackages } from './support/debian-packages.ts';
 import { shellBlocksOf } from './support/documents.ts';
 
 const LIMIT_MS = 240_000;
+const BACKUPS = '/var/backups/proxpanel';
+const SECRET = 'secret-of-the-router';
+const PRIVILEGES = `
+  SELECT proname, proowner::regrole, proacl FROM pg_proc WHERE proname ~ '^panel_' ORDER BY 1;
+  SELECT relname, relowner::regrole, relacl FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relacl IS NOT NULL ORDER BY 1;
+  SELECT rolpassword, pg_has_role(oid, 'proxpanel_radius', 'USAGE') FROM pg_authid WHERE rolname ~ '^Billing'`;
+const PRIVATE_FUNCTIONS = `
+  SELECT proname FROM pg_proc WHERE proname ~ '^panel_' AND NOT has_function_privilege('public', oid, 'EXECUTE') ORDER BY 1`;
 const file = process.env['PROXPANEL_PACKAGE'] ?? '';
 
 let workspace: Workspace;
@@ -25,18 +33,20 @@ let password: string;
 beforeAll(async () => {
   workspace = await openWorkspace();
   network = await openHostNetwork(workspace);
-  [main, secondary, third] = await Promise.all([
-    boot('dc1', 'nftables'),
-    boot('dc2', 'nftables'),
-    boot('arbiter', 'etcd-server', 'etcd-client', 'openssl'),
-  ]);
+  [main, secondary, third] = await Promise.all([boot('dc1', 'nftables'), boot('dc2', 'nftables'), boot('third')]);
   await Promise.all([main, secondary].map(installPanel));
   const said = await follow(main, `proxpanel-setup ${main.host.address}`);
   password = /as admin with the password (\w+)/.exec(said)?.[1] ?? '';
   const line = said.trim().split('\n').at(-1)?.trim() ?? '';
   await follow(secondary, `proxpanel-setup ${secondary.host.address} --join ${main.host.address}`, `${line}\n`);
   const panel = await panelOf(main).signIn();
-  await panel.expectOk(panel.post('/api/subscribers', { username: 'drill', password: 'of-the-drill' }));
+  await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret: SECRET }));
+  const service = await panel.expectOk(
+    panel.post<{ id: number }>('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 }),
+  );
+  await panel.expectOk(
+    panel.post('/api/subscribers', { username: 'drill', password: 'of-the-drill', service_id: service.id }),
+  );
 });
 
 afterAll(() => workspace.dispose());
@@ -94,53 +104,149 @@ test('network.md: the two servers reach each other through the firewall, and str
   }
 });
 
-test('arbiter.md: logins and a certificate from the beginning', async () => {
-  const [setUp = '', logins = '', onServer = '', removal = '', ...others] = await shellBlocksOf('arbiter.md');
-  expect(others).toEqual([]);
-  await follow(third, setUp);
-  await follow(third, logins);
-  for (const [machine, name] of [
-    [secondary, 'dc2'],
-    [main, 'dc1'],
-  ] as const) {
-    await copy(third, '/var/lib/etcd/arbiter.crt', machine, 'root/arbiter.crt');
-    await copy(third, `root/arbiter-${name}.env`, machine, `root/arbiter-${name}.env`);
-    const said = await follow(machine, onServer.replaceAll('arbiter-dc2', `arbiter-${name}`));
-    expect(said).toContain('refuses callers without a login');
-  }
-  const panel = await panelOf(main).signIn();
-  await waitFor(async () => JSON.stringify((await panel.get('/api/cluster/status')).body), {
-    describe: 'a lease',
-    until: (body) => body.includes('protected_arbiter'),
-    deadlineMs: 90_000,
-  });
-  // safety.md#guard: the panel uses the unit.
-  expect((await main.check(['systemctl', 'is-active', 'proxpanel-guard@15-main'])).trim()).toBe('active');
-  await follow(third, removal);
-  expect((await secondary.run(['proxpanel-cluster', 'arbiter-check'])).exitCode).toBe(2);
-});
+const sql = (machine: SystemdMachine, statement: string) =>
+  follow(machine, 'cd / && runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 proxpanel', statement);
 
-test('backup.md: after everything was lost, a new server has the data, the key and the passwords', async () => {
-  const [everyNight = '', restore = '', ...others] = await shellBlocksOf('backup.md');
-  expect(others).toEqual([]);
+const namesIn = async (machine: SystemdMachine, directory = BACKUPS) =>
+  (await machine.check(['ls', directory])).split('\n').filter((name) => name !== '');
+
+const lastReport = (machine: SystemdMachine) =>
+  sql(machine, "SELECT message FROM cluster_events WHERE type = 'nightly_backup' ORDER BY at DESC LIMIT 1");
+
+test('backup.md: main makes a verified backup while rows are written, and the secondary makes none', async () => {
+  const [everyNight = ''] = await shellBlocksOf('backup.md');
   await follow(main, "sed -i 's/^PANEL_ENCRYPTION_KEY=/export &/' /etc/proxpanel/panel.env");
-  await follow(main, everyNight);
-  const fresh = await boot('fresh');
-  await fresh.put(file, 'root/proxpanel_1_amd64.deb');
-  const names = (await main.check(['ls', '/var/backups/proxpanel'])).trim().split('\n');
-  for (const name of names) await copy(main, `/var/backups/proxpanel/${name}`, fresh, `root/${name}`);
-  await expect(follow(fresh, restore)).rejects.toThrow('its cluster lives');
-
-  for (const machine of [main, secondary]) await machine.check(['systemctl', 'stop', 'proxpanel', 'postgresql']);
-  expect(await follow(fresh, restore)).toContain('--join');
-  const panel = await panelOf(fresh).signIn();
-  const { body } = await panel.get('/api/subscribers');
-  expect(JSON.stringify(body)).toContain('"drill"');
-  const key = (machine: SystemdMachine) =>
-    machine.check(['grep', '-o', 'PANEL_ENCRYPTION_KEY.*', '/etc/proxpanel/panel.env']);
-  expect(await key(fresh)).toBe(await key(main));
-  expect(await faultsOf(fresh)).toEqual([]);
+  await sql(
+    main,
+    `CREATE ROLE "Billing's" LOGIN PASSWORD 'of-billing' IN ROLE proxpanel_radius;
+     CREATE TABLE "Paid 100%" (at timestamptz); GRANT SELECT ON "Paid 100%" TO "Billing's"`,
+  );
+  const writing = sql(main, 'INSERT INTO "Paid 100%" VALUES (now()) \\watch 0.05').catch(String);
+  const said = await follow(main, everyNight);
+  await sql(main, `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE query LIKE 'INSERT INTO "Paid%'`);
+  expect(await writing).toContain('terminating connection');
+  expect(said).toContain('opens 2 of 2');
+  expect(await lastReport(main)).toContain('passed its test restore');
+  expect(await follow(main, `stat -c %a ${BACKUPS}/*; systemctl is-active proxpanel-backup.timer`)).toBe('600\nactive');
+  await follow(secondary, everyNight);
+  expect(await namesIn(secondary)).toEqual([]);
 });
+
+test('a truncated backup, a missing row and a newer format are each reported', async () => {
+  const verify = (damage: string) =>
+    follow(main, `cd "$(mktemp -d)"; cp ${BACKUPS}/*.tar copy; ${damage}; proxpanel-backup verify copy`);
+  const edited = (edit: string) =>
+    verify(`tar xf copy; sed -i ${edit}; sha256sum *.* >SHA256SUMS; tar cf copy SHA256SUMS *.*`);
+  await expect(verify('truncate -s -20K copy')).rejects.toThrow('truncated or damaged: database.dump');
+  await expect(verify(': >copy')).rejects.toThrow('is truncated, or no file of');
+  await expect(edited(`'/subscribers"/s/1$/2/' rows.txt`)).rejects.toThrow(/differ .* in "public.subscribers"\./);
+  await expect(edited('1s/1/2/ manifest.txt')).rejects.toThrow('A newer panel wrote');
+});
+
+test('a wrong key is reported, and the last verified backup stays', async () => {
+  const before = await namesIn(main);
+  const withWrongKey = `cp -p /etc/proxpanel/panel.env .; trap 'cp -p panel.env /etc/proxpanel' EXIT
+    sed -i 's/\\(ENCRYPTION_KEY=\\).*/\\1${'ab'.repeat(32)}/' /etc/proxpanel/panel.env
+    proxpanel-backup on ${BACKUPS} --keep 1`;
+  await expect(follow(main, withWrongKey)).rejects.toThrow('The saved key is wrong');
+  expect(await lastReport(main)).toContain('opens 0 of 2');
+  expect(await namesIn(main)).toEqual([...before, 'unverified-proxpanel-dc1.tar']);
+});
+
+test("the timer's service prunes only this server's backups, also after the clock was set back", async () => {
+  const foreign = ['notes.txt', 'proxpanel-20010101T000000Z-old-dc1.tar'];
+  await follow(
+    main,
+    `cd ${BACKUPS}; mv proxpanel-*.tar proxpanel-29990101T000000Z-dc1.tar; touch ${foreign.join(' ')}`,
+  );
+  await follow(main, 'systemctl start proxpanel-backup || ! journalctl -u proxpanel-backup');
+  expect(await namesIn(main)).toEqual([...foreign, expect.stringMatching(/^proxpanel-20\w+-dc1\.tar$/)]);
+  expect(await lastReport(main)).toContain('passed its test restore');
+});
+
+test('the backups from before a server was reinstalled are not pruned', async () => {
+  const former = 'proxpanel-20020101T000000Z-dc1.tar';
+  await follow(
+    main,
+    `cd "$(mktemp -d)"; tar xf "$(ls ${BACKUPS}/*Z-dc1.tar)"; sed -i '/^system_identifier=/s/=.*/=7/' manifest.txt
+     tar cf ${BACKUPS}/${former} *; proxpanel-backup run ${BACKUPS}`,
+  );
+  expect(await namesIn(main)).toContain(former);
+});
+
+test('root writes no backup where another user can write, also if that begins later', async () => {
+  const ofPostgres = 'install -d -o postgres /mnt/theirs; proxpanel-backup on /mnt/theirs';
+  await expect(follow(main, ofPostgres)).rejects.toThrow('belongs to another user');
+  expect(await main.check(['ls', '-A', '/mnt/theirs'])).toBe('');
+  const opened = `chmod g+w ${BACKUPS}; trap 'chmod g-w ${BACKUPS}' EXIT; proxpanel-backup run ${BACKUPS}`;
+  await expect(follow(main, opened)).rejects.toThrow('Other users can write');
+});
+
+test('a small disk and a missing mount are failures, and nothing is left there', async () => {
+  const disk = '/mnt/a "disk" 100% $full';
+  const onSmallDisk = `mkdir '${disk}'; mount -t tmpfs -o size=200k,mode=700 none '${disk}'; proxpanel-backup on '${disk}'`;
+  await expect(follow(main, onSmallDisk)).rejects.toThrow('too little free space');
+  expect(await main.check(['ls', '-A', disk])).toBe('.proxpanel-backup-dc1');
+  await follow(main, `umount '${disk}'; ! systemctl start proxpanel-backup`);
+  expect(await lastReport(main)).toContain(`${disk} is not mounted`);
+  expect(await namesIn(main, disk)).toEqual([]);
+
+  await follow(main, 'proxpanel-backup off; ! systemctl is-active proxpanel-backup.timer');
+  expect(await lastReport(main)).toContain('are off');
+});
+
+test('after a switchover, the new main makes the backups', async () => {
+  await follow(secondary, 'proxpanel-cluster promote --switchover --yes --confirm dc2');
+  await follow(secondary, 'systemctl start proxpanel-backup');
+  expect(await lastReport(secondary)).toContain('"dc2" passed');
+});
+
+test("a main that once joined refuses a mistyped address, and a secondary refuses main's", async () => {
+  const readVariables = () => follow(secondary, 'sha256sum /etc/proxpanel/panel.env');
+  const before = await readVariables();
+  await expect(follow(secondary, 'proxpanel-setup 203.0.113.9')).rejects.toThrow('follow this one at');
+  expect(await readVariables()).toBe(before);
+  await expect(follow(main, 'proxpanel-setup 203.0.113.11')).rejects.toThrow('address of another member');
+});
+
+test('backup.md: after everything was lost, a new server has the data, the privileges and RADIUS', async () => {
+  // install-docker.machines.test.ts runs the two blocks for docker.
+  const [, restore = '', , , restoreTwoFiles = '', ...others] = await shellBlocksOf('backup.md');
+  expect(others).toEqual([]);
+  const fresh = await boot('fresh', '--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils');
+  const [name = ''] = await namesIn(secondary);
+  for (const machine of [fresh, third]) {
+    await machine.put(file, 'root/proxpanel_1_amd64.deb');
+    await copy(secondary, `${BACKUPS}/${name}`, machine, `root/${name}`);
+  }
+  await expect(follow(fresh, restore)).rejects.toThrow('its cluster lives');
+  const privileges = await sql(secondary, PRIVILEGES);
+  const privateFunctions = await sql(secondary, PRIVATE_FUNCTIONS);
+  for (const machine of [main, secondary]) await machine.check(['systemctl', 'stop', 'proxpanel', 'postgresql']);
+
+  await follow(fresh, 'cd / && runuser -u postgres -- createdb proxpanel');
+  await sql(fresh, 'CREATE TABLE present ()');
+  await expect(follow(fresh, restore)).rejects.toThrow('with tables. Nothing was changed');
+  // As an interrupted restore leaves it.
+  await follow(fresh, 'touch /etc/proxpanel/panel.env.restoring');
+  await expect(follow(fresh, 'proxpanel-setup 203.0.113.12')).rejects.toThrow('A restore has not finished');
+  expect(await follow(fresh, restore)).toContain('--join');
+  expect(await sql(fresh, PRIVILEGES)).toBe(privileges);
+  expect(await sql(fresh, "SELECT bool_or(rolcanlogin) FROM pg_roles WHERE rolname ~ '_2_[ab]$'")).toBe('f');
+  expect(await follow(fresh, `radtest drill of-the-drill 127.0.0.1 1 ${SECRET} 0 127.0.0.1`)).toContain(
+    'Access-Accept',
+  );
+  await expect(follow(fresh, restore)).rejects.toThrow('set up already');
+
+  await follow(third, `tar xf ${name}; mv panel.tar.gz panel-1.tar.gz; mv database.dump database-1.dump`);
+  expect(await follow(third, restoreTwoFiles)).toContain('--join');
+  expect(await sql(third, PRIVATE_FUNCTIONS)).toBe(privateFunctions);
+  for (const machine of [fresh, third]) {
+    const panel = await panelOf(machine).signIn();
+    expect(JSON.stringify((await panel.get('/api/subscribers')).body)).toContain('"drill"');
+    expect(await faultsOf(machine)).toEqual([]);
+  }
+}, 900_000);
 
 test('drill.md: each command can be run', async () => {
   const [before = '', after = '', ...others] = await shellBlocksOf('drill.md');

@@ -1,9 +1,9 @@
 /** Tests `doctor`, `backup`, `restore` and `old-data` of `proxpanel-cluster` (docs/command-line.md, docs/backup.md). */
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { packArchive, unpackArchive } from '@proxpanel/care/archive';
-import type { Finding } from '@proxpanel/care/doctor/finding';
-import { formatEnvFile, parseEnvFile } from '@proxpanel/care/env-file';
+import { packArchive, unpackArchive } from '@proxpanel/cli/archive';
+import type { Finding } from '@proxpanel/cli/doctor/finding';
+import { formatEnvFile, parseEnvFile } from '@proxpanel/cli/env-file';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { run } from '@proxpanel/testbed/command';
 import { joinSecondary, joinServers, renewClusterSecret, waitForRole } from '@proxpanel/testbed/join-servers';
@@ -97,6 +97,37 @@ test('a backup of another tool is known on both servers, whichever has told it',
   for (const server of [main, secondary]) {
     await expect.poll(() => consequence(server), { timeout: 30_000 }).toContain('The last backup was made');
   }
+});
+
+test('a failed or overdue backup is a condition on both servers, until one is verified or they are turned off', async () => {
+  const panels = await Promise.all([main, secondary].map((server) => server.panel().signIn()));
+  const expectWarnings = async (...expected: RegExp[]) => {
+    for (const panel of panels) {
+      const warnings = async () =>
+        (await readStatus(panel)).conditions
+          ?.filter(({ code }) => code.startsWith('backup_'))
+          .map(({ sentence, consequence }) => `${sentence} ${consequence}`);
+      await expect
+        .poll(warnings, { timeout: 30_000 })
+        .toEqual(expected.map((text): unknown => expect.stringMatching(text)));
+    }
+  };
+  await cli(secondary, 'backup-failed', `No space\nleft. ${'x'.repeat(900)}`);
+  await expectWarnings(/failed: No space left\. x+ .*again\.$/);
+  await cli(main, 'backup-done', '--tool', 'pg_dump', '--verified');
+  await expectWarnings();
+  for (const panel of panels)
+    expect(JSON.stringify((await readStatus(panel)).verdict)).toContain('A test restore last succeeded');
+
+  const twoDaysAgo = JSON.stringify({ verified_at: new Date(Date.now() - 2 * 86_400_000) });
+  await main.postgres.query("UPDATE cluster_events SET details = details || $1 WHERE type = 'nightly_backup'", [
+    twoDaysAgo,
+  ]);
+  await expectWarnings(/overdue.* 2 days ago/);
+  await cli(main, 'backup-failed', 'Not mounted.');
+  await expectWarnings(/Not mounted.* 2 days ago/);
+  await cli(main, 'backup-failed', '--clear');
+  await expectWarnings();
 });
 
 test('safety.md#restores: a restored server is in no cluster, and main goes on', async () => {

@@ -6,9 +6,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { commandsOfMember, hostCommands } from '@proxpanel/cluster/ports/host-commands';
-import { panelCommand, restartUnderHold, sqlCommand, type HostCommands } from '@proxpanel/contracts/host-commands';
+import {
+  panelCommand,
+  restartUnderHold,
+  sqlCommand,
+  type HostCommands,
+} from '@proxpanel/contracts/messages/host-commands';
 import { readRepository, repositoryRoot } from '@proxpanel/config/tidy/repository-files.ts';
-import { installedBy, PACKAGED_PROGRAMS } from '../src/installed-by.ts';
+import { installedBy, PACKAGED_PROGRAMS } from '@proxpanel/adapters/installed-by';
 import { printedCommands } from './support/printed-commands.ts';
 
 const debianCluster = 'pg_ctlcluster:15/main';
@@ -132,7 +137,7 @@ const sources = readRepository()
 test('the command line knows each word that a command gives it', () => {
   const used = sources.flatMap(({ text }) => namesIn(text, /panelCommand\([\w.]+, '([^']+)'/g));
   expect(used).toContain('promote --emergency');
-  const program = textOf('apps/bff/src/cli/program.ts');
+  const program = textOf('packages/cli/src/program.ts');
   for (const words of used) {
     expect(program).toContain(`.command('${words.split(' ')[0] ?? ''}')`);
     for (const option of words.match(/--[a-z-]+/g) ?? [])
@@ -145,15 +150,17 @@ test('no other file writes a command for an admin', () => {
     /\b(runuser |sudo |systemctl \w|journalctl|psql -|docker (exec|restart|logs|compose) |proxpanel-cluster [a-z])/;
   const allowed = [
     'packages/cluster/src/ports/host-commands.ts',
-    'packages/contracts/src/host-commands.ts',
+    'packages/contracts/src/messages/host-commands.ts',
     // These run the program themselves, or only say its name.
-    'apps/bff/src/cli/commands/users.ts',
-    'apps/bff/src/cli/commands/run-doctor.ts',
-    'apps/bff/src/cli/commands/run-restore.ts',
-    'apps/bff/src/cli/commands/run-seed.ts',
-    'packages/radius/src/render-configuration.ts',
+    'packages/cli/src/commands/users.ts',
+    'packages/cli/src/commands/doctor.ts',
+    'packages/cli/src/commands/restore.ts',
+    'packages/cli/src/commands/import.ts',
+    'packages/cli/src/commands/seed.ts',
+    'packages/cli/src/commands/tokens.ts',
+    'packages/adapters/src/radius/render-configuration.ts',
     // Only for units that systemd itself has named.
-    'packages/care/src/doctor/judge-host.ts',
+    'packages/cli/src/doctor/host-checks.ts',
   ];
   expect(
     sources

@@ -32,7 +32,7 @@ beforeAll(async () => {
   await joinServers(main, secondary);
   const panel = await main.panel().signIn();
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
-  for (const username of ['anna', '0xff', 'renewed']) {
+  for (const username of ['anna', '0xff', 'renewed', '+15550100', 'AA:BB:CC:DD:EE:01']) {
     await panel.expectOk(panel.post('/api/subscribers', { username, password, is_active: username !== 'renewed' }));
   }
   radius = await startRadius(main);
@@ -81,6 +81,10 @@ test('Accept and Reject are signed and return Proxy-State, and only the Accept a
     expect(await signIn(toMain, name, proxy), String(name)).toEqual({ code: REJECT, attributes: both, entry: 0 });
   }
   expect((await toMain.request('Access-Request', { 'User-Password': password }))?.code).toBe(REJECT);
+});
+
+test.each(['+15550100', 'AA:BB:CC:DD:EE:01'])('%s signs in under this name', async (name) => {
+  expect(await answerTo(toMain, name)).toBe(ACCEPT);
 });
 
 const login = { 'Service-Type': 'Login-User' };

@@ -13,7 +13,7 @@ import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import type { Service } from '@proxpanel/contracts/services';
+import type { Service } from '@proxpanel/contracts/panel/services';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
 import { promoteWhenLost } from './support/promotions.ts';
 import { isOnline, isSpoolEmpty, record, sessionsOf, type RecordType, type Subscriber } from './support/radius.ts';
@@ -114,6 +114,16 @@ test('the reply carries what was sold, and follows a change of it at once', asyn
      VALUES (${String(service.id)}, 'always', '00:00', '24:00', 900, 800, true)`,
   );
   expect(await replyOf('anna')).toContain('Mikrotik-Rate-Limit = "800k/900k"');
+});
+
+test('the reply carries a fixed IP address until it is removed', async () => {
+  const { id, row_version } = await addSubscriber('shop', 'shop-password', { fixed_ip: '10.20.0.15' });
+  const reply = async () => (await mainRadius.radtest({ username: 'shop', password: 'shop-password' }, secret)).output;
+  expect(await reply()).toContain('Framed-IP-Address = 10.20.0.15');
+  await panel.expectOk(panel.patch(`/api/subscribers/${String(id)}`, { row_version, fixed_ip: null }));
+  const pooled = await reply();
+  expect(pooled).toContain('Framed-Pool');
+  expect(pooled).not.toContain('Framed-IP-Address');
 });
 
 test('the secondary lets in and refuses by its own replica', async () => {

@@ -89,7 +89,7 @@ test('both servers are renamed while WAL streams and commits wait for the standb
     panel.get<{ events: { message: string }[] }>('/api/cluster/events?type=node_renamed'),
   );
   expect(said.events.map(({ message }) => message)).toEqual([
-    expect.stringMatching(/\(command line\) renamed "DC2 Standby" to "Tripoli, /),
+    expect.stringMatching(/\(command line\) \(DC2 Standby\) renamed "DC2 Standby" to "Tripoli, /),
     'admin renamed "DC1 Primary" to "بيروت DC1".',
   ]);
 });

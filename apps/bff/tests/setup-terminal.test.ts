@@ -28,7 +28,7 @@ test('a join asks for the secret line at once, and never shows it, even if it is
     const paste = `read -r <started; echo ${line}; echo >pasted`;
     const typed = `mkfifo started pasted; (${paste}) | script -qec 'bash ${path} 127.0.0.1 --join 192.0.2.1' /dev/null`;
     const { stdout } = spawnSync('bash', ['-c', typed], { cwd: directory, encoding: 'utf8', timeout: 20_000 });
-    expect(stdout).toMatch(/Paste the long line.*This server will copy 192\.0\.2\.1\..*5 subscribers/s);
+    expect(stdout).toMatch(/Paste the join token.*This server will copy 192\.0\.2\.1\..*5 subscribers/s);
     expect(stdout).not.toContain('aaaa');
   } finally {
     await rm(directory, { recursive: true });

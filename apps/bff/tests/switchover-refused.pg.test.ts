@@ -3,7 +3,7 @@
  * was (docs/failover.md#switchover, docs/safety.md#grant).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { rehearseReplySchema } from '@proxpanel/contracts/change-of-main';
+import { rehearseReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -88,13 +88,13 @@ test('safety.md#preflight: each with its own sentence, and nothing is changed', 
   expect((await readStatus(panelOf(pair, one))).writes.allowed).toBe(true);
 });
 
-test('rehearse: every check in a line and the gap in ms, from either page, and nothing is changed', async () => {
+test('rehearse: every check in a line, no gap before a switchover, from either page, and nothing is changed', async () => {
   await waitUntilSettled(pair);
   for (const server of [pair.one, pair.other]) {
     const panel = panelOf(pair, server);
     const reply = rehearseReplySchema.parse(await panel.expectOk(panel.post('/api/cluster/rehearse', {})));
     expect(reply.ok, JSON.stringify(reply)).toBe(true);
-    expect(reply.estimated_gap_ms).toBeGreaterThan(0);
+    expect(reply.estimated_gap_ms).toBeNull();
     expect(reply.checks.map(({ name }) => name)).toEqual(
       expect.arrayContaining(['way', 'state', 'settings', 'candidate']),
     );

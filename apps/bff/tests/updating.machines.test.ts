@@ -13,6 +13,8 @@ import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { withHigherVersion } from './support/packages.ts';
 
 const LIMIT_MS = 240_000;
@@ -173,6 +175,18 @@ test("Debian's updates at the same minute restart one server after the other, an
   );
   const [first, second] = times.sort(([one = 0], [other = 0]) => one - other);
   expect(first?.[1]).toBeLessThan(second?.[0] ?? 0);
+
+  // In either order, the role comes back without a preferred main.
+  await bash(main, 'proxpanel-cluster prefer --healthy-for 5s');
+  await waitFor(() => main.run(['proxpanel-cluster', 'status', '--json']), {
+    describe: 'main to get its role back',
+    deadlineMs: LIMIT_MS,
+    intervalMs: 1_000,
+    until: ({ stdout }) => {
+      const { writes, placement } = JSON.parse(stdout) as ClusterStatus;
+      return writes.allowed && placement?.return_node_id === null;
+    },
+  });
 
   expect(await bash(main, commands.updateDebian)).toContain('The hold has ended');
   expect(await sql(main, 'SELECT pg_is_in_recovery()')).toBe('t');

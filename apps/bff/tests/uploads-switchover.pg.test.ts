@@ -1,9 +1,9 @@
 /**
  * Tests that a planned change of main loses no picture, not even one that was uploaded a moment before
- * (docs/failover.md#switchover, docs/panel.md#pictures).
+ * (docs/failover.md#switchover, docs/panel.md#images).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { noisePng } from '../src/panel/testing/png.ts';
+import { noisePng } from '@proxpanel/panel/testing/png';
 import {
   askToSwitch,
   makePair,

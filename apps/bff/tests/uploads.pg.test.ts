@@ -1,6 +1,6 @@
 /**
  * Tests pictures on two real servers, and the parity list, which compares what PostgreSQL does not replicate
- * (docs/panel.md#pictures).
+ * (docs/panel.md#images).
  */
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
@@ -14,7 +14,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { noisePng } from '../src/panel/testing/png.ts';
+import { noisePng } from '@proxpanel/panel/testing/png';
 import { readStatus, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import { startUploadGate, type UploadGate } from './support/upload-gate.ts';

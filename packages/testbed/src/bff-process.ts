@@ -8,7 +8,7 @@ import { loopback, type Placement } from './placement.ts';
 import { waitFor } from './wait-for.ts';
 import type { Workspace } from './workspace.ts';
 
-/** The built BFF, the same program that runs on real servers (docs/architecture.md#the-rooms). */
+/** The built BFF, the same program that runs on real servers (docs/architecture.md#modules). */
 export const builtBffPath = join(root, 'apps/bff/dist/main.js');
 
 /** All environment variables of the BFF (docs/settings.md#environment). The BFF inherits no variables from the test. */

@@ -5,8 +5,10 @@ import { runChecked } from './command.ts';
 
 const cache = '/var/cache/proxpanel-testbed';
 const limitMs = 600_000;
-/** The tests run in a network of their own. This enters the machine's, for Debian's packages (packages/testbed/bootstrap.sh). */
-export const outside = ['nsenter', `--net=${process.env['PROXPANEL_OUTSIDE'] ?? '/proc/1/ns/net'}`, '--'] as const;
+const outsideNetwork = process.env['PROXPANEL_OUTSIDE'];
+/** The install tests run in a network of their own. This enters the machine's, for Debian's packages (packages/testbed/bootstrap.sh). */
+export const outside: readonly [string, ...string[]] =
+  outsideNetwork === undefined ? ['env'] : ['nsenter', `--net=${outsideNetwork}`, '--'];
 /**
  * Makes the files in another directory first, so they are complete or missing. If two tests want the same ones, the second test
  * waits for the first one. Debian's small image for docker has neither documents nor lists of packages, and apt keeps nothing.
@@ -16,7 +18,7 @@ exec 9>"$1.lock"
 flock 9
 [ ! -e "$1" ] || exit 0
 rm -rf "$1.new"
-debootstrap --variant=minbase \${2:+"--include=$2"} bookworm "$1.new" >&2
+debootstrap --variant=minbase \${2:+"--include=$2"} "$4" "$1.new" >&2
 rm -f "$1.new"/var/cache/apt/archives/*.deb
 if [ "$3" = slim ]; then
   (cd "$1.new" && rm -rf usr/share/doc usr/share/info usr/share/locale usr/share/man var/cache/apt var/lib/apt/lists)
@@ -32,10 +34,14 @@ mv "$1.new" "$1"`;
  * Returns the directory with the files, which nobody may change. Makes it at the first call, and keeps it for the next run. So
  * another list of packages needs another name.
  */
-export async function makeDebianTree(name: string, packages = '', { slim = false } = {}): Promise<string> {
+export async function makeDebianTree(
+  name: string,
+  packages = '',
+  { slim = false, suite = 'bookworm' } = {},
+): Promise<string> {
   const directory = join(cache, name);
   await mkdir(cache, { recursive: true });
-  const make = ['sh', '-c', MAKE, 'sh', directory, packages, slim ? 'slim' : ''];
+  const make = ['sh', '-c', MAKE, 'sh', directory, packages, slim ? 'slim' : '', suite];
   await runChecked([...outside, ...make], { timeoutMs: limitMs });
   return directory;
 }

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { runChecked } from './command.ts';
 import type { EtcdClient } from './etcd-server-client.ts';
@@ -34,6 +33,7 @@ export async function makeEtcdCertificates(directory: string, addresses: readonl
 export interface EtcdAccount {
   username: string;
   password: string;
+  rootPassword: string;
 }
 
 /** Turns on etcd's authentication. The created account may read and write only keys below `/proxpanel/`. */
@@ -41,7 +41,7 @@ export async function enableEtcdAuthentication(client: EtcdClient, account: Etcd
   const prefix = '/proxpanel/';
   const afterPrefix = '/proxpanel0';
   const steps: [path: string, body: object][] = [
-    ['user/add', { name: 'root', password: randomBytes(12).toString('hex') }],
+    ['user/add', { name: 'root', password: account.rootPassword }],
     ['user/grant', { user: 'root', role: 'root' }],
     ['role/add', { name: 'panel' }],
     [

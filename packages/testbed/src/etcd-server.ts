@@ -151,6 +151,13 @@ export class EtcdServer {
     if (this.#setup.account) await enableEtcdAuthentication(this.client, this.#setup.account);
   }
 
+  /** Calls etcd's JSON API as its admin. Needs the option `authentication`. */
+  async callAsRoot(path: string, body: object): Promise<void> {
+    const login = { name: 'root', password: this.#setup.account?.rootPassword };
+    const { token } = await this.client.call('/v3/auth/authenticate', login);
+    await this.client.call(path, body, String(token));
+  }
+
   isRunning(): boolean {
     return this.#daemon?.isRunning() ?? false;
   }
@@ -255,12 +262,13 @@ async function makeSetup(
   const { name, host } = options;
   const directory = workspace.makeDirectory(`${name}/etcd`);
   const addresses = host ? [host.address, host.managementAddress, '127.0.0.1'] : ['127.0.0.1'];
+  const password = (): string => randomBytes(12).toString('hex');
   return {
     ...network,
     name,
     directory,
     host,
-    account: options.authentication ? { username: 'panel', password: randomBytes(12).toString('hex') } : undefined,
+    account: options.authentication ? { username: 'panel', password: password(), rootPassword: password() } : undefined,
     tls: options.tls ? await makeEtcdCertificates(directory, addresses) : undefined,
   };
 }

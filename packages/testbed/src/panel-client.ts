@@ -94,6 +94,10 @@ export class PanelClient {
     return this.#send('POST', path, body, options);
   }
 
+  put<Body = unknown>(path: string, body?: unknown, options?: PanelRequestOptions): Promise<PanelReply<Body>> {
+    return this.#send('PUT', path, body, options);
+  }
+
   patch<Body = unknown>(path: string, body?: unknown, options?: PanelRequestOptions): Promise<PanelReply<Body>> {
     return this.#send('PATCH', path, body, options);
   }

@@ -21,6 +21,8 @@ export interface ProcessInfo extends ProcessIdentity {
   terminal: number;
   /** False for a background job, and without a terminal. */
   isInForeground: boolean;
+  /** CPU time so far, with that of the children that have ended. In steps of 10 ms. */
+  cpuMs: number;
 }
 
 /** Reads a process's data from /proc. Returns undefined if it does not exist. */
@@ -35,6 +37,7 @@ export function readProcess(pid: number): ProcessInfo | undefined {
     parentPid: Number(fields[1]),
     terminal: Number(fields[4]),
     isInForeground: fields[2] === fields[5],
+    cpuMs: fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks) * 10, 0),
     threads: Number(fields[17]),
     startTicks: fields[19] ?? '',
   };

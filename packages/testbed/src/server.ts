@@ -179,7 +179,11 @@ export function defaultEnvironment(server: TestServer): Record<string, string> {
     NODE_POSTGRES_PORT: String(server.ports.postgres),
     NODE_REDIS_PORT: String(server.ports.redis),
     ADMIN_PASSWORD: server.adminPassword,
+    // A test or a demo must never run the hooks of a panel that is installed on this machine.
+    HOOKS_DIR: join(server.uploadsDirectory, '..', 'hooks.d'),
     UPLOADS_DIR: server.uploadsDirectory,
+    // No test may reach the real Telegram.
+    TELEGRAM_API_URL: 'http://127.0.0.1:0',
     SCRIPT_DIR: server.scriptDirectory,
     POSTGRES_CONTROL: `pg_ctl:${server.postgres.dataDirectory}`,
     PANEL_ENCRYPTION_KEY: 'a0'.repeat(32),

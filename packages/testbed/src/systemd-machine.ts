@@ -12,7 +12,12 @@ import { waitFor } from './wait-for.ts';
 import type { Workspace } from './workspace.ts';
 
 /** What a server of a customer has before the package is installed. */
-const PACKAGES = 'systemd,systemd-sysv,dbus,ca-certificates,curl,procps,iproute2,postgresql-15,redis-server';
+const PACKAGES = 'systemd,systemd-sysv,dbus,ca-certificates,curl,procps,iproute2,redis-server';
+const RELEASES = {
+  12: { suite: 'bookworm', postgres: 'postgresql-15' },
+  13: { suite: 'trixie', postgres: 'postgresql-17' },
+} as const;
+type DebianRelease = keyof typeof RELEASES;
 
 /**
  * Starts a machine in a control group of its own. systemd ends a service by its control group, and all machines have services
@@ -85,8 +90,13 @@ export class SystemdMachine {
 }
 
 /** Boots a machine on this virtual host. Needs root, and access to Debian's packages at the first call. */
-export async function bootMachine(workspace: Workspace, host: Host): Promise<SystemdMachine> {
-  const files = await makeDebianTree('bookworm-1', PACKAGES);
+export async function bootMachine(
+  workspace: Workspace,
+  host: Host,
+  debian: DebianRelease = 12,
+): Promise<SystemdMachine> {
+  const { suite, postgres } = RELEASES[debian];
+  const files = await makeDebianTree(`${suite}-1`, `${PACKAGES},${postgres}`, { suite });
   const directory = join(workspace.makeDirectory('machines'), host.name);
   await runChecked(['sh', '-c', MAKE_FILES, 'sh', files, directory, host.name]);
   const command = ['systemd-nspawn', '--quiet', '--boot', `--directory=${directory}`, `--machine=${host.namespace}`];
@@ -109,7 +119,8 @@ export async function bootMachines(
   workspace: Workspace,
   network: HostNetwork,
   [first, second]: readonly [string, string],
+  debian?: DebianRelease,
 ): Promise<[SystemdMachine, SystemdMachine]> {
-  const boot = async (name: string) => bootMachine(workspace, await network.addHost(name));
+  const boot = async (name: string) => bootMachine(workspace, await network.addHost(name), debian);
   return Promise.all([boot(first), boot(second)]);
 }

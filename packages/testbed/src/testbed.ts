@@ -15,14 +15,20 @@ export interface TestbedOptions {
   mode?: 'ports' | 'hosts';
   /**
    * `long`: a silent server is late, offline or lost only after the product's default times, so a busy machine changes no
-   * status. Use it unless the test loses a server. Default `short`: 3 s and 6 s.
+   * status. Use it unless the test loses a server. Default `short`: 3 s and 6 s. `product`: heartbeats, probes and automatic
+   * failover have the product's defaults too.
    */
-  timers?: 'short' | 'long';
+  timers?: 'short' | 'long' | 'product';
   /** True: keep the directory with logs and data at the end. Default: see `WorkspaceOptions`. */
   keep?: boolean;
 }
 
 const LONG_TIMERS = { LATE_AFTER_MS: undefined, OFFLINE_AFTER_MS: undefined, FAILOVER_AFTER_MS: undefined };
+const TIMERS = {
+  short: {},
+  long: LONG_TIMERS,
+  product: { ...LONG_TIMERS, HEARTBEAT_INTERVAL_MS: undefined, PROBE_INTERVAL_MS: undefined, AUTO_FAILOVER: undefined },
+};
 
 export type AddServerOptions = Pick<
   MakeServerOptions,
@@ -62,7 +68,7 @@ export class Testbed {
   #added = 0;
 
   constructor(workspace: Workspace, network: HostNetwork | undefined, timers?: TestbedOptions['timers']) {
-    this.#timers = timers === 'long' ? LONG_TIMERS : {};
+    this.#timers = TIMERS[timers ?? 'short'];
     this.workspace = workspace;
     this.#network = network;
   }

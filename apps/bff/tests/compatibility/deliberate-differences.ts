@@ -63,6 +63,16 @@ export const deliberateDifferences: readonly Difference[] = [
     reason: 'These events go only to the database, never into a journal.',
   },
   {
+    until: '4e597faa',
+    pattern: /journal\[\]\.type: "hook_ran"/,
+    reason: 'A journal has this event under a type that every release knows.',
+  },
+  {
+    until: '4e597faa',
+    pattern: /journal\[\]\.type: "nightly_backup"/,
+    reason: 'This event goes only to the database.',
+  },
+  {
     until: '3729eb0f',
     pattern: /heartbeat body\.(was_main|comes_back):|discard body\.reason:/,
     reason: 'A secondary that follows sends neither flag, and a refused discard is repeated without its reason.',
@@ -76,5 +86,10 @@ export const deliberateDifferences: readonly Difference[] = [
     until: '4e597faa',
     pattern: /radius.* needs only \[--directory\]/,
     reason: 'It needs less now: --refresh, --on and --off find the directory themselves.',
+  },
+  {
+    until: '4e597faa',
+    pattern: /\/api\/subscribers\S* body\.username: the reader has a stricter pattern$/,
+    reason: 'The pattern is wider: it also allows ":" and "+". The comparison only sees that it differs.',
   },
 ];

@@ -15,8 +15,10 @@ export async function describeCommands(tree: string): Promise<string[]> {
   return [...describeCommand(await loadProgram(tree), []), ...shellFlags];
 }
 
-/** The module runs its program as soon as it is loaded. So the loading is aborted where the program would begin. */
 async function loadProgram(tree: string): Promise<Command> {
+  const path = 'packages/cli/src/program.ts';
+  if (existsSync(join(tree, path))) return (await importFrom<{ program: Command }>(tree, path)).program;
+  // An older release runs its program as soon as it is loaded. So the loading is aborted where the program would begin.
   const commander = createRequire(join(tree, 'apps/bff/package.json'))('commander') as { Command: typeof Command };
   const { prototype } = commander.Command;
   const original: unknown = Reflect.get(prototype, 'parseAsync');

@@ -30,7 +30,12 @@ export async function describeEnvironment(tree: string): Promise<string[]> {
   const { readEnvironment, EnvironmentFault } = await importFrom<{
     readEnvironment: (variables: Variables) => object;
     EnvironmentFault: typeof Error;
-  }>(tree, 'apps/bff/src/environment/environment.ts', 'apps/bff/src/environment.ts');
+  }>(
+    tree,
+    'packages/adapters/src/environment/environment.ts',
+    'apps/bff/src/environment/environment.ts',
+    'apps/bff/src/environment.ts',
+  );
   const names = new Set<string>();
   const get = (target: Variables, name: string): string | undefined => {
     names.add(name);

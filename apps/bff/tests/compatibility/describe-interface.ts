@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Endpoint } from '@proxpanel/contracts/endpoint';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
 import { describeCommands } from './describe-commands.ts';
 import { describeEnvironment } from './describe-environment.ts';
 import { importFrom } from './releases.ts';
@@ -28,22 +28,31 @@ export interface Interface {
 
 const CONTRACTS = 'packages/contracts/src';
 
+/** Older releases have no folders by topic. */
+const contract = (topic: string, name: string): string[] => [
+  `${CONTRACTS}/${topic}/${name}.ts`,
+  `${CONTRACTS}/${name}.ts`,
+];
+
 /** The schemas of stored data, and their files. */
 const STORED: Readonly<Record<string, readonly string[]>> = {
   nodeFile: ['packages/cluster/src/ports/node-file.ts', 'apps/bff/src/cluster/node-file.ts'],
-  clusterSettings: [`${CONTRACTS}/settings.ts`],
-  clusterEvent: [`${CONTRACTS}/events.ts`],
-  operation: [`${CONTRACTS}/operations.ts`],
-  uploads: [`${CONTRACTS}/uploads.ts`],
-  signIn: [`${CONTRACTS}/sessions.ts`],
-  checklist: [`${CONTRACTS}/checklist.ts`],
-  lostRow: [`${CONTRACTS}/lost-rows.ts`],
-  lostRowList: [`${CONTRACTS}/lost-rows.ts`],
+  clusterSettings: contract('cluster', 'settings'),
+  clusterEvent: contract('cluster', 'events'),
+  operation: contract('cluster', 'operations'),
+  uploads: contract('panel', 'uploads'),
+  signIn: contract('accounts', 'sessions'),
+  checklist: contract('cluster', 'checklist'),
+  lostRow: contract('cluster', 'lost-rows'),
+  lostRowList: contract('cluster', 'lost-rows'),
 };
 
 /** The API is read from the endpoint table. It is the source of the OpenAPI description, which lacks roles and sizes. */
 export async function describeInterface(tree: string): Promise<Interface> {
-  const { endpoints } = await importFrom<{ endpoints: Record<string, Endpoint> }>(tree, `${CONTRACTS}/endpoints.ts`);
+  const { endpoints } = await importFrom<{ endpoints: Record<string, Endpoint> }>(
+    tree,
+    ...contract('api', 'endpoints'),
+  );
   const { errorReplySchema, errorStatusByCode } = await importFrom<{
     errorReplySchema: z.ZodType;
     errorStatusByCode: Record<string, number>;

@@ -11,7 +11,7 @@ import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { noisePng } from '../../src/panel/testing/png.ts';
+import { noisePng } from '@proxpanel/panel/testing/png';
 import { sendPicture } from '../support/uploads.ts';
 import * as boundary from './boundary-values.ts';
 import { readRows } from './read-everything.ts';
@@ -106,8 +106,10 @@ async function switchOver(panel: PanelClient): Promise<void> {
 
 /** Gives a list directly to the release's store. Its servers would make one only after two mains. */
 async function writeLostRows(tree: string, { stateDirectory: stateDir }: TestServer): Promise<void> {
-  const path = 'apps/bff/src/host/state/lost-row-files.ts';
-  if (!existsSync(join(tree, path))) return;
+  const path = ['packages/adapters', 'apps/bff']
+    .map((home) => `${home}/src/host/state/lost-row-files.ts`)
+    .find((each) => existsSync(join(tree, each)));
+  if (path === undefined) return;
   const store = await importFrom<{ openLostRowFiles(parts: object): Promise<LostRowFilesPort> }>(tree, path);
   const files = await store.openLostRowFiles({ stateDir, log: console });
   const id = randomUUID();

@@ -1,6 +1,6 @@
 /** Makes random requests for the rows of the endpoint table. */
-import type { Endpoint } from '@proxpanel/contracts/endpoint';
-import { endpoints, type EndpointName } from '@proxpanel/contracts/endpoints';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import fc, { type Arbitrary } from 'fast-check';
 import { hostile, valuesOf } from './values.ts';
 
@@ -21,6 +21,7 @@ export interface FuzzRequest {
 const ending: readonly EndpointName[] = [
   ...(['disband', 'leave', 'demote', 'promote', 'setupSecondary', 'rejoin', 'claimMain', 'installUpdate'] as const),
   ...([
+    'changeAddress',
     'logout',
     'endOtherSessions',
     'rotateSecret',
@@ -31,6 +32,10 @@ const ending: readonly EndpointName[] = [
     'takeUpdate',
   ] as const),
   ...(['removeNode', 'changeSettings'] as const),
+  // The server would send to the random hosts that these store.
+  'createChannel',
+  'changeChannel',
+  'setHeartbeatUrl',
 ];
 
 const wrongBodies = ['[]', '7', '"text"', '{"unexpected":1', '{"__proto__":{"a":1}}x', '\u0000'];

@@ -4,14 +4,14 @@
  * machine had died.
  */
 import type { RotationRow, MemberRow } from '@proxpanel/cluster/ports/member-ports';
-import type { ClusterEvent } from '@proxpanel/contracts/events';
-import type { ClusterNodeRow } from '@proxpanel/contracts/nodes';
-import { memoryNodeFile } from '../../src/postgres/testing/test-database.ts';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import { memoryNodeFile } from '@proxpanel/adapters/postgres/testing/test-database';
 import { membershipOf, newSecret, peerOf, recordingLog } from '@proxpanel/cluster/testing/node-file';
-import { createPeerAuth } from '../../src/peer/peer-auth.ts';
-import { createPeerClient } from '../../src/peer/peer-client.ts';
-import type { PeerHttp } from '../../src/peer/peer-http.ts';
-import { createSeal } from '../../src/peer/seal.ts';
+import { createPeerAuth } from '@proxpanel/adapters/peer/peer-auth';
+import { createPeerClient } from '@proxpanel/adapters/peer/peer-client';
+import type { PeerHttp } from '@proxpanel/adapters/peer/peer-http';
+import { createSeal } from '@proxpanel/adapters/peer/seal';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
 import { Fault } from '@proxpanel/contracts/fault';
 import {
@@ -143,7 +143,7 @@ function answerWith(context: ClusterContext, auth: PeerAuthPort, url: string): A
       const token = headers?.['x-cluster-token'];
       const peer = await auth.verify({ token, method, path, body: Buffer.from(text), remoteAddress: url });
       if (path.endsWith('/rotation')) {
-        await takeRotation(context, JSON.parse(text) as Parameters<typeof takeRotation>[1], peer);
+        await takeRotation(context, JSON.parse(String(text)) as Parameters<typeof takeRotation>[1], peer);
       }
       return await reply(peer, 200, { ok: true });
     } catch (error) {

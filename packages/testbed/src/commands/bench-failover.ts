@@ -91,8 +91,8 @@ function sumUp({ measures }: Scenario, samples: ReadonlyMap<string, number[]>): 
     const figures = figuresOf(values);
     if (figures === undefined) return [];
     const rounds = values.length < options.rounds ? `, ${values.length} of ${options.rounds} rounds` : '';
-    const row = { what: `${what}${rounds}`, unit, ...figures, goal, ok: isMet(figures) };
     const bare = floor && figuresOf(samples.get(floor.recordedAs) ?? []);
+    const row = { what: `${what}${rounds}`, unit, ...figures, goal, ok: isMet(figures, bare) };
     if (floor === undefined || bare === undefined) return [row];
     return [{ ...row, floor: { what: floor.what, median: bare.median }, ratio: figures.median / bare.median }];
   });

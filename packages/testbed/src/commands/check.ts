@@ -1,5 +1,5 @@
 /**
- * `npm run check`: checks types, lint, formatting, imports between rooms, unused code and shell scripts. Shows the output of
+ * `npm run check`: checks types, lint, formatting, imports between modules, unused code and shell scripts. Shows the output of
  * failures.
  */
 import { runChecks } from './checks.ts';

@@ -21,7 +21,7 @@ const checks: readonly Check[] = [
   { name: 'prettier', command: () => ['prettier', '--check', '--log-level=warn', ...cacheOf('prettier'), '.'] },
   { name: 'translations', command: () => ['turbo', 'run', 'check:translations', '--output-logs=errors-only'] },
   {
-    name: 'rooms',
+    name: 'imports',
     command: () => ['depcruise', '--config', 'packages/config/dependency-cruiser.cjs', 'apps', 'packages', 'e2e'],
   },
   { name: 'unused', command: () => ['knip', '--no-progress'] },

@@ -13,7 +13,10 @@ import { abortOnSignals, runTool, toolEnvironment } from './steps.ts';
 import { untilAsked } from './until-asked.ts';
 
 /** Source directories of the BFF. */
-const BFF_SOURCES = ['apps/bff/src', 'packages/contracts/src', 'packages/failover/src'];
+const BFF_SOURCES = [
+  'apps/bff/src',
+  ...['contracts', 'failover', 'cluster', 'panel', 'adapters', 'cli'].map((name) => `packages/${name}/src`),
+];
 /**
  * After a change, wait this long before the build. Editors often save several files at once, and one build is enough for all
  * of them.

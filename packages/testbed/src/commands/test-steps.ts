@@ -1,5 +1,6 @@
 /** The steps of a test run. test-tiers.ts says which of them a command runs. */
 import { join } from 'node:path';
+import { selectFaults } from '../latent-faults/select-faults.ts';
 import { root } from '../paths.ts';
 import { findChromium } from '../setup/find-programs.ts';
 import type { RequirementGroup } from '../setup/requirements.ts';
@@ -58,7 +59,9 @@ export const steps = {
       'mounts',
       'namespaces',
       'docker',
+      'dns',
       'proxies',
+      'prometheus',
       'radius',
       'compiler',
     ],
@@ -94,6 +97,12 @@ export const steps = {
     needsRoot: true,
     run: vitest(['long'], OWN_NETWORK),
   },
+  'latent-faults': {
+    title: 'each fault is named, or the takeover succeeds',
+    needs: ['servers', 'etcd', 'openssl', 'mounts', 'namespaces'],
+    needsRoot: true,
+    run: latentFaults,
+  },
 } satisfies Record<string, Step>;
 
 export type StepName = keyof typeof steps;
@@ -111,6 +120,15 @@ async function journey(context: Context): ReturnType<Step['run']> {
   }
   const counts = await vitest(['real'])({ ...context, filters: ['apps/bff/tests/journey.pg.test.ts'] });
   return { ...counts, note: 'There is no Chromium, so the journey ran by API. Install it, or set CHROMIUM_PATH.' };
+}
+
+/** Counts as one test. The filters select faults by their id. */
+async function latentFaults({ filters, environment, signal }: Context): Promise<TestCounts> {
+  // The words may be meant for another step.
+  if (selectFaults(filters).length === 0) return withCrash(true);
+  const program = [...OWN_NETWORK, 'node', 'packages/testbed/src/commands/latent-faults.ts', ...filters];
+  const { ok } = await runTool(program, { output: 'show', environment, signal, timeoutMs: LONG_LIMIT_MS });
+  return withCrash(ok, { passed: Number(ok), failed: 0, complaints: [] });
 }
 
 /** `within`: a command that starts the tool, for example in another network namespace. */

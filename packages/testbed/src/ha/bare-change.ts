@@ -10,10 +10,12 @@ import { findPostmaster } from '../postmaster.ts';
 import { signalProcess } from '../processes.ts';
 import { TestbedError } from '../errors.ts';
 import { waitFor } from '../wait-for.ts';
+import { askForSwitchover, waitForCompletion } from './change-main.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
 import { findWriteGap } from './judge.ts';
 import { monotonicMs } from './monotonic.ts';
-import { streamingNodes } from './wait-until-steady.ts';
+import { pairOf } from './scenario.ts';
+import { streamingNodes, waitUntilSteady } from './wait-until-steady.ts';
 
 const pollMs = 5;
 /** The file in which the product stores the password of the replication user. */
@@ -22,33 +24,22 @@ const PASSWORD_FILE = 'proxpanel.pgpass';
 const acksBefore = 150;
 
 /**
- * Changes main `rounds` times between the two servers of a cluster. Returns the pause in writes for each change, in seconds,
- * as the clients saw it.
- *
- * Before the call, each server must have followed the other one at least once. Otherwise it lacks the passwords and access
- * rights. Do not use the cluster after this measurement.
+ * Stops the panels for good. Before that, they switch over twice, so that each server gets the passwords and access rights to
+ * follow the other one.
  */
-export async function measureChangesWithoutPanel(
-  cluster: HaCluster,
-  rounds: number,
-  signal: AbortSignal,
-): Promise<number[]> {
-  const first = await cluster.main();
-  const [second] = cluster.others(first);
-  if (second === undefined) throw new TestbedError('MISUSE', 'a change of main needs two servers');
-  await Promise.all(cluster.nodes.map(({ server }) => server.bff.stop()));
-  const gaps: number[] = [];
-  for (let round = 0; round < rounds; round += 1) {
-    signal.throwIfAborted();
-    const [from, to] = round % 2 === 0 ? [first, second] : [second, first];
-    gaps.push((await changeBarely(cluster, from, to)) / 1_000);
+export async function retirePanels(cluster: HaCluster): Promise<void> {
+  for (let change = 0; change < 2; change += 1) {
+    const [main, secondary] = await pairOf(cluster);
+    await waitForCompletion(main.panel, await askForSwitchover(cluster, secondary, main));
+    await waitUntilSteady(cluster);
   }
-  return gaps;
+  await Promise.all(cluster.nodes.map(({ server }) => server.bff.stop()));
 }
 
-/** Changes main once. Returns the pause in writes in milliseconds. */
-async function changeBarely(cluster: HaCluster, from: HaNode, to: HaNode): Promise<number> {
-  const clients = cluster.startClients({ clients: 1 });
+/** Changes main once, after `retirePanels`. Returns the pause in writes in milliseconds. */
+export async function switchByHand(cluster: HaCluster, libpq: boolean): Promise<number> {
+  const [from, to] = await pairOf(cluster);
+  const clients = cluster.startClients({ clients: 1, libpq });
   let eventMs: number;
   try {
     await clients.waitForAcks(acksBefore);

@@ -33,11 +33,22 @@ export interface StartClientsOptions {
   clients?: number;
   /** The client gives up a statement after this time. Default 1 000 ms. Use more to measure one slow answer. */
   statementTimeoutMs?: number;
+  /** True: one multi-host libpq client instead. */
+  libpq?: boolean;
 }
 
 /** The clients write with this role, which is no superuser. */
 export const WRITER_ROLE = 'bench_writer';
 export const WRITER_TABLE = 'bench.written';
+export const WRITER_DEFAULTS = {
+  perSecond: 80,
+  connectTimeoutMs: 1_000,
+  statementTimeoutMs: 1_000,
+  retryPauseMs: 25,
+  user: WRITER_ROLE,
+  database: 'proxpanel',
+  table: WRITER_TABLE,
+};
 
 export class HaCluster {
   readonly testbed: Testbed;
@@ -92,7 +103,8 @@ export class HaCluster {
     targets = this.nodes,
     on,
     clients = 2,
-    statementTimeoutMs = 1_000,
+    statementTimeoutMs = WRITER_DEFAULTS.statementTimeoutMs,
+    libpq = false,
   }: StartClientsOptions = {}): Writers {
     this.#writers += 1;
     const target = ({ server }: HaNode): WriterTarget => ({
@@ -105,17 +117,13 @@ export class HaCluster {
     return startWriters({
       workspace: this.testbed.workspace,
       ...(on?.server.host === undefined ? {} : { from: on.server.host }),
+      psql: libpq ? `${this.nodes[0]?.server.postgres.binDirectory ?? ''}/psql` : undefined,
       config: {
+        ...WRITER_DEFAULTS,
         targets: ordered.map(target),
         clients,
-        perSecond: 80,
         prefix: `w${this.#writers}`,
-        connectTimeoutMs: 1_000,
         statementTimeoutMs,
-        retryPauseMs: 25,
-        user: WRITER_ROLE,
-        database: 'proxpanel',
-        table: WRITER_TABLE,
       },
     });
   }

@@ -121,7 +121,7 @@ async function fillTestbed(testbed: Testbed, options: ClusterOptions): Promise<H
   return cluster;
 }
 
-function environmentOf(options: ClusterOptions): Record<string, string | undefined> {
+export function environmentOf(options: ClusterOptions): Record<string, string | undefined> {
   const timers = Object.fromEntries(SHORTENED.map((name) => [name, undefined]));
   return {
     ...(options.timers === 'short' ? {} : timers),

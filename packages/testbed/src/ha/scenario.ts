@@ -15,7 +15,7 @@ export interface Measure {
   unit: 's' | 'rows' | 'times' | 'rounds';
   /** The goal as text. */
   goal: string;
-  isMet: (figures: Figures) => boolean;
+  isMet: (figures: Figures, floor?: Figures) => boolean;
   /**
    * For comparison: another value from the same run, in the same unit. `recordedAs` is the name under which `record` gets
    * this value.
@@ -63,7 +63,7 @@ export async function inFreshClusters(
 export async function inOneCluster(
   run: ScenarioRun,
   options: ClusterOptions,
-  round: (cluster: HaCluster, number: number) => Promise<void>,
+  round: (cluster: HaCluster, number: number) => Promise<unknown>,
 ): Promise<void> {
   await using cluster = await makeCluster(options);
   for (let number = 1; number <= run.rounds; number += 1) {
@@ -76,7 +76,7 @@ export async function inOneCluster(
  * Runs `use`. If it fails, prints the error and the end of each log, because the files are removed afterwards. If a server's
  * disk cannot be read (its host is off), prints the reason instead of its log.
  */
-export async function withLogs(cluster: HaCluster, use: () => Promise<void>): Promise<void> {
+export async function withLogs(cluster: HaCluster, use: () => Promise<unknown>): Promise<void> {
   try {
     await use();
   } catch (error) {

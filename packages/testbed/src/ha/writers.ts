@@ -21,6 +21,8 @@ export interface StartWritersOptions {
   /** The host on which they run. Default: the test's own machine, which reaches all servers through the common bridge. */
   from?: Placement;
   config: WriterConfig;
+  /** Path of psql. With it, one client writes through libpq, which chooses the server. */
+  psql?: string | undefined;
 }
 
 /** A running group of clients that write. */
@@ -68,10 +70,10 @@ export class Writers {
  *
  * @throws TestbedError `PROCESS_DIED` from `stop` when the clients' process had failed.
  */
-export function startWriters({ workspace, from = loopback, config }: StartWritersOptions): Writers {
+export function startWriters({ workspace, from = loopback, config, psql }: StartWritersOptions): Writers {
   workspace.assertOpen();
-  const program = join(import.meta.dirname, 'writer-program.ts');
-  const [file = '', ...args] = from.wrap([process.execPath, program, JSON.stringify(config)]);
+  const program = join(import.meta.dirname, psql === undefined ? 'writer-program.ts' : 'libpq-writer-program.ts');
+  const [file = '', ...args] = from.wrap([process.execPath, program, JSON.stringify(config), psql ?? '']);
   const child = spawn(file, args, { env: { ...plainEnvironment }, detached: true, stdio: 'pipe' });
   workspace.recordProcess(child.pid);
   const exited = once(child, 'exit');

@@ -63,7 +63,6 @@ export async function findAptPackage({ apt }: Requirement): Promise<string | und
 
 async function runShell(script: string, ...args: string[]): Promise<void> {
   // The install tests run in a network namespace without access to the internet.
-  const place = process.env['PROXPANEL_OUTSIDE'] === undefined ? [] : outside;
-  const [file = '', ...rest] = [...place, 'sh', '-c', script, 'sh', ...args];
+  const [file = '', ...rest] = [...outside, 'sh', '-c', script, 'sh', ...args];
   await execa(file, rest, { stdio: ['ignore', 2, 2], reject: false, timeout: INSTALL_LIMIT_MS });
 }

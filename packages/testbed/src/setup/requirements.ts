@@ -72,6 +72,7 @@ export const requirements = {
   openssl: [program('openssl', 'openssl', 'openssl')],
   browser: [chromium, files('fonts-liberation', '/usr/share/fonts')],
   namespaces: [program('ip', 'iproute2'), program('nft', 'nftables')],
+  dns: [program('named', 'bind9'), program('nsupdate', 'bind9-dnsutils')],
   mounts: [program('mkfs.ext4', 'e2fsprogs')],
   radius: [
     program('freeradius'),
@@ -79,6 +80,7 @@ export const requirements = {
     program('radclient', 'freeradius-utils'),
   ],
   proxies: [program('haproxy'), program('nginx'), program('keepalived'), program('pgbouncer')],
+  prometheus: [program('prometheus'), { ...program('promtool'), apt: ['promtool', 'prometheus'] }],
   docker: [program('dockerd', 'docker.io'), program('docker', 'docker.io')],
   compiler: [program('gcc'), files('libc6-dev', '/usr/include/locale.h')],
   strip: [program('strip', 'binutils')],

@@ -1,4 +1,4 @@
-/** In place of `http/connection-limits.ts` in the build that has to fail. */
+/** In place of `http/connections/connection-limits.ts` in the build that has to fail. */
 import type { ConnectionLimits } from '../../../src/http/connections/connection-limits.ts';
 
 export function readConnectionLimits(): ConnectionLimits {

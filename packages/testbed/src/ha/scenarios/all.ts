@@ -1,6 +1,8 @@
 import type { Scenario } from '../scenario.ts';
 import * as comesBack from './comes-back.ts';
 import * as cutOff from './cut-off-main.ts';
+import { firstMessage } from './first-message.ts';
+import { joinByClick } from './join.ts';
 import { killRounds } from './kill-rounds.ts';
 import * as lost from './lost-main.ts';
 import * as stays from './main-stays.ts';
@@ -8,6 +10,7 @@ import { partitionAlone } from './partition-alone.ts';
 import * as power from './power-cut.ts';
 import * as returnedMain from './returned-main.ts';
 import * as returnedSecondary from './returned-secondary.ts';
+import { switchoverOfPackage } from './switchover-package.ts';
 import * as switchover from './switchover.ts';
 
 /** All scenarios, in the order of the printed table. */
@@ -16,6 +19,9 @@ export const scenarios: readonly Scenario[] = [
   switchover.switchoverByDemotion,
   switchover.switchoverByTls,
   switchover.switchoverUnderLoad,
+  switchover.switchoverWithLibpq,
+  switchoverOfPackage,
+  joinByClick,
   lost.hostKilled10s,
   lost.hostKilled3s,
   lost.hostKilledUnderLoad,
@@ -44,6 +50,7 @@ export const scenarios: readonly Scenario[] = [
   stays.linkFlaps,
   stays.linkFlapsAlone,
   lost.hostKilledAlone,
+  firstMessage,
   partitionAlone,
   killRounds,
 ];

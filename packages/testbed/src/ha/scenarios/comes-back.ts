@@ -1,7 +1,7 @@
 /**
  * Main loses its network or its host under writes, and another server takes over. When the old main is back, it must follow the new
  * one without an admin. Each row that only the old main had must be in the list that both servers keep
- * (docs/failover.md#the-old-main-comes-back).
+ * (docs/failover.md#automatic-rejoin).
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { waitFor } from '../../wait-for.ts';

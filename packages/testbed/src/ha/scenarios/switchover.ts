@@ -2,9 +2,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { waitFor } from '../../wait-for.ts';
 import { askForSwitchover, describePhases, waitForCompletion } from '../change-main.ts';
-import { measureChangesWithoutPanel } from '../bare-change.ts';
+import { retirePanels, switchByHand } from '../bare-change.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
 import { findLostRows, findOverlap, findWriteGap } from '../judge.ts';
+import { makeCluster } from '../make-cluster.ts';
+import { describeMedianRound, type Round } from '../median-round.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { initialisePgbench, startPgbench } from '../pgbench.ts';
 import {
@@ -38,11 +40,11 @@ function measuresOf(title: string, gap: Pick<Measure, 'goal' | 'isMet' | 'floor'
  * Changes main once, so the next round goes in the opposite direction. Some rounds call main's API, the others the
  * candidate's.
  */
-async function changeOnce(cluster: HaCluster, round: number, run: ScenarioRun): Promise<void> {
+async function changeOnce(cluster: HaCluster, round: number, run: ScenarioRun, libpq = false): Promise<Round> {
   await waitUntilSteady(cluster);
   const [from, to] = await pairOf(cluster);
   const via = round % 4 < 2 ? from : to;
-  const clients = cluster.startClients({ clients: 1 });
+  const clients = cluster.startClients({ clients: 1, libpq });
   let backSeconds = Infinity;
   let phases = '';
   const observed = await observeEvent(cluster, {
@@ -55,7 +57,8 @@ async function changeOnce(cluster: HaCluster, round: number, run: ScenarioRun): 
       const first = await clients.waitForAck(atMs, { server: to.server.name });
       await waitForStreamingFrom(to, from);
       backSeconds = (monotonicMs() - first.heardMs) / 1_000;
-      phases = describePhases(await waitForCompletion(via.panel, id));
+      const operations = [await waitForCompletion(from.panel, id), await waitForCompletion(to.panel, id)];
+      phases = operations.map(describePhases).join(' | ');
       return atMs;
     },
     aftermath: async () => clients.waitForAcks(150),
@@ -70,6 +73,7 @@ async function changeOnce(cluster: HaCluster, round: number, run: ScenarioRun): 
   run.record('back', backSeconds);
   run.record('lost', lost);
   run.record('both', overlap.rows);
+  return { seconds: gapMs / 1_000, phases };
 }
 
 async function waitForStreamingFrom(main: HaNode, old: HaNode): Promise<void> {
@@ -90,12 +94,17 @@ export const switchoverByStop: Scenario = {
     ...under(0.4),
     floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
   }),
-  run: async (run) => {
-    await inOneCluster(run, { control: true }, (cluster, round) => changeOnce(cluster, round, run));
-    await inOneCluster({ ...run, rounds: 1 }, { control: true, arbiter: false }, (cluster) =>
-      changeBarely(cluster, run),
-    );
-  },
+  run: (run) => compareWithHand(run, false),
+};
+
+export const switchoverWithLibpq: Scenario = {
+  name: 'switchover-libpq',
+  measures: measuresOf('switchover with control, libpq', {
+    goal: 'at most 1.5 × by hand',
+    isMet: ({ median }, bare) => bare !== undefined && median <= 1.5 * bare.median,
+    floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
+  }),
+  run: (run) => compareWithHand(run, true),
 };
 
 /** What TLS between the servers costs: the same change in two clusters, first with TLS and then without it. */
@@ -115,20 +124,18 @@ export const switchoverByTls: Scenario = {
   },
 };
 
-/**
- * Measures changes of main without the panels, for comparison. Before that, the panels change main twice. Through these two
- * changes, each server gets the passwords and access rights to follow the other one.
- */
-async function changeBarely(cluster: HaCluster, run: ScenarioRun): Promise<void> {
-  for (let change = 0; change < 2; change += 1) {
-    await waitUntilSteady(cluster);
-    const [main, secondary] = await pairOf(cluster);
-    await waitForCompletion(main.panel, await askForSwitchover(cluster, secondary, main));
-  }
-  await waitUntilSteady(cluster);
-  const gaps = await measureChangesWithoutPanel(cluster, run.rounds, run.signal);
-  run.say(`bare: ${gaps.map((seconds) => Math.round(seconds * 1_000)).join(', ')} ms`);
-  for (const gap of gaps) run.record('bare', gap);
+/** Alternates between a cluster with panels and one without, so that both meet the same load of the machine. */
+async function compareWithHand(run: ScenarioRun, libpq: boolean): Promise<void> {
+  await using bare = await makeCluster({ control: true, arbiter: false });
+  await retirePanels(bare);
+  const rounds: Round[] = [];
+  await inOneCluster(run, { control: true }, async (cluster, round) => {
+    rounds.push(await changeOnce(cluster, round, run, libpq));
+    const gapMs = await switchByHand(bare, libpq);
+    run.say(`round ${round}, by hand: gap ${Math.round(gapMs)} ms`);
+    run.record('bare', gapMs / 1_000);
+  });
+  run.say(describeMedianRound(rounds));
 }
 
 export const switchoverByDemotion: Scenario = {

@@ -1,0 +1,23 @@
+/** A long-distance link between the servers. Clients and the arbiter stay near to all of them. */
+import { join } from 'node:path';
+import { plainEnvironment, runChecked } from '../command.ts';
+import { startDaemon } from '../daemon.ts';
+import type { HaCluster } from './ha-cluster.ts';
+
+const PROGRAM = join(import.meta.dirname, '../delay-packets.pl');
+
+export async function delayLink({ nodes, testbed: { workspace } }: HaCluster, roundTripMs: number): Promise<void> {
+  const hosts = nodes.flatMap(({ server }) => server.host ?? []);
+  const cwd = workspace.makeDirectory('delay');
+  for (const host of hosts) {
+    // Replies arrive on eth0, although the route to their sender is slow0.
+    await runChecked(host.wrap(['sh', '-c', 'echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter']));
+    await runChecked(host.wrap(['ip', 'tuntap', 'add', 'slow0', 'mode', 'tun']));
+    await runChecked(host.wrap(['ip', 'link', 'set', 'slow0', 'up', 'txqueuelen', '10000']));
+    const options = { name: 'the delay', workspace, cwd, environment: plainEnvironment, logPath: join(cwd, 'log') };
+    await startDaemon(host.wrap(['perl', PROGRAM, String(roundTripMs / 2)]), options);
+    for (const other of hosts.filter((each) => each !== host)) {
+      await runChecked(host.wrap(['ip', 'route', 'add', other.address, 'dev', 'slow0', 'src', host.address]));
+    }
+  }
+}
