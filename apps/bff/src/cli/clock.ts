@@ -1,4 +1,0 @@
-import { createClock } from '../host/clock.ts';
-
-/** The clock of all commands. */
-export const clock = createClock();

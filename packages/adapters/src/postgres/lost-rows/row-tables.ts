@@ -1,0 +1,162 @@
+/** The tables whose rows are compared between an old main and main, and how their rows are read as texts. */
+import pg from 'pg';
+import { HIDDEN, type RowValues, type StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
+import type { RowTable } from '@proxpanel/cluster/ports/lost-row-ports';
+import type { DatabasePool } from '../connections/pool.ts';
+import type { Session } from '../connections/session.ts';
+
+export interface TableOnDisk extends RowTable {
+  readonly file: number;
+  /** For each column, the name of the type of an array of its values. */
+  readonly arrays: Readonly<Record<string, string>>;
+  readonly required: string[];
+  readonly references: NonNullable<RowTable['references']>;
+}
+
+/** Longer values are left out: they would fill the list. */
+const LONGEST_VALUE = 10_000;
+/** So that a row always fits into one call to main. */
+const LONGEST_ROW = 50_000;
+/** The columns of the panel's own secrets, and others that probably contain one. FreeRADIUS has a column `pass`. */
+const SECRET = /pass|secret|sealed|token|private_key|second_factor/i;
+/** FreeRADIUS' table `radcheck` has a password in the column `value` if `attribute` says so. */
+const SECRET_ATTRIBUTE = /pass|secret/i;
+const SEALED_COLUMNS: ReadonlyMap<string, string> = new Map([
+  ['subscribers', 'password_sealed'],
+  ['nas_devices', 'secret_sealed'],
+]);
+
+/**
+ * Every table that keeps rows on disk. Left out are the cluster's own tables, which describe servers, `reseller_counts` and
+ * `newest_sessions`, which the database fills by itself, `added_rows`, which describes these lists, and `idempotency_keys`,
+ * because a lost write must stay repeatable.
+ */
+const TABLES_SQL = `
+  SELECT pg_relation_filenode(class.oid)::bigint AS file,
+         CASE WHEN space.nspname = 'public' THEN class.relname ELSE space.nspname || '.' || class.relname END AS name,
+         format('%I.%I', space.nspname, class.relname) AS sql_name,
+         (SELECT json_agg(json_build_object(
+                   'name', attname,
+                   'is_key', attnum = ANY (coalesce(key.indkey::int2[], '{}')),
+                   'is_counted', pg_get_serial_sequence(format('%I.%I', space.nspname, class.relname), attname) IS NOT NULL,
+                   'is_generated', attgenerated <> '') ORDER BY attnum)
+            FROM pg_attribute WHERE attrelid = class.oid AND attnum > 0 AND NOT attisdropped) AS columns,
+         (SELECT json_object_agg(attname, format_type(typarray, NULL))
+            FROM pg_attribute JOIN pg_type ON pg_type.oid = atttypid
+           WHERE attrelid = class.oid AND attnum > 0 AND NOT attisdropped) AS arrays,
+         ARRAY(SELECT attname::text FROM pg_attribute WHERE attrelid = class.oid AND attnum > 0 AND attnotnull) AS required,
+         (SELECT coalesce(json_agg(json_build_object(
+                   'table', CASE WHEN nspname = 'public' THEN relname ELSE nspname || '.' || relname END,
+                   'sql_name', format('%I.%I', nspname, relname),
+                   'columns', (SELECT json_agg(json_build_array(own.attname, theirs.attname))
+                                 FROM unnest(conkey, confkey) AS pair (own_number, their_number)
+                                 JOIN pg_attribute AS own ON own.attrelid = conrelid AND own.attnum = own_number
+                                 JOIN pg_attribute AS theirs ON theirs.attrelid = confrelid AND theirs.attnum = their_number))), '[]')
+            FROM pg_constraint
+            JOIN pg_class ON pg_class.oid = confrelid
+            JOIN pg_namespace ON pg_namespace.oid = relnamespace
+           WHERE conrelid = class.oid AND contype = 'f') AS "references"
+    FROM pg_class AS class
+    JOIN pg_namespace AS space ON space.oid = class.relnamespace
+    LEFT JOIN pg_index AS key ON key.indrelid = class.oid AND key.indisprimary
+   WHERE class.relkind = 'r' AND class.relpersistence = 'p'
+     AND space.nspname NOT IN ('pg_catalog', 'information_schema')
+     AND NOT (space.nspname = 'public' AND (class.relname LIKE 'cluster\\_%' OR class.relname IN (
+       'reseller_counts', 'newest_sessions', 'added_rows', 'idempotency_keys')))`;
+
+export const readTables = (session: Pick<Session, 'query'>): Promise<TableOnDisk[]> =>
+  session.query<TableOnDisk>(TABLES_SQL);
+
+/**
+ * The tables in which PostgreSQL describes tables, functions and rights, and keeps large objects. Left out are its statistics,
+ * because it renews them by itself.
+ */
+const CATALOG_FILES_SQL = `
+  SELECT pg_relation_filenode(oid)::bigint AS file
+    FROM pg_class
+   WHERE relkind = 'r' AND NOT relisshared AND relnamespace = 'pg_catalog'::regnamespace
+     AND relname NOT IN ('pg_statistic', 'pg_statistic_ext_data')`;
+
+/** Returns the files whose changes are no rows of the panel, but would be lost too. */
+export async function readCatalogFiles(session: Session): Promise<ReadonlySet<number>> {
+  return new Set((await session.query<{ file: string }>(CATALOG_FILES_SQL)).map(({ file }) => Number(file)));
+}
+
+/** Puts each table after the ones to which its rows refer, so that its rows can be inserted in this order. */
+export function parentsFirst(tables: readonly TableOnDisk[]): TableOnDisk[] {
+  const ordered = new Set<TableOnDisk>();
+  const met = new Set<TableOnDisk>();
+  const add = (table: TableOnDisk): void => {
+    // Two tables may refer to each other.
+    if (met.has(table)) return;
+    met.add(table);
+    for (const parent of tables) if (table.references.some((each) => each.table === parent.name)) add(parent);
+    ordered.add(table);
+  };
+  for (const table of tables.toSorted((one, other) => (one.name < other.name ? -1 : 1))) add(table);
+  return [...ordered];
+}
+
+/**
+ * Runs `work` in a session that writes all values as every other server does, and that never reads a whole table if there is
+ * another way.
+ */
+export function inRowSession<T>(
+  pool: DatabasePool,
+  timeoutMs: number,
+  work: (session: Session) => Promise<T>,
+): Promise<T> {
+  return pool.session(
+    async (session) => {
+      await session.query("SET timezone = 'UTC'; SET enable_seqscan = off");
+      return work(session);
+    },
+    { timeoutMs, discard: true },
+  );
+}
+
+/** SQL for all columns of a row as one array of texts. `alias`: the table's name in the statement. */
+export function valuesSql({ columns }: RowTable, alias: string): string {
+  const texts = columns.map(
+    ({ name }) => `left(${alias}.${pg.escapeIdentifier(name)}::text, ${String(LONGEST_VALUE + 1)})`,
+  );
+  return `ARRAY[${texts.join(', ')}]::text[]`;
+}
+
+/** Returns whether a list hides values of this column. */
+export const mayBeSecret = (column: string): boolean => SECRET.test(column) || column === 'value';
+
+/** Returns the row's encrypted password or secret. Other secrets may be in clear, so they never leave their server. */
+export function sealedValues(
+  { name, columns }: RowTable,
+  values: readonly (string | null)[],
+): Pick<StoredRow, 'sealed'> {
+  const column = SEALED_COLUMNS.get(name);
+  const value = values[columns.findIndex((each) => each.name === column)];
+  return column === undefined || value == null || value.length > LONGEST_VALUE ? {} : { sealed: { [column]: value } };
+}
+
+/** Names the values, hides the secrets, and leaves out what is too long. */
+export function namedValues(
+  { columns }: RowTable,
+  values: readonly (string | null)[],
+  hide: (secret: string) => string,
+): { readonly row: RowValues; readonly shortened: number } {
+  const attribute = values[columns.findIndex(({ name }) => name === 'attribute')] ?? '';
+  const isSecret = (name: string): boolean =>
+    SECRET.test(name) || (name === 'value' && SECRET_ATTRIBUTE.test(attribute));
+  let shortened = 0;
+  let length = 0;
+  const entries = columns.flatMap(({ name }, index): [string, string | null][] => {
+    const value = values[index] ?? null;
+    if (value === null) return [[name, null]];
+    if (isSecret(name)) return [[name, `${HIDDEN}${hide(value)}`]];
+    if (value.length <= LONGEST_VALUE && length + value.length <= LONGEST_ROW) {
+      length += value.length;
+      return [[name, value]];
+    }
+    shortened += 1;
+    return [];
+  });
+  return { row: Object.fromEntries(entries), shortened };
+}

@@ -1,0 +1,58 @@
+import { createHash } from 'node:crypto';
+import { DummyDriver, Kysely, PostgresAdapter, PostgresIntrospector, PostgresQueryCompiler } from 'kysely';
+import type { Migration } from 'kysely/migration';
+import { expect, test } from 'vitest';
+import { migrations } from './migrations.ts';
+
+/**
+ * The statements of each migration, as SHA-256. Databases of customers have run these statements, so they never change. Only
+ * add a line for a new migration. (The first three are those of commit 8b26606.)
+ */
+const frozen: Readonly<Record<string, string>> = {
+  '0001_cluster': 'e98741ea88a3c5dfb056f36a58cea18dbe09eacb10fa94840081563f9dd94650',
+  '0002_panel': '9a7daf9ecdc8eed4fc75d8a097683d8bdaf8b67da1351a39a67f0f717df7ddd5',
+  '0003_business': '64e0786e90fa2d1708f38cb3e18570003a36716114ab368f2216d7e637d7e747',
+  '0004_inactive_of_reseller': 'c17c1b6f265b80641175fad181f64b48262c6e93d3d3ed82bc011a96fcf46dbb',
+  '0005_members': '12387fe77c87b01778c0e199c543a2dc9accc02446a7951d45eeec0be6798cef',
+  '0006_checklists': '3aaca72e5256c94427b6ca262cc3cd90f644fd4e17356ffcf3b4a1e45d5e3197',
+  '0007_reseller_counts': 'd0d5e41e73a279319e47429eb7b9c431d367afcd716a7285076ac44428094254',
+  '0008_end_of_sessions': '8ad87420d557e2c297d3563477be9a31d89a982f01f3b276727065a5a4584b50',
+  '0009_viewers': '6cb1a32af06761f8fc6a80fb153cde99eaa3ad23db9ae9b9e98f8660de98c838',
+  '0010_sign_ins': 'a822cd18b5d47a76dbbafc3240b0b4c99115af52a22c498cdec0267580c8e7b5',
+  '0011_second_factor': '5b9cfb859258e927389381e064295d7057d687251822ee4a82b315c369280691',
+  '0012_radius': '315c8cb9809b02e2bc3615fcd6ad2eb945b81a7a87a9284d049627f273aae484',
+  '0013_audit_address': 'a69c9ded13825c052a22cede54ab456535a9c09cdee3d21d108eb44ee6535422',
+  '0014_added_rows': '3729b77ff7382b39401932bafc718ec0dbd50d166baafbefa1149fca0ef3b24c',
+  '0015_lost_stops': 'eb38fcdcf021bde1251c50f16fbb6909da77d6016dd1ebdf8739d9da6bd2293e',
+  '0016_radius_settings': '38a408c8daf0da1d32110670e12ae64dc7cc83a1831987999af507ff34c6a29a',
+  '0017_notification_targets': '49b0dc48dcc0e61a7c8bebd6ec4faf367f3e1011b87317a8867d93fe1d863e19',
+  '0018_api_tokens': '6a009d5f350cbca33030b37818cb6b064a14e0f0bb35f393a589b65dea0cbab1',
+  '0019_idempotency_keys': 'c907fcea29d970a4d224aa737b883e19e075c04a92e4861b5cecb379f2995f93',
+  '0020_fixed_ip': '9cbb8796e1cb59599c33e90b83d2341a58b670ed48aa556d4ebdf838fb0d6df6',
+  '0021_radius_spellings': '1977620f968d99cfb8a2015107ba53f2031cbe975c3a9bed30b2983df1268529',
+  '0022_reseller_moves': '2001c0153498be1d97dea897d950c86caed5347829b039003fe160b83335c57f',
+};
+
+async function hashOf(migration: Migration): Promise<string> {
+  const hash = createHash('sha256');
+  const db = new Kysely<unknown>({
+    dialect: {
+      createAdapter: () => new PostgresAdapter(),
+      createDriver: () => new DummyDriver(),
+      createIntrospector: (kysely) => new PostgresIntrospector(kysely),
+      createQueryCompiler: () => new PostgresQueryCompiler(),
+    },
+    log: ({ query }) => void hash.update(`${query.sql}\0`),
+  });
+  await migration.up(db);
+  return hash.digest('hex');
+}
+
+test.each([...new Set([...Object.keys(frozen), ...Object.keys(migrations)])])(
+  '%s is what databases have run',
+  async (name) => {
+    const migration = migrations[name];
+    const hash = migration === undefined ? null : await hashOf(migration);
+    expect(hash, `${name} was edited or is new. Restore a released one, and write a new migration.`).toBe(frozen[name]);
+  },
+);

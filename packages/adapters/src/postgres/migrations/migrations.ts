@@ -1,0 +1,327 @@
+/**
+ * Creates the tables of docs/architecture.md#tables. The migrations are a list in the code and not a folder of files, so
+ * that the bundle contains them. They run as the cluster's superuser, who owns all tables. The panel's role gets rights only
+ * on the panel's tables.
+ */
+import { Migrator, type Migration } from 'kysely/migration';
+import { nodeStatusSchema, roleSchema, severitySchema } from '@proxpanel/contracts/roles';
+import type { LogPort } from '@proxpanel/cluster/ports/ports';
+import type { Connections } from '../connections/connection.ts';
+import { sqlState } from '../connections/faults.ts';
+import { FIXED_IP } from './fixed-ip.ts';
+import { panelMigration } from './panel-migration.ts';
+import { RESELLER_COUNTS } from './panel-reseller-counts.ts';
+import { RADIUS_COUNTING } from './radius-counting.ts';
+import { RADIUS_LOST_STOPS } from './radius-lost-stops.ts';
+import { RADIUS_SEAL } from './radius-seal.ts';
+import { RADIUS_SERVICE_WRITES } from './radius-service-writes.ts';
+import { RADIUS_SETTINGS } from './radius-settings.ts';
+import { RADIUS_VIEWS_SQL } from './radius-views.ts';
+import { RADIUS_WRITES } from './radius-writes.ts';
+import { createDatabasePool, type DatabasePool } from '../connections/pool.ts';
+import { runStatements } from '../connections/run-statements.ts';
+import { RADIUS_SPELLINGS } from './radius-spellings.ts';
+import { RESELLER_MOVES } from './reseller-moves.ts';
+
+/** Time limit of the migration. It includes the wait for another process that migrates at the same time. */
+const MIGRATION_TIMEOUT_MS = 60_000;
+/**
+ * RADIUS queues behind a migration that waits for a lock, for example during a backup. So the migration gives up, and is tried again.
+ * Autovacuum yields its lock after one second.
+ */
+const LIMIT_LOCK_WAIT = "SET LOCAL lock_timeout = '1500ms'";
+
+type MigrationOutcome = 'migrated' | 'in_recovery';
+
+/**
+ * Brings the tables up to date. Does nothing in recovery; may be repeated and run by two processes at once.
+ *
+ * @throws Fault DATABASE_DOWN, or INTERNAL with what PostgreSQL said.
+ */
+export async function migrate(connections: Connections, log: LogPort): Promise<MigrationOutcome> {
+  const pool = createDatabasePool({
+    applicationName: 'proxpanel-cluster',
+    targets: connections.clusterTargets,
+    noTargetSentence: 'DATABASE_URL names no login.',
+    max: 2,
+    statementTimeoutMs: MIGRATION_TIMEOUT_MS,
+    commitLocally: true,
+    clock: connections.cluster.clock,
+    log,
+  });
+  try {
+    const [row] = await pool.query<{ in_recovery: boolean }>('SELECT pg_is_in_recovery() AS in_recovery');
+    if (row?.in_recovery === true) return 'in_recovery';
+    const provider = { getMigrations: async () => ({ ...migrations, ...(await migrationsOfNewerPanels(pool)) }) };
+    const { error, results } = await pool.guard(() => new Migrator({ db: pool.db, provider }).migrateToLatest());
+    // 25006: the database is read-only. PostgreSQL went into recovery after the check above.
+    if (sqlState(error) === '25006') return 'in_recovery';
+    if (error !== undefined) await pool.guard(() => Promise.reject(error as Error));
+    for (const result of results ?? []) log.info({ migration: result.migrationName }, 'the database was migrated');
+    return 'migrated';
+  } finally {
+    await pool.close();
+  }
+}
+
+/**
+ * Returns the migrations in this database that only a newer panel has. Two servers are updated one after the other, so a main
+ * may be older than its tables. A new migration only adds, so this panel can work with them.
+ */
+async function migrationsOfNewerPanels(pool: DatabasePool): Promise<Record<string, Migration>> {
+  const done = await pool.query<{ name: string }>('SELECT name FROM kysely_migration');
+  const newer = done.filter(({ name }) => !(name in migrations));
+  return Object.fromEntries(newer.map(({ name }) => [name, { up: () => Promise.resolve() }]));
+}
+
+const words = (values: readonly string[]): string => values.map((value) => `'${value}'`).join(', ');
+
+/**
+ * Migrations run in the order of their names. Never change one: add a new one. And only add to the tables, because the version
+ * before works with them too. Tests refuse anything else (`migrations.test.ts`, `migrations.pg.test.ts`).
+ */
+export const migrations: Readonly<Record<string, Migration>> = {
+  '0001_cluster': {
+    async up(db) {
+      await runStatements(
+        db,
+        `CREATE TABLE cluster_config (
+           the_only boolean PRIMARY KEY DEFAULT true CHECK (the_only),
+           cluster_id uuid NOT NULL,
+           role text NOT NULL CHECK (role IN (${words(roleSchema.options)})),
+           node_id integer NOT NULL,
+           is_active boolean NOT NULL,
+           term bigint NOT NULL CHECK (term >= 0),
+           secret_fingerprint text NOT NULL,
+           settings jsonb NOT NULL,
+           created_at timestamptz(3) NOT NULL DEFAULT now(),
+           updated_at timestamptz(3) NOT NULL DEFAULT now())`,
+        `CREATE TABLE cluster_nodes (
+           id integer GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+           display_name text NOT NULL,
+           role text NOT NULL CHECK (role IN (${words(roleSchema.options)})),
+           server_id uuid NOT NULL,
+           status text NOT NULL CHECK (status IN (${words(nodeStatusSchema.options)})),
+           address text NOT NULL,
+           api_url text NOT NULL,
+           postgres_port integer NOT NULL,
+           redis_port integer NOT NULL,
+           version text NOT NULL,
+           last_heartbeat_at timestamptz(3),
+           cpu_percent double precision,
+           memory_percent double precision,
+           disk_percent double precision,
+           subscriber_count integer,
+           replication_lag_seconds double precision,
+           replication_lag_bytes bigint,
+           slot_name text,
+           joined_at timestamptz(3) NOT NULL DEFAULT now(),
+           removed_at timestamptz(3))`,
+        // A server has at most one row that is not `removed`. If it joins twice at the same time, only one INSERT
+        // succeeds (docs/joining.md#join).
+        `CREATE UNIQUE INDEX cluster_nodes_living_server ON cluster_nodes (server_id) WHERE status <> 'removed'`,
+        `CREATE TABLE cluster_events (
+           id uuid PRIMARY KEY,
+           at timestamptz(3) NOT NULL,
+           type text NOT NULL,
+           node_id integer,
+           actor text NOT NULL,
+           severity text NOT NULL CHECK (severity IN (${words(severitySchema.options)})),
+           message text NOT NULL,
+           rule integer,
+           details jsonb NOT NULL)`,
+        'CREATE INDEX cluster_events_newest ON cluster_events (at DESC, id DESC)',
+        'CREATE INDEX cluster_events_newest_by_type ON cluster_events (type, at DESC, id DESC)',
+        `CREATE TABLE cluster_promotions (
+           promotion_id uuid PRIMARY KEY,
+           term bigint NOT NULL,
+           timeline integer NOT NULL,
+           fork_lsn pg_lsn NOT NULL,
+           node_id integer NOT NULL,
+           at timestamptz(3) NOT NULL)`,
+      );
+    },
+  },
+  '0002_panel': {
+    async up(db) {
+      await runStatements(
+        db,
+        `CREATE TABLE users (
+           id integer GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+           username text NOT NULL UNIQUE,
+           role text NOT NULL CHECK (role IN ('admin', 'reseller')),
+           password_hash text NOT NULL,
+           created_at timestamptz(3) NOT NULL DEFAULT now())`,
+        `CREATE TABLE subscribers (
+           id integer GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+           username text NOT NULL UNIQUE,
+           created_at timestamptz(3) NOT NULL DEFAULT now())`,
+        `CREATE TABLE revoked_tokens (
+           jti text PRIMARY KEY,
+           expires_at timestamptz(3) NOT NULL)`,
+        'CREATE INDEX revoked_tokens_expiry ON revoked_tokens (expires_at)',
+      );
+    },
+  },
+  '0003_business': panelMigration,
+  '0004_inactive_of_reseller': {
+    async up(db) {
+      // This index contains only inactive subscribers, sorted by reseller, with their names. So PostgreSQL can search for a
+      // reseller's inactive subscribers in this index alone. It does not need the trigram index, and mostly does not read
+      // the table.
+      await runStatements(
+        db,
+        `CREATE INDEX subscribers_inactive_of_reseller ON subscribers (reseller_id, coalesce(expires_at, 'infinity'), id)
+           INCLUDE (expires_at, name_key, service_id) WHERE NOT is_active`,
+      );
+    },
+  },
+  '0005_members': {
+    async up(db) {
+      await runStatements(
+        db,
+        `CREATE TABLE cluster_members (
+           node_id integer PRIMARY KEY,
+           public_key text,
+           redis_users jsonb NOT NULL,
+           is_settled boolean NOT NULL)`,
+        `CREATE TABLE cluster_rotations (
+           term bigint NOT NULL,
+           number integer NOT NULL,
+           leaver_node_id integer,
+           by_node_id integer NOT NULL,
+           sealed jsonb NOT NULL,
+           is_switched boolean NOT NULL,
+           is_finished boolean NOT NULL,
+           PRIMARY KEY (term, number))`,
+      );
+    },
+  },
+  '0006_checklists': {
+    async up(db) {
+      await runStatements(
+        db,
+        // An older panel does not know this table. When it ends the cluster, it deletes the promotions. PostgreSQL
+        // then also deletes their checklists (ON DELETE CASCADE).
+        `CREATE TABLE cluster_checklists (
+           promotion_id uuid PRIMARY KEY REFERENCES cluster_promotions ON DELETE CASCADE,
+           opened_at timestamptz(3) NOT NULL,
+           closed_at timestamptz(3),
+           panel_name text,
+           takeover jsonb NOT NULL,
+           lines jsonb NOT NULL)`,
+      );
+    },
+  },
+  '0007_reseller_counts': {
+    up: (db) => runStatements(db, ...RESELLER_COUNTS),
+  },
+  '0008_end_of_sessions': {
+    up: (db) => runStatements(db, 'ALTER TABLE users ADD COLUMN IF NOT EXISTS sessions_valid_from timestamptz(3)'),
+  },
+  '0009_viewers': {
+    // The panel itself checks the role of a new user. It gives no access to a person whose role it does not know.
+    up: (db) => runStatements(db, 'ALTER TABLE users DROP CONSTRAINT IF EXISTS users_role_check'),
+  },
+  '0010_sign_ins': {
+    async up(db) {
+      await runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS sign_ins (
+           jti uuid PRIMARY KEY,
+           username text NOT NULL,
+           expires_at timestamptz(3) NOT NULL,
+           begun_by text NOT NULL,
+           address text NOT NULL,
+           browser text,
+           system text)`,
+        'CREATE INDEX IF NOT EXISTS sign_ins_of_user ON sign_ins (username, expires_at)',
+        'CREATE INDEX IF NOT EXISTS sign_ins_expiry ON sign_ins (expires_at)',
+      );
+    },
+  },
+  '0011_second_factor': {
+    up: (db) => runStatements(db, 'ALTER TABLE users ADD COLUMN IF NOT EXISTS second_factor jsonb'),
+  },
+  '0012_radius': {
+    async up(db) {
+      await runStatements(db, ...RADIUS_COUNTING, ...RADIUS_SEAL, ...RADIUS_VIEWS_SQL);
+      await runStatements(db, ...RADIUS_WRITES, ...RADIUS_SERVICE_WRITES);
+    },
+  },
+  '0013_audit_address': {
+    up: (db) =>
+      runStatements(
+        db,
+        'ALTER TABLE audit_log ADD COLUMN IF NOT EXISTS address text',
+        `CREATE OR REPLACE FUNCTION panel_audit(action text, entity text, id integer, changes jsonb) RETURNS void
+           LANGUAGE sql SET search_path = public, pg_temp AS $$
+           INSERT INTO audit_log (actor, address, action, entity, entity_id, changes)
+           VALUES (session_user || ' (SQL)', host(inet_client_addr()), action, entity, id, changes)
+         $$`,
+      ),
+  },
+  '0014_added_rows': {
+    up: (db) =>
+      runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS added_rows (
+           list_id uuid NOT NULL,
+           number integer NOT NULL,
+           at timestamptz(3) NOT NULL,
+           actor text NOT NULL,
+           new_key jsonb,
+           missing_secrets text[] NOT NULL,
+           PRIMARY KEY (list_id, number))`,
+      ),
+  },
+  '0015_lost_stops': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...RADIUS_LOST_STOPS),
+  },
+  '0016_radius_settings': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...RADIUS_SETTINGS),
+  },
+  '0017_notification_targets': {
+    up: (db) =>
+      runStatements(
+        db,
+        'CREATE TABLE IF NOT EXISTS notification_targets (id text PRIMARY KEY, settings jsonb NOT NULL, secrets_sealed text NOT NULL)',
+      ),
+  },
+  '0018_api_tokens': {
+    up: (db) =>
+      runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS api_tokens (
+           id uuid PRIMARY KEY,
+           name text NOT NULL UNIQUE,
+           token_hash text NOT NULL,
+           scopes text[] NOT NULL,
+           owner text,
+           created_by text NOT NULL,
+           created_at timestamptz(3) NOT NULL,
+           expires_at timestamptz(3) NOT NULL)`,
+      ),
+  },
+  '0019_idempotency_keys': {
+    up: (db) =>
+      runStatements(
+        db,
+        `CREATE TABLE IF NOT EXISTS idempotency_keys (
+           id text PRIMARY KEY,
+           fingerprint text NOT NULL,
+           reply json NOT NULL,
+           expires_at timestamptz(3) NOT NULL)`,
+        'CREATE INDEX IF NOT EXISTS idempotency_keys_expiry ON idempotency_keys (expires_at)',
+      ),
+  },
+  '0020_fixed_ip': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...FIXED_IP),
+  },
+  '0021_radius_spellings': {
+    up: (db) => runStatements(db, ...RADIUS_SPELLINGS),
+  },
+  '0022_reseller_moves': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...RESELLER_MOVES),
+  },
+};

@@ -1,0 +1,26 @@
+/** Gives the cluster's code what it regularly needs from the panel: the number of subscribers. */
+import type { PanelFactsPort } from '@proxpanel/cluster/ports/ports';
+import { Fault } from '@proxpanel/contracts/fault';
+import { sqlState } from '../connections/faults.ts';
+import { createSubscriberStore } from './subscribers.ts';
+import type { DatabasePool } from '../connections/pool.ts';
+
+/**
+ * Creates the port. It counts the subscribers with the panel's own PostgreSQL role. The result is null while the number is
+ * unknown, because the database cannot be reached or has no tables yet.
+ */
+export function createPanelFacts(panel: DatabasePool): Pick<PanelFactsPort, 'subscriberCount'> {
+  const subscribers = createSubscriberStore(panel);
+  return {
+    async subscriberCount() {
+      try {
+        return await subscribers.count();
+      } catch (error) {
+        // The number is not known now. Other code already reports why the database does not answer.
+        if (error instanceof Fault && (error.code === 'DATABASE_DOWN' || sqlState(error.cause) === '42P01'))
+          return null;
+        throw error;
+      }
+    },
+  };
+}

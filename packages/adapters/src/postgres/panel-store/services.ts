@@ -1,0 +1,53 @@
+/** Services, their speeds by the time of the day, and the routers that ask RADIUS. */
+import { nasSchema } from '@proxpanel/contracts/panel/nas';
+import { bandwidthRuleSchema } from '@proxpanel/contracts/panel/records';
+import { serviceSchema } from '@proxpanel/contracts/panel/services';
+import type { BandwidthRuleStore, NasStore, ServiceStore } from '@proxpanel/panel/ports';
+import { createNamedRows } from './named-rows.ts';
+import type { DatabasePool } from '../connections/pool.ts';
+
+export function createServiceStore(panel: DatabasePool): ServiceStore {
+  return createNamedRows(panel, {
+    table: 'services',
+    schema: serviceSchema,
+    newColumns: { quota_reset_day: 1, slow_download_kbps: null, slow_upload_kbps: null },
+    order: 'name',
+    entity: 'service',
+    what: 'service',
+    refusals: (name) => ({
+      duplicate: { name: `There is already a service "${name}".` },
+      inUse: 'This service is still in use; give its subscribers another one first.',
+    }),
+  });
+}
+
+/** Secrets are stored encrypted and are never returned. */
+export function createNasStore(panel: DatabasePool): NasStore {
+  return createNamedRows(panel, {
+    table: 'nas_devices',
+    schema: nasSchema,
+    order: 'name',
+    entity: 'nas',
+    what: 'NAS device',
+    refusals: () => ({
+      duplicate: {
+        name: 'There is already a NAS device of this name.',
+        address: 'There is already a NAS device with this address.',
+      },
+    }),
+  });
+}
+
+export function createBandwidthRuleStore(panel: DatabasePool): BandwidthRuleStore {
+  return createNamedRows(panel, {
+    table: 'bandwidth_rules',
+    schema: bandwidthRuleSchema,
+    order: 'service_id, id',
+    entity: 'bandwidth_rule',
+    what: 'bandwidth rule',
+    refusals: () => ({
+      duplicate: { name: 'This service has already a rule of this name.' },
+      check: { to_time: 'The rule would never hold: it ends when it begins.' },
+    }),
+  });
+}

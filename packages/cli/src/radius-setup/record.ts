@@ -1,0 +1,28 @@
+/** Reads and writes STATE_DIR for the command `radius`, with the rights of the panel's user. */
+import { stat } from 'node:fs/promises';
+import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
+import type { RadiusLayout } from '@proxpanel/adapters/radius/recognise-configuration';
+import { readRadiusRecord, writeRadiusRecord, type RadiusRecord } from '@proxpanel/adapters/radius/setup/installation';
+import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
+import { asAccount } from '../cli-environment.ts';
+
+export async function readState(stateDir: string): Promise<{ nodeFile: NodeFile; record: RadiusRecord | null }> {
+  const nodeFile = await readNodeFile(stateDir);
+  return { nodeFile, record: await asAccount(await stat(stateDir), () => readRadiusRecord(stateDir)) };
+}
+
+export async function saveRecord(
+  stateDir: string,
+  layout: RadiusLayout,
+  state: Pick<RadiusRecord, 'is_on' | 'membership' | 'members_key' | 'problem'>,
+): Promise<void> {
+  const record: RadiusRecord = {
+    format: 1,
+    directory: layout.directory,
+    spool_directory: layout.spoolDirectory,
+    authentication_port: layout.authenticationPort,
+    accounting_port: layout.accountingPort,
+    ...state,
+  };
+  await asAccount(await stat(stateDir), () => writeRadiusRecord(stateDir, record));
+}

@@ -1,0 +1,51 @@
+/** Lets a command work on the panel's own tables, with the panel running or stopped. */
+import type { Environment } from '@proxpanel/adapters/environment/environment';
+import { Fault } from '@proxpanel/contracts/fault';
+import { openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
+import { takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
+import { createLogger } from '@proxpanel/adapters/log';
+import { createConnections, type Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import { switchToOwnerOf } from './cli-environment.ts';
+import { clock } from './clock.ts';
+import { prepareDatabase } from '@proxpanel/adapters/postgres/panel-store/panel-role';
+
+export interface DatabaseWork {
+  readonly environment: Environment;
+  /** The name that other processes see when they find STATE_DIR in use. */
+  readonly program: string;
+  /**
+   * The sentence with which a secondary refuses: its tables come from main and cannot be written here. null: the work only reads,
+   * so a secondary can do it too.
+   */
+  readonly readOnlySentence: string | null;
+}
+
+/**
+ * Prepares the database, then runs `work`. Faults: READ_ONLY on a secondary, STARTING, DATABASE_DOWN, HOST_FAULT if the panel
+ * was never started here, and the faults of `work`.
+ */
+export async function withDatabase<Result>(
+  { environment, program, readOnlySentence }: DatabaseWork,
+  work: (connections: Connections) => Promise<Result>,
+): Promise<Result> {
+  const { databaseUrl, panelDatabaseUrl, stateDir } = environment;
+  const log = createLogger('warn');
+  switchToOwnerOf(stateDir);
+  const lock = await takeStateLock(stateDir, program);
+  const nodeFile = await openNodeFile({ stateDir, log });
+  if (!lock.taken && nodeFile.get().panel_database === null) {
+    // Preparing the database writes node.json. While the panel runs, only the panel may write that file.
+    throw new Fault('STARTING', 'The panel has not prepared its database yet; try again in a moment.');
+  }
+  const connections = createConnections({ databaseUrl, panelDatabaseUrl, nodeFile, clock, log });
+  try {
+    const outcome = await prepareDatabase({ connections, nodeFile, log, radius: null });
+    if (outcome === 'in_recovery' && readOnlySentence !== null) {
+      throw new Fault('READ_ONLY', readOnlySentence);
+    }
+    return await work(connections);
+  } finally {
+    await connections.close();
+    if (lock.taken) lock.release();
+  }
+}

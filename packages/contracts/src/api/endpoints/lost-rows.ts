@@ -1,0 +1,81 @@
+/** Endpoints for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
+import type { Endpoint } from '../endpoint.ts';
+import * as lostRows from '../../cluster/lost-rows.ts';
+import { emptyBodySchema, okReplySchema } from '../../primitives.ts';
+import { bomSchema } from '../paging.ts';
+
+const people = { access: 'admin', runsOn: 'any' } as const;
+const onMain = { access: 'admin', runsOn: 'main' } as const;
+
+export const lostRowEndpoints = {
+  lostRowLists: {
+    ...people,
+    method: 'GET',
+    path: '/api/cluster/lost-rows',
+    summary: 'Rows that only an old main had: how many in each table',
+    reply: lostRows.lostRowListsReplySchema,
+  },
+  compareSides: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/comparison',
+    summary: 'List the rows that only main has, or after a split those of both servers',
+    body: emptyBodySchema,
+    reply: okReplySchema,
+  },
+  lostRows: {
+    ...people,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/rows',
+    summary: 'These rows, newest first',
+    query: lostRows.lostRowsQuerySchema,
+    reply: lostRows.lostRowsReplySchema,
+  },
+  addLostRow: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/added',
+    summary: 'Add one of these rows to main. A second call changes nothing',
+    body: lostRows.addLostRowBodySchema,
+    reply: lostRows.addedRowSchema,
+  },
+  addAllRows: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/add-all',
+    summary: 'Add all new business rows to main, or preview that. No row is added twice',
+    body: lostRows.addAllRowsBodySchema,
+    reply: lostRows.addAllRowsReplySchema,
+  },
+  rejoinMember: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/rejoin',
+    summary: 'Rejoin the diverged server whose rows are in this list',
+    body: emptyBodySchema,
+    reply: lostRows.rejoinMemberReplySchema,
+  },
+  addedRows: {
+    ...onMain,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/added',
+    summary: 'Which of these rows were added to main',
+    reply: lostRows.addedRowsReplySchema,
+  },
+  lostRowsAsCsv: {
+    ...people,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/rows.csv',
+    summary: 'These rows as CSV',
+    query: lostRows.someLostRowsQuerySchema.extend({ bom: bomSchema }),
+    replyType: 'text/csv',
+  },
+  lostRowsAsSql: {
+    ...people,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/rows.sql',
+    summary: 'SQL that brings these rows to main, for a person who checks it first',
+    query: lostRows.someLostRowsQuerySchema,
+    replyType: 'application/sql',
+  },
+} as const satisfies Record<string, Endpoint>;

@@ -1,0 +1,239 @@
+/**
+ * After a failover, the old main may have rows that the new main never got. They are kept in a list before the repair removes
+ * them (docs/failover.md#rows-of-the-old-main).
+ */
+import { z } from 'zod';
+import { pageLimitSchema } from '../api/paging.ts';
+import { lsnSchema, nodeIdSchema, reasonSchema, timestampSchema, uuidSchema } from '../primitives.ts';
+
+/** A row: each column with its value as PostgreSQL writes it. A secret is replaced by `hidden:` and a code that changes with it. */
+const valuesSchema = z.record(z.string(), z.string().nullable());
+export type RowValues = z.infer<typeof valuesSchema>;
+
+export const HIDDEN = 'hidden:';
+
+/** What the old main has done with a row after the new main was promoted. */
+export const rowActSchema = z.enum(['created', 'changed', 'deleted']);
+
+export const lostRowSchema = z.object({
+  table: z.string(),
+  act: rowActSchema,
+  /** When the last change was committed. */
+  at: timestampSchema.nullable(),
+  /** Who made the last change, if the audit log knows it. */
+  by: z.string().nullable(),
+  /** The row on the old main. null: it was deleted there. */
+  old: valuesSchema.nullable(),
+  /** The row on main at the time of the list. null: main has no such row. */
+  main: valuesSchema.nullable(),
+  /** Main has changed or deleted this row too, or has given its key to another row. */
+  is_changed_on_main: z.boolean(),
+});
+export type LostRow = z.infer<typeof lostRowSchema>;
+
+/**
+ * A row as the servers keep it. `sealed` has the values that are encrypted with PANEL_ENCRYPTION_KEY, by column. No reply to a person
+ * has them, and an older panel ignores them.
+ */
+export const storedRowSchema = lostRowSchema.extend({ sealed: z.record(z.string(), z.string()).optional() });
+export type StoredRow = z.infer<typeof storedRowSchema>;
+
+/** Returns what a person calls this row. null: it has no name. */
+export function nameOfRow(row: RowValues | null): string | null {
+  return row?.['username'] ?? row?.['name'] ?? row?.['subscriber_name'] ?? null;
+}
+
+/** The tables whose new rows "Add all" inserts, parents first. Staff accounts give access, so an admin adds each one. */
+export const BUSINESS_TABLES: readonly string[] = [
+  'services',
+  'bandwidth_rules',
+  'nas_devices',
+  'subscribers',
+  'invoices',
+  'reseller_transactions',
+  'radacct',
+];
+
+/** A foreign key: the table to which it refers, and each own column with the column of that table. */
+const referenceSchema = z.object({
+  table: z.string(),
+  sql_name: z.string(),
+  columns: z.array(z.tuple([z.string(), z.string()])),
+});
+
+export const rowColumnSchema = z.object({
+  name: z.string(),
+  is_key: z.boolean(),
+  /** The database counts its values. */
+  is_counted: z.boolean(),
+  /** The database computes it from other columns. */
+  is_generated: z.boolean(),
+});
+
+export const lostTableSchema = z.object({
+  name: z.string(),
+  /** The quoted name for SQL. */
+  sql_name: z.string(),
+  columns: z.array(rowColumnSchema),
+  /** Its NOT NULL columns, and its foreign keys. Missing: a list of an older panel. */
+  required: z.array(z.string()).optional(),
+  references: z.array(referenceSchema).optional(),
+  created: z.int().nonnegative(),
+  changed: z.int().nonnegative(),
+  deleted: z.int().nonnegative(),
+  newest_at: timestampSchema.nullable(),
+  /** Missing: a list of an older panel. */
+  oldest_at: timestampSchema.nullable().optional(),
+});
+export type LostTable = z.infer<typeof lostTableSchema>;
+
+export const lostRowListSchema = z.object({
+  id: uuidSchema,
+  /** The old main. */
+  node_id: nodeIdSchema,
+  node_name: z.string(),
+  /** Where the histories of the two servers part, and where the old main's ends. */
+  fork_lsn: lsnSchema,
+  last_lsn: lsnSchema,
+  /** The WAL between these two. Missing: a list of an older panel. */
+  bytes: z.number().nonnegative().optional(),
+  made_at: timestampSchema,
+  /** Each table comes after the ones to which its rows refer. */
+  tables: z.array(lostTableSchema),
+  /** What is not in the list. Empty: every row is. */
+  gaps: z.array(reasonSchema),
+});
+export type LostRowList = z.infer<typeof lostRowListSchema>;
+
+/** Returns whether this list has the rows with which the history of an old main has parted from main's. */
+export function isListOf(
+  list: Pick<LostRowList, 'fork_lsn' | 'last_lsn'>,
+  divergence: { readonly fork_lsn: string | null; readonly own_last_lsn: string } | null,
+): boolean {
+  return list.fork_lsn === divergence?.fork_lsn && list.last_lsn === divergence.own_last_lsn;
+}
+
+/** This server and another one hold different rows now (docs/failover.md#rows-of-both-sides). */
+export const partingSchema = z.object({
+  fork_lsn: lsnSchema,
+  /** When the promotion was made at which the histories part. null: nobody has recorded it. */
+  at: timestampSchema.nullable(),
+  other_node_id: nodeIdSchema,
+  /** When each of the two servers last took over, by its own record. Without such a record, it has no entry. */
+  promoted: z.array(z.object({ node_id: nodeIdSchema, at: timestampSchema })).optional(),
+  /** The WAL that main has written since the fork. null: not known, or no server takes writes. */
+  mains_bytes: z.number().nonnegative().nullable(),
+  /**
+   * The newest list of each of the two servers that has one. In the rows of each list, `old` is the version of the server
+   * `node_id`, and `main` is the other server's.
+   */
+  lists: z.array(lostRowListSchema),
+});
+export type Parting = z.infer<typeof partingSchema>;
+
+export const lostRowListsReplySchema = z.object({
+  /** Newest first. */
+  lists: z.array(lostRowListSchema),
+  /** null: no two servers differ, or it is not known where they part. */
+  parting: partingSchema.nullable().default(null),
+});
+
+export const listOwnRowsBodySchema = z.object({ fork_lsn: lsnSchema }).strict();
+
+export const someLostRowsQuerySchema = z.object({ table: z.string().max(200).optional() });
+export const lostRowsQuerySchema = someLostRowsQuerySchema.extend({
+  /** `next` of the last page. */
+  after: z.coerce.number().int().nonnegative().default(0),
+  limit: pageLimitSchema,
+});
+/** `number`: the row's place in its list, from 0. It is the same on both servers. */
+export const numberedRowSchema = lostRowSchema.extend({ number: z.int().nonnegative() });
+export type NumberedRow = z.infer<typeof numberedRowSchema>;
+export const lostRowsReplySchema = z.object({ rows: z.array(numberedRowSchema), next: z.int().nullable() });
+
+export const addLostRowBodySchema = z
+  .object({
+    /** The row's `number` in the list. */
+    number: z.int().nonnegative(),
+    /** If main has given the key of a created row to another row, the database counts a new key. */
+    with_new_key: z.boolean().default(false),
+  })
+  .strict();
+
+/** A row of a list that is on main now. */
+export const addedRowSchema = z.object({
+  number: z.int().nonnegative(),
+  at: timestampSchema,
+  by: z.string(),
+  /** The key that the row has on main. null: it is the one in the list. */
+  new_key: valuesSchema.nullable(),
+  /** Its secrets that are not on main, because the list does not have them. A person must set them again. */
+  missing_secrets: z.array(z.string()),
+});
+export type AddedRow = z.infer<typeof addedRowSchema>;
+export const addedRowsReplySchema = z.object({
+  added: z.array(addedRowSchema),
+  /** How many they are, by table. Missing: main has an older panel. */
+  counts: z.record(z.string(), z.int().positive()).optional(),
+});
+
+export const addAllRowsBodySchema = z
+  .object({
+    /** Only say what would be added and skipped. */
+    preview: z.boolean().default(false),
+    /** `next` of the last reply. A preview always begins at the first row. */
+    after: z.int().nonnegative().default(0),
+  })
+  .strict();
+
+export const addAllRowsReplySchema = z.object({
+  /** How many rows this call has added, by table. */
+  added: z.record(z.string(), z.int().positive()),
+  /** How many of them have a new key, and how many lack a password or secret. */
+  renumbered: z.int().nonnegative(),
+  without_secret: z.int().nonnegative(),
+  skipped_count: z.int().nonnegative(),
+  /** The first of the skipped rows. */
+  skipped: z.array(
+    z.object({ number: z.int().nonnegative(), table: z.string(), name: z.string().nullable(), reason: reasonSchema }),
+  ),
+  /** Where the call has stopped, because its time was up. null: at the end. */
+  next: z.int().nullable(),
+});
+export type AddAllResult = z.infer<typeof addAllRowsReplySchema>;
+
+export const takeRejoinBodySchema = z.object({ list_id: uuidSchema }).strict();
+export const rejoinMemberReplySchema = z.object({
+  /** What an admin must run on that server. null: its panel runs the script. */
+  script_command: z.string().nullable(),
+});
+
+/** A row of the old main, before main's version of it is known. */
+export const foundRowSchema = storedRowSchema.omit({ main: true, is_changed_on_main: true }).extend({
+  /**
+   * Where the row was at the fork, such as `(3,1)`. Main's data were a copy of the old main's, so the same row was there too. null:
+   * the row is new.
+   */
+  place: z.string().nullable(),
+  /** The row may be new in spite of `place`. If main does not have it, it is. */
+  may_be_new: z.boolean(),
+});
+export type FoundRow = z.infer<typeof foundRowSchema>;
+
+/** With both versions, `act` may differ: a row that was deleted and created again with its key was changed. */
+export const mainsVersionSchema = lostRowSchema.pick({ act: true, main: true, is_changed_on_main: true });
+export type MainsVersion = z.infer<typeof mainsVersionSchema>;
+
+/** An old main sends a part of its list to main. */
+export const takeLostRowsBodySchema = z
+  .object({
+    list_id: uuidSchema,
+    is_first: z.boolean(),
+    /** The first transaction of main after the fork has this number. */
+    next_xid: z.int().nonnegative(),
+    rows: z.array(foundRowSchema).max(200),
+    /** Only with the last part. */
+    list: lostRowListSchema.nullable(),
+  })
+  .strict();
+export const takeLostRowsReplySchema = z.object({ versions: z.array(mainsVersionSchema) });

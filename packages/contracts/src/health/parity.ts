@@ -1,0 +1,42 @@
+/**
+ * Things that PostgreSQL does not replicate (docs/not-replicated.md). The panel compares them between servers, but never
+ * copies them. This file has the facts of each server and the result of the comparison.
+ */
+import { z } from 'zod';
+import { nodeIdSchema, timestampSchema, sentenceSchema } from '../primitives.ts';
+import { sha256Schema } from '../panel/uploads.ts';
+
+/** The libraries by which a server sorts text in its indexes, with their versions. Empty: none, or an older panel. */
+export const textOrderSchema = z.record(z.string().max(20), z.string().max(50)).default({});
+
+/** Facts that a server sends to the others. These facts do not reveal any value of its environment variables. */
+export const parityFactsSchema = z.object({
+  /** SHA-256 of its list of complete pictures. null: it cannot read them. */
+  uploads: sha256Schema.nullable(),
+  /**
+   * `environment` contains hashes that were made with the cluster secret (HMACs). This text identifies that secret, because
+   * hashes that were made with different secrets cannot be compared.
+   */
+  keyed_by: z.string().max(64),
+  /**
+   * For each variable: '' if it is missing. If all servers need the same value: an HMAC (a hash) of this value. Otherwise
+   * 'set'.
+   */
+  environment: z.record(z.string().max(64), z.string().max(64)),
+  /** When its TLS certificate expires. null: it has none, or cannot read it. */
+  certificate_ends_at: timestampSchema.nullable(),
+  postgres_version: z.string().max(50).nullable(),
+  text_order: textOrderSchema,
+});
+export type ParityFacts = z.infer<typeof parityFactsSchema>;
+
+export const parityLineSchema = sentenceSchema.extend({
+  name: z.enum(['uploads', 'environment', 'certificate', 'clock', 'panel_version', 'postgres_version']),
+  /** `differs` also means that an admin must act although nothing differs, for example if a certificate expires soon. */
+  state: z.enum(['same', 'differs', 'unknown']),
+});
+export type ParityLine = z.infer<typeof parityLineSchema>;
+
+/** The comparison of one node with main. */
+export const nodeParitySchema = z.object({ node_id: nodeIdSchema, lines: z.array(parityLineSchema) });
+export type NodeParity = z.infer<typeof nodeParitySchema>;

@@ -1,0 +1,25 @@
+/**
+ * Times in a server's sentences are ISO 8601 in UTC, because the server does not know the reader's time zone. The page and
+ * the command line convert them to local time.
+ */
+const INSTANT = /\b\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?Z/g;
+
+/**
+ * Returns the sentence with each time in the local time zone. If a time is not on the same day as `now`, its date is added.
+ */
+export function withLocalTimes(sentence: string, now: Date = new Date()): string {
+  return sentence.replace(INSTANT, (text) => {
+    const at = new Date(text);
+    const time = at.toLocaleTimeString('en-GB');
+    return at.toDateString() === now.toDateString() ? time : `${at.toLocaleDateString('en-CA')} ${time}`;
+  });
+}
+
+/** Writes each time with its date and zone, for a text that is read later and elsewhere. The default is this host's zone. */
+export function withZonedTimes(sentence: string, timeZone?: string): string {
+  return sentence.replace(INSTANT, (text) => {
+    const at = new Date(text);
+    const time = at.toLocaleTimeString('en-GB', { timeZone, timeStyle: 'long' });
+    return `${at.toLocaleDateString('en-CA', { timeZone })} ${time}`;
+  });
+}

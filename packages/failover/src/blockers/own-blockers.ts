@@ -1,0 +1,150 @@
+/**
+ * Rows of the table in `find-blockers.ts` about this server: an admin's switches, whether its data match main's, and its
+ * running operations.
+ */
+import { WITHOUT_ADMIN, ALL_ASKERS, UNLESS_EMERGENCY, when, type BlockRow } from './rule.ts';
+import type { DatabaseFacts, SelfFacts } from '../decision/observation.ts';
+import { whyAndCure } from '../replication/replay.ts';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+
+/**
+ * After an automatic failover, this server refuses another one for this time (docs/safety.md#becoming-main). If an admin
+ * acknowledges the first failover, the refusal ends at once.
+ */
+const FLAP_WINDOW_MS = 3_600_000;
+
+export const ROWS_OF_SELF: readonly BlockRow[] = [
+  {
+    code: 'switched_off',
+    blocks: WITHOUT_ADMIN,
+    why: ({ policy }) => when(!policy.autoFailover, () => say('Automatic failover is switched off.')),
+  },
+  {
+    code: 'manual_only',
+    blocks: WITHOUT_ADMIN,
+    why: ({ self }) => when(self.isManualOnly === true, () => say('This server is never promoted automatically.')),
+  },
+  {
+    code: 'hold',
+    blocks: WITHOUT_ADMIN,
+    // Perhaps main is only silent because somebody works on it.
+    warnsAdmin: true,
+    why: ({ self: { hold }, wallMs }) => {
+      if (!isOnHold(hold, wallMs)) return [];
+      const { actor, reason } = hold;
+      const values = { actor, reason, left_ms: hold.wallUntilMs - wallMs };
+      return [say('{actor} holds automatic failover for another {left_ms}: “{reason}”.', values)];
+    },
+  },
+  {
+    code: 'flapping',
+    blocks: WITHOUT_ADMIN,
+    why: ({ self, wallMs }) =>
+      when(isFlapping(self.lastFailover, wallMs), () =>
+        say(
+          'There was an automatic failover less than an hour ago which nobody has acknowledged; a second one waits for an admin.',
+        ),
+      ),
+  },
+  {
+    code: 'cloning',
+    blocks: ALL_ASKERS,
+    why: ({ self }) => when(self.cloning, () => say("The copy of main's database is not complete.")),
+  },
+  {
+    code: 'not_in_recovery',
+    blocks: ALL_ASKERS,
+    // While the database is being copied, it may be in any state. The row `cloning` already blocks during the copy.
+    why: ({ self, database }) => when(!self.cloning && database.state !== 'recovery', () => notInRecovery(database)),
+  },
+  // The page shows the reasons in this order. Replay problems come before `diverged` and `unproved`, because this server can
+  // compare its data with main only after replay has finished.
+  {
+    code: 'replay_paused',
+    blocks: UNLESS_EMERGENCY,
+    why: ({ database }) => whyAndCure(database.replay, 'replay_paused'),
+  },
+  {
+    code: 'replay_cannot_end',
+    blocks: UNLESS_EMERGENCY,
+    why: ({ database }) => whyAndCure(database.replay, 'replay_cannot_end'),
+  },
+  {
+    code: 'replay_cannot_end',
+    blocks: ['emergency'],
+    // If `cure` is null, this panel can repair replay by a restart of PostgreSQL. An admin's promotion begins with that
+    // restart, so this row does not block the promotion.
+    why: ({ database }) => (database.replay?.cure === null ? [] : whyAndCure(database.replay, 'replay_cannot_end')),
+  },
+  {
+    code: 'diverged',
+    blocks: UNLESS_EMERGENCY,
+    why: ({ self }) => when(self.standing === 'diverged', () => say('This server holds rows that main does not have.')),
+  },
+  {
+    code: 'unproved',
+    blocks: UNLESS_EMERGENCY,
+    why: ({ self }) =>
+      when(self.standing === 'unproved', () =>
+        say("This server's data were not compared with main's since it took writes or left main's history."),
+      ),
+  },
+  {
+    code: 'fenced',
+    blocks: UNLESS_EMERGENCY,
+    why: ({ self }) =>
+      when(self.fenced && self.standing !== 'diverged', () =>
+        say('This server was superseded and does not follow the new main yet.'),
+      ),
+  },
+  {
+    code: 'operation_running',
+    blocks: ALL_ASKERS,
+    why: ({ self }) =>
+      when(self.operation !== null, () =>
+        say('This server is busy with {operation}.', { operation: self.operation ?? '' }),
+      ),
+  },
+  {
+    code: 'promise_runs',
+    blocks: ALL_ASKERS,
+    why: ({ self: { promisedUntilMs }, nowMs }) => {
+      // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, and the boot clock is above 0.
+      if (promisedUntilMs === null || promisedUntilMs <= nowMs) return [];
+      const left = { left_ms: promisedUntilMs - nowMs };
+      return [say('This server promised main not to be promoted for {left_ms}.', left)];
+    },
+  },
+  {
+    code: 'grant_open',
+    blocks: ALL_ASKERS,
+    why: ({ self: { handover } }) =>
+      when(handover !== null && (handover.state === 'asked' || handover.state === 'granted'), () =>
+        say('A planned change of main is not settled yet.'),
+      ),
+  },
+];
+
+/** Says whether an admin's pause of automatic failover has not ended yet. */
+export function isOnHold(hold: SelfFacts['hold'], wallMs: number): hold is NonNullable<SelfFacts['hold']> {
+  return hold !== null && hold.wallUntilMs > wallMs;
+}
+
+/**
+ * Says whether an automatic failover happened within the last hour and no admin has acknowledged it. Uses the absolute
+ * difference, so that the failover still counts after the clock was set back.
+ */
+export function isFlapping(last: SelfFacts['lastFailover'], wallMs: number): boolean {
+  return last !== null && !last.acknowledged && Math.abs(wallMs - last.wallAtMs) < FLAP_WINDOW_MS;
+}
+
+function notInRecovery({ state }: DatabaseFacts): Sentence {
+  switch (state) {
+    case 'down':
+      return say("This server's database does not answer; start it first.");
+    case 'starting':
+      return say("This server's database is still starting; try again in a moment.");
+    default:
+      return say("This server's database takes writes: it is no replica that could be promoted.");
+  }
+}

@@ -1,0 +1,228 @@
+import type { ConfiguredRole, LocalDatabaseState } from '../decision/effective-role.ts';
+import type { ComponentFacts } from './component-facts.ts';
+import type { Reason } from '../reason.ts';
+import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
+import type { ReadinessFacts } from './readiness.ts';
+
+/**
+ * What one server knows when it judges the cluster. The panel builds it from its last tick: the observation, the decision
+ * and the blockers. Instants are ISO 8601, because people read them. null: not known.
+ */
+export interface VerdictFacts {
+  readonly role: ConfiguredRole;
+  /** The display name of this server, and that of main. On main both are the same. */
+  readonly self: string;
+  readonly main: string;
+  /** Missing: this server is in no cluster. */
+  readonly nodeIds?: { readonly self: number; readonly main: number };
+  /** This process has not decided anything yet, or its database is still starting. */
+  readonly isStarting: boolean;
+  /** Missing: this server is in no cluster. */
+  readonly readiness?: ReadinessFacts;
+  readonly databaseState: LocalDatabaseState;
+  readonly mainsDatabase: MainsDatabase;
+  /** The command that starts this server's PostgreSQL. null: it is not down. */
+  readonly startCommand?: string | null | undefined;
+  /** The server that this one regards as main says that it takes writes as main. null: it is not heard now. */
+  readonly mainTakesWrites: boolean | null;
+  /** The sentence of the last decision: what this server does now, and why. */
+  readonly decision: Phrase;
+  readonly standing: StandingFacts;
+  readonly operation: OperationFacts | null;
+  /** The checklist after the last failover. null: there is no checklist, or all its lines have ended. */
+  readonly checklist: ChecklistFacts | null;
+  /** The last rehearsal of a planned change. `gapMs`: for how long writes would pause. null: there was none. */
+  readonly rehearsal: { readonly agoMs: number; readonly ok: boolean; readonly gapMs: number | null } | null;
+  /** The last backup of the database. null: none is known. Missing: the database was not asked yet. */
+  readonly backup?: { readonly agoMs: number } | null | undefined;
+  readonly nightlyBackup?: NightlyBackupFacts | undefined;
+  /** Missing: nothing is known of disks, RADIUS and the other parts. */
+  readonly components?: ComponentFacts;
+  /** Set on a secondary while main is silent on every path (API, PostgreSQL's port, WAL). */
+  readonly loss: MainLossFacts | null;
+  /** On main: every secondary. On a secondary: only itself. */
+  readonly copies: readonly CopyFacts[];
+  readonly takeOver: TakeOverFacts;
+  /** null: this cluster has no arbiter. */
+  readonly arbiter: ArbiterVerdictFacts | null;
+  readonly durability: 'async' | 'sync' | 'degraded' | 'stalled' | 'unknown';
+  /** `start`: the command that starts this server's Redis. null: not known. */
+  readonly redis: { readonly isDown: boolean; readonly alert: Phrase | null; readonly start?: string | null };
+  /**
+   * Set if changed settings of PostgreSQL need a restart. `command` is the command for this restart; null if it is not
+   * known.
+   */
+  readonly restart: { readonly command: string | null } | null;
+  /**
+   * What has ended this server's membership. `mayLeave`: its cluster was disbanded, and it still copies the former main.
+   * null: it was never in a cluster, or is in one now.
+   */
+  readonly ended: (Sentence & { readonly at: string; readonly mayLeave: boolean }) | null;
+  readonly lateAfterMs: number;
+  readonly offlineAfterMs: number;
+}
+
+/**
+ * The state of main's PostgreSQL. A secondary knows it from the last reply of main's panel. While WAL flows, it is null on a
+ * secondary, unless main is read-only.
+ */
+export type MainsDatabase = LocalDatabaseState | null;
+
+/** Problems of this server: its data may differ from main's, or its writes are stopped. */
+export interface StandingFacts {
+  /**
+   * `bytes`: what this server wrote after it had left main's history. `waits`: why it does not come back by itself. null: not known
+   * yet.
+   */
+  readonly divergence: {
+    readonly at: string;
+    readonly bytes: number | null;
+    readonly waits: Phrase | null;
+    /** The comparison is complete, and found no row. */
+    readonly hasSameRows?: boolean;
+  } | null;
+  readonly fence: { readonly at: string; readonly kind: FenceKind; readonly reason: Phrase } | null;
+  readonly unproved: { readonly at: string; readonly reason: Phrase } | null;
+  /** Somebody promoted this secondary's PostgreSQL without the panel. */
+  readonly promotedOutside: boolean;
+  /** This server had removed the server that is main now. */
+  readonly isMainRemoved: boolean;
+  /** Main is not in this server's list of members, so its address and its key are unknown. */
+  readonly isMainUnknown?: boolean;
+  /** Why this server still takes writes, although the panel has tried to stop them. null: they are stopped, or will be. */
+  readonly fenceFault: Phrase | null;
+}
+
+/**
+ * Why the writes were stopped.
+ *
+ * - `equal_term`: two servers were main with the same term.
+ * - `ordered`: an admin stopped the writes.
+ * - `superseded`: another server is main.
+ */
+export type FenceKind = 'equal_term' | 'ordered' | 'superseded';
+
+export interface OperationFacts {
+  readonly kind: string;
+  readonly state: 'running' | 'completed' | 'failed' | 'rolled_back';
+  /** Main has permitted the promotion (the grant), so the change cannot be undone any more. */
+  readonly granted: boolean;
+  /** The name of the server that becomes main. */
+  readonly candidate: string | null;
+  readonly startedAt: string;
+  /** For how long nobody could write. null: writes still go on, or this server does not know. */
+  readonly waitedMs: number | null;
+  /** Time since the operation ended. null: it still runs. */
+  readonly endedAgoMs: number | null;
+  readonly outcome: Phrase | null;
+}
+
+export interface ChecklistFacts {
+  readonly promotionId: string;
+  /** The names of the new and the old main. `from` is null if it is not known. */
+  readonly to: string;
+  readonly from: string | null;
+  /** When the new main began to take writes. */
+  readonly at: string;
+  /** For how long nobody could write, at most. null: not known. */
+  readonly withoutWritesMs: number | null;
+  readonly left: number;
+  readonly total: number;
+  /**
+   * The node id of the old main, if this server has not heard it since the failover. null: it was heard, or the checklist
+   * does not wait for it.
+   */
+  readonly awaitedNodeId: number | null;
+}
+
+export interface MainLossFacts {
+  readonly silentMs: number;
+  /** When main was last heard. null: never since this panel started. */
+  readonly heardAt: string | null;
+  /** When this server takes over. null: no countdown runs. */
+  readonly takesOverAt: string | null;
+  /** Why this server does not take over. Reasons that only say "main is alive" are left out. */
+  readonly blockers: readonly Reason[];
+  /** The sentence of the loss forecast (`loss-forecast.ts`). */
+  readonly forecast: Phrase;
+}
+
+export interface CopyFacts {
+  readonly nodeId: number;
+  readonly name: string;
+  /** Only an admin may promote it. */
+  readonly isManualOnly?: boolean | undefined;
+  /** How long the server has been silent on every path. 0: it was heard since this server last called it. */
+  readonly silentMs: number;
+  /** When this copy will take over, if its server runs but hears nothing from main. */
+  readonly takesOverAt: string;
+  /** The panels of this copy and of main hear each other. */
+  readonly answers: boolean;
+  readonly standing: 'following' | 'fenced' | 'diverged';
+  /** It has diverged, and repairs itself now. */
+  readonly comesBack: boolean;
+  /** WAL arrives at this copy. null: not known now. */
+  readonly streams: boolean | null;
+  /** WAL arrives, and the copy is still reading what it had missed. */
+  readonly isCatchingUp: boolean;
+  readonly lagSeconds: number | null;
+  readonly lagBytes: number | null;
+  /** The lag of what this copy has received, but may not have replayed yet. null or missing: not known. */
+  readonly notArrivedSeconds?: number | null;
+  /** By how many seconds the lag has changed in each second of the last minute. null or missing: not known. */
+  readonly lagTrend?: number | null;
+  /** The longest lag of the last hour, in seconds. null or missing: not known. */
+  readonly worstLagSeconds?: number | null;
+  readonly version: string | null;
+  readonly mainsVersion: string | null;
+  /**
+   * `script`: the server has joined, but nobody has run its join script yet. `copying`: the copy of main's database is not
+   * complete. null: neither.
+   */
+  readonly joining: 'script' | 'copying' | null;
+  readonly percentCopied: number | null;
+  /** How long the copy still takes at its present speed. null: not known. */
+  readonly copyLeftMs: number | null;
+  /** The command of its join script. Known only on that server. */
+  readonly scriptCommand: string | null;
+  /**
+   * Only on main: the time in ms until WAL has filled main's disk. This can happen if nobody reads this copy's replication
+   * slot, because main keeps the WAL for it. null: no danger is known.
+   */
+  readonly diskFullInMs: number | null;
+  /** Main keeps no WAL for this copy any more. */
+  readonly isSlotReleased?: boolean;
+}
+
+export interface TakeOverFacts {
+  /**
+   * Why no secondary would take over if main were lost now. Empty: a secondary would take over. The page's failover card
+   * shows the same reasons.
+   */
+  readonly blockers: readonly Reason[];
+  /** Time from the loss of main until a secondary takes over. */
+  readonly afterMs: number;
+  readonly isOn: boolean;
+  readonly hold: { readonly actor: string; readonly reason: string; readonly leftMs: number } | null;
+  /** The last automatic failover was less than an hour ago, and nobody has acknowledged it. */
+  readonly isFlapping: boolean;
+  /** The name of a secondary that only an admin may promote, if `sync` lets it acknowledge writes. It can block the others. */
+  readonly manualSyncStandby?: string | undefined;
+}
+
+export interface ArbiterVerdictFacts {
+  readonly state: 'ok' | 'away' | 'forgetful';
+  /** Only on main. null: not known, or not needed. */
+  readonly guardAlive: boolean | null;
+  /** The cluster's server that shares its machine with the arbiter. null: the arbiter has its own machine. */
+  readonly beside: string | null;
+}
+
+/** The last result of the nightly backup. */
+interface NightlyBackupFacts {
+  readonly state: 'verified' | 'failed' | 'off';
+  readonly server: string;
+  readonly reason: string;
+  /** null: no test restore has succeeded yet. */
+  readonly verifiedAgoMs: number | null;
+}

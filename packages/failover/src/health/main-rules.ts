@@ -1,0 +1,271 @@
+/**
+ * Rows of the verdict about main. They say whether exactly one server takes writes. If no server does, they say what this
+ * server will do.
+ */
+import type { Reason } from '../reason.ts';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { sayCureOfDatabase, sayStart } from './start-database.ts';
+import type { MainLossFacts, VerdictFacts } from './facts.ts';
+import { waitsForChecklist } from './switchover-rules.ts';
+import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
+import { row, type VerdictAct, type VerdictRow } from './rule.ts';
+
+/** Says whether this blocker comes from an admin's decision. All other blockers are problems. */
+const isChoice = ({ code }: Reason): boolean => ['switched_off', 'manual_only', 'hold'].includes(code);
+
+const isRunning = ({ operation }: VerdictFacts): boolean => operation?.state === 'running';
+
+export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
+  row({
+    code: 'split_brain',
+    notice: 'fenced',
+    level: 'act_now',
+    topic: 'main',
+    act: 'compare',
+    when: ({ standing: { fence }, self, main }) => (fence?.kind === 'equal_term' ? { self, main } : null),
+    since: ({ standing: { fence } }) => fence?.at ?? null,
+    words: (params) => [
+      say('{self} and {main} have both been main. Writes are shut on both until you choose.', params),
+      say('The rows of both are kept.'),
+    ],
+  }),
+  ROW_OF_DIVERGENCE,
+  row({
+    code: 'promoted_outside',
+    node: 'self',
+    notice: 'promoted_outside',
+    level: 'at_risk',
+    topic: 'main',
+    act: null,
+    when: ({ standing, self, main }) => (standing.promotedOutside ? { self, main, ...fenceFaultOf(standing) } : null),
+    isUrgent: ({ fence_fault: fault }) => fault !== null,
+    words: (params) => [
+      say("Somebody promoted {self}'s PostgreSQL by hand: it takes writes beside {main}.", params),
+      params.fence_fault ?? say('The panel shuts these writes in a moment. Their rows are kept.'),
+    ],
+  }),
+  row({
+    code: 'commits_wait',
+    node: 'main',
+    level: 'act_now',
+    topic: 'main',
+    act: 'allow_async',
+    when: ({ durability, copies }) => (durability === 'stalled' ? { others: copies.map(({ name }) => name) } : null),
+    words: (params) => [
+      say(
+        params.others.length > 1
+          ? 'Commits wait: {others} do not confirm them.'
+          : 'Commits wait: {others} does not confirm them.',
+        params,
+      ),
+      inTurn(
+        say('Nothing is lost, and nobody can save.'),
+        say('Bring {others} back, or let writes go on without a second server.', params),
+      ),
+    ],
+  }),
+  row({
+    code: 'main_lost_counting',
+    node: 'main',
+    level: 'act_now',
+    topic: 'main',
+    act: null,
+    when: (facts) => {
+      const { loss, self, main } = facts;
+      if (loss?.takesOverAt == null || isRunning(facts)) return null;
+      return { self, main, silent_ms: loss.silentMs, takes_over_at: loss.takesOverAt, forecast: inTurn(loss.forecast) };
+    },
+    since: heardAt,
+    words: (params) => [
+      say('{main} is silent. {self} takes over by itself at {takes_over_at}.', params),
+      inTurn(
+        say('You need not do anything. When {main} runs again, it follows {self}, or its page says why not.', params),
+        params.forecast,
+      ),
+    ],
+  }),
+  row({
+    code: 'main_lost_blocked',
+    node: 'main',
+    level: 'act_now',
+    topic: 'main',
+    // Equivalent mutant (ConditionalExpression 2): This row is true only if main is lost.
+    act: ({ loss }) => (loss === null ? 'promote' : actAgainst(obstacles(loss)[0])),
+    when: (facts) => {
+      const { loss, self, main } = facts;
+      const [obstacle] = loss === null ? [] : obstacles(loss);
+      // Equivalent mutant (ConditionalExpression 4): Without a loss there is no obstacle.
+      if (loss === null || obstacle === undefined || isRunning(facts)) return null;
+      return { self, main, silent_ms: loss.silentMs, ...toldReason(obstacle), forecast: inTurn(loss.forecast) };
+    },
+    since: heardAt,
+    words: (params) => [
+      inTurn(say('{main} is silent, and {self} does not take over.', params), params.reason),
+      params.forecast,
+    ],
+  }),
+  row({
+    code: 'main_lost_by_hand',
+    node: 'main',
+    level: 'act_now',
+    topic: 'main',
+    act: ({ loss }) => actAgainst(loss?.blockers.find(isChoice)),
+    when: (facts) => {
+      const { loss, main } = facts;
+      const choice = loss?.blockers.find(isChoice);
+      // Equivalent mutant (ConditionalExpression 4): Without a loss there is no such blocker.
+      if (loss === null || choice === undefined || isRunning(facts)) return null;
+      return { main, silent_ms: loss.silentMs, ...toldReason(choice), forecast: inTurn(loss.forecast) };
+    },
+    since: heardAt,
+    words: (params) => [
+      inTurn(say('{main} is silent, and nobody takes over by itself.', params), params.reason),
+      params.forecast,
+    ],
+  }),
+  row({
+    code: 'main_lost_arbiter',
+    node: 'main',
+    level: 'at_risk',
+    topic: 'main',
+    act: null,
+    when: (facts) => {
+      const { loss, self, main, arbiter, takeOver } = facts;
+      if (loss === null || arbiter === null || isRunning(facts)) return null;
+      return { self, main, silent_ms: loss.silentMs, lease_ms: takeOver.afterMs };
+    },
+    // Urgent only for the first two lease lengths. If the lease has not ended by then, main still renews it: main lives, and
+    // only this server does not hear it.
+    isUrgent: ({ silent_ms: silentMs, lease_ms: leaseMs }) => silentMs < 2 * leaseMs,
+    since: heardAt,
+    words: (params) => [
+      say(
+        "{main} does not answer. {self} takes over when {main}'s lease ends, at most {lease_ms} after its last renewal.",
+        params,
+      ),
+      say(
+        '{main} shuts its writes before that. If the lease does not end, {main} lives and only cannot be heard here.',
+        params,
+      ),
+    ],
+  }),
+  row({
+    code: 'main_alone_cut_off',
+    level: 'at_risk',
+    topic: 'main',
+    act: 'look_at_server',
+    when: (facts) => (waitsForChecklist(facts) ? null : cutOff(facts)),
+    words: (params) => [
+      say('{self} hears no other server.', params),
+      say(
+        params.is_past === 1
+          ? 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} took over at {takes_over_at}, and a hold that is set here does not reach it.'
+          : 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} takes over at {takes_over_at}, and a hold that is set here does not reach it.',
+        params,
+      ),
+    ],
+  }),
+  row({
+    code: 'main_waiting',
+    node: 'main',
+    notice: ({ role }) => (role === 'main' ? 'main_waiting' : null),
+    level: 'act_now',
+    topic: 'main',
+    act: ({ role }) => (role === 'main' ? 'claim_main' : null),
+    when: (facts) => {
+      const { role, mainsDatabase, main, standing, decision } = facts;
+      if (role === 'standalone' || mainsDatabase !== 'recovery' || standing.fence !== null || isRunning(facts))
+        return null;
+      return { main, decision: role === 'main' ? inTurn(decision) : null };
+    },
+    words: (params) => [
+      say('{main} is main and read-only since its restart: it waits until it is certain that it still is.', params),
+      inTurn(say('Nobody can save until then.'), params.decision),
+    ],
+  }),
+  ROW_OF_FENCE,
+  row({
+    code: 'not_compared',
+    node: 'self',
+    notice: 'unproved',
+    level: 'at_risk',
+    topic: 'main',
+    act: null,
+    when: ({ standing: { unproved }, self, main }) =>
+      unproved === null ? null : { self, main, reason: inTurn(unproved.reason) },
+    since: ({ standing: { unproved } }) => unproved?.at ?? null,
+    words: (params) => [
+      say('{self} may hold other rows than {main}, and does not take over by itself until they are compared.', params),
+      inTurn(say('That happens as soon as {main} answers.', params), params.reason),
+    ],
+  }),
+  row({
+    code: 'demoted_by_admin',
+    node: 'self',
+    notice: 'fenced',
+    level: 'act_now',
+    topic: 'main',
+    act: 'claim_main',
+    when: ({ standing: { fence }, self }) =>
+      fence?.kind === 'ordered' ? { self, reason: inTurn(fence.reason) } : null,
+    since: ({ standing: { fence } }) => fence?.at ?? null,
+    words: (params) => [say("{self}'s writes are shut by an admin: nobody can save.", params), params.reason],
+  }),
+  row({
+    code: 'database_down',
+    node: 'main',
+    notice: ({ role }) => (role === 'secondary' ? 'main_database_down' : 'database_down'),
+    level: 'act_now',
+    topic: 'main',
+    act: null,
+    when: (facts) => {
+      const { mainsDatabase, main, copies, self, role } = facts;
+      if (mainsDatabase !== 'down' || isRunning(facts)) return null;
+      const other = role === 'main' ? (copies[0]?.name ?? null) : self;
+      return { main, other, is_here: role === 'main' ? 1 : 0, start: sayStart(facts) };
+    },
+    words: ({ main, other, is_here: isHere, start }) => [
+      say("{main}'s PostgreSQL does not run: nobody can save.", { main }),
+      inTurn(sayCureOfDatabase(isHere, other), isHere === 1 ? start : null),
+    ],
+  }),
+];
+
+/** Returns the next act against what keeps this server from taking over. The button "Promote to Main" always stands beside it. */
+function actAgainst(blocker: Reason | undefined): VerdictAct {
+  if (blocker?.code === 'flapping') return 'acknowledge_failover';
+  return blocker?.code === 'hold' ? 'end_hold' : 'promote';
+}
+
+/** The sentence has the reason, and `blocker` its code. So the page need not show the same reason again. */
+function toldReason(blocker: Reason) {
+  return { blocker: blocker.code, reason: inTurn(blocker) };
+}
+
+function heardAt({ loss }: VerdictFacts): string | null {
+  return loss?.heardAt ?? null;
+}
+
+function obstacles({ blockers }: MainLossFacts): MainLossFacts['blockers'] {
+  return blockers.filter((blocker) => !isChoice(blocker));
+}
+
+/**
+ * Returns the facts if main hears no secondary. Without an arbiter, main cannot tell whether the secondaries are dead, or
+ * whether one of them becomes a second main.
+ */
+function cutOff({ role, mainsDatabase, arbiter, self, copies, takeOver, lateAfterMs, checklist }: VerdictFacts) {
+  if (role !== 'main' || mainsDatabase !== 'writable' || arbiter !== null) return null;
+  if (!takeOver.isOn || takeOver.hold !== null) return null;
+  // Leave out the old main after a failover: it was lost, so it is silent and does not take over. The checklist names it.
+  const members = copies.filter(({ joining, nodeId }) => joining === null && nodeId !== checklist?.awaitedNodeId);
+  const [last] = members.toSorted((one, other) => one.silentMs - other.silentMs);
+  if (last === undefined || last.silentMs < lateAfterMs) return null;
+  return {
+    self,
+    other: last.name,
+    node_id: last.nodeId,
+    takes_over_at: last.takesOverAt,
+    is_past: last.silentMs > takeOver.afterMs ? 1 : 0,
+  };
+}

@@ -1,0 +1,107 @@
+/** Rows of the verdict about a server that another main has left behind. `main-rules.ts` says where they stand in the table. */
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { StandingFacts } from './facts.ts';
+import { row } from './rule.ts';
+
+export const ROW_OF_DIVERGENCE = row({
+  code: 'diverged_here',
+  node: 'self',
+  notice: 'diverged',
+  level: 'at_risk',
+  topic: 'main',
+  act: ({ standing }) => (standing.isMainRemoved ? 'leave' : 'compare'),
+  when: ({ standing: { divergence, isMainRemoved }, self, main, copies }) => {
+    if (divergence === null) return null;
+    return {
+      self,
+      main,
+      bytes: divergence.bytes,
+      rows_differ: Number(divergence.hasSameRows !== true),
+      command: copies[0]?.scriptCommand ?? null,
+      waits: inTurn(divergence.waits),
+      main_removed: Number(isMainRemoved),
+    };
+  },
+  isUrgent: ({ rows_differ: rowsDiffer, main_removed: mainRemoved }) => rowsDiffer === 1 || mainRemoved === 1,
+  since: ({ standing: { divergence } }) => divergence?.at ?? null,
+  words: ({ self, main, rows_differ: rowsDiffer, waits, main_removed: mainRemoved }) => {
+    if (mainRemoved === 1) {
+      const [what, cure] = sayOfRemovedMain(self);
+      return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), cure)];
+    }
+    if (rowsDiffer === 0) return [say('{self} must rejoin {main}. No row differs.', { self, main })];
+    return [
+      say('{self} has data that {main} does not have.', { self, main }),
+      inTurn(say('It stays read-only, and nothing is thrown away.'), waits),
+    ];
+  },
+});
+
+export const ROW_OF_FENCE = row({
+  code: 'fenced',
+  node: 'self',
+  notice: 'fenced',
+  level: 'at_risk',
+  topic: 'main',
+  act: ({ standing: { fenceFault, isMainRemoved, isMainUnknown }, mainTakesWrites }) => {
+    if (isMainUnknown === true && fenceFault === null) return 'leave';
+    if (fenceFault !== null || mainTakesWrites === true) return null;
+    return isMainRemoved ? 'leave' : 'promote';
+  },
+  when: ({ standing, self, main, mainTakesWrites }) => {
+    if (standing.fence?.kind !== 'superseded' && standing.isMainUnknown !== true) return null;
+    const takesWrites = mainTakesWrites === null ? null : Number(mainTakesWrites);
+    return {
+      self,
+      main,
+      main_takes_writes: takesWrites,
+      main_removed: Number(standing.isMainRemoved),
+      main_unknown: Number(standing.isMainUnknown === true),
+      ...fenceFaultOf(standing),
+    };
+  },
+  // If the other server is not known to take writes, perhaps no server is main.
+  isUrgent: ({ main_takes_writes: takesWrites, fence_fault: fault }) => takesWrites !== 1 || fault !== null,
+  since: ({ standing: { fence } }) => fence?.at ?? null,
+  words: (params) => {
+    if (params.fence_fault !== null) {
+      return [say('{main} has replaced {self} as main, but {self} still takes writes.', params), params.fence_fault];
+    }
+    if (params.main_removed === 1) return sayOfRemovedMain(params.self);
+    if (params.main_unknown === 1)
+      return [
+        say('{self} cannot follow the new main, which joined while {self} was away.', params),
+        sayJoinAgain(params.self),
+      ];
+    if (params.main_takes_writes === 1) {
+      return [
+        say('{main} has replaced {self} as main, so {self} is read-only.', params),
+        say('It follows {main} by itself, if its history allows.', params),
+      ];
+    }
+    return [
+      params.main_takes_writes === 0
+        ? say('{self} is read-only, because {main} became main. But {main} takes no writes either.', params)
+        : say('{self} is read-only, because {main} became main. But {main} is not heard now.', params),
+      say('Perhaps no server is main. Look at {main} first. If it does not take writes soon, promote {self}.', params),
+    ];
+  },
+});
+
+/** This server does not trust a server that it has removed, so no repair is possible (docs/safety.md#leavers). */
+function sayOfRemovedMain(self: string): readonly [Sentence, Sentence] {
+  return [
+    say('{self} cannot follow the new main, because it had removed that server from the cluster.', { self }),
+    sayJoinAgain(self),
+  ];
+}
+
+function sayJoinAgain(self: string): Sentence {
+  return say('{self} stays read-only. Leave the cluster here, remove {self} on the new main, and join again.', {
+    self,
+  });
+}
+
+export function fenceFaultOf({ fenceFault }: StandingFacts) {
+  return { fence_fault: fenceFault === null ? null : inTurn(fenceFault) };
+}

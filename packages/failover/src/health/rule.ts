@@ -1,0 +1,154 @@
+import { inFields, withoutCommand, type Phrase, type Said, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { VerdictFacts } from './facts.ts';
+
+/** How urgent the state of the cluster is (docs/verdict.md#levels). */
+export type VerdictLevel = 'protected' | 'by_hand' | 'at_risk' | 'act_now' | 'unprotected' | 'changing' | 'no_news';
+
+/** The next thing that a person can do. The page has one button or link for each. */
+export type VerdictAct =
+  | 'promote'
+  | 'claim_main'
+  | 'allow_async'
+  | 'acknowledge_failover'
+  | 'go_on_with_list'
+  | 'end_hold'
+  | 'switch_on'
+  | 'compare'
+  | 'look_at_server'
+  | 'look_at_arbiter'
+  | 'look_at_updates'
+  | 'copy_command'
+  | 'show_join'
+  | 'leave'
+  | 'set_up';
+
+/** The facts of a row, for programs. Their names end with the unit. None of them is a sentence. */
+export type VerdictParams = Readonly<Record<string, string | number | readonly string[] | null>>;
+
+export interface Finding extends Sentence {
+  readonly code: string;
+  readonly level: VerdictLevel;
+  /** ISO 8601. null: not known. */
+  readonly since: string | null;
+  readonly params: VerdictParams;
+  /** What the sentence means for the admin. Empty: the sentence already says it. */
+  readonly consequence: string;
+  /** What `consequence` was made from, as `said` is for the sentence. */
+  readonly consequence_said?: Said | undefined;
+  readonly act: { readonly code: VerdictAct } | null;
+}
+
+export type Severity = 'info' | 'warning' | 'critical';
+
+/** One thing that is true of the cluster now. `code`, `node_id` and `subject` identify it while it lasts. */
+export interface Condition extends Omit<Finding, 'level'> {
+  readonly severity: Severity;
+  /** null: a hint, which the verdict leaves out. */
+  readonly level: VerdictLevel | null;
+  /** null: the whole cluster, or a server that is in none. */
+  readonly node_id: number | null;
+  /** Which disk, slot or setting, if a server can have several. */
+  readonly subject: string | null;
+  readonly command: string | null;
+  /** Its code in the status' `notices`. null: it is not listed there. */
+  readonly notice: string | null;
+  /** The code of the condition that explains this one. */
+  readonly suppressed_by: string | null;
+}
+
+/**
+ * Of the topics `main` and `copy`, only the first true row counts. `main` also suppresses `copy` and `failover`, because their
+ * problems follow from main's.
+ */
+export type Topic = 'main' | 'copy' | 'failover' | 'rest';
+
+/** Returns when this server first saw a condition (ISO 8601). null: not known. */
+export type FirstSeen = (code: string, nodeId: number | null, subject: string | null) => string | null;
+
+export interface VerdictRow {
+  readonly code: string;
+  readonly topic: Topic;
+  /** Codes that explain this condition, unless they are about another secondary. `main` stands for that whole topic. */
+  readonly suppressedBy?: readonly string[] | undefined;
+  readonly find: (facts: VerdictFacts, firstSeen: FirstSeen) => Condition[];
+}
+
+/** What the sentences of a row need: its params, and sentences of other parts. */
+type RowValues = Readonly<Record<string, VerdictParams[string] | Sentence>>;
+
+interface RowParts<Params extends RowValues> extends Omit<VerdictRow, 'find'> {
+  readonly level: VerdictLevel;
+  /** If this returns true, the level is `act_now`, and `level` is not used. */
+  readonly isUrgent?: (params: Params) => boolean;
+  /** If this returns true, the row is only a note: its level is `protected`, and it is never the headline. */
+  readonly isNote?: (params: Params) => boolean;
+  /** The server that the condition is about, if the param `node_id` does not name it. */
+  readonly node?: 'self' | 'main';
+  readonly notice?: string | ((facts: VerdictFacts) => string | null);
+  readonly act: VerdictAct | null | ((facts: VerdictFacts) => VerdictAct | null);
+  /** A list gives one condition for each `node_id`. */
+  readonly when: (facts: VerdictFacts) => Params | Params[] | null;
+  /**
+   * Returns when the problem began, if a fact tells that. If this is missing or returns null, the time when this server
+   * first saw the problem is used.
+   */
+  readonly since?: (facts: VerdictFacts) => string | null;
+  readonly words: (params: Params, since: string | null) => readonly [sentence: Phrase, consequence?: Phrase | null];
+}
+
+/**
+ * Makes one row of the verdict's table. If its sentences name a command, the command becomes the param `command` and the next
+ * act, unless the row has a better one. So no sentence of the verdict contains a command.
+ */
+export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictRow {
+  const { code, isUrgent, isNote, topic, suppressedBy, node, act, notice = null } = parts;
+  const conditionOf = (params: Params, facts: VerdictFacts, firstSeen: FirstSeen): Condition => {
+    const { node_id: namedId, command: namedCommand } = params as RowValues;
+    const nodeId = typeof namedId === 'number' ? namedId : ((node && facts.nodeIds?.[node]) ?? null);
+    const since = parts.since?.(facts) ?? firstSeen(code, nodeId, null);
+    const level = isUrgent?.(params) === true ? 'act_now' : isNote?.(params) === true ? 'protected' : parts.level;
+    const [headline, meaning] = parts.words(params, since);
+    const sentence = withoutCommand(headline);
+    const consequence = withoutCommand(meaning ?? '');
+    const command = sentence.command ?? consequence.command;
+    const wanted = typeof act === 'function' ? act(facts) : act;
+    // The page always has the button "Promote to Main", too.
+    const isSolvedByCommand = command !== null && (wanted === null || wanted === 'promote');
+    const next = isSolvedByCommand ? 'copy_command' : wanted;
+    return {
+      code,
+      params: { ...withoutSentences(params), ...(isSolvedByCommand ? { command } : {}) },
+      since,
+      ...sentence.rest,
+      ...inFields('consequence', consequence.rest),
+      level,
+      severity: level === 'act_now' ? 'critical' : level === 'at_risk' ? 'warning' : 'info',
+      act: next === null ? null : { code: next },
+      node_id: nodeId,
+      subject: null,
+      command: command ?? (typeof namedCommand === 'string' ? namedCommand : null),
+      notice: typeof notice === 'function' ? notice(facts) : notice,
+      suppressed_by: null,
+    };
+  };
+  return {
+    code,
+    topic,
+    suppressedBy,
+    find: (facts, firstSeen) => {
+      const found = parts.when(facts) ?? [];
+      return (Array.isArray(found) ? found : [found]).map((params) => conditionOf(params, facts, firstSeen));
+    },
+  };
+}
+
+function withoutSentences(values: RowValues): VerdictParams {
+  const isParam = (entry: [string, RowValues[string]]): entry is [string, VerdictParams[string]] =>
+    entry[1] === null || typeof entry[1] !== 'object' || !('sentence' in entry[1]);
+  return Object.fromEntries(Object.entries(values).filter(isParam));
+}
+
+/** Returns the consequence of a finding as a sentence of its own. */
+export function consequenceOf({ consequence, consequence_said: said }: Omit<Finding, 'level'>): Sentence {
+  return { sentence: consequence, said };
+}

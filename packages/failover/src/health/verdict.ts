@@ -1,0 +1,24 @@
+/** The verdict: the conditions that count now, with the most urgent one as the headline (docs/verdict.md). */
+import { evaluateConditions } from './conditions.ts';
+import type { VerdictFacts } from './facts.ts';
+import type { Condition, Finding, FirstSeen } from './rule.ts';
+
+export interface Verdict extends Finding {
+  readonly also: Finding[];
+}
+
+export function verdictOf(conditions: readonly Condition[]): Verdict {
+  const [headline, ...also] = conditions.flatMap((condition): Finding[] => {
+    const { code, level, since, params, sentence, said, consequence, act } = condition;
+    if (level === null || condition.suppressed_by !== null) return [];
+    return [
+      { code, level, since, params, sentence, said, consequence, consequence_said: condition.consequence_said, act },
+    ];
+  });
+  if (headline === undefined) throw new Error('The conditions always have a headline.');
+  return { ...headline, also };
+}
+
+export function evaluateVerdict(facts: VerdictFacts, firstSeen: FirstSeen): Verdict {
+  return verdictOf(evaluateConditions(facts, firstSeen));
+}

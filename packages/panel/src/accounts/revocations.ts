@@ -1,0 +1,185 @@
+/**
+ * Revokes sessions when their users sign out. This server then refuses them at once, because of a list in memory.
+ * PostgreSQL, Redis and a file of this server also keep each revocation, until the session would have ended anyway. So a
+ * revoked session does not become valid again after a restart, after the loss of Redis's data, or after a failover
+ * (docs/panel.md#sessions).
+ *
+ * Only main writes to PostgreSQL and Redis. A secondary keeps its revocations in its file, and sends them to main. Main's
+ * reply alone is not enough, because main may be lost before it has replicated them. So the secondary sends them again and
+ * again, until it finds them in its own copy of main's database. If a server's database was replaced by a copy of main's, it
+ * gets its missing revocations back in the same way.
+ */
+import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/accounts/sessions';
+import type { Logger } from 'pino';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { RevocationList } from '../sessions/revocation-list.ts';
+import type { SessionUser } from '../sessions/session.ts';
+import type { RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
+import { withTimeLimit } from '../time-limit.ts';
+import { createAttempts, type Attempt } from './attempts.ts';
+
+export interface Revocations {
+  /**
+   * Refuses the session from now on. Also resolves if the revocation cannot be stored anywhere now. `synchronize` tries this
+   * again later.
+   */
+  revoke(session: Pick<SessionUser, 'jti' | 'sessionEndsAtMs'>): Promise<void>;
+  /**
+   * Uses up something that is valid only once, such as a code of an app. Returns false if it was used before, on any server.
+   * It is stored like a revoked session.
+   *
+   * @param id a UUID that is calculated from the thing.
+   */
+  spend(id: string, endsAtMs: number): Promise<boolean>;
+  /** Returns true if `spend` has used this up. Knows other servers' uses about a second later. */
+  isSpent(id: string): boolean;
+  /**
+   * Only on main: stores the revocations of a secondary. Resolves when they are in the database. Faults: READ_ONLY,
+   * DATABASE_DOWN.
+   */
+  take(revoked: readonly RevokedSession[]): Promise<void>;
+  /**
+   * Reads the revocations of other servers. Stores missing revocations in the databases, or sends them to main. Called at
+   * the start and every few seconds. Returns the number of revoked sessions.
+   */
+  synchronize(canAskDatabase: boolean): Promise<number>;
+}
+
+export interface RevocationDeps {
+  readonly list: RevocationList;
+  readonly database: RevocationStore;
+  readonly cache: RevocationStore;
+  readonly file: RevocationFile;
+  /**
+   * Returns true when this server may write to PostgreSQL and Redis. A fenced main may not: it must stay read-only, and the
+   * other servers no longer copy its writes.
+   */
+  readonly mayStore: () => boolean;
+  /**
+   * Sends revocations to main, at most REVOCATIONS_PER_CALL. Does nothing when no other server is main. Rejects with the
+   * fault from main, or with the fault of the connection.
+   */
+  readonly tellMain: (revoked: readonly RevokedSession[]) => Promise<void>;
+  readonly nowMs: () => number;
+  readonly log: Pick<Logger, 'warn' | 'info'>;
+}
+
+/** A secondary with a wrong clock must not fill the table for ever. Used recovery codes are stored for the longest time. */
+export const LONGEST_REVOCATION_MS = 10 * 365 * 24 * 3_600_000;
+/** The longest time that a person has to wait when signing out. */
+const STORE_LIMIT_MS = 2_000;
+
+export function createRevocations(deps: RevocationDeps): Revocations {
+  const { list, database, cache, mayStore, nowMs } = deps;
+  const attempt = createAttempts(deps.log, {
+    fails: 'revoked sessions do not reach it now; they are refused here all the same',
+    works: 'revoked sessions reach it again',
+  });
+  const own = createOwnCopy(deps, attempt);
+
+  async function storeInDatabase(revoked: readonly RevokedSession[]): Promise<void> {
+    await withTimeLimit(STORE_LIMIT_MS, database.add(revoked));
+    for (const { jti } of revoked) own.inDatabase.add(jti);
+  }
+
+  async function sendToMain(revoked: readonly RevokedSession[]): Promise<void> {
+    for (const batch of batchesOf(revoked)) await deps.tellMain(batch);
+  }
+
+  async function revoke({ jti, sessionEndsAtMs }: Pick<SessionUser, 'jti' | 'sessionEndsAtMs'>): Promise<void> {
+    const revoked = [{ jti, endsAtMs: sessionEndsAtMs }];
+    list.add(jti, sessionEndsAtMs);
+    if (!mayStore()) {
+      await Promise.all([own.save(), attempt('main', () => sendToMain(revoked))]);
+      return;
+    }
+    await Promise.all([
+      attempt('PostgreSQL', () => storeInDatabase(revoked)),
+      attempt('Redis', () => cache.add(revoked)),
+    ]);
+    if (!own.inDatabase.has(jti)) await own.save();
+  }
+
+  return {
+    revoke,
+    async spend(id, endsAtMs) {
+      // Another server may have used it a moment ago. Replication brings this sooner than the next synchronization.
+      learn(list, await attempt('PostgreSQL', () => withTimeLimit(STORE_LIMIT_MS, database.list())));
+      if (list.has(id)) return false;
+      await revoke({ jti: id, sessionEndsAtMs: endsAtMs });
+      return true;
+    },
+    isSpent: (id) => list.has(id),
+    async take(sent) {
+      const latestEnd = nowMs() + LONGEST_REVOCATION_MS;
+      const revoked = sent.map(({ jti, endsAtMs }) => ({ jti, endsAtMs: Math.min(endsAtMs, latestEnd) }));
+      for (const { jti, endsAtMs } of revoked) list.add(jti, endsAtMs);
+      if (!mayStore()) throw new Fault('READ_ONLY', 'This server is not main, or takes no writes now.');
+      await Promise.all([storeInDatabase(revoked), attempt('Redis', () => cache.add(revoked))]);
+    },
+    async synchronize(canAskDatabase) {
+      const found = await Promise.all([
+        canAskDatabase ? attempt('PostgreSQL', () => database.list()) : null,
+        attempt('Redis', () => cache.list()),
+      ]);
+      const [held, cached] = [learn(list, found[0]), learn(list, found[1])];
+      if (held !== null) own.inDatabase = held;
+      if (mayStore()) {
+        for (const batch of batchesOf(lacking(list, held))) await attempt('PostgreSQL', () => storeInDatabase(batch));
+        for (const batch of batchesOf(lacking(list, cached))) await attempt('Redis', () => cache.add(batch));
+      } else {
+        await attempt('main', () => sendToMain(lacking(list, own.inDatabase)));
+      }
+      await own.save();
+      return list.living().length;
+    },
+  };
+}
+
+/** Adds what a store has to the list in memory. Returns the ids. null: the store did not answer. */
+function learn(list: RevocationList, found: readonly RevokedSession[] | null): Set<string> | null {
+  for (const { jti, endsAtMs } of found ?? []) list.add(jti, endsAtMs);
+  return found === null ? null : new Set(found.map(({ jti }) => jti));
+}
+
+/**
+ * Returns the revoked sessions that are missing in `held`. If `held` is null, the store has not told what it holds, and the
+ * result is empty.
+ */
+function lacking(list: RevocationList, held: ReadonlySet<string> | null): RevokedSession[] {
+  if (held === null) return [];
+  return list.living().flatMap(([jti, endsAtMs]) => (held.has(jti) ? [] : [{ jti, endsAtMs }]));
+}
+
+interface OwnCopy {
+  /** Ids of the revoked sessions that are certainly in the local database. */
+  inDatabase: Set<string>;
+  /** Writes the file if its content has changed. */
+  save(): Promise<void>;
+}
+
+/** Copies the revocations from the file into the list in memory. Returns functions that keep the file up to date. */
+function createOwnCopy({ list, file }: RevocationDeps, attempt: Attempt): OwnCopy {
+  for (const { jti, endsAtMs } of file.found) list.add(jti, endsAtMs);
+  let savedText = JSON.stringify(file.found);
+  const own: OwnCopy = {
+    inDatabase: new Set(file.found.filter(({ stored }) => stored).map(({ jti }) => jti)),
+    async save() {
+      const kept = list.living().map(([jti, endsAtMs]) => ({ jti, endsAtMs, stored: own.inDatabase.has(jti) }));
+      const text = JSON.stringify(kept);
+      if (text === savedText) return;
+      await attempt('the file', async () => {
+        await file.save(kept);
+        savedText = text;
+      });
+    },
+  };
+  return own;
+}
+
+function batchesOf(revoked: readonly RevokedSession[]): RevokedSession[][] {
+  const batches: RevokedSession[][] = [];
+  for (let start = 0; start < revoked.length; start += REVOCATIONS_PER_CALL)
+    batches.push(revoked.slice(start, start + REVOCATIONS_PER_CALL));
+  return batches;
+}

@@ -1,0 +1,56 @@
+/**
+ * Signs users in. Checks user name and password with PostgreSQL, and opens a session that every server can check
+ * (docs/api.md#people).
+ */
+import type { OpenedSession, Sessions } from '../sessions/session.ts';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import { passwordMatches } from './password.ts';
+import type { StoredUser, UserStore } from '../ports.ts';
+import type { SecondFactors } from './second-factor.ts';
+import type { SignInQueue } from './sign-in-queue.ts';
+
+/**
+ * A password hash that belongs to no user. If there is no user with the given name, this hash is checked instead. So both
+ * refusals take equally long, and a caller cannot find out which names exist.
+ */
+const NOBODYS_HASH =
+  '$argon2id$v=19$m=19456,t=2,p=1$Xgc7AVmLI8mBQ2I8GdSf4g$iHfX+9UuqSZJclVNsDle3I8TBmWiIYvPleDa4yKtYng';
+
+export interface SignInDeps {
+  readonly users: UserStore;
+  readonly sessions: Pick<Sessions, 'issue'>;
+  readonly signInQueue: SignInQueue;
+  readonly secondFactors: SecondFactors;
+}
+
+/**
+ * Checks user name and password, and opens a session. Faults: BAD_CREDENTIALS (the same for a wrong name and for a wrong
+ * password), SECOND_FACTOR_NEEDED and the other faults of `SecondFactors.check`, TOO_MANY_REQUESTS, DATABASE_DOWN, STARTING
+ * while there is no user yet.
+ *
+ * @param isKnown true if this user has signed in before in the same browser.
+ */
+export async function signIn(deps: SignInDeps, credentials: BodyOf<'login'>, isKnown = false): Promise<OpenedSession> {
+  const { user, matches } = await deps.signInQueue.enter(isKnown, async (takeTurn) => {
+    const found = await findUser(deps.users, credentials.username);
+    const hash = found?.passwordHash ?? NOBODYS_HASH;
+    return { user: found, matches: await takeTurn(() => passwordMatches(hash, credentials.password)) };
+  });
+  // A user who was switched off gets the same answer as an unknown user.
+  if (user === null || !matches || !user.isActive)
+    throw new Fault('BAD_CREDENTIALS', 'The user name or the password is wrong.');
+  await deps.secondFactors.check(user, credentials.code, isKnown);
+  return deps.sessions.issue({ username: user.username, role: user.role }, user.sessionsFromMs);
+}
+
+/**
+ * Finds the user. Before the first admin exists, no password can be right. So the answer is then "starting", and not "wrong
+ * password".
+ */
+async function findUser(users: UserStore, username: string): Promise<StoredUser | null> {
+  if ((await users.count()) === 0) {
+    throw new Fault('STARTING', 'The panel is being prepared for its first start; try again in a few seconds.');
+  }
+  return users.findByName(username, { ignoreCase: true });
+}

@@ -1,0 +1,22 @@
+/**
+ * Says whose rows a user may see and change. null: the rows of everybody, for an admin. A reseller gets only their own rows.
+ */
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { Owner } from './ports.ts';
+
+export function ownerOf(user: User): Owner {
+  return user.role === 'reseller' ? user.username : null;
+}
+
+/**
+ * Returns the `:id` of a path as a number.
+ *
+ * @throws Fault NOT_FOUND if the text cannot be an id. The caller need not know more than "there is no such row".
+ */
+export function idOfPath(text: string, what: string): number {
+  const id = /^[1-9]\d{0,9}$/.test(text) ? Number(text) : 0;
+  // The database cannot store a higher id.
+  if (id === 0 || id > 2_147_483_647) throw new Fault('NOT_FOUND', `There is no such ${what}.`);
+  return id;
+}

@@ -1,0 +1,70 @@
+/** Adds and changes subscribers. */
+import type { User } from '@proxpanel/contracts/accounts/auth';
+import type { ChangeSubscriberBody, CreateSubscriberBody, Subscriber } from '@proxpanel/contracts/panel/subscribers';
+import { Fault } from '@proxpanel/contracts/fault';
+import { ownerOf } from '../ownership.ts';
+import type { BusinessCalendar, ResellerStore, ServiceStore, SubscriberStore, SubscriberValues } from '../ports.ts';
+import type { ColumnSeal } from '../seal-column.ts';
+import { resolveTime } from '../business-time.ts';
+
+export interface SubscriberDeps {
+  readonly subscribers: SubscriberStore;
+  readonly services: ServiceStore;
+  readonly resellers: ResellerStore;
+  readonly calendar: BusinessCalendar;
+  readonly seal: ColumnSeal;
+  readonly nowMs: () => number;
+}
+
+/**
+ * Adds a subscriber. If a reseller does this, the subscriber belongs to that reseller. If the body contains a service but no
+ * end date, the end date is calculated from the service. Faults: DUPLICATE, ADMIN_ONLY, NOT_AVAILABLE, NOT_FOUND if the
+ * service does not exist, READ_ONLY, DATABASE_DOWN.
+ */
+export async function createSubscriber(
+  deps: SubscriberDeps,
+  user: User,
+  body: CreateSubscriberBody,
+): Promise<Subscriber> {
+  const values = { ...(await toStoredValues(deps, user, body)), username: body.username };
+  if (body.service_id != null && body.expires_at === undefined) {
+    const { expiry_value: count, expiry_unit: unit } = await deps.services.find(body.service_id);
+    values.expires_at = count === null ? null : await deps.calendar.add(deps.nowMs(), count, unit);
+  }
+  if (user.role === 'reseller') values.reseller_id = await deps.resellers.idOf(user.username);
+  return deps.subscribers.insert(values, user.username);
+}
+
+/**
+ * Changes a subscriber. If the row has changed since the caller read it, nothing is saved. Faults: ROW_CHANGED, NOT_FOUND,
+ * DUPLICATE, ADMIN_ONLY, NOT_AVAILABLE, READ_ONLY, DATABASE_DOWN.
+ */
+export async function changeSubscriber(
+  deps: Pick<SubscriberDeps, 'subscribers' | 'seal' | 'calendar'>,
+  user: User,
+  id: number,
+  { row_version: rowVersion, ...body }: ChangeSubscriberBody,
+): Promise<Subscriber> {
+  const target = { id, rowVersion, owner: ownerOf(user) };
+  return deps.subscribers.update(target, await toStoredValues(deps, user, body), user.username);
+}
+
+/**
+ * Returns the columns for what a person sent. Faults: ADMIN_ONLY when a reseller sets `reseller_id` or `fixed_ip`,
+ * NOT_AVAILABLE for a password when there is no key to encrypt it.
+ */
+async function toStoredValues(
+  { seal, calendar }: Pick<SubscriberDeps, 'seal' | 'calendar'>,
+  user: User,
+  { password, ...body }: Omit<ChangeSubscriberBody, 'row_version'>,
+): Promise<SubscriberValues> {
+  if (user.role === 'reseller' && body.reseller_id !== undefined) {
+    throw new Fault('ADMIN_ONLY', 'Only an admin gives a subscriber to another reseller.', { field: 'reseller_id' });
+  }
+  // The address could be that of a gateway, or of another reseller's customer.
+  if (user.role === 'reseller' && body.fixed_ip !== undefined) {
+    throw new Fault('ADMIN_ONLY', 'Only an admin sets a fixed IP address.', { field: 'fixed_ip' });
+  }
+  const expiry = body.expires_at == null ? {} : { expires_at: await resolveTime(calendar, body.expires_at) };
+  return { ...body, ...expiry, password_sealed: password === undefined ? undefined : seal.seal(password) };
+}
