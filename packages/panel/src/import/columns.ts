@@ -51,7 +51,7 @@ export function mapColumns(headings: readonly string[], options: ImportOptions):
       field: field !== undefined && options[`${field}_column`] === undefined ? field : null,
     };
   });
-  const taken = new Set<Columns[number]>();
+  const taken = new Map<Columns[number], ImportField>();
   for (const field of IMPORT_FIELDS) {
     const chosen = options[`${field}_column`] ?? '0';
     if (chosen === '0') continue;
@@ -59,9 +59,14 @@ export function mapColumns(headings: readonly string[], options: ImportOptions):
       ? columns[Number(chosen) - 1]
       : columns.find(({ name }) => keyOf(name) === keyOf(chosen));
     const details = { field: `${field}_column` };
-    if (column === undefined) throw new Fault('INVALID_REQUEST', `The file has no column "${chosen}".`, details);
-    if (taken.has(column)) throw new Fault('INVALID_REQUEST', `Column "${chosen}" was chosen for two fields.`, details);
-    taken.add(column);
+    if (column === undefined) {
+      const sentence = `"${chosen}" is neither a heading of the file nor a column number from 1 to ${String(columns.length)}.`;
+      throw new Fault('INVALID_REQUEST', sentence, details);
+    }
+    const other = taken.get(column);
+    if (other !== undefined)
+      throw new Fault('INVALID_REQUEST', `"${chosen}" was chosen for both ${other} and ${field}.`, details);
+    taken.set(column, field);
     column.field = field;
   }
   return columns;
