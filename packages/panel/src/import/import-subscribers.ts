@@ -71,13 +71,13 @@ async function run(
   report.header_row = table.header.row;
   report.columns = mapColumns(table.header.cells, options);
   requireClearMapping(report.columns);
-  const { total, dateOrder } = await scanTable(table, report.columns, options.date_order);
+  const { total, ...format } = await scanTable(table, report.columns, options.date_order);
   const catalog = await imports.readCatalog(owner);
   const ownerId = owner === null ? null : catalog.resellers[0]?.id;
   if (ownerId === undefined) throw new Fault('NOT_FOUND', 'There is no such reseller.');
   const expiries = new Map(catalog.services.map(({ id, expiresAt }) => [id, expiresAt]));
   const rules = { seal, update: options.update, ownerId, expiries };
-  const readRow = createRowReader(report.columns, catalog, dateOrder);
+  const readRow = createRowReader(report.columns, catalog, format);
   return imports.transaction(async (transaction) => {
     for await (const batch of inBatches(table.rows())) {
       addToReport(report, catalog, await checkBatch(transaction, rules, batch.map(readRow)));

@@ -15,6 +15,7 @@ import { createZoneConverter } from '@proxpanel/contracts/values/time-zone';
 import { unescapeFormulas, unwrapText } from './unescape-formulas.ts';
 import type { ImportCatalog, ImportedValues, NamedRow } from '../import-ports.ts';
 import type { Columns } from './columns.ts';
+import type { TableFormat } from './scan-table.ts';
 import { isFilled, type TableRow } from './table.ts';
 
 /** A value is missing if the file says nothing about it. */
@@ -43,7 +44,7 @@ const WHEN_EMPTY: Partial<Record<ImportField, Values>> = {
 export function createRowReader(
   columns: Columns,
   catalog: ImportCatalog,
-  dateOrder: DateOrder | undefined,
+  { dateOrder, maxCells }: TableFormat,
 ): (row: TableRow) => FileRow {
   const readers = createCellReaders(catalog, dateOrder);
   const readCell = (field: ImportField, cell: string): Values | Sentence => {
@@ -57,7 +58,7 @@ export function createRowReader(
   return ({ row, cells }) => {
     const values: Values = {};
     // A row that was cut off must not become a subscriber who never expires.
-    if (cells.length < minCells || cells.slice(columns.length).some(isFilled)) {
+    if (cells.length < minCells || cells.length > maxCells || cells.slice(columns.length).some(isFilled)) {
       const counts = { found: cells.length, expected: columns.length };
       const cause = say('Cells in this row: {found}; in the header: {expected}. Check its separators.', counts);
       return { row, values, errors: [{ row, field: null, ...cause }] };

@@ -7,6 +7,12 @@ import { AmbiguousFile } from './question.ts';
 import type { Table } from './table.ts';
 import { unescapeFormulas } from './unescape-formulas.ts';
 
+export interface TableFormat {
+  readonly dateOrder: DateOrder | undefined;
+  /** More than the header has if most rows end with a separator. A wider row may have an unquoted separator in a cell. */
+  readonly maxCells: number;
+}
+
 /**
  * One date such as 13/04/2027 settles the order of day and month for the file.
  *
@@ -16,13 +22,15 @@ export async function scanTable(
   table: Table,
   columns: Columns,
   given: DateOrder | undefined,
-): Promise<{ total: number; dateOrder: DateOrder | undefined }> {
+): Promise<TableFormat & { total: number }> {
   const index = columns.findIndex(({ field }) => field === 'expires_at');
   let total = 0;
+  const rowsByWidth = new Map<number, number>();
   let dateOrder = given;
   let unclear: { row: number; value: string } | undefined;
   for await (const { row, cells } of table.rows()) {
     total += 1;
+    rowsByWidth.set(cells.length, (rowsByWidth.get(cells.length) ?? 0) + 1);
     const value = unescapeFormulas(cells[index] ?? '');
     if (dateOrder !== undefined || value === '') continue;
     const date = parseDate(value);
@@ -30,7 +38,9 @@ export async function scanTable(
     else if (date.problem === 'ambiguous') unclear ??= { row, value };
   }
   if (total === 0) throw new Fault('INVALID_REQUEST', 'The file has no rows below its header.');
-  if (dateOrder !== undefined || unclear === undefined) return { total, dateOrder };
+  const [usualWidth = 0] = [...rowsByWidth].find(([, rows]) => rows > total / 2) ?? [];
+  const maxCells = Math.max(columns.length, usualWidth);
+  if (dateOrder !== undefined || unclear === undefined) return { total, dateOrder, maxCells };
   const { value } = unclear;
   throw new AmbiguousFile({
     ...say('Row {row} has the date "{value}". Does the day or the month come first?', unclear),

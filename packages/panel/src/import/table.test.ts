@@ -16,7 +16,7 @@ async function read(file: string | Buffer, given: Partial<ImportOptions> = {}): 
   const table = await openTable((at, length) => bytes.subarray(at, at + Math.min(length, 61)), options);
   const columns = mapColumns(table.header.cells, options);
   requireClearMapping(columns);
-  const readRow = createRowReader(columns, catalog, (await scanTable(table, columns, options.date_order)).dateOrder);
+  const readRow = createRowReader(columns, catalog, await scanTable(table, columns, options.date_order));
   const rows: FileRow[] = [];
   for await (const row of table.rows()) rows.push(readRow(row));
   return rows;
@@ -41,6 +41,7 @@ test.each(
     'big-endian UTF-16 without a mark': Buffer.from(CLEAN, 'utf16le').swap16(),
     'semicolons and decimal commas': `sep=;\n${CLEAN.replaceAll(',', ';').replaceAll('\n', ';12,50\n')}`,
     'a title and empty rows': `Subscribers\nUser,admin\n\n${CLEAN.replaceAll('\n', '\n,,,,\n\n')}`,
+    'a separator after each row but the header': HEADER + CLEAN.slice(HEADER.length).replaceAll('\n', ',\n'),
     'a repeated header': CLEAN.replace('omar', `${HEADER}omar`),
     'other headings and case': CLEAN.replace(HEADER, 'User Name,PASSWORD,Plan,Expiry,ملاحظات\n').replace(
       'Home',
@@ -90,7 +91,11 @@ test('a file of many chunks is read from a source that never waits', async () =>
 });
 
 test('a time zone that only PostgreSQL knows is named once a date needs it', () => {
-  const readRow = createRowReader([{ name: '', field: 'expires_at' }], { ...catalog, timeZone: 'localtime' }, 'dmy');
+  const readRow = createRowReader(
+    [{ name: '', field: 'expires_at' }],
+    { ...catalog, timeZone: 'localtime' },
+    { dateOrder: 'dmy', maxCells: 1 },
+  );
   expect(() => readRow({ row: 1, cells: ['2027-04-03'] })).toThrow('Choose a business time zone');
 });
 
@@ -111,6 +116,7 @@ test.each([
   ['9.6171E+11,x,,,', 'username', 'rounded'],
   ['b,x,,,one,two', null, 'separators'],
   ['b,x', null, 'separators'],
+  ['b,x,Home 20,,,', null, 'separators'],
   ['Total,,,,', null, 'totals'],
 ])('%s is an error of its row', async (line, field, cause) => {
   const rows = await read(`${HEADER}a,x,,13/04/2027,"two\nlines"\n\n${line}`);
