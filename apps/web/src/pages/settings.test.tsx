@@ -40,8 +40,8 @@ test('the sentence beside a timer says what it leads to while somebody types, an
   const save = screen.getByRole('button', { name: 'Save' });
   expect(save).toHaveProperty('disabled', true);
   await user.clear(field);
-  expect(descriptionOf(field)).toContain('Type a number.');
-  expect(screen.getByText('Type a number.').hidden).toBe(false);
+  expect(descriptionOf(field)).toContain('Type a number such as 1024 or 1.5.');
+  expect(screen.getByText('Type a number such as 1024 or 1.5.').hidden).toBe(false);
   await user.type(field, '45.5');
   expect(screen.getByText(/after 45\.5 s: 1 missed probe\./).hidden).toBe(false);
   expect(

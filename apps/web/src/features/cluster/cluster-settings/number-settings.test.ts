@@ -39,6 +39,26 @@ test('Arabic digits are read like Latin ones', () => {
   });
 });
 
+test.each([
+  ['1 024', 1_024],
+  ['1,024.5', 1_024.5],
+  ['1,5', 1.5],
+  ['.5', 0.5],
+  [',5', 0.5],
+  ['+16.', 16],
+  ['1e3', 1_000],
+  ['0,0625', 0.0625],
+])('a lag limit of "%s" is %d MiB', (typed, mebibytes) => {
+  expect(checkTyped(saved, { max_failover_lag_bytes: typed }).patch).toEqual({
+    max_failover_lag_bytes: mebibytes * 2 ** 20,
+  });
+});
+
+test('"1,024" has two meanings, and is refused', () => {
+  const { patch, errors } = checkTyped(saved, { max_failover_lag_bytes: '1,024' });
+  expect([patch, errors]).toEqual([{}, { max_failover_lag_bytes: 'Type a number such as 1024 or 1.5.' }]);
+});
+
 test('a lag limit of 0 is accepted, and shown as 0 again', () => {
   const { settings, errors } = checkTyped(saved, { max_failover_lag_bytes: '0' });
   const fields = numberSettings.filter(({ name }) => name === 'max_failover_lag_bytes');

@@ -15,7 +15,7 @@ import {
   type SettingName,
 } from '@proxpanel/contracts/cluster/settings-table';
 import type { Sentence } from '@proxpanel/contracts/primitives';
-import { normalizeTyped } from '@proxpanel/contracts/values/text';
+import { parseDecimal } from '@proxpanel/contracts/values/amount';
 import { saidText } from '../said.tsx';
 
 export type NumberName = { [Name in SettingName]: number extends ClusterSettings[Name] ? Name : never }[SettingName];
@@ -96,7 +96,7 @@ export function withValue(typed: Typed, setting: NumberSetting, value: string | 
 
 function wireValue({ scale, without }: NumberSetting, typed: string | null): number | string | null {
   if (typed === null) return without?.value ?? null;
-  return typed.trim() === '' ? Number.NaN : Math.round(Number(normalizeTyped(typed).replace(/[,\u066b]/, '.')) * scale);
+  return Math.round(parseDecimal(typed) * scale);
 }
 
 export interface Checked {
@@ -118,7 +118,10 @@ export function checkTyped(saved: ClusterSettings, typed: Typed): Checked {
     const value = wireValue(setting, text);
     const parsed = settingsPatchSchema.safeParse({ [name]: value });
     if (parsed.success) patch = { ...patch, ...parsed.data };
-    else errors[name] = Number.isNaN(value) ? t`Type a number.` : refusalText(parsed.error.issues[0]?.message);
+    else
+      errors[name] = Number.isNaN(value)
+        ? t`Type a number such as 1024 or 1.5.`
+        : refusalText(parsed.error.issues[0]?.message);
   }
   const settings = { ...saved, ...patch } as ClusterSettings;
   const contradiction = contradictionIn(settings);
