@@ -93,6 +93,7 @@ import { forwardCall } from '../routes/forward-call.ts';
 import { registerLostRowRoutes } from '../routes/lost-row-routes.ts';
 import { withMetrics } from '../metrics/with-metrics.ts';
 import { registerRouterRoutes } from '../routes/router-routes.ts';
+import { registerBackupRoutes } from '../routes/backup-routes.ts';
 import { registerSwitchoverRoutes } from '../routes/switchover-routes.ts';
 
 export interface Context {
@@ -287,6 +288,7 @@ function createRoutes(
   registerLostRowRoutes(register, cluster);
   registerChangeOfMainRoutes(register, cluster, status);
   registerSwitchoverRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
+  registerBackupRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
   return withMetrics(app, register, cluster);
 }
 

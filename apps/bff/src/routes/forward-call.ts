@@ -4,8 +4,10 @@ import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { mainPeer } from '@proxpanel/cluster/state/membership';
 import type { ForwardReply, ForwardToMain } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ForwardedCall } from '../http/endpoints/call.ts';
+import type { Call, ForwardedCall } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
+
+export type Forward = (call: ForwardedCall) => Promise<RawReply>;
 
 const FORWARD_TIMEOUT_MS = 30_000;
 const answersWithSecret: readonly string[] = ['rotateSecret', 'removeNode'];
@@ -61,4 +63,19 @@ async function askMain(forward: ForwardToMain, main: Peer, call: ForwardedCall):
       `This is done on the main server "${main.display_name}", which did not answer: ${error.message}`,
     );
   }
+}
+
+type Caller = Pick<Call<'promote'>, 'wasForwarded' | 'sessionToken' | 'signal'>;
+
+/**
+ * Returns the parts of the caller's request that the forwarded call needs.
+ *
+ * @throws Fault NOT_MAIN for a call that another server has forwarded already: the servers would send such a call back and
+ * forth.
+ */
+export function passedOn(caller: Caller): Pick<ForwardedCall, 'sessionToken' | 'signal'> {
+  if (caller.wasForwarded || caller.sessionToken === null) {
+    throw new Fault('NOT_MAIN', 'This server is not the main one, and it was asked on behalf of another server.');
+  }
+  return { sessionToken: caller.sessionToken, signal: caller.signal };
 }
