@@ -32,6 +32,9 @@ export const inEveryForm: ReadonlySet<string> = new Set([
   'split_brain',
 ]);
 
+/** These states follow some writes, so they have charts. A chart loads after the rest of the page. */
+const WITH_CHARTS: ReadonlySet<string> = new Set(['protected', 'held']);
+
 function shotsOf(code: string): readonly Shot[] {
   if (!inEveryForm.has(code)) return [{ width: 1_280, theme: 'light', language: 'en' }];
   return languages.flatMap((language) =>
@@ -68,6 +71,7 @@ export async function photograph(cluster: SceneCluster, scene: Scene, directory:
       await waitUntilDrawn(page, cluster.signal);
       // The search button loads last. A narrow page does not show it.
       if (shot.width > 360) await page.locator('kbd').first().waitFor({ timeout: 30_000 });
+      if (shot.width > 360 && WITH_CHARTS.has(code)) await page.locator('canvas').first().waitFor({ timeout: 30_000 });
       const path = join(directory, `${code}-${String(shot.width)}-${shot.theme}-${shot.language}.png`);
       await page.screenshot({ path, fullPage: true, animations: 'disabled' });
       await requireNoSidewaysScroll(page, shot.width);
