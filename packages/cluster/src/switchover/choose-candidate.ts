@@ -20,6 +20,8 @@ const WARN_LAG_SECONDS = 5;
 export interface SwitchoverJudgement {
   readonly candidate: Peer | null;
   readonly blockers: readonly Reason[];
+  /** There are blockers, and all come from the candidate's status, which is as old as its last poll of PostgreSQL. */
+  readonly mayBeStale: boolean;
   /** If there is a warning, the admin has to type the candidate's name (docs/api.md#one-button-one-confirmation). */
   readonly warnings: readonly Reason[];
 }
@@ -41,12 +43,15 @@ export function judgeSwitchover(context: SwitchoverContext, nodeId?: number): Sw
       ? refuse('no_secondary', say('There is no other server that could become main.'))
       : refuse('no_such_node', say('There is no such secondary in this cluster.'));
   }
-  const blockers = [...ownReasons(context, membership), ...reasonsAgainst(context, candidate)];
-  return { candidate, blockers, warnings: warningsOf(context, candidate) };
+  const ofPanel = panelReasons(context, candidate);
+  const reported = ofPanel.length === 0 ? reportedReasons(context, candidate) : [];
+  const blockers = [...ownReasons(context, membership), ...ofPanel, ...reported, ...walReasons(context, candidate)];
+  const mayBeStale = reported.length > 0 && reported.length === blockers.length;
+  return { candidate, blockers, mayBeStale, warnings: warningsOf(context, candidate) };
 }
 
 function refuse(code: string, why: Sentence): SwitchoverJudgement {
-  return { candidate: null, blockers: [{ code, ...why }], warnings: [] };
+  return { candidate: null, blockers: [{ code, ...why }], mayBeStale: false, warnings: [] };
 }
 
 function choose(context: SwitchoverContext, membership: Membership, nodeId: number | undefined): Peer | null {
@@ -82,24 +87,28 @@ function ownReasons(context: SwitchoverContext, membership: Membership): Reason[
   return reasons;
 }
 
-function reasonsAgainst(context: SwitchoverContext, candidate: Peer): Reason[] {
-  const reasons: Reason[] = [];
-  const name = candidate.display_name;
-  const add = (code: string, why: Sentence): void => void reasons.push({ code, ...why });
-  const probe = context.memory.probes.get(candidate.node_id);
+function panelReasons(context: SwitchoverContext, { node_id: nodeId, display_name: name }: Peer): Reason[] {
+  const probe = context.memory.probes.get(nodeId);
   const reply = probe?.reply ?? null;
   if (reply === null || probe?.lastFailure != null) {
     const failure = probe?.lastFailure ?? say('it was not heard yet.');
-    add('candidate_silent', inTurn(say('The panel of "{name}" does not answer:', { name }), failure));
-  } else if (!areCompatible(reply.version, context.own.version)) {
-    add('versions_differ', sayVersions(context, name, reply.version));
-  } else {
-    for (const reason of reply.blocks?.planned ?? []) {
-      const { code } = reason;
-      // Skip these two reasons of the candidate: main checks streaming and lag itself below, with newer facts.
-      if (code !== 'not_streaming' && code !== 'lag') add(code, quoteServer(name, reason));
-    }
+    return [{ code: 'candidate_silent', ...inTurn(say('The panel of "{name}" does not answer:', { name }), failure) }];
   }
+  if (areCompatible(reply.version, context.own.version)) return [];
+  return [{ code: 'versions_differ', ...sayVersions(context, name, reply.version) }];
+}
+
+/** Leaves out streaming and lag: main checks them itself, with newer facts. */
+function reportedReasons(context: SwitchoverContext, { node_id: nodeId, display_name: name }: Peer): Reason[] {
+  return (context.memory.probes.get(nodeId)?.reply?.blocks?.planned ?? [])
+    .filter(({ code }) => code !== 'not_streaming' && code !== 'lag')
+    .map((reason) => ({ code: reason.code, ...quoteServer(name, reason) }));
+}
+
+function walReasons(context: SwitchoverContext, candidate: Peer): Reason[] {
+  const reasons: Reason[] = [];
+  const name = candidate.display_name;
+  const add = (code: string, why: Sentence): void => void reasons.push({ code, ...why });
   const { positions } = context.memory;
   const sender = positions === null ? null : senderOf(positions, candidate.node_id);
   if (sender?.state !== 'streaming') add('not_streaming', say('No WAL flows to "{name}".', { name }));

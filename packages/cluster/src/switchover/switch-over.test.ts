@@ -106,3 +106,15 @@ test('a fault of the program is not told as a fault of the candidate', async () 
   answerWith(new Fault('MAIN_UNREACHABLE', 'It is away.'));
   await expect(switchOver(main.context, wish, 'rania')).rejects.toMatchObject({ code: 'BLOCKED' });
 });
+
+test('a fault of the candidate blocks until its cure, not until the next poll', async () => {
+  await using two = await twoServersInMemory();
+  const { main, second } = two;
+  const { positions: healthy } = second.outside;
+  second.outside.positions = { ...healthy, replay: { state: 'paused_by_hand', lowerSettings: [] } };
+  second.context.memory.positions = second.outside.positions;
+  const refused = switchOver(main.context, wish, 'rania');
+  await expect(refused).rejects.toMatchObject({ code: 'BLOCKED', details: { reasons: [{ code: 'replay_paused' }] } });
+  second.outside.positions = healthy;
+  expect(await switchOver(main.context, wish, 'rania')).toMatchObject({ state: 'running' });
+});

@@ -9,7 +9,7 @@ import { stepNames } from '@proxpanel/failover/operations/plans';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { askToPrepare } from './ask-candidate.ts';
-import { judgeSwitchover } from './choose-candidate.ts';
+import { judgeSwitchover, type SwitchoverJudgement } from './choose-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
 import { judgeStop } from '../promotion/shut-database.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
@@ -26,38 +26,62 @@ const PROBE_LIMIT_MS = 4_000;
 const REHEARSE_TIMEOUT_MS = 15_000;
 
 export interface SwitchoverChecks {
-  readonly judgement: ReturnType<typeof judgeSwitchover>;
+  readonly judgement: SwitchoverJudgement;
   /** Null if other reasons already forbid the change: then PostgreSQL is not checked. */
   readonly shutdown: ShutdownChecks | null;
   readonly candidateReasons: readonly string[] | null;
   readonly blockers: readonly Reason[];
 }
 
+interface SwitchoverRequest {
+  readonly nodeId: number | undefined;
+  readonly actor: string;
+  readonly reason: string | null;
+}
+
 /** Runs all checks that are possible while main takes writes, with fresh facts from every server. Changes nothing. */
 export async function checkSwitchover(
   context: SwitchoverContext,
-  request: { readonly nodeId: number | undefined; readonly actor: string; readonly reason: string | null },
+  request: SwitchoverRequest,
 ): Promise<SwitchoverChecks> {
-  await Promise.all([context.database.look(), probePeers(context, context.clock.timeout(PROBE_LIMIT_MS))]);
-  await observeReplication(context);
-  const judgement = judgeSwitchover(context, request.nodeId);
+  let judgement = await probeAndJudge(context, request);
+  if (judgement.candidate !== null && judgement.mayBeStale) {
+    // A rehearsal makes the candidate poll now. Its reply has no codes, so read them from its next status.
+    await askToRehearse(context, request, judgement.candidate.node_id, PROBE_LIMIT_MS);
+    judgement = await probeAndJudge(context, request);
+  }
   // Equivalent mutant (ConditionalExpression 3): Without a candidate, there is always a blocker. The code is there for
   // the compiler.
   if (judgement.candidate === null || judgement.blockers.length > 0) {
     return { judgement, shutdown: null, candidateReasons: null, blockers: judgement.blockers };
   }
-  const order = { stage: 'rehearse', kind: 'switchover', last_lsn: null, last_is_checkpoint: false } as const;
-  const question = { id: context.random.uuid(), actor: request.actor, reason: request.reason };
-  const { node_id: candidateId } = judgement.candidate;
   const [shutdown, candidateReasons] = await Promise.all([
     checkForShutdown(context),
-    askToPrepare(context, question, candidateId, order, { timeoutMs: REHEARSE_TIMEOUT_MS }).catch((error: unknown) => {
-      if (!(error instanceof Fault)) throw error;
-      return [`The candidate does not answer: ${messageOf(error)}`];
-    }),
+    askToRehearse(context, request, judgement.candidate.node_id, REHEARSE_TIMEOUT_MS),
   ]);
   const said = candidateReasons.map((sentence) => ({ code: 'candidate_not_ready', sentence }));
   return { judgement, shutdown, candidateReasons, blockers: [...shutdown.refusals, ...said] };
+}
+
+async function probeAndJudge(context: SwitchoverContext, { nodeId }: SwitchoverRequest): Promise<SwitchoverJudgement> {
+  await Promise.all([context.database.look(), probePeers(context, context.clock.timeout(PROBE_LIMIT_MS))]);
+  await observeReplication(context);
+  return judgeSwitchover(context, nodeId);
+}
+
+/** Returns the candidate's reasons against the change. */
+function askToRehearse(
+  context: SwitchoverContext,
+  { actor, reason }: SwitchoverRequest,
+  candidateId: number,
+  timeoutMs: number,
+): Promise<readonly string[]> {
+  const order = { stage: 'rehearse', kind: 'switchover', last_lsn: null, last_is_checkpoint: false } as const;
+  const question = { id: context.random.uuid(), actor, reason };
+  return askToPrepare(context, question, candidateId, order, { timeoutMs }).catch((error: unknown) => {
+    if (!(error instanceof Fault)) throw error;
+    return [`The candidate does not answer: ${messageOf(error)}`];
+  });
 }
 
 /**
