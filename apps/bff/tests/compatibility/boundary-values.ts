@@ -6,6 +6,12 @@ const NAMES = ['\u202bبيروت\u202c', 'بيروت\u200f'].map((start) => `${s
 
 export const SUBSCRIBER_PASSWORD = ' "\'\\%{x}~'.padEnd(128, 'p');
 
+export const CHANNEL_SECRETS = {
+  telegram: { bot_token: '1:a-_'.padEnd(2_000, 'T') },
+  email: { password: SUBSCRIBER_PASSWORD.padEnd(1_000, 'é') },
+  webhook: { url: 'http://127.0.0.1:1/?a=%20', signing_secret: `whsec_${'+/'.repeat(16)}` },
+} as const;
+
 /** The routes that return the rows of `storeBoundaryRows`. */
 export const ROW_PATHS: readonly string[] = [
   'services',

@@ -2,21 +2,27 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { root } from '@proxpanel/testbed/paths';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { migrations } from '@proxpanel/adapters/postgres/migrations/migrations';
 import { SUBSCRIBER_PASSWORD } from './boundary-values.ts';
+import { runBackupScript } from './nightly-backup.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
-import { readRecorded, releases } from './releases.ts';
+import { readRecorded, recordedPath, releases, releasesWith } from './releases.ts';
 
 test.each(releases)('the rows of %s are read whole, before and after the migration', async (release) => {
-  const { password, replies } = JSON.parse(readRecorded(release, 'replies.json')) as {
+  const { password, token, replies } = JSON.parse(readRecorded(release, 'replies.json')) as {
     password: string;
+    token?: string;
     replies: object;
   };
+  const paths = Object.keys(replies);
   await using testbed = await createTestbed({ timers: 'long' });
   const server = await testbed.addServer('updated', { adminPassword: password, start: { bff: false } });
   const { postgres, bff } = server;
   await postgres.query(readRecorded(release, 'database.sql.gz'));
+  // The record outlasts its token.
+  if (token !== undefined) await postgres.query("UPDATE public.api_tokens SET expires_at = now() + '1 day'");
   await postgres.stop();
   await writeFile(join(postgres.dataDirectory, 'standby.signal'), '');
   await postgres.start();
@@ -24,16 +30,30 @@ test.each(releases)('the rows of %s are read whole, before and after the migrati
   await bff.restart({ PANEL_DATABASE_URL: bff.environment['DATABASE_URL'] });
   const panel = await server.panel().signIn();
   expect(await findFailingReads(panel)).toEqual([]);
-  expect(await readRows(panel)).toMatchObject(replies);
-  expect(JSON.stringify(await readRows(panel))).not.toContain('_sealed');
+  expect(await readRows(panel, paths)).toMatchObject(replies);
+  expect(JSON.stringify(await readRows(panel, paths))).not.toContain('_sealed');
+  const headers = { authorization: `Bearer ${String(token ?? panel.token)}` };
+  expect((await server.panel().get('/api/subscribers/1', { headers })).status).toBe(200);
 
   await postgres.query('SELECT pg_promote()');
   await expect.poll(() => postgres.query('SELECT FROM kysely_migration')).toHaveLength(Object.keys(migrations).length);
   expect(await findFailingReads(panel)).toEqual([]);
-  expect(await readRows(panel)).toMatchObject(replies);
+  expect(await readRows(panel, paths)).toMatchObject(replies);
   const opened = await postgres.query(
     `SET proxpanel.encryption_key = '${String(bff.environment['PANEL_ENCRYPTION_KEY'])}';
      SELECT panel_open(password_sealed) AS password FROM subscribers WHERE id = 1`,
   );
   expect(opened).toEqual([{ password: SUBSCRIBER_PASSWORD }]);
+});
+
+test.each(releasesWith('nightly.tar.gz'))('the nightly backup of %s is restored with all rows', async (release) => {
+  await using testbed = await createTestbed();
+  const server = await testbed.addServer('restored', { start: { bff: false } });
+  // The package's login, which a test server lacks.
+  await server.postgres.query('CREATE ROLE proxpanel', [], { database: 'postgres' });
+  const script = `gunzip <'${recordedPath(release, 'nightly.tar.gz')}' >backup.tar
+    DATABASE_PASSWORD=unused
+    restore_database backup.tar`;
+  expect(await runBackupScript(root, script, server.directory, server)).toMatchObject({ exitCode: 0, stderr: '' });
+  expect(await server.postgres.query('SELECT FROM subscribers')).toHaveLength(2);
 });

@@ -45,6 +45,12 @@ const STORED: Readonly<Record<string, readonly string[]>> = {
   checklist: contract('cluster', 'checklist'),
   lostRow: contract('cluster', 'lost-rows'),
   lostRowList: contract('cluster', 'lost-rows'),
+  nightlyBackup: contract('cluster', 'backup'),
+  storedToken: contract('accounts', 'api-tokens'),
+  ledger: contract('cluster', 'notification-ledger'),
+  channel: contract('cluster', 'notifications'),
+  targetRow: ['packages/cluster/src/ports/notifier-ports.ts'],
+  hookState: ['packages/cluster/src/ports/hook-ports.ts'],
 };
 
 /** The API is read from the endpoint table. It is the source of the OpenAPI description, which lacks roles and sizes. */

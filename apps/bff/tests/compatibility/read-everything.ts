@@ -21,8 +21,8 @@ export async function findFailingReads(panel: PanelClient): Promise<string[]> {
 }
 
 /** Returns the reply for each path. */
-export async function readRows(panel: PanelClient): Promise<Record<string, unknown>> {
+export async function readRows(panel: PanelClient, paths = ROW_PATHS): Promise<Record<string, unknown>> {
   const replies: Record<string, unknown> = {};
-  for (const path of ROW_PATHS) replies[path] = await panel.expectOk(panel.get(path));
+  for (const path of paths) replies[path] = await panel.expectOk(panel.get(path));
   return replies;
 }

@@ -8,13 +8,16 @@ import { plainEnvironment, runChecked } from '@proxpanel/testbed/command';
 import { joinSecondary, waitForRole, waitForWrites } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
+import { startHttpReceiver } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { noisePng } from '@proxpanel/panel/testing/png';
 import { sendPicture } from '../support/uploads.ts';
 import * as boundary from './boundary-values.ts';
+import { runBackupScript } from './nightly-backup.ts';
 import { readRows } from './read-everything.ts';
+import * as integrations from './record-integrations.ts';
 import { importFrom, mainPathIn } from './releases.ts';
 
 type Files = Record<string, string | Buffer>;
@@ -31,20 +34,27 @@ export function recordStoredData(tree: string): Promise<Files> {
     ]);
     const panel = await first.panel().signIn();
     await boundary.storeBoundaryRows(panel);
-    const database = await recordDatabase(first, panel);
+    const hasIntegrations = integrations.hasIntegrations(tree);
+    const token = hasIntegrations ? await integrations.storeIntegrationRows(first, panel) : undefined;
+    const database = await recordDatabase(first, panel, token);
+    if (hasIntegrations) for (const server of [first, second]) integrations.writeHooks(server);
     const secret = await boundary.configureWithBoundaryName(panel);
     await waitForRole(first, 'main');
     await waitForWrites(first);
     await joinSecondary(first, second, secret, 'B');
     await boundary.storeBoundarySettings(await panel.signIn());
     await sendPicture(panel, 'logo', noisePng(1, 1));
-    const backup = await recordBackup(tree, first);
+    const backup = { ...(await recordBackup(tree, first)), ...(await recordNightlyBackup(tree, first)) };
+    await using receiver = await startHttpReceiver();
+    receiver.answerWith(503);
+    if (hasIntegrations) await integrations.sendNotificationsTo(panel, receiver.url);
     // Just under 5 MB and 5 MiB. The largest that the release accepts stays.
     for (const height of [2_440, 2_559]) await sendPicture(panel, 'login_background', noisePng(2_047, height));
     const uploads = readFileSync(join(first.uploadsDirectory, 'uploads.json'));
     const until = new Date(Date.now() + 3_600_000).toISOString();
     await panel.expectOk(panel.post('/api/cluster/hold', { until, reason: '\u202b\n'.padEnd(500, 'r') }));
     await switchOver(panel);
+    if (hasIntegrations) await integrations.waitForFilledOutbox(first);
     const keys = await arbiter.client.call('/v3/kv/range', {
       key: btoa('/proxpanel/'),
       range_end: btoa('/proxpanel0'),
@@ -55,17 +65,18 @@ export function recordStoredData(tree: string): Promise<Files> {
     await panel.expectOk(panel.post('/api/auth/logout', {}));
     await first.bff.stop();
     await writeLostRows(tree, first);
+    if (hasIntegrations) await integrations.setUpRadius(tree, first);
     const states = { ...readState(second, 'main'), ...readState(first, 'secondary') };
     return { ...database, ...backup, ...states, 'uploads.json': uploads, 'etcd.json': json(keys) };
   });
 }
 
-async function recordDatabase({ postgres, bff }: TestServer, panel: PanelClient): Promise<Files> {
+async function recordDatabase({ postgres, bff }: TestServer, panel: PanelClient, token?: string): Promise<Files> {
   await postgres.query(
     "INSERT INTO fup_counters (subscriber_id, day, download_bytes, upload_bytes) VALUES (1, '2024-02-29', $1, 0)",
     [Number.MAX_SAFE_INTEGER],
   );
-  const replies = await readRows(panel);
+  const replies = await readRows(panel, [...boundary.ROW_PATHS, ...(token ? ['/api/cluster/notifications'] : [])]);
   const key = bff.environment['PANEL_ENCRYPTION_KEY'];
   const canSeal = (await postgres.query("SELECT FROM pg_proc WHERE proname = 'panel_seal'")).length > 0;
   const sealed = await postgres.query<{ value: Buffer }>(
@@ -78,7 +89,7 @@ async function recordDatabase({ postgres, bff }: TestServer, panel: PanelClient)
   return {
     // Only psql knows these two commands.
     'database.sql.gz': gzipSync(stdout.replaceAll(/^\\(un)?restrict .*$/gm, '')),
-    'replies.json': json({ password: bff.environment['ADMIN_PASSWORD'], replies }),
+    'replies.json': json({ password: bff.environment['ADMIN_PASSWORD'], token, replies }),
     'sealed.json': json({ key, values: sealed.map(({ value }) => value.toString('base64')) }),
   };
 }
@@ -89,6 +100,17 @@ async function recordBackup(tree: string, server: TestServer): Promise<Files> {
   const environment = { ...plainEnvironment, ...server.bff.environment };
   await runChecked([process.execPath, join(tree, 'apps/bff/dist/cli.js'), 'backup', path], { environment });
   return { 'backup.tar.gz': readFileSync(path) };
+}
+
+async function recordNightlyBackup(tree: string, server: TestServer): Promise<Files> {
+  if (!existsSync(join(tree, 'packaging/backup/make.sh'))) return {};
+  const script = `DIRECTORY=. WORK=nightly
+    SYSTEM_IDENTIFIER=$(query postgres <<<'SELECT abs(system_identifier) FROM pg_control_system()')
+    mkdir $WORK
+    write_archive`;
+  const { exitCode, stderr } = await runBackupScript(tree, script, server.directory, server);
+  if (exitCode !== 0) throw new Error(`The nightly backup failed: ${stderr}`);
+  return { 'nightly.tar.gz': gzipSync(readFileSync(join(server.directory, 'nightly/backup.tar')), { level: 9 }) };
 }
 
 async function switchOver(panel: PanelClient): Promise<void> {

@@ -13,6 +13,9 @@ export const releases: readonly string[] =
 export const recordedPath = (release: string, name = ''): string =>
   join(import.meta.dirname, 'recorded', release, name);
 
+export const releasesWith = (name: string): string[] =>
+  releases.filter((release) => existsSync(recordedPath(release, name)));
+
 export function readRecorded(release: string, name: string): string {
   const bytes = readFileSync(recordedPath(release, name));
   return (name.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString('utf8');

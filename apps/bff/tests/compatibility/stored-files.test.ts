@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { ZodType } from 'zod';
 import { rangeReply } from '@proxpanel/adapters/etcd/etcd-replies';
 import { readKeys } from '@proxpanel/adapters/etcd/keys';
 import { readBackup } from '@proxpanel/cli/backup/read-backup';
@@ -20,8 +21,18 @@ import { openRevocationFile } from '@proxpanel/adapters/host/state/revocation-fi
 import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { migrations } from '@proxpanel/adapters/postgres/migrations/migrations';
-import { SUBSCRIBER_PASSWORD } from './boundary-values.ts';
-import { readRecorded, recordedPath, releases } from './releases.ts';
+import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
+import { secretsSchema } from '@proxpanel/adapters/notifications/channel-secrets';
+import { HEARTBEAT_ID } from '@proxpanel/adapters/notifications/channel-store';
+import { readRadiusRecord } from '@proxpanel/adapters/radius/setup/installation';
+import { targetRowSchema } from '@proxpanel/cluster/ports/notifier-ports';
+import { storedTokenSchema } from '@proxpanel/contracts/accounts/api-tokens';
+import { ledgerSchema } from '@proxpanel/contracts/cluster/notification-ledger';
+import { channelSchema } from '@proxpanel/contracts/cluster/notifications';
+import { root } from '@proxpanel/testbed/paths';
+import { CHANNEL_SECRETS, SUBSCRIBER_PASSWORD } from './boundary-values.ts';
+import { runBackupScript } from './nightly-backup.ts';
+import { readRecorded, recordedPath, releases, releasesWith } from './releases.ts';
 
 type Json = Record<string, unknown>;
 
@@ -39,9 +50,16 @@ function copyOf(release: string, directory = 'secondary') {
   return { stateDir, pathOf, read, change, log: { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() } };
 }
 
-const openSignIns = (state: ReturnType<typeof copyOf>) =>
-  openListFile({ ...state, name: 'sign-ins', entry: signInSchema });
-const releasesWith = (name: string): string[] => releases.filter((release) => existsSync(recordedPath(release, name)));
+type State = ReturnType<typeof copyOf>;
+
+const LISTS = Object.entries<ZodType>({
+  'sign-ins': signInSchema,
+  'api-tokens': storedTokenSchema,
+  outbox: ledgerSchema,
+  'notification-targets': targetRowSchema,
+}).map(([name, entry]) => ({ name, open: (state: State) => openListFile({ ...state, name, entry }) }));
+
+const openHooks = ({ stateDir, log }: State) => createHookPort({ stateDir, hooksDir: stateDir, hookTimeoutMs: 1 }, log);
 
 describe.each(releases)('what %s has stored opens whole', (release) => {
   test.each(['main', 'secondary'])('node.json of its %s', async (server) => {
@@ -104,11 +122,33 @@ describe.each(releases)('what %s has stored opens whole', (release) => {
   });
 });
 
-test.each(releasesWith('secondary/sign-ins.json'))('the sign-ins of %s open whole', async (release) => {
+describe.each(LISTS)('$name.json', ({ name, open }) => {
+  test.each(releasesWith(`secondary/${name}.json`))('of %s opens whole', async (release) => {
+    const state = copyOf(release);
+    const { found } = await open(state);
+    expect(found).not.toEqual([]);
+    expect(found).toEqual(state.read(`${name}.json`)[name]);
+  });
+});
+
+test.each(releasesWith('secondary/notification-targets.json'))('the channels of %s keep their secrets', (release) => {
+  const { key } = JSON.parse(readRecorded(release, 'sealed.json')) as { key: string };
+  const rows = targetRowSchema.array().parse(copyOf(release).read('notification-targets.json')['notification-targets']);
+  const channels = rows.filter(({ id }) => id !== HEARTBEAT_ID).map(({ settings }) => settings);
+  expect(channelSchema.array().parse(channels)).toEqual(channels);
+  const opened = rows.map((row) => createColumnSeal(key).open(Buffer.from(row.secrets_sealed, 'base64')));
+  const secrets = opened.flatMap((text) => Object.values(secretsSchema.parse(JSON.parse(text))));
+  expect(secrets).toEqual(expect.arrayContaining(Object.values(CHANNEL_SECRETS).flatMap(Object.values)));
+});
+
+test.each(releasesWith('secondary/hooks.json'))('hooks.json of %s opens whole', async (release) => {
   const state = copyOf(release);
-  const { found } = await openSignIns(state);
-  expect(found).not.toEqual([]);
-  expect(found).toEqual(state.read('sign-ins.json')['sign-ins']);
+  expect(await openHooks(state).load()).toEqual(state.read('hooks.json'));
+});
+
+test.each(releasesWith('secondary/radius.json'))('radius.json of %s opens whole', async (release) => {
+  const state = copyOf(release);
+  expect(await readRadiusRecord(state.stateDir)).toEqual(state.read('radius.json'));
 });
 
 test.each(releasesWith('secondary/lost-rows'))('a list of lost rows of %s opens whole', async (release) => {
@@ -128,14 +168,23 @@ test.each(releasesWith('backup.tar.gz'))('a backup of %s opens whole', async (re
   expect([...files.keys()].filter((name) => name.startsWith('uploads/'))).toHaveLength(2);
 });
 
+test.each(releasesWith('nightly.tar.gz'))('a nightly backup of %s opens whole', async (release) => {
+  const { stateDir, read } = copyOf(release, '.');
+  const script = 'gunzip nightly.tar.gz; VERSION=99; check_archive nightly.tar; member nightly.tar panel.tar.gz >panel';
+  expect(await runBackupScript(root, script, stateDir)).toMatchObject({ exitCode: 0, stderr: '' });
+  const { nodeFile } = await readBackup(join(stateDir, 'panel'));
+  expect(nodeFile.server_id).toBe(read('secondary/node.json')['server_id']);
+});
+
 describe('a newer format is refused, and stays as it is', () => {
   const newest = releases.at(-1) ?? '';
   const REFUSAL = /A newer panel wrote .*format 99.*Keep it/;
 
-  test.each([
+  test.each<[string, (state: State) => Promise<unknown>]>([
     ['node.json', openNodeFile],
     ['revocations.json', openRevocationFile],
-    ['sign-ins.json', openSignIns],
+    ['radius.json', ({ stateDir }) => readRadiusRecord(stateDir)],
+    ...LISTS.map(({ name, open }): [string, typeof open] => [`${name}.json`, open]),
   ])('%s', async (name, open) => {
     const state = copyOf(newest);
     const newer = state.change(name, { format: 99 });
@@ -181,6 +230,12 @@ describe('a newer format is refused, and stays as it is', () => {
     await expect(files.list()).rejects.toThrow(REFUSAL);
     await expect(files.adopt([], () => true)).rejects.toThrow(REFUSAL);
     expect(state.read('uploads.json')).toEqual(newer);
+  });
+
+  test('a nightly backup', async () => {
+    const script = 'echo format_version=99 >manifest.txt; tar -cf newer.tar manifest.txt; check_archive newer.tar';
+    const refusal = { exitCode: 1, stderr: expect.stringContaining('A newer panel wrote') };
+    expect(await runBackupScript(root, script, copyOf(newest).stateDir)).toMatchObject(refusal);
   });
 
   test('a sealed password', () => {
