@@ -58,6 +58,16 @@ export class Host implements Placement {
     await runChecked(['ip', 'link', 'set', this.cable, cut ? 'down' : 'up']);
   }
 
+  /** Makes another virtual host the default gateway. It forwards nothing. */
+  async setGateway({ address }: Host): Promise<void> {
+    await runChecked(this.wrap(['ip', 'route', 'replace', 'default', 'via', address]));
+  }
+
+  /** Lets every user of this host ping, as Debian 13 does. */
+  async allowPing(): Promise<void> {
+    await runChecked(this.wrap(['sh', '-c', 'echo 0 2147483647 >/proc/sys/net/ipv4/ping_group_range']));
+  }
+
   /** Replaces all firewall rules in one transaction. */
   async #applyRules(): Promise<void> {
     const input = [...this.#cutPeers].map((address) => `iifname "eth0" ip saddr ${address} drop`);
@@ -77,6 +87,12 @@ export class Host implements Placement {
     ];
     await runChecked(this.wrap(['nft', '--file', '-']), { input: `${rules.join('\n')}\n` });
   }
+}
+
+/** A cable of its own between two hosts, at `eth1`. */
+export interface DirectLink {
+  readonly addresses: readonly [string, string];
+  setCut(cut: boolean): Promise<void>;
 }
 
 /** A network bridge in the root namespace with all its hosts. Removed together with the workspace. */
@@ -136,6 +152,16 @@ export class HostNetwork {
     ];
     await ipBatch(inside, namespace);
     return host;
+  }
+
+  /** Gives two hosts a second path to each other. It uses the addresses of one host's place. */
+  async addDirectLink(one: Host, other: Host): Promise<DirectLink> {
+    const first = managementNetwork(this.#count++) + 1;
+    const addresses = [`${this.#subnet}.${first}`, `${this.#subnet}.${first + 1}`] as const;
+    await ipBatch([`link add eth1 netns ${one.namespace} type veth peer name eth1 netns ${other.namespace}`]);
+    await ipBatch([`address add ${addresses[0]}/30 dev eth1`, 'link set eth1 up'], one.namespace);
+    await ipBatch([`address add ${addresses[1]}/30 dev eth1`, 'link set eth1 up'], other.namespace);
+    return { addresses, setCut: (cut) => ipBatch([`link set eth1 ${cut ? 'down' : 'up'}`], one.namespace) };
   }
 }
 

@@ -107,6 +107,12 @@ export class Testbed {
     return arbiter;
   }
 
+  /** Only in hosts mode: for hosts without a server, and for further links. */
+  get network(): HostNetwork {
+    if (this.#network === undefined) throw new TestbedError('MISUSE', 'only hosts mode has a network');
+    return this.#network;
+  }
+
   /** Returns the server with this name. */
   server(name: string): TestServer {
     const found = this.servers.find((each) => each.name === name);
