@@ -464,6 +464,9 @@ importers:
       '@proxpanel/failover':
         specifier: workspace:*
         version: link:../failover
+      ipaddr.js:
+        specifier: ^2.2.0
+        version: 2.5.0
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2

@@ -13,6 +13,7 @@ import type { PlotName } from './schedule/plots.ts';
 import { boot, wake } from './world/power.ts';
 import { compare, repair } from './world/repair.ts';
 import { strike } from './world/strike.ts';
+import { mendSurroundings } from './world/surroundings.ts';
 import { serverOf, type Server, type Trace, type World } from './world/world.ts';
 
 /** How long the cluster may take after the last fault, beside its waits for the end of a lease. */
@@ -137,6 +138,7 @@ function makePeace(world: World, broken: readonly number[]): void {
   world.trace(world.time.nowMs, 'world', `peace: everything is mended${except}`);
   world.disturbedMs = world.time.nowMs;
   world.network.mendAll();
+  mendSurroundings(world);
   world.network.lossRate = 0;
   for (const { postgres } of world.servers) {
     // An admin has run the command that the page shows.

@@ -184,6 +184,8 @@ export function defaultEnvironment(server: TestServer): Record<string, string> {
     UPLOADS_DIR: server.uploadsDirectory,
     // No test may reach the real Telegram.
     TELEGRAM_API_URL: 'http://127.0.0.1:0',
+    // Nor this machine's gateway, or a router that a test has made up.
+    ISOLATION_CHECKS: 'false',
     SCRIPT_DIR: server.scriptDirectory,
     POSTGRES_CONTROL: `pg_ctl:${server.postgres.dataDirectory}`,
     PANEL_ENCRYPTION_KEY: 'a0'.repeat(32),

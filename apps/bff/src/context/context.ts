@@ -37,6 +37,7 @@ import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { createClock, random } from '@proxpanel/adapters/host/clock';
 import { createLogSpaceCheck } from '@proxpanel/adapters/host/log-space';
 import { createHost } from '@proxpanel/adapters/host/machine';
+import { createNetwork } from '@proxpanel/adapters/host/network/network';
 import { showPassword } from '@proxpanel/adapters/host/show-password';
 import { openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { openOperationFiles } from '@proxpanel/adapters/host/state/operation-files';
@@ -53,6 +54,7 @@ import {
 } from '@proxpanel/cluster/loops/cluster-loops';
 import { createDecideServices } from '@proxpanel/cluster/loops/decide-loop';
 import { createFenceService } from '@proxpanel/cluster/loops/fence-service';
+import { createIsolationLoops } from '@proxpanel/cluster/loops/isolation-loops';
 import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
 import { createSaveEndService, createOwnEndService } from '@proxpanel/cluster/loops/save-end-service';
 import { createPrepareLoop } from '@proxpanel/cluster/loops/prepare-loop';
@@ -219,6 +221,7 @@ async function openAdapters(environment: Environment, log: Logger) {
     peers: createPeerClient({ http: peerHttp, clock, random, log, startId: own.startId, onNextSecret }),
     panelTls,
     portProbes: createPortProbes(clock),
+    network: createNetwork(environment),
     outside: createOutsideView(),
     seal: createSeal(),
     panelFacts: describePanel(connections.panel),
@@ -324,6 +327,7 @@ function createServices(
     ...createParityLoops(cluster),
     ...createNetworkLoops(cluster),
     createOldMainLoop(cluster),
+    ...createIsolationLoops(cluster),
     ...createDecideServices(cluster),
     ...createPanelServices(panel, cluster, canAsk),
   ];

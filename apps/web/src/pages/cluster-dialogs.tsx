@@ -7,6 +7,7 @@ import { ClaimMainDialog } from '../features/cluster/divergence/claim-main-dialo
 import { RejoinDialog } from '../features/cluster/divergence/rejoin-dialog.tsx';
 import { AllowAsyncDialog } from '../features/cluster/durability/allow-async-dialog.tsx';
 import { HoldDialog } from '../features/cluster/failover/hold-dialog.tsx';
+import { WitnessesDialog } from '../features/cluster/failover/witnesses-dialog.tsx';
 import { DisbandDialog } from '../features/cluster/membership/disband-dialog.tsx';
 import { LeaveDialog } from '../features/cluster/membership/leave-dialog.tsx';
 import { RemoveNodeDialog } from '../features/cluster/nodes/remove-node-dialog.tsx';
@@ -42,6 +43,8 @@ export function ClusterDialog({ kind }: Pick<Dialog, 'kind'>) {
       return <DisbandDialog />;
     case 'rotate_secret':
       return <RotateSecretDialog />;
+    case 'witnesses':
+      return <WitnessesDialog status={status} />;
     case 'settings':
       return <Settings />;
     case 'remove_node':

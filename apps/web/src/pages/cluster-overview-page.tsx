@@ -55,9 +55,10 @@ function VerdictButtons({ verdict }: { verdict: Verdict }) {
   }));
   // Another secondary has at least as much of main's WAL, and takes over first. If both did it, there would be two mains.
   const isOtherFirst = verdict.params['blocker'] === 'other_is_ahead' || promote.instead_node_id !== undefined;
-  const isNeeded = promotionNeeded.has(verdict.code) && !isOtherFirst;
-  const isAdvised =
-    isNeeded || (verdict.act?.code === 'promote' && !isOtherFirst && !promotionNotAdvised.has(verdict.code));
+  // Without a network, this server cannot tell whether main is lost.
+  const isRisky = isOtherFirst || verdict.params['blocker'] === 'no_witness';
+  const isNeeded = promotionNeeded.has(verdict.code) && !isRisky;
+  const isAdvised = isNeeded || (verdict.act?.code === 'promote' && !isRisky && !promotionNotAdvised.has(verdict.code));
   const canRehearse = verdict.level === 'protected' && promote.mode === 'switchover';
   const act = <VerdictAct finding={verdict} />;
   return (

@@ -4,6 +4,7 @@ import { ReportsCard } from '../features/cluster/durability/reports-card.tsx';
 import { ArbiterCard } from '../features/cluster/failover/arbiter-card.tsx';
 import { ChecksCard } from '../features/cluster/failover/checks-card.tsx';
 import { FailoverCard } from '../features/cluster/failover/failover-card.tsx';
+import { IsolationCard } from '../features/cluster/failover/isolation-card.tsx';
 import { RehearsalsCard } from '../features/cluster/failover/rehearsals-card.tsx';
 import { WhatHolds } from '../features/cluster/failover/what-holds.tsx';
 import { NotificationsCard } from '../features/cluster/notifications/notifications-card.tsx';
@@ -16,6 +17,7 @@ import { useClusterView } from './cluster-view.ts';
 const cards = () => [
   { part: t`If main is lost`, Card: WhatHolds },
   { part: t`Automatic failover`, Card: FailoverCard },
+  { part: t`Isolation checks`, Card: IsolationCard },
   { part: t`Durability`, Card: DurabilityCard },
   { part: t`The arbiter`, Card: ArbiterCard },
   { part: t`The list of rehearsals`, Card: RehearsalsCard },

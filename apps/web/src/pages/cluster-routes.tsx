@@ -38,7 +38,7 @@ export const clusterRoutes = (
     </Route>
     <Route path="history" element={<History />} />
     <Route path="protection" element={<Protection />}>
-      {dialogs('rehearse', 'hold', 'allow_async', 'settings')}
+      {dialogs('rehearse', 'hold', 'allow_async', 'settings', 'witnesses')}
     </Route>
     <Route path="notifications" element={<Notifications />} />
     <Route path="configure" element={<Configure />}>

@@ -13,7 +13,7 @@ export function serverAddress(nodeId: number): string {
 
 /**
  * Settings without a number: an admin chooses the durability, who decides about a failover, how an old main comes back,
- * TLS between the servers, and write forwarding.
+ * TLS between the servers, write forwarding, and the isolation checks.
  */
 export const settingChoices = [
   'sync',
@@ -29,6 +29,8 @@ export const settingChoices = [
   'tls_off',
   'forward_on',
   'forward_off',
+  'isolation_on',
+  'isolation_off',
 ] as const;
 export type SettingChoice = (typeof settingChoices)[number];
 
@@ -55,6 +57,7 @@ export type ClusterDialog =
   | { kind: 'leave' }
   | { kind: 'disband' }
   | { kind: 'rotate_secret' }
+  | { kind: 'witnesses' }
   | { kind: 'settings'; to: SettingChoice }
   | { kind: 'remove_node'; nodeId: number }
   /** The server of the page on which the dialog opens. */
@@ -74,6 +77,7 @@ export const dialogPaths: Readonly<Record<ClusterDialog['kind'], string>> = {
   leave: 'leave',
   disband: 'disband',
   rotate_secret: 'secret',
+  witnesses: 'witnesses',
   settings: 'settings',
   remove_node: 'remove/:id',
   rename_node: 'rename',

@@ -7,6 +7,7 @@ import {
   defaultClusterSettings,
   type ClusterSettings,
 } from '@proxpanel/contracts/cluster/settings';
+import { splitAddresses } from '@proxpanel/contracts/cluster/isolation';
 import { settingNames, settingOf } from '@proxpanel/contracts/cluster/settings-table';
 import { boolean, EnvironmentFault, integer, read } from './shapes.ts';
 import { z } from 'zod';
@@ -45,6 +46,7 @@ function readSetting(env: NodeJS.ProcessEnv, variable: string, schema: z.ZodType
   if (/^(none|no_limit)$/i.test(text) && schema.safeParse('no_limit').success) return 'no_limit';
   if (text.toLowerCase() === 'none' && schema.safeParse(null).success) return null;
   if (schema.safeParse(true).success) return read(env, variable, boolean);
+  if (schema instanceof z.ZodArray) return splitAddresses(text);
   if (schema instanceof z.ZodEnum) return choiceOf(text, schema.options);
   return schema instanceof z.ZodString ? text : read(env, variable, integer);
 }

@@ -27,6 +27,7 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.last_failover,
     status.blocks?.automatic.map(({ code }) => code),
     status.sees?.redis,
+    status.isolation,
     // A removed server notices only that main refuses its probes. The heartbeat that follows tells it why.
     status.sees?.members.map(({ node_id: id, wal }) => [wal, memory.probes.get(id)?.lastFailedAtMs === null]),
     status.receiver_error !== undefined,

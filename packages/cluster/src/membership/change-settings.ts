@@ -9,6 +9,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
+import { canonicalAddress, memberAddresses } from '../observing/witness-addresses.ts';
+import type { Membership } from '../ports/node-file.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { withSettings } from '../state/member-list.ts';
@@ -39,6 +41,7 @@ export async function changeSettings(
       throw new Fault('INVALID_REQUEST', contradiction.sentence, { field: contradiction.field });
     }
     if (patch.forward_writes === true || patch.tls === 'off') refuseForwardingInClear(settings, membership.peers);
+    refuseMembersAsWitnesses(membership, patch.witness_addresses ?? []);
     await context.rows.transaction(async (rows) => {
       await rows.patchConfig({ settings });
       const message = say('{actor} changed {changes}.', { actor, changes: changesInWords(patch) });
@@ -54,6 +57,13 @@ function refuseForwardingInClear({ forward_writes: forwards, tls }: ClusterSetti
   if (peers.every((peer) => peer.status === 'removed' || peer.api_url.startsWith('https:'))) return;
   const why = say('Write forwarding needs TLS between the servers. Turn TLS on, or write forwarding off.');
   throw new Fault('INVALID_REQUEST', why, { field: 'forward_writes' });
+}
+
+function refuseMembersAsWitnesses(membership: Membership, witnesses: readonly string[]): void {
+  const address = witnesses.find((each) => memberAddresses(membership).has(canonicalAddress(each)));
+  if (address === undefined) return;
+  const why = say('{address} belongs to a server of this cluster, so it cannot be a witness.', { address });
+  throw new Fault('INVALID_REQUEST', why, { field: 'witness_addresses' });
 }
 
 /** Every member must follow first, so main begins with a step between `off` and `on` (`advance-tls.ts`). */

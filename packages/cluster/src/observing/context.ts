@@ -9,6 +9,7 @@ import type { DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
 import type { LsnSample } from '@proxpanel/failover/replication/lsn';
 import type { MainsEnd } from '@proxpanel/failover/replication/end-of-wal';
 import { emptyMemory, type Memory, type OwnWalEnd } from '@proxpanel/failover/decision/observation';
+import { unknownReachability, type Reachability, type WitnessRecord } from '@proxpanel/failover/decision/witnesses';
 import type { Ports } from '../ports/ports.ts';
 import type { StateMemory, StateContext } from '../state/context.ts';
 import type { BootMs } from '../ports/clocks.ts';
@@ -94,6 +95,46 @@ export interface OwnEnd {
   readonly askedMs: BootMs;
 }
 
+/** The last round of calls to one member's other addresses. */
+export interface OtherPathRound {
+  readonly endedMs: BootMs;
+  /** It began while no WAL flowed between the two. */
+  readonly isUrgent: boolean;
+  /** The URLs at which the member answered. */
+  readonly answered: readonly string[];
+  /** The member's reply proves that the secondary of the two does not take over. */
+  readonly preventsFailover: boolean;
+}
+
+/** What the isolation checks have found since they were last switched on (docs/safety.md#isolation). */
+export interface IsolationMemory {
+  reachability: Reachability;
+  /** A witness has answered since main fell silent, and the known ones have not all failed since. */
+  isConfirmed: boolean;
+  records: ReadonlyMap<string, WitnessRecord>;
+  lastRoundMs?: BootMs;
+  /** The routers' addresses as last read. */
+  routers: readonly string[];
+  /** The index of the candidate whose turn is next. */
+  nextCandidate: number;
+  /** This panel at each address of this machine, and whether it may ping. null: not looked up yet. */
+  machine: { readonly urls: readonly string[]; readonly mayPing: boolean } | null;
+  /** Key: the node id. */
+  readonly otherPaths: Map<number, OtherPathRound>;
+}
+
+export function createIsolationMemory(): IsolationMemory {
+  return {
+    reachability: unknownReachability,
+    isConfirmed: false,
+    records: new Map(),
+    routers: [],
+    nextCandidate: 0,
+    machine: null,
+    otherPaths: new Map(),
+  };
+}
+
 interface Resources {
   readonly cpuPercent: number | null;
   readonly memoryPercent: number | null;
@@ -106,6 +147,7 @@ interface Resources {
 /** Facts for the next decision. Code in other folders finds them out, and writes them here for `observeForDecision`. */
 interface DecisionFacts {
   readonly arbiter: ArbiterMemory;
+  isolation: IsolationMemory;
   lease: HeldLease | null;
   guardAlive: boolean | null;
   /** The last deadline that this server gave to the guard (boot clock, ms). */
@@ -195,6 +237,7 @@ export function createObservingMemory(): ObservingMemory {
       kept: null,
       seenEnd: null,
     },
+    isolation: createIsolationMemory(),
     lease: null,
     guardAlive: null,
     guardDeadlineMs: null,
@@ -233,6 +276,6 @@ export function createObservingMemory(): ObservingMemory {
 }
 
 export interface ObservingContext
-  extends StateContext, Pick<Ports, 'arbiter' | 'host' | 'panelFacts' | 'postgresControl' | 'replication'> {
+  extends StateContext, Pick<Ports, 'arbiter' | 'host' | 'network' | 'panelFacts' | 'postgresControl' | 'replication'> {
   readonly memory: StateMemory & ObservingMemory;
 }

@@ -24,7 +24,8 @@ import type { Membership } from '../ports/node-file.ts';
 import { arbitersEndOf, mainsEndOf } from './note-mains-end.ts';
 import { receiverStreams } from './observe-replication.ts';
 import { replayFacts } from './replay-cure.ts';
-import { bootMs, contactWith } from '../state/peer-contact.ts';
+import { isolationFacts } from './isolation-facts.ts';
+import { bootMs, contactWith, isAfter, isSilent } from '../state/peer-contact.ts';
 import { leavesDataIncomplete } from '../state/script-progress.ts';
 import { hasBeenMain, isArbiterOverridden } from '../state/change-membership.ts';
 
@@ -48,6 +49,7 @@ export function observeForDecision(context: ObservingContext, membership: Member
     database: databaseFacts(context),
     peers: otherPeers(membership).map((peer) => peerFacts(context, membership, peer)),
     arbiter: context.arbiter.configured ? arbiterFacts(context, membership) : null,
+    isolation: isolationFacts(context, membership),
     names: new Map(membership.peers.map((peer) => [peer.node_id, peer.display_name])),
   };
 }
@@ -175,7 +177,7 @@ function peerFacts(context: ObservingContext, membership: Membership, peer: Peer
   return {
     nodeId: peer.node_id,
     heardMs: contact.heardMs,
-    apiSilent: isAfter(contact.failedMs, contact.heardMs),
+    apiSilent: isSilent(contact),
     databaseAnsweredMs: contact.databaseAnsweredMs,
     databaseSilent: isAfter(contact.databaseFailedMs, contact.databaseAnsweredMs),
     version: reply?.version ?? (kept?.node_id === peer.node_id ? kept.version : null),
@@ -213,11 +215,6 @@ function replayedBy(
   const last = promotions.at(-1);
   const isShared = last === undefined || its.some(({ promotion_id: id }) => id === last.promotion_id);
   return replayed === null || !isShared ? null : parseLsn(replayed);
-}
-
-/** Returns whether the last attempt failed: the last failed call began after the last success. */
-function isAfter(failedMs: number | null, goodMs: number | null): boolean {
-  return failedMs !== null && (goodMs === null || failedMs >= goodMs);
 }
 
 function arbiterFacts(context: ObservingContext, membership: Membership): ArbiterFacts {

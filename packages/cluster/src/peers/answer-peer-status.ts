@@ -8,6 +8,7 @@ import type { MemberSeen, WhatIsSeen } from '@proxpanel/contracts/health/paths';
 import type { PeersContext } from './context.ts';
 import { configuredRole, standingOf, otherPeers } from '../state/membership.ts';
 import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
+import { isolationReport } from '../observing/isolation-facts.ts';
 import { ownWalPosition } from '../observing/own-end.ts';
 import { ownReplication } from '../observing/own-replication.ts';
 import { isArbiterOverridden, tellsThatItWasMain } from '../state/change-membership.ts';
@@ -58,6 +59,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     placement: membership.placement ?? null,
     placement_waiting: context.memory.placement.waiting ?? undefined,
     reboot_pending: context.memory.placement.isRebootPending,
+    isolation: isolationReport(context, membership),
     ...ownReplication(context.memory),
     parity: context.memory.parity,
     at: new Date(context.clock.nowMs()).toISOString(),

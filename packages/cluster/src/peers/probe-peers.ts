@@ -28,7 +28,7 @@ import { withMainsVersion } from '../state/saved-facts.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import { mergePlacement } from '../state/merge-placement.ts';
 
-const PROBE_TIMEOUT_MS = 3_000;
+export const PROBE_TIMEOUT_MS = 3_000;
 /** How old the LSN in the answer of an older panel may be: it reads its positions once a second. */
 const USUAL_AGE_MS = 1_000;
 

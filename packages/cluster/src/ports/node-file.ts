@@ -176,6 +176,10 @@ const membershipFieldsSchema = z.object({
   own_end: z.object({ lsn: lsnSchema, boot: bootInstantSchema }).nullable().default(null),
   /** The version of main's panel at the last contact. */
   mains_version: z.object({ node_id: nodeIdSchema, version: z.string() }).nullable().default(null),
+  /** The addresses that have answered steadily while main was heard (docs/safety.md#isolation). */
+  witnesses: z.array(z.string()).optional(),
+  /** Key: a member's node id. Value: its panel at each address of its machine, as it last told them. */
+  member_urls: z.record(z.string(), z.array(z.string())).optional(),
   /** The durability that main last set. It is stored here for a cluster without an arbiter (docs/safety.md#durability). */
   durability: z
     .object({ state: z.enum(['sync', 'async']), node_ids: z.array(nodeIdSchema), since: timestampSchema })

@@ -17,6 +17,7 @@ import type { ArbiterPort, GuardPort } from './arbiter-ports.ts';
 import type { ChecklistRows, OutsideViewPort, RouterRow } from './checklist-ports.ts';
 import type { AddedRowsPort, LostRowFilesPort, LostRowsPort } from './lost-row-ports.ts';
 import type { MemberRows } from './member-ports.ts';
+import type { NetworkPort } from './network-port.ts';
 import type { NodeFile } from './node-file.ts';
 import type { PeerPort, PortProbePort, SealPort } from './peer-ports.ts';
 import type { PanelTlsPort } from './shared/panel-tls.ts';
@@ -251,6 +252,8 @@ export interface PanelFactsPort {
    * Fault of the database.
    */
   routers(radiusAddress: string): Promise<RouterRow[]>;
+  /** Returns each router's address or network, as it was entered. Throws a Fault of the database. */
+  routerAddresses(): Promise<string[]>;
 }
 
 export interface Ports {
@@ -270,6 +273,7 @@ export interface Ports {
   readonly peers: PeerPort;
   readonly panelTls: PanelTlsPort;
   readonly portProbes: PortProbePort;
+  readonly network: NetworkPort;
   readonly outside: OutsideViewPort;
   readonly seal: SealPort;
   readonly panelFacts: PanelFactsPort;

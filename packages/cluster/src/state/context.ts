@@ -43,6 +43,8 @@ export interface ProbeMemory {
 export interface PeerContact {
   /** When the member's panel last answered or called. */
   heardMs: BootMs | null;
+  /** When the member last said, at another of its addresses, that it serves as main (docs/safety.md#isolation). */
+  heardElsewhereMs?: BootMs;
   /** When the last failed call to the member began. */
   failedMs: BootMs | null;
   /** The connection of that call was refused: no panel listens there, or a firewall rejects the connection. */

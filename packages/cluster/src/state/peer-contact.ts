@@ -34,14 +34,24 @@ export function recordContact(context: Pick<StateContext, 'clock' | 'memory'>, n
   contactWith(context, nodeId).heardMs = bootMs(context);
 }
 
+/** Returns whether the last call to the member's panel failed, and the panel was not heard since that call began. */
+export function isSilent({ failedMs, heardMs }: PeerContact): boolean {
+  return isAfter(failedMs, heardMs);
+}
+
+/** Returns whether the last attempt failed: the last failed call began after the last success. */
+export function isAfter(failedMs: number | null, goodMs: number | null): boolean {
+  return failedMs !== null && (goodMs === null || failedMs >= goodMs);
+}
+
 /**
  * Returns when a member was last heard. For a lost main, the failover counts from this time (docs/safety.md#silence). null: its
  * panel was not heard since this one started.
  */
 export function lastHeardAtMs(context: Pick<StateContext, 'clock' | 'memory'>, nodeId: number): WallMs | null {
-  const { heardMs, databaseAnsweredMs } = contactWith(context, nodeId);
+  const { heardMs, databaseAnsweredMs, heardElsewhereMs = 0 } = contactWith(context, nodeId);
   if (heardMs === null) return null;
-  return context.clock.nowMs() - (bootMs(context) - Math.max(heardMs, databaseAnsweredMs ?? 0));
+  return context.clock.nowMs() - (bootMs(context) - Math.max(heardMs, databaseAnsweredMs ?? 0, heardElsewhereMs));
 }
 
 /**

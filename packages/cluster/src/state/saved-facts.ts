@@ -23,6 +23,16 @@ export function withMainsVersion(membership: Membership, nodeId: number, version
   return { ...membership, mains_version: { node_id: nodeId, version } };
 }
 
+/** Records this server's witnesses (docs/safety.md#isolation). */
+export function withWitnesses(membership: Membership, witnesses: readonly string[]): Membership {
+  return { ...membership, witnesses: [...witnesses] };
+}
+
+/** Records where the other members can be called if their usual address is silent. */
+export function withMemberUrls(membership: Membership, urls: NonNullable<Membership['member_urls']>): Membership {
+  return { ...membership, member_urls: urls };
+}
+
 /**
  * Records the timeline on which this server is main's copy. Changes nothing if main has changed since the check began.
  *

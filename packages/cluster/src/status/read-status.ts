@@ -21,6 +21,7 @@ import { apiUrlAt, mayRunRepair } from '../ports/own-server.ts';
 import { readReadiness } from '../readiness/read-readiness.ts';
 import { readActions } from './status-actions.ts';
 import { readChangeOfMain } from './status-failover.ts';
+import { readIsolation } from './status-isolation.ts';
 import { readJoinProgress } from './status-join.ts';
 import { promisesOf } from './status-promises.ts';
 import { readPromote } from './status-promote.ts';
@@ -67,6 +68,7 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
     },
     cluster: membership === null ? null : readCluster(membership, promisesOf(health.answers)),
     placement: membership === null ? undefined : readPlacement(context, membership),
+    isolation: membership === null ? undefined : readIsolation(context, membership),
     readiness: readReadiness(context),
     join,
     reachable: await readReachable(context),

@@ -4,6 +4,7 @@ import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
 import type { CopyFacts } from '@proxpanel/failover/health/facts';
 import { diskFullInMs } from '@proxpanel/failover/health/wal-fills-disk';
 import { judgeNode } from '../heartbeat/judge-nodes.ts';
+import { isolationReport } from '../observing/isolation-facts.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { lagSeenByMain, ownLag, receiverStreams, senderOf, cloneOf } from '../observing/observe-replication.ts';
 import { LEAST_KEPT_BYTES } from '../observing/own-replication.ts';
@@ -50,6 +51,7 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
     streams,
     silentMs: streams === true ? 0 : silentMs,
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
+    hasWitnesses: (memory.probes.get(peer.node_id)?.reply?.isolation?.witnesses.length ?? 0) > 0,
     standing: standingOfPeer(context, peer),
     comesBack: !isLost && streams !== true && memory.heartbeats.get(peer.node_id)?.comesBack === true,
     isCatchingUp: sender?.state === 'catchup',
@@ -107,6 +109,7 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
     answers,
     silentMs: 0,
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
+    hasWitnesses: (isolationReport(context, membership)?.witnesses.length ?? 0) > 0,
     standing: 'following',
     comesBack: isComingBack(context),
     streams: memory.positions === null ? null : receiverStreams(memory.positions),

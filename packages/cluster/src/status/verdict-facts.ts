@@ -15,6 +15,7 @@ import type {
   VerdictFacts,
 } from '@proxpanel/failover/health/facts';
 import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
+import { awaitsOtherPaths } from '../observing/isolation-facts.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import type { Fence } from '../ports/fence-schema.ts';
@@ -31,6 +32,7 @@ import { readArbiterStatus, readDurability } from './status-failover.ts';
 import { arbiterNeighbour } from './component-facts.ts';
 import { currentOperation, mergedChange } from './read-change.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
+import { readCutLink } from './status-isolation.ts';
 import { takesWrites } from './status-nodes.ts';
 import { inFuture, nameOf, readCopies } from './verdict-copies.ts';
 import { listOf } from '../replication/lost-rows/keep-lost-rows.ts';
@@ -76,6 +78,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     checklist: checklistFacts(context, membership),
     rehearsal: rehearsalFacts(context),
     loss: role === 'main' || mainPeer(membership) === null ? null : lossFacts(context, membership),
+    cutLink: readCutLink(context, membership),
     copies,
     readiness: readinessFacts(context, membership.main_node_id),
     takeOver: takeOverFacts(context, membership),
@@ -247,6 +250,7 @@ function lossFacts(context: StatusContext, membership: Membership): MainLossFact
   const main = seen.peers.find(({ nodeId }) => nodeId === membership.main_node_id);
   if (decision === null || main?.apiSilent !== true || seen.database.walFlows) return null;
   if (seen.arbiter === null && !main.databaseSilent) return null;
+  if (seen.isolation?.mainAnswersAt != null || awaitsOtherPaths(context, membership)) return null;
   const { silentMs } = silenceOf(seen, policyOf(context, membership));
   const { countdownMs, blockers } = decision;
   const obstacles = readinessObstacles(context);

@@ -168,6 +168,7 @@ export async function aSecondaryInMemory(changes: Partial<Membership> = {}) {
     own: {
       version: '1.0.0',
       commands: usualCommands,
+      initialSettings: defaultClusterSettings,
       walTimeoutMs: 10_000,
       databaseName: 'proxpanel',
       leaseTtlMs: 10_000,

@@ -1,4 +1,5 @@
 /** For tests of what the page shows: a server whose memory says that its cluster is well. Each test changes what it is about. */
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { emptyMemory } from '@proxpanel/failover/decision/observation';
@@ -95,6 +96,7 @@ export function seenByMain(
     own: {
       version: '1.0.0',
       commands: usualCommands,
+      initialSettings: defaultClusterSettings,
       walTimeoutMs: 5_000,
       leaseTtlMs: 10_000,
       startedMs: 0,

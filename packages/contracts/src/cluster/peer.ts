@@ -28,6 +28,7 @@ import { ownReplicationSchema, recoverySettingSchema } from './own-replication.t
 import { parityFactsSchema, textOrderSchema } from '../health/parity.ts';
 import { whatIsSeenSchema } from '../health/paths.ts';
 import { rotationIdSchema } from './signed-calls.ts';
+import { isolationReportSchema } from './isolation.ts';
 import { placementSchema } from './placement.ts';
 
 /** Also the addresses of members that joined before `hostSchema` existed. A refusal here would part them from main. */
@@ -284,6 +285,8 @@ export const peerStatusReplySchema = z.object({
   /** From main: why it does not begin the switchover that is due. */
   placement_waiting: sentenceSchema.optional(),
   reboot_pending: z.boolean().optional(),
+  /** Missing: it makes no isolation checks, or is an older panel. */
+  isolation: isolationReportSchema.optional().catch(undefined),
   ...ownReplicationSchema.shape,
   /** null: not measured yet, or an older version. */
   parity: parityFactsSchema.nullable().default(null),

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { say, type Sentence } from '../messages/say.ts';
+import { witnessAddressesSchema } from './isolation.ts';
 
 /** A row in the form "Timers and limits". */
 export interface NumberField {
@@ -119,6 +120,19 @@ export const settingsTable = {
     default: true,
     isRequired: true,
     event: (isOn) => say(isOn ? 'automatic failover to on' : 'automatic failover to off'),
+  }),
+  /** Without an arbiter: a secondary that is itself cut off does not take over (docs/safety.md#isolation). */
+  isolation_checks: setting(z.boolean(), {
+    default: true,
+    event: (isOn) => say(isOn ? 'isolation checks to on' : 'isolation checks to off'),
+  }),
+  /** Empty: each server's gateway and the panel's routers. */
+  witness_addresses: setting(witnessAddressesSchema, {
+    default: [],
+    event: (addresses) =>
+      addresses.length === 0
+        ? say('the witnesses to the gateway and the routers')
+        : say('the witnesses to {addresses}', { addresses }),
   }),
   db_down_after_ms: setting(interval, {
     default: 3_000,

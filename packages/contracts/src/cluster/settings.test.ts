@@ -51,3 +51,13 @@ test('a setting that an older release lacks gets its fallback, or else its defau
   const { auto_rejoin: _rejoin, tls: _tls, ...older } = defaultClusterSettings;
   expect(clusterSettingsSchema.parse(older)).toEqual({ ...defaultClusterSettings, auto_rejoin: 'off' });
 });
+
+test('a witness is the IP address of another machine', () => {
+  const isAccepted = (...addresses: string[]) =>
+    settingsPatchSchema.safeParse({ witness_addresses: addresses }).success;
+  expect(isAccepted()).toBe(true);
+  expect(isAccepted('192.0.2.1', '223.1.1.1', '2001:db8::1', '1::')).toBe(true);
+  const wrong = ['router', '192.0.2.0/24', '192.0.2.1:80', '127.0.0.1', '0.0.0.0', '224.0.0.1', '::', '::1', 'ff02::1'];
+  expect(wrong.filter((address) => isAccepted(address))).toEqual([]);
+  expect(isAccepted(...Array.from({ length: 9 }, (_, index) => `192.0.2.${String(index)}`))).toBe(false);
+});

@@ -34,6 +34,7 @@ export const conditionCodeSchema = z.enum([
   'held',
   'hook_failed',
   'indicator_failed',
+  'link_cut',
   'main_alone_cut_off',
   'main_lost_arbiter',
   'main_lost_blocked',

@@ -24,6 +24,7 @@ import { databaseStateSchema, redisStateSchema, roleSchema, severitySchema } fro
 import { cloneProgressSchema, scriptRunPhaseSchema } from '../cluster/script.ts';
 import { clusterSettingsSchema } from '../cluster/settings.ts';
 import { answerSchema, verdictSchema } from './verdict.ts';
+import { isolationStatusSchema } from '../cluster/isolation.ts';
 import { placementStatusSchema } from '../cluster/placement.ts';
 
 export const noticeSchema = reasonSchema.extend({
@@ -239,6 +240,8 @@ export const clusterStatusSchema = z.object({
   readiness: z.array(nodeReadinessSchema).optional(),
   /** Missing: no cluster, or an older panel. */
   placement: placementStatusSchema.optional(),
+  /** Each member's witnesses and other paths. Missing: no cluster, a cluster with an arbiter, or an older panel. */
+  isolation: z.array(isolationStatusSchema).optional(),
   join: joinProgressSchema.nullable(),
   /**
    * On a main without a second server: whether other servers can reach its PostgreSQL and its Redis. `null` inside: not known

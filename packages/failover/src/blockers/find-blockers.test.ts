@@ -70,7 +70,9 @@ test.each(ROWS)('%s blocks %s, and nobody else', (code, blocks, changes) => {
 
 test('every row of the table is tried here, but for the signs of a living main without an arbiter', () => {
   const alone = ['main_answers', 'main_database_answers', 'main_not_silent_long_enough'];
-  const tried = new Set([...ROWS.map(([code]) => code as string), ...alone]);
+  // decision/isolation.test.ts tries these.
+  const isolated = ['no_witness', 'main_answers_elsewhere'];
+  const tried = new Set([...ROWS.map(([code]) => code as string), ...alone, ...isolated]);
   expect(BLOCK_ROWS.filter(({ code }) => !tried.has(code))).toEqual([]);
 });
 

@@ -4,6 +4,7 @@
  * in an emergency. Page and command line show the same reasons.
  */
 import { ROWS_OF_DATA } from './data-blockers.ts';
+import { ROWS_OF_ISOLATION } from './isolation-blockers.ts';
 import { ROWS_OF_MAIN } from './main-blockers.ts';
 import { ROWS_OF_OTHERS } from './peer-blockers.ts';
 import { ROWS_OF_SELF } from './own-blockers.ts';
@@ -12,7 +13,13 @@ import type { FailoverBlockerCode } from '../decision/decision.ts';
 import type { Reason } from '../reason.ts';
 
 /** Page and command line show the reasons in this order. */
-export const BLOCK_ROWS: readonly BlockRow[] = [...ROWS_OF_SELF, ...ROWS_OF_MAIN, ...ROWS_OF_DATA, ...ROWS_OF_OTHERS];
+export const BLOCK_ROWS: readonly BlockRow[] = [
+  ...ROWS_OF_SELF,
+  ...ROWS_OF_ISOLATION,
+  ...ROWS_OF_MAIN,
+  ...ROWS_OF_DATA,
+  ...ROWS_OF_OTHERS,
+];
 
 /** Returns every reason why this server may not become main for `asker` now. Empty: it may. */
 export function whatBlocks(asker: Asker, view: CandidateView): readonly Reason<FailoverBlockerCode>[] {
@@ -38,6 +45,7 @@ export function whatWarnsAdmin(view: CandidateView): readonly Reason<FailoverBlo
 const SIGNS_OF_LIFE: ReadonlySet<string> = new Set<FailoverBlockerCode>([
   'wal_flows',
   'main_answers',
+  'main_answers_elsewhere',
   'main_database_answers',
   'main_not_silent_long_enough',
   'lease_held',

@@ -245,5 +245,5 @@ function isAhead(peer: PeerFacts, view: CandidateView): boolean {
 function waitedForOthers(view: CandidateView): boolean {
   const { arbiter, memory, policy, nowMs } = view;
   if (arbiter !== null) return memory.leaseAbsentMs !== null && nowMs - memory.leaseAbsentMs > policy.leaseTtlMs;
-  return silenceOf(view, policy).silentMs > policy.failoverAfterMs + Math.max(10_000, policy.failoverAfterMs / 4);
+  return silenceOf(view, policy).countedMs > policy.failoverAfterMs + Math.max(10_000, policy.failoverAfterMs / 4);
 }

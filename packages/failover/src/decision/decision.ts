@@ -62,6 +62,8 @@ export type FailoverBlockerCode =
   | 'main_answers'
   | 'main_database_answers'
   | 'main_not_silent_long_enough'
+  | 'no_witness'
+  | 'main_answers_elsewhere'
   | 'lease_held'
   | 'arbiter_away'
   | 'arbiter_forgot'

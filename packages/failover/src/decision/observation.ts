@@ -1,5 +1,6 @@
 import type { DiskRoom } from '../health/disk-space.ts';
 import type { MainsEnd } from '../replication/end-of-wal.ts';
+import type { Reachability } from './witnesses.ts';
 import type { Phrase } from '@proxpanel/contracts/messages/say';
 
 /**
@@ -22,6 +23,8 @@ export interface Observation {
   readonly peers: readonly PeerFacts[];
   /** null: this cluster has no arbiter. */
   readonly arbiter: ArbiterFacts | null;
+  /** Missing: the isolation checks are off, or there is an arbiter. */
+  readonly isolation?: IsolationFacts | undefined;
   /**
    * The display names of all servers by node id, also of removed ones. Only sentences need them. Missing: the sentences have
    * the numbers of the servers.
@@ -219,6 +222,15 @@ export interface PeerFacts {
    * count.
    */
   readonly confirmAskedMs?: number | null;
+}
+
+/** Whether this server itself is cut off (docs/safety.md#isolation). Without witnesses, it never counts as isolated. */
+export interface IsolationFacts extends Omit<Reachability, 'answeredMs'> {
+  /** The witnesses or main's other addresses were not asked since main fell silent. */
+  readonly awaitsAnswers: boolean;
+  /** The other address at which main said, at the last attempt, that it serves. null: none. */
+  readonly mainAnswersAt: string | null;
+  readonly mainHeardElsewhereMs: number | null;
 }
 
 export interface ArbiterFacts {

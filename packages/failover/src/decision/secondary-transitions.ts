@@ -3,7 +3,6 @@ import { silenceOf } from './silence.ts';
 import { nothing, type Transition, type View } from './transition.ts';
 import { isSignOfLife } from '../blockers/find-blockers.ts';
 
-const others = ({ blockers }: View) => blockers.filter((blocker) => !isSignOfLife(blocker));
 const livesOn = ({ blockers }: View): boolean => blockers.some(isSignOfLife);
 
 const PASSING: ReadonlySet<string> = new Set([
@@ -132,13 +131,21 @@ function standing({ self, blockers, peers, database }: View): Sentence {
         : 'Main is heard; this server follows it.',
     );
   }
+  const elsewhere = blockers.find(({ code }) => code === 'main_answers_elsewhere');
+  if (elsewhere !== undefined) return inTurn(elsewhere);
   return say(
     has('lease_held') ? 'No WAL comes from main; its lease still runs.' : 'Main is not heard, and not lost yet.',
   );
 }
 
 function blocked({ blockers }: View): Sentence {
-  return inTurn(say('Main is lost, but this server does not take over:'), ...blockers);
+  const isIsolated = blockers.some(({ code }) => code === 'no_witness');
+  const lead = say(
+    isIsolated
+      ? 'Main is silent, but this server does not take over:'
+      : 'Main is lost, but this server does not take over:',
+  );
+  return inTurn(lead, ...blockers);
 }
 
 /**
@@ -151,12 +158,5 @@ export function key({ blockers }: Pick<View, 'blockers'>): string {
 
 /** Says whether this server takes over as soon as main has been silent for long enough: nothing else blocks the failover. */
 export function isOnlyWaitingForSilence(view: View): boolean {
-  const { blockers } = view;
-  return (
-    others(view).length === 0 &&
-    // Equivalent mutant (ConditionalExpression 1): Without an arbiter, the next line excludes each other sign of life.
-    // With one, nothing counts down.
-    blockers.some(({ code }) => code === 'main_not_silent_long_enough') &&
-    !blockers.some(({ code }) => code === 'wal_flows' || code === 'main_answers' || code === 'main_database_answers')
-  );
+  return key(view) === 'main_not_silent_long_enough';
 }

@@ -1,21 +1,36 @@
 /** Main's silence: the time in which no path to main gave a sign of life (docs/safety.md#silence). */
 import type { Observation, PeerFacts, Policy } from './observation.ts';
 
+/** After even a short time without a network, main's panel and PostgreSQL get this long to be reached again. */
+const RECONNECT_MS = 10_000;
+/** The countdown stops here until witnesses and other paths have been asked. */
+const AWAITED_MS = 1_000;
+
 export interface Silence {
-  /** The silence that counts for a failover: since main's panel or its PostgreSQL port last answered. 0 while WAL arrives. */
+  /** Since main's panel or its PostgreSQL port last answered. 0 while WAL arrives. */
   readonly silentMs: number;
-  /** Time left until `failover_after_ms` is reached. null with an arbiter: there the lease decides. */
+  /** The part of it that counts for a failover: since this server's own network last returned (docs/safety.md#isolation). */
+  readonly countedMs: number;
+  /** Time left until main counts as lost. null with an arbiter: there the lease decides. */
   readonly leftMs: number | null;
 }
 
 /** Measures main's silence (docs/safety.md#silence). Silence before the start of this process does not count. */
 export function silenceOf(observation: Observation, policy: Policy): Silence {
-  const { nowMs, self, database } = observation;
+  const { nowMs, self, database, arbiter, isolation } = observation;
   const main = mainOf(observation);
-  const lastMs = Math.max(self.startedMs, main?.heardMs ?? 0, main?.databaseAnsweredMs ?? 0);
+  const signs = [main?.heardMs, main?.databaseAnsweredMs, isolation?.mainHeardElsewhereMs];
+  const lastMs = Math.max(self.startedMs, ...signs.map((atMs) => atMs ?? 0));
   const silentMs = database.walFlows ? 0 : Math.max(0, nowMs - lastMs);
-  const leftMs = observation.arbiter === null ? Math.max(0, policy.failoverAfterMs - silentMs) : null;
-  return { silentMs, leftMs };
+  const countedMs = Math.min(silentMs, nowMs - (isolation?.longOutageEndedMs ?? -Infinity));
+  const { failoverAfterMs } = policy;
+  if (arbiter !== null) return { silentMs, countedMs, leftMs: null };
+  // Another reason blocks the failover then, and it is announced after the real silence.
+  if (isolation?.isolatedSinceMs != null)
+    return { silentMs, countedMs, leftMs: Math.max(0, failoverAfterMs - silentMs) };
+  const reconnectMs = (isolation?.outageEndedMs ?? -Infinity) + Math.min(RECONNECT_MS, failoverAfterMs) - nowMs;
+  const awaitedMs = isolation?.awaitsAnswers === true ? AWAITED_MS : 0;
+  return { silentMs, countedMs, leftMs: Math.max(failoverAfterMs - countedMs, reconnectMs, awaitedMs) };
 }
 
 export function mainOf({ self, peers }: Pick<Observation, 'self' | 'peers'>): PeerFacts | undefined {

@@ -128,6 +128,12 @@ function canTwoWrite({ facts, findings }: Judged): Reply {
     });
     return reply('by_hand', { main }, say('Only if you promote a second one'), reason);
   }
+  if (copies.every(({ hasWitnesses }) => hasWitnesses === true)) {
+    const reason = say(
+      'A secondary without a network does not take over. But if it still reaches a witness, and main at no address, a cut link looks like a dead server.',
+    );
+    return reply('cut_link', {}, say('Yes, if only the link between them is cut'), reason);
+  }
   const reason = say(
     'Without an arbiter, a cut link looks like a dead server. When the link is back, one of the two shuts its writes, and both keep their rows.',
   );

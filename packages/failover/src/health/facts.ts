@@ -40,6 +40,8 @@ export interface VerdictFacts {
   readonly components?: ComponentFacts;
   /** Set on a secondary while main is silent on every path (API, PostgreSQL's port, WAL). */
   readonly loss: MainLossFacts | null;
+  /** Missing or null: no link is known to be cut. */
+  readonly cutLink?: CutLinkFacts | null;
   /** On main: every secondary. On a secondary: only itself. */
   readonly copies: readonly CopyFacts[];
   readonly takeOver: TakeOverFacts;
@@ -147,6 +149,15 @@ export interface MainLossFacts {
   readonly forecast: Phrase;
 }
 
+/** Main and a secondary hear each other only at another address, and that prevents a failover. */
+export interface CutLinkFacts {
+  readonly secondary: { readonly nodeId: number; readonly name: string };
+  /** The other of the two servers, its silent address, and the one at which it answers. */
+  readonly peer: string;
+  readonly address: string;
+  readonly otherAddress: string;
+}
+
 export interface CopyFacts {
   readonly nodeId: number;
   readonly name: string;
@@ -156,6 +167,8 @@ export interface CopyFacts {
   readonly silentMs: number;
   /** When this copy will take over, if its server runs but hears nothing from main. */
   readonly takesOverAt: string;
+  /** It had witnesses at its last report, so it does not take over without a network. */
+  readonly hasWitnesses?: boolean;
   /** The panels of this copy and of main hear each other. */
   readonly answers: boolean;
   readonly standing: 'following' | 'fenced' | 'diverged';

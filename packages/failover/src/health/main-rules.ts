@@ -6,6 +6,7 @@ import type { Reason } from '../reason.ts';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { sayCureOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
+import { goodCopy } from './secondary-rules.ts';
 import { waitsForChecklist } from './switchover-rules.ts';
 import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
 import { row, type VerdictAct, type VerdictRow } from './rule.ts';
@@ -150,6 +151,25 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     ],
   }),
   row({
+    code: 'link_cut',
+    level: 'at_risk',
+    topic: 'main',
+    act: 'look_at_server',
+    when: (facts) => {
+      const { cutLink, main } = facts;
+      if (cutLink == null || goodCopy(facts) !== undefined || isRunning(facts)) return null;
+      const { secondary, peer, address, otherAddress } = cutLink;
+      return { main, other: secondary.name, node_id: secondary.nodeId, peer, address, other_address: otherAddress };
+    },
+    words: (params) => [
+      say(
+        'The link between {main} and {other} is cut: {peer} is silent at {address}, but answers at {other_address}.',
+        params,
+      ),
+      say('{main} goes on, and {other} does not take over. It gets no new data until you repair the link.', params),
+    ],
+  }),
+  row({
     code: 'main_alone_cut_off',
     level: 'at_risk',
     topic: 'main',
@@ -157,11 +177,16 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     when: (facts) => (waitsForChecklist(facts) ? null : cutOff(facts)),
     words: (params) => [
       say('{self} hears no other server.', params),
-      say(
-        params.is_past === 1
-          ? 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} took over at {takes_over_at}, and a hold that is set here does not reach it.'
-          : 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} takes over at {takes_over_at}, and a hold that is set here does not reach it.',
-        params,
+      inTurn(
+        say(
+          params.is_past === 1
+            ? 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} took over at {takes_over_at}, and a hold that is set here does not reach it.'
+            : 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} takes over at {takes_over_at}, and a hold that is set here does not reach it.',
+          params,
+        ),
+        params.has_witnesses === 1
+          ? say('If {other} has lost its whole network, it does not take over.', params)
+          : null,
       ),
     ],
   }),
@@ -267,5 +292,6 @@ function cutOff({ role, mainsDatabase, arbiter, self, copies, takeOver, lateAfte
     node_id: last.nodeId,
     takes_over_at: last.takesOverAt,
     is_past: last.silentMs > takeOver.afterMs ? 1 : 0,
+    has_witnesses: last.hasWitnesses === true ? 1 : 0,
   };
 }

@@ -84,6 +84,10 @@ const NOW: Readonly<Record<string, Telling>> = {
       whoDecides: [say('{other}, if it runs', values), consequenceOf(finding)],
     };
   },
+  link_cut: (finding) => ({
+    withoutWrites: [say('Possibly until you promote a server'), finding],
+    whoDecides: [you, say('A secondary that lacks too many writes does not take over by itself.')],
+  }),
   not_ready: inDoubt,
   takeover_failing: inDoubt,
   switching: changing,

@@ -57,6 +57,8 @@ export interface Absence {
   readonly forMs: number | null;
   /** The absence began with an orderly shutdown, not with a power cut or a kill. */
   readonly wasOrderly: boolean;
+  /** Further time in which it ran, but reached no witness (docs/safety.md#isolation). Missing: none. */
+  readonly isolatedMs?: number;
   /** When this server was running again. */
   readonly endedMs: number;
 }
@@ -181,8 +183,8 @@ function heardSinceMs(end: MainsEnd | null, askedMs: number): number {
   return lastMs !== null && askedMs - lastMs > SILENCE_MS ? lastMs : askedMs;
 }
 
-function awaySinceMs({ endedMs, forMs }: Absence): number {
-  return endedMs - Math.max(0, forMs ?? UNKNOWN_ABSENCE_MS);
+function awaySinceMs({ endedMs, forMs, isolatedMs = 0 }: Absence): number {
+  return endedMs - Math.max(0, forMs ?? UNKNOWN_ABSENCE_MS) - isolatedMs;
 }
 
 /** Records that this server's WAL receiver got a message from main. */
@@ -200,7 +202,18 @@ export function noteAbsence(end: MainsEnd, absence: Absence): MainsEnd {
   const { absence: before } = end;
   if (before === null) return { ...end, absence };
   const forMs = before.forMs === null || absence.forMs === null ? null : before.forMs + absence.forMs;
-  return { ...end, absence: { ...absence, forMs, wasOrderly: before.wasOrderly && absence.wasOrderly } };
+  return { ...end, absence: { ...before, ...absence, forMs, wasOrderly: before.wasOrderly && absence.wasOrderly } };
+}
+
+/**
+ * Records that this server has reached no witness since `sinceMs`. Only the time after main's last position and after an
+ * earlier absence counts. It is kept apart, so that its long limit does not extend that of an orderly absence.
+ */
+export function noteIsolation(end: MainsEnd, sinceMs: number, nowMs: number): MainsEnd {
+  const addedMs = nowMs - Math.max(sinceMs, end.askedMs ?? sinceMs, end.absence?.endedMs ?? sinceMs);
+  if (addedMs <= 0) return end;
+  const isolatedMs = (end.absence?.isolatedMs ?? 0) + addedMs;
+  return noteAbsence(end, { forMs: 0, wasOrderly: true, isolatedMs, endedMs: nowMs });
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { evaluateFreshness, type FreshnessPolicy } from './freshness.ts';
-import { notePosition, unknownEnd, type MainsEnd } from './end-of-wal.ts';
+import { endToSave, noteAbsence, noteIsolation, notePosition, unknownEnd, type MainsEnd } from './end-of-wal.ts';
 
 const policy: FreshnessPolicy = {
   maxFailoverLagBytes: 1_000,
@@ -23,4 +23,21 @@ test('an absence that ended before it began has an unknown length, and one of no
   const state = (forMs: number) =>
     evaluateFreshness({ ...end, absence: { forMs, wasOrderly: true, endedMs: 0 } }, 10_000n, policy).state;
   expect([state(-1), state(0)]).toEqual(['unknown', 'fresh']);
+});
+
+const stateOf = (known: MainsEnd) => evaluateFreshness(known, 10_000n, policy).state;
+
+test("time without a witness counts from main's last position, once, and by the limit of an unclean absence", () => {
+  const isolated = noteIsolation(noteIsolation(end, 0, 500_000), 0, 960_000);
+  expect(stateOf(isolated)).toBe('fresh');
+  expect(endToSave(isolated, 10_000n), 'node.json keeps the state from before').toBeNull();
+  const longer = noteIsolation(isolated, 0, 960_001);
+  expect(stateOf(longer)).toBe('unknown');
+  expect(stateOf(notePosition(longer, 10_000n, 960_001))).toBe('fresh');
+});
+
+test('time without a witness does not lengthen the limit of an orderly absence, before it or after it', () => {
+  const orderly = { forMs: 31_000, wasOrderly: true, endedMs: 200_000 };
+  expect(stateOf(noteIsolation(noteAbsence(end, orderly), 0, 220_000))).toBe('unknown');
+  expect(stateOf(noteAbsence(noteIsolation(end, 0, 80_000), orderly))).toBe('unknown');
 });

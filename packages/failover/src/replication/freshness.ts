@@ -62,6 +62,13 @@ function whyUnknown(end: MainsEnd, policy: FreshnessPolicy): Freshness | null {
       });
       return unknown('own_absence', why);
     }
+    const cutOffMs = absence.forMs + (absence.isolatedMs ?? 0);
+    if (absence.isolatedMs !== undefined && cutOffMs > policy.maxAbsenceMs) {
+      const why = say('This server was cut off for {away_ms}, and what main wrote meanwhile is not known.', {
+        away_ms: cutOffMs,
+      });
+      return unknown('own_absence', why);
+    }
   }
   const wentOnMs = unheardMs(end);
   if (wentOnMs <= policy.unheardWritesMs) return null;

@@ -27,6 +27,7 @@ export interface Changes {
   readonly otherPeer?: Partial<PeerFacts>;
   readonly peers?: readonly PeerFacts[];
   readonly arbiter?: Partial<ArbiterFacts> | null;
+  readonly isolation?: Observation['isolation'];
   readonly policy?: Partial<Policy>;
   readonly memory?: Partial<Memory>;
 }
@@ -178,6 +179,7 @@ function view(base: Omit<Observation, 'nowMs' | 'wallMs'>, changes: Changes, mem
     database: { ...base.database, ...changes.database },
     peers: base.peers,
     arbiter: changes.arbiter === null || base.arbiter === null ? null : { ...base.arbiter, ...changes.arbiter },
+    isolation: changes.isolation,
     memory: { ...emptyMemory, ...memory, ...changes.memory },
     policy: { ...policy, ...changes.policy },
   };

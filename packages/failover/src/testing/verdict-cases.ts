@@ -77,6 +77,20 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     level: 'act_now',
     says: /^Beirut DC1 does not answer\. Tripoli DC2 takes over when .* at most 10 s after/,
   },
+  link_cut: {
+    facts: mainFacts({
+      ...copy(away),
+      cutLink: {
+        secondary: { nodeId: 2, name: 'Tripoli DC2' },
+        peer: 'Tripoli DC2',
+        address: '10.0.0.2',
+        otherAddress: '203.0.113.11',
+      },
+    }),
+    level: 'at_risk',
+    act: 'look_at_server',
+    says: /^The link between Beirut DC1 and Tripoli DC2 is cut.*10\.0\.0\.2.*203\.0\.113\.11.*does not take over/,
+  },
   main_alone_cut_off: {
     facts: mainFacts(copy(away)),
     level: 'at_risk',

@@ -6,6 +6,8 @@ import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { PeerAuthPort, PeerCallOptions, PeerPort, PeerTarget } from '@proxpanel/cluster/ports/peer-ports';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import type { Network } from '../world/network.ts';
+import { otherAddressOf } from '../world/surroundings.ts';
 import type { Panel, Sent, Server, World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
 
@@ -13,7 +15,6 @@ import type { PanelProcess } from './panel-process.ts';
 const ONLY_ONCE: ReadonlySet<AnsweredName> = new Set(['takeLostRows', 'takeComparedRows']);
 
 export function createPeerPort(world: World, server: Server, process: PanelProcess, startId: string): PeerPort {
-  const { network, servers } = world;
   let isProbeChecked = false;
   const send = async (
     name: AnsweredName,
@@ -29,7 +30,7 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
     const onAbort = (): void => reject(signal?.reason as Error);
     signal?.addEventListener('abort', onAbort);
     if (signal?.aborted === true) onAbort();
-    const receiver = servers.find(({ address }) => apiUrl === `http://${address}`);
+    const { receiver, network } = routeTo(world, apiUrl);
     const answer = (settle: () => void): void =>
       network.send(receiver?.id ?? 0, server.id, () => process.after(0, settle));
     let hasArrived = false;
@@ -63,6 +64,18 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
     // The preflight, which comes next, meets the faults of the network.
     findServer: ([apiUrl = '']) => Promise.resolve({ apiUrl, roundTripMs: 1, version: server.version, role: 'main' }),
     localAddressTowards: () => Promise.resolve(server.address),
+  };
+}
+
+function routeTo(
+  { servers, network, surroundings }: World,
+  url: string,
+): { receiver: Server | undefined; network: Network } {
+  const receiver = servers.find(({ address }) => url === `http://${address}`);
+  if (receiver !== undefined) return { receiver, network };
+  return {
+    receiver: servers.find((each) => url === `http://${otherAddressOf(each)}`),
+    network: surroundings.otherPath,
   };
 }
 

@@ -3,6 +3,7 @@ import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { reachPostgres } from '../postgres/traffic.ts';
 import { isMain } from '../world/admin.ts';
+import { ROUTER } from '../world/surroundings.ts';
 import { localCallMs, type Server, type World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
 
@@ -56,7 +57,11 @@ export function createQuietPorts(
       },
       prove: (_secret, text) => text,
     },
-    panelFacts: { subscriberCount: none, routers: () => Promise.resolve([]) },
+    panelFacts: {
+      subscriberCount: none,
+      routers: () => Promise.resolve([]),
+      routerAddresses: () => Promise.resolve([ROUTER]),
+    },
     panelTls: { readCertificate: none, whyInClear: () => null },
     uploads: {
       list: none,

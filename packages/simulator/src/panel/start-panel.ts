@@ -3,6 +3,7 @@ import { createClusterMemory } from '@proxpanel/cluster/loops/cluster-context';
 import { createClusterLoops, shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { createDecideServices } from '@proxpanel/cluster/loops/decide-loop';
 import { createFenceService } from '@proxpanel/cluster/loops/fence-service';
+import { createIsolationLoops } from '@proxpanel/cluster/loops/isolation-loops';
 import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
 import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
 import { createResumeService } from '@proxpanel/cluster/loops/resume-service';
@@ -33,6 +34,7 @@ import { createArbiterPort } from './arbiter-port.ts';
 import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
 import { createDatabaseWatch } from './database-watch.ts';
 import { createLostRowsPorts } from './lost-rows-ports.ts';
+import { createNetworkPort } from './network-port.ts';
 import { createPanelClock, createPanelProcess, type PanelProcess } from './panel-process.ts';
 import { createAnswer, createPeerAuth, createPeerPort } from './peer-port.ts';
 import { createQuietPorts } from './quiet-ports.ts';
@@ -71,6 +73,7 @@ export function startPanel(world: World, server: Server): void {
       createOwnEndService(context),
       ...createClusterLoops(context).filter(({ name }) => !ONLY_FOR_THE_PAGE.has(name)),
       ...createDecideServices(context),
+      ...createIsolationLoops(context),
       createOldMainLoop(context),
     ],
     context.log,
@@ -105,6 +108,7 @@ export function createPanel(world: World, server: Server): { panel: Panel; datab
     arbiter: createArbiterPort(world, server, process),
     guard: createGuardPort(world, server, process),
     peers: createPeerPort(world, server, process, startId),
+    network: createNetworkPort(world, server, process),
     own: describeOwnServer(world, server, startId),
     memory: createClusterMemory(),
     roles: createRoleState(database, nodeFile),
@@ -266,7 +270,7 @@ function describeOwnServer({ config }: World, server: Server, startId: string): 
     environmentProofs: () => ({}),
     scriptDirectory: '/scripts',
     stateDirectory: '/state',
-    initialSettings: config.settings,
+    initialSettings: { ...config.settings, isolation_checks: config.isolation !== undefined },
     leaseTtlMs: config.leaseTtlMs,
     arbiterHosts: [],
     arbiterGap: null,

@@ -19,6 +19,9 @@ export type Fault =
       readonly byMs: number;
       readonly forMs: number;
     }
+  /** The server reaches no witness and no member, unless it keeps the members' other addresses. */
+  | { readonly kind: 'unplugged'; readonly node: number; readonly keepsOtherPath: boolean; readonly forMs: number }
+  | { readonly kind: 'witnesses_silent'; readonly onlyGateway: boolean; readonly forMs: number }
   | { readonly kind: 'lossy'; readonly rate: number; readonly forMs: number }
   | { readonly kind: 'arbiter_down'; readonly forMs: number }
   | { readonly kind: 'arbiter_forgets' }
@@ -146,6 +149,9 @@ export function describeFault(fault: Fault): string {
       return describeCut(fault, time);
     case 'slow':
       return `messages from ${place(fault.from)} to ${place(fault.to)} arrive ${durationInWords(fault.byMs)} later${time}`;
+    case 'unplugged':
+    case 'witnesses_silent':
+      return `${describeIsolation(fault)}${time}`;
     case 'lossy':
       return `${String(Math.round(fault.rate * 100))} % of all messages are lost${time}`;
     case 'arbiter_down':
@@ -261,6 +267,12 @@ function describeAdmin(fault: FaultOfAdmin, server: string, time: string): strin
 function describeCut({ oneWay, from, to }: Extract<Fault, { readonly kind: 'cut' }>, time: string): string {
   if (oneWay) return `nothing gets from ${place(from)} to ${place(to)}${time}`;
   return `the link between ${place(from)} and ${place(to)} is cut${time}`;
+}
+
+function describeIsolation(fault: Extract<Fault, { readonly kind: 'unplugged' | 'witnesses_silent' }>): string {
+  if (fault.kind === 'witnesses_silent')
+    return fault.onlyGateway ? 'the gateway is silent' : 'all witnesses are silent';
+  return `${place(fault.node)} loses its network${fault.keepsOtherPath ? ', except the other path,' : ''}`;
 }
 
 function placeOf(trap: Extract<Fault, { readonly kind: 'trap' | 'at_call' }>): string {

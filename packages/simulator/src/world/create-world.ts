@@ -43,6 +43,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     random,
     trace,
     network: createNetwork(time, random, config.isCalm),
+    surroundings: { otherPath: createNetwork(time, random, config.isCalm), outages: new Map(), silences: new Map() },
     etcd,
     arbiter: config.hasArbiter ? etcd : null,
     formerMain: null,

@@ -9,6 +9,7 @@ import { disband } from './lifecycle.ts';
 import { boot, cutPower, endPanel, hangPanel, wake } from './power.ts';
 import { killRedis } from './redis.ts';
 import { setBack } from './roll-back.ts';
+import { silenceWitnesses, unplug } from './surroundings.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
 /** These keep no server from hearing another one, and so excuse nothing. A trap disturbs only when it strikes. */
@@ -58,6 +59,9 @@ function strikeWorld(world: World, fault: Exclude<Fault, ServerFault>): void {
     case 'slow':
       network.slowDown(fault.from, fault.to, fault.byMs);
       time.after(fault.forMs, () => network.slowDown(fault.from, fault.to, 0));
+      return;
+    case 'witnesses_silent':
+      silenceWitnesses(world, fault);
       return;
     case 'lossy':
       network.lossRate = fault.rate;
@@ -149,6 +153,9 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
       if (machine.state === 'off') return;
       cutPower(world, server, fault.losesWrites ?? 0);
       time.after(fault.forMs, () => boot(world, server));
+      return;
+    case 'unplugged':
+      unplug(world, fault);
       return;
     case 'set_back':
       setBack(world, server, fault.afterMs);

@@ -15,6 +15,7 @@ import type { Guard } from './guard.ts';
 import type { Machine } from './machine.ts';
 import type { Network } from './network.ts';
 import type { Redis } from './redis.ts';
+import type { Surroundings } from './surroundings.ts';
 import type { WorldTime } from './world-time.ts';
 
 export interface WorldConfig {
@@ -34,6 +35,8 @@ export interface WorldConfig {
   readonly runsScripts: boolean;
   /** How late a panel wakes up after each pause, because its machine is busy. Loops then run less often. */
   readonly wakesLateMs: number;
+  /** The servers make the isolation checks. Missing: ISOLATION_CHECKS=false. */
+  readonly isolation?: { readonly hasOtherPath: boolean } | undefined;
   /** For scenarios that people read: nothing is lost or late by chance. */
   readonly isCalm: boolean;
 }
@@ -155,6 +158,7 @@ export interface World {
   readonly time: WorldTime;
   readonly random: Random;
   readonly network: Network;
+  readonly surroundings: Surroundings;
   readonly etcd: Etcd;
   /** `etcd`, once every member uses it and main has its lease. Until then, the promises of a cluster without an arbiter hold. */
   arbiter: Etcd | null;

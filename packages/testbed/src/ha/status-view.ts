@@ -39,6 +39,7 @@ const SIGNS_OF_LIFE: ReadonlySet<string> = new Set([
   'wal_flows',
   'main_answers',
   'main_database_answers',
+  'main_answers_elsewhere',
   'main_not_silent_long_enough',
   'lease_held',
 ]);

@@ -1,4 +1,4 @@
-/** Gives the cluster's code what it regularly needs from the panel: the number of subscribers. */
+/** Gives the cluster's code what it regularly needs from the panel: the number of subscribers and the routers' addresses. */
 import type { PanelFactsPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { sqlState } from '../connections/faults.ts';
@@ -9,9 +9,15 @@ import type { DatabasePool } from '../connections/pool.ts';
  * Creates the port. It counts the subscribers with the panel's own PostgreSQL role. The result is null while the number is
  * unknown, because the database cannot be reached or has no tables yet.
  */
-export function createPanelFacts(panel: DatabasePool): Pick<PanelFactsPort, 'subscriberCount'> {
+export function createPanelFacts(panel: DatabasePool): Pick<PanelFactsPort, 'subscriberCount' | 'routerAddresses'> {
   const subscribers = createSubscriberStore(panel);
   return {
+    async routerAddresses() {
+      const rows = await panel.guard(() =>
+        panel.db.selectFrom('nas_devices').select('address').orderBy('id').execute(),
+      );
+      return rows.map(({ address }) => address);
+    },
     async subscriberCount() {
       try {
         return await subscribers.count();

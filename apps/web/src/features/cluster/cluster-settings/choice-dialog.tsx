@@ -75,6 +75,7 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
     effects: [t`Until then, no other server can take over.`],
   },
   ...oldDataChoices(),
+  ...isolationChoices(),
   ...tlsChoices(),
   ...forwardingChoices(status),
 });
@@ -94,6 +95,24 @@ const oldDataChoices = (): Record<'keep_data' | 'keep_wal', Choice> => ({
     patch: { keep_old_data: false },
     meaning: t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`,
     effects: [t`Copies that exist already stay until you delete them.`],
+  },
+});
+
+const isolationChoices = (): Record<'isolation_on' | 'isolation_off', Choice> => ({
+  isolation_on: {
+    title: t`Switch on isolation checks`,
+    patch: { isolation_checks: true },
+    meaning: t`A secondary that is itself cut off then does not take over from a healthy main.`,
+    effects: [
+      t`Each server regularly pings its witnesses, or connects to their ports 80 and 443.`,
+      t`If all witnesses fail together with main, you have to promote the secondary.`,
+    ],
+  },
+  isolation_off: {
+    title: t`Switch off isolation checks`,
+    patch: { isolation_checks: false },
+    meaning: t`A secondary then takes over whenever main is silent, also if only its own cable is out.`,
+    effects: [t`When it is back, it replaces a healthy main, and lacks what that one wrote meanwhile.`],
   },
 });
 

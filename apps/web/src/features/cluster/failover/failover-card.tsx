@@ -19,6 +19,7 @@ import { OldDataRow, OldMainRow } from './old-main-row.tsx';
 const signsOfLife: ReadonlySet<string> = new Set([
   'wal_flows',
   'main_answers',
+  'main_answers_elsewhere',
   'main_database_answers',
   'main_not_silent_long_enough',
   'lease_held',

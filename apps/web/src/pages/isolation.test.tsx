@@ -1,0 +1,60 @@
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { screen, within } from '@testing-library/react';
+import { http, HttpResponse } from 'msw';
+import { expect, test } from 'vitest';
+import { mainStatus } from '../testing/status-fixtures.ts';
+import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
+
+serveInTests();
+
+const armed = {
+  witnesses: [{ address: '192.0.2.1', answers: true }],
+  is_isolated: false,
+  may_ping: true,
+  other_paths: [],
+};
+
+/** Opens Protection on main, whose secondary has reported this. */
+async function openWith(secondary: object) {
+  const bodies: unknown[] = [];
+  const main = { node_id: 1, is_current: true, checks: armed };
+  statusIs(() => ({ ...mainStatus(), isolation: [main, { ...main, node_id: 2, ...secondary }] }));
+  server.use(
+    http.patch('/api/cluster/settings', async ({ request }) => {
+      bodies.push(await request.json());
+      return HttpResponse.json({ settings: defaultClusterSettings });
+    }),
+  );
+  const user = openPanel('/settings/cluster/protection');
+  return { user, bodies, card: within(await screen.findByRole('region', { name: 'Isolation checks' })) };
+}
+
+test.each([
+  ['armed', {}, /^Does not take over\.$/],
+  ['not armed', { checks: { ...armed, witnesses: [], may_ping: false } }, /allows no ping/],
+  ['not armed', { checks: null }, /as if main were lost: it has no witness/],
+  ['cut off', { checks: { ...armed, is_isolated: true } }, /No witness answers it now/],
+  ['unknown', { is_current: false }, /Not known now/],
+])("the card says what the secondary's witnesses mean: %s", async (word, secondary, text) => {
+  const { card } = await openWith(secondary);
+  expect(card.getAllByText(word)).not.toEqual([]);
+  expect(card.getByText(text)).toBeTruthy();
+});
+
+test('an admin switches both checks off', async () => {
+  const { user, bodies, card } = await openWith({});
+  await user.click(card.getByRole('button', { name: 'Switch off checks…' }));
+  await user.click(await screen.findByRole('button', { name: 'Switch off isolation checks' }));
+  await expect.poll(() => bodies).toEqual([{ isolation_checks: false }]);
+});
+
+test('an admin types witnesses, and learns what is wrong with one', async () => {
+  const { user, bodies, card } = await openWith({});
+  await user.click(card.getByRole('button', { name: 'Choose witnesses…' }));
+  const field = await screen.findByLabelText('IP addresses');
+  await user.type(field, 'router.example{Enter}');
+  await screen.findByText('A witness is an IP address, such as 192.0.2.1.');
+  await user.clear(field);
+  await user.type(field, ' 192.000.002.009; 2001:db8::1,{Enter}');
+  await expect.poll(() => bodies).toEqual([{ witness_addresses: ['192.0.2.9', '2001:db8::1'] }]);
+});

@@ -1,0 +1,82 @@
+/** The loops of the isolation checks (docs/safety.md#isolation). They look each second whether a round is due. */
+import { createIsolationMemory } from '../observing/context.ts';
+import { checksIsolation, mayCheckIsolation, sharesWal } from '../observing/isolation-facts.ts';
+import { askWitnesses, hearsCluster } from '../observing/watch-witnesses.ts';
+import { knownWitnesses } from '../observing/witness-addresses.ts';
+import { probeOtherPaths, saveMemberUrls } from '../peers/probe-other-paths.ts';
+import type { Membership } from '../ports/node-file.ts';
+import { configuredRole, otherPeers } from '../state/membership.ts';
+import { bootMs } from '../state/peer-contact.ts';
+import type { ClusterContext } from './cluster-context.ts';
+import { ignoringFaults } from './cluster-loops.ts';
+import { createTicker, type Service } from './service.ts';
+
+const LOOK_MS = 1_000;
+/** Pauses between rounds: on a secondary that does not hear main, while something is amiss, and otherwise. */
+const PAUSE_MS = { urgent: 2_000, watchful: 10_000, calm: 30_000 } as const;
+
+export function createIsolationLoops(context: ClusterContext): Service[] {
+  if (!mayCheckIsolation(context)) return [];
+  const loop = (name: string, tick: (membership: Membership, signal: AbortSignal) => Promise<void>): Service =>
+    createTicker(context, {
+      name,
+      intervalMs: () => LOOK_MS,
+      async tick(signal) {
+        const { membership } = context.nodeFile.get();
+        if (membership !== null && checksIsolation(context, membership)) {
+          await ignoringFaults(context, () => tick(membership, signal));
+        } else if (context.memory.isolation.machine !== null) context.memory.isolation = createIsolationMemory();
+      },
+    });
+  return [
+    loop('witnesses', (membership, signal) => watchWitnesses(context, membership, signal)),
+    loop('other paths', (membership, signal) => watchOtherPaths(context, membership, signal)),
+  ];
+}
+
+function isDue(
+  context: ClusterContext,
+  { settings }: Membership,
+  lastMs: number | undefined,
+  pauseMs: number,
+): boolean {
+  return bootMs(context) - (lastMs ?? -Infinity) >= Math.min(pauseMs, settings.probe_interval_ms);
+}
+
+async function watchWitnesses(context: ClusterContext, membership: Membership, signal: AbortSignal): Promise<void> {
+  const { isolation } = context.memory;
+  const isHeard = hearsCluster(context, membership);
+  if (isHeard) isolation.isConfirmed = false;
+  if (!isDue(context, membership, isolation.lastRoundMs, witnessPauseMs(context, membership, isHeard))) return;
+  try {
+    isolation.machine = { urls: context.network.ownUrls(), mayPing: await context.network.mayPing() };
+    await askWitnesses(context, membership, signal);
+  } finally {
+    isolation.lastRoundMs = bootMs(context);
+  }
+}
+
+function witnessPauseMs({ memory }: ClusterContext, membership: Membership, isHeard: boolean): number {
+  if (!isHeard) return configuredRole(membership) === 'main' ? PAUSE_MS.watchful : PAUSE_MS.urgent;
+  const isWell = knownWitnesses(membership).length > 0 && memory.isolation.reachability.isolatedSinceMs === null;
+  return isWell ? PAUSE_MS.calm : PAUSE_MS.watchful;
+}
+
+/** Main calls the secondaries too, so that its page can name a cut link. */
+async function watchOtherPaths(context: ClusterContext, membership: Membership, signal: AbortSignal): Promise<void> {
+  const { otherPaths, machine } = context.memory.isolation;
+  if (machine === null) return;
+  const isMain = configuredRole(membership) === 'main';
+  const peers = otherPeers(membership).filter(({ node_id: id }) => isMain || id === membership.main_node_id);
+  for (const nodeId of otherPaths.keys()) {
+    if (!peers.some(({ node_id: id }) => id === nodeId)) otherPaths.delete(nodeId);
+  }
+  const due = peers.filter(({ node_id: id }) => {
+    const last = otherPaths.get(id);
+    const isUrgent = !sharesWal(context, membership, id);
+    const pauseMs = isUrgent ? PAUSE_MS.urgent : PAUSE_MS.calm;
+    return last?.isUrgent !== isUrgent || isDue(context, membership, last.endedMs, pauseMs);
+  });
+  await Promise.all(due.map((peer) => probeOtherPaths(context, membership, peer, signal)));
+  await saveMemberUrls(context, membership);
+}

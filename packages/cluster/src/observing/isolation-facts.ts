@@ -1,0 +1,98 @@
+/** Reads the results of the isolation checks from memory, for the decision and for the other members (docs/safety.md#isolation). */
+import type { IsolationReport } from '@proxpanel/contracts/cluster/isolation';
+import type { IsolationFacts } from '@proxpanel/failover/decision/observation';
+import type { Membership } from '../ports/node-file.ts';
+import { configuredRole, otherPeers, peerById } from '../state/membership.ts';
+import { bootMs, contactWith } from '../state/peer-contact.ts';
+import type { ObservingContext } from './context.ts';
+import { receiverStreams, senderOf } from './observe-replication.ts';
+import { hostOf, knownWitnesses } from './witness-addresses.ts';
+
+/** A witness's answer is older only if this panel has hung or slept, and the network may have gone meanwhile. */
+const ANSWER_COUNTS_MS = 10_000;
+
+/** ISOLATION_CHECKS=false holds on this server whatever the cluster's setting is, so that it never contacts other machines. */
+export function mayCheckIsolation({ own, arbiter }: Pick<ObservingContext, 'own' | 'arbiter'>): boolean {
+  return own.initialSettings.isolation_checks && !arbiter.configured;
+}
+
+export function checksIsolation(context: ObservingContext, membership: Membership): boolean {
+  const { is_active: isActive, settings } = membership;
+  return isActive && settings.isolation_checks && mayCheckIsolation(context) && otherPeers(membership).length > 0;
+}
+
+/** Returns whether WAL flows between this server and a member. */
+export function sharesWal(
+  { memory: { positions } }: ObservingContext,
+  membership: Membership,
+  nodeId: number,
+): boolean {
+  if (configuredRole(membership) !== 'main') return receiverStreams(positions);
+  return positions !== null && senderOf(positions, nodeId) !== null;
+}
+
+/** Returns a member's URLs beside the usual one. Addresses that this machine has too, such as docker's bridge, lead nowhere. */
+export function otherUrlsOf({ memory }: ObservingContext, membership: Membership, nodeId: number): string[] {
+  const told = membership.member_urls?.[nodeId] ?? [];
+  if (told.length === 0) return [];
+  const known = [peerById(membership, nodeId)?.api_url ?? '', ...(memory.isolation.machine?.urls ?? [])].map(hostOf);
+  return told.filter((url) => !known.includes(hostOf(url)));
+}
+
+/** Returns the other address at which a member has just answered in a way that prevents a failover. */
+export function answersElsewhere({ memory }: ObservingContext, nodeId: number): string | null {
+  const round = memory.isolation.otherPaths.get(nodeId);
+  const url = round?.preventsFailover === true ? round.answered[0] : undefined;
+  return url === undefined ? null : hostOf(url);
+}
+
+/** Returns whether main has other addresses that were not called since its WAL ended. */
+export function awaitsOtherPaths(context: ObservingContext, membership: Membership): boolean {
+  const { main_node_id: mainId } = membership;
+  if (!checksIsolation(context, membership) || otherUrlsOf(context, membership, mainId).length === 0) return false;
+  return context.memory.isolation.otherPaths.get(mainId)?.isUrgent !== true;
+}
+
+export function isolationFacts(context: ObservingContext, membership: Membership): IsolationFacts | undefined {
+  if (configuredRole(membership) !== 'secondary' || !checksIsolation(context, membership)) return undefined;
+  const { reachability, isConfirmed } = context.memory.isolation;
+  const isArmed = knownWitnesses(membership).length > 0;
+  const isRecent = bootMs(context) - (reachability.answeredMs ?? -Infinity) <= ANSWER_COUNTS_MS;
+  return {
+    ...reachability,
+    isolatedSinceMs: isArmed ? reachability.isolatedSinceMs : null,
+    awaitsAnswers: (isArmed && !(isConfirmed && isRecent)) || awaitsOtherPaths(context, membership),
+    mainAnswersAt: answersElsewhere(context, membership.main_node_id),
+    mainHeardElsewhereMs: contactWith(context, membership.main_node_id).heardElsewhereMs ?? null,
+  };
+}
+
+/** Returns undefined if this server makes no checks, or has not begun yet. */
+export function isolationReport(context: ObservingContext, membership: Membership): IsolationReport | undefined {
+  const { machine, records, reachability, otherPaths } = context.memory.isolation;
+  if (machine === null || !checksIsolation(context, membership)) return undefined;
+  const witnesses = knownWitnesses(membership);
+  return {
+    urls: [...machine.urls],
+    may_ping: machine.mayPing,
+    witnesses: witnesses.map((address) => ({ address, answers: records.get(address)?.answers ?? null })),
+    is_isolated: witnesses.length > 0 && reachability.isolatedSinceMs !== null,
+    commits_complete: commitsComplete(context, membership),
+    other_paths: [...otherPaths].flatMap(([nodeId, { answered }]) =>
+      otherUrlsOf(context, membership, nodeId).map((url) => ({
+        node_id: nodeId,
+        address: hostOf(url),
+        answers: answered.includes(url),
+      })),
+    ),
+  };
+}
+
+/** With `sync`, an idle main has no waiting commit. But the next one would wait if none of its standbys streams. */
+function commitsComplete(context: ObservingContext, membership: Membership): boolean {
+  const { synchronous, heldCommit, commitsHeldMs, stalledSinceMs } = context.memory;
+  if (configuredRole(membership) !== 'main' || context.database.view().state !== 'writable') return false;
+  if (synchronous === null || stalledSinceMs !== null) return false;
+  if (heldCommit !== null && (commitsHeldMs ?? -Infinity) > heldCommit.sinceMs) return false;
+  return synchronous.nodeIds.length === 0 || synchronous.nodeIds.some((id) => sharesWal(context, membership, id));
+}
