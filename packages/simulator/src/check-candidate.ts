@@ -3,6 +3,7 @@
  * table of reasons, so they notice a row that is missing there. check-promotion.ts checks what the server has of main's data.
  */
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
+import { hasJustReturned, isMainOnOtherPath, reachesNoWitness } from './check-isolation.ts';
 import type { Server, World } from './world/world.ts';
 
 const HOUR_MS = 3_600_000;
@@ -25,6 +26,9 @@ const UNFIT: Readonly<Record<string, IsUnfit>> = {
     const known = heard ?? (mains?.node_id === mainId ? mains.version : '');
     return firstNumberOf(known) !== firstNumberOf(version);
   },
+  'it had witnesses, and reaches none': reachesNoWitness,
+  'its network has only just returned': hasJustReturned,
+  'main serves, and answers at another address': isMainOnOtherPath,
   'its panel has only just started': (_, { panel }, { arbiter, time, config }) =>
     // The clock of this machine may be a little too fast.
     arbiter !== null && time.nowMs - (panel?.startedMs ?? 0) < 0.99 * config.leaseTtlMs,

@@ -3,6 +3,7 @@ import { cluster, failover, model, type Slip } from './slip.ts';
 import { SLIPS_OF_HISTORIES } from './slips-of-histories.ts';
 import { SLIPS_OF_LIFECYCLE } from './slips-of-lifecycle.ts';
 import { SLIPS_OF_LOST_ROWS } from './slips-of-lost-rows.ts';
+import { SLIPS_OF_ISOLATION } from './slips-of-isolation.ts';
 import { SLIPS_OF_REDIS } from './slips-of-redis.ts';
 import { SLIPS_OF_ARBITER } from './slips-of-arbiter.ts';
 import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
@@ -10,6 +11,7 @@ import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
 export const SLIPS: Readonly<Record<string, Slip>> = {
   ...SLIPS_OF_ARBITER,
   ...SLIPS_OF_REDIS,
+  ...SLIPS_OF_ISOLATION,
   ...SLIPS_OF_LIFECYCLE,
   ...SLIPS_OF_LOST_ROWS,
   hand_out_waits: {

@@ -39,8 +39,9 @@ export function createTranscript(beginsMs: number): { readonly lines: readonly s
 export function configOf({
   nodes,
   hasArbiter,
+  isolation,
   settings,
-}: Pick<Scenario, 'nodes' | 'hasArbiter' | 'settings'>): WorldConfig {
+}: Pick<Scenario, 'nodes' | 'hasArbiter' | 'isolation' | 'settings'>): WorldConfig {
   const own = {
     probe_interval_ms: 5_000,
     heartbeat_interval_ms: 5_000,
@@ -50,6 +51,7 @@ export function configOf({
   return {
     nodes,
     hasArbiter,
+    isolation,
     leaseTtlMs: 10_000,
     canStart: false,
     isSupervised: false,
@@ -62,11 +64,12 @@ export function configOf({
   };
 }
 
-export function sayConfig({ nodes, hasArbiter, leaseTtlMs, settings, isSupervised }: WorldConfig): string {
+export function sayConfig({ nodes, hasArbiter, leaseTtlMs, settings, isSupervised, isolation }: WorldConfig): string {
   const parts = [
     `${String(nodes)} servers, Beirut is main`,
     hasArbiter ? `an arbiter, lease ${String(leaseTtlMs / 1_000)} s` : 'no arbiter',
     ...(isSupervised ? ['PostgreSQL is supervised'] : []),
+    ...(isolation === undefined ? [] : [isolation.hasOtherPath ? 'witnesses and another path' : 'witnesses']),
     `durability ${settings.durability}`,
     `max_failover_lag_bytes ${String(settings.max_failover_lag_bytes)}`,
   ];

@@ -34,7 +34,21 @@ export function makeSchedule(seed: number, plot: PlotName | null): Schedule {
     fault,
   }));
   const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
-  return { ...schedule, faults, brokenPlaces };
+  return withIsolation(random, { ...schedule, faults, brokenPlaces });
+}
+
+/** Most servers without an arbiter make the isolation checks, and some of them lose their network. */
+function withIsolation(random: Random, schedule: Schedule): Schedule {
+  const { config, peaceMs } = schedule;
+  if (config.hasArbiter || config.isolation !== undefined || random.chance(0.3)) return schedule;
+  const forMs = random.between(1_000, 30_000);
+  const outage = random.pick<Fault>([
+    { kind: 'unplugged', node: random.between(1, config.nodes), keepsOtherPath: random.chance(0.3), forMs },
+    { kind: 'witnesses_silent', onlyGateway: random.chance(0.3), forMs },
+  ]);
+  const more = random.chance(0.5) ? [{ atMs: random.between(1_500, peaceMs - 1), fault: outage }] : [];
+  const isolation = { hasOtherPath: random.chance(0.5) };
+  return { ...schedule, config: { ...config, isolation }, faults: [...schedule.faults, ...more] };
 }
 
 /** The share of schedules in which something is not mended in time. */

@@ -5,6 +5,7 @@
 import { at, cut, LONG_MS, type Plot } from './plot.ts';
 import { PLOTS_OF_ADMINS } from './plots-of-admins.ts';
 import { PLOTS_OF_CANDIDATES } from './plots-of-candidates.ts';
+import { PLOTS_OF_ISOLATION } from './plots-of-isolation.ts';
 import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
 import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
 import type { Random } from './random.ts';
@@ -262,6 +263,7 @@ function diskHadLied(random: Random): Plot {
 export const PLOTS = {
   ...PLOTS_OF_PROMOTIONS,
   ...PLOTS_OF_CANDIDATES,
+  ...PLOTS_OF_ISOLATION,
   panelHangs,
   arbiterAwayForMain,
   promiserRestarts,

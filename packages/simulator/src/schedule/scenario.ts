@@ -1,5 +1,6 @@
 /** A world with a fixed script. Its transcript is in ../scenarios and shows people what the cluster does. */
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault } from './fault.ts';
 
 export interface Scenario {
@@ -10,6 +11,7 @@ export interface Scenario {
   readonly about: string;
   readonly nodes: 2 | 3;
   readonly hasArbiter: boolean;
+  readonly isolation?: WorldConfig['isolation'];
   readonly settings?: Partial<ClusterSettings>;
   readonly script: readonly PlannedFault[];
   readonly lengthMs: number;

@@ -1,5 +1,6 @@
 /** The worlds with a fixed script, by theme. */
 import { at, cut, HOUR_MS, MINUTE_MS, SECOND_MS, two, twoAlone, type Scenario } from './scenario.ts';
+import { ISOLATION } from './scenarios-of-isolation.ts';
 import { LIFECYCLE } from './scenarios-of-lifecycle.ts';
 
 const DEATHS: readonly Scenario[] = [
@@ -292,6 +293,7 @@ const CHANGES: readonly Scenario[] = [
 export const SCENARIOS: readonly Scenario[] = [
   ...DEATHS,
   ...PARTITIONS,
+  ...ISOLATION,
   ...BLOCKED,
   ...ARBITER,
   ...CHANGES,

@@ -1,0 +1,23 @@
+/** Mutants of the isolation checks (see slips.ts). */
+import { failover, type Slip } from './slip.ts';
+
+export const SLIPS_OF_ISOLATION: Readonly<Record<string, Slip>> = {
+  no_witness: {
+    what: 'safety.md#isolation: a secondary that reaches no witness takes over',
+    plot: 'secondaryIsUnplugged',
+    edits: [failover('blockers/isolation-blockers.ts', 'return when(matters,', 'return when(matters && false,')],
+  },
+  counted_anew: {
+    what: "safety.md#isolation: main's silence is not counted anew when the network returns",
+    plot: 'secondaryIsUnplugged',
+    edits: [failover('decision/witnesses.ts', 'isLong ? nowMs :', 'isLong && false ? nowMs :')],
+  },
+  other_path: {
+    what: 'safety.md#isolation: a secondary takes over from a main that answers at another address',
+    plot: 'onlyLinkIsCut',
+    edits: [
+      failover('blockers/isolation-blockers.ts', 'address === null ||', 'address !== "" ||'),
+      failover('decision/silence.ts', ', isolation?.mainHeardElsewhereMs]', ']'),
+    ],
+  },
+};
