@@ -32,7 +32,7 @@ async function openWith(secondary: object) {
 test.each([
   ['armed', {}, /^Does not take over\.$/],
   ['not armed', { checks: { ...armed, witnesses: [], may_ping: false } }, /allows no ping/],
-  ['not armed', { checks: null }, /as if main were lost: it has no witness/],
+  ['not armed', { checks: null }, /Has no witness, so it takes over/],
   ['cut off', { checks: { ...armed, is_isolated: true } }, /No witness answers it now/],
   ['unknown', { is_current: false }, /Not known now/],
 ])("the card says what the secondary's witnesses mean: %s", async (word, secondary, text) => {

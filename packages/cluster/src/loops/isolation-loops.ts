@@ -46,7 +46,6 @@ function isDue(
 async function watchWitnesses(context: ClusterContext, membership: Membership, signal: AbortSignal): Promise<void> {
   const { isolation } = context.memory;
   const isHeard = hearsCluster(context, membership);
-  if (isHeard) isolation.isConfirmed = false;
   if (!isDue(context, membership, isolation.lastRoundMs, witnessPauseMs(context, membership, isHeard))) return;
   try {
     isolation.machine = { urls: context.network.ownUrls(), mayPing: await context.network.mayPing() };
@@ -78,5 +77,6 @@ async function watchOtherPaths(context: ClusterContext, membership: Membership, 
     return last?.isUrgent !== isUrgent || isDue(context, membership, last.endedMs, pauseMs);
   });
   await Promise.all(due.map((peer) => probeOtherPaths(context, membership, peer, signal)));
-  await saveMemberUrls(context, membership);
+  // On a full disk, an attempt each second would fill the log.
+  if (due.length > 0 || context.nodeFile.lastWriteFailed?.() !== true) await saveMemberUrls(context, membership);
 }

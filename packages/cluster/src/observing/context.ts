@@ -109,8 +109,10 @@ export interface OtherPathRound {
 /** What the isolation checks have found since they were last switched on (docs/safety.md#isolation). */
 export interface IsolationMemory {
   reachability: Reachability;
-  /** A witness has answered since main fell silent, and the known ones have not all failed since. */
-  isConfirmed: boolean;
+  /** When the last round began that a witness answered while main was not heard. */
+  confirmedMs?: BootMs;
+  /** All known witnesses have just failed, and the other candidates are being tried. */
+  isSearching: boolean;
   records: ReadonlyMap<string, WitnessRecord>;
   lastRoundMs?: BootMs;
   /** The routers' addresses as last read. */
@@ -126,7 +128,7 @@ export interface IsolationMemory {
 export function createIsolationMemory(): IsolationMemory {
   return {
     reachability: unknownReachability,
-    isConfirmed: false,
+    isSearching: false,
     records: new Map(),
     routers: [],
     nextCandidate: 0,

@@ -1,5 +1,6 @@
 /** Reads the results of the isolation checks from memory, for the decision and for the other members (docs/safety.md#isolation). */
 import type { IsolationReport } from '@proxpanel/contracts/cluster/isolation';
+import { waitForOthersMs } from '@proxpanel/failover/blockers/peer-blockers';
 import type { IsolationFacts } from '@proxpanel/failover/decision/observation';
 import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers, peerById } from '../state/membership.ts';
@@ -55,13 +56,13 @@ export function awaitsOtherPaths(context: ObservingContext, membership: Membersh
 
 export function isolationFacts(context: ObservingContext, membership: Membership): IsolationFacts | undefined {
   if (configuredRole(membership) !== 'secondary' || !checksIsolation(context, membership)) return undefined;
-  const { reachability, isConfirmed } = context.memory.isolation;
+  const { reachability, confirmedMs, isSearching } = context.memory.isolation;
   const isArmed = knownWitnesses(membership).length > 0;
-  const isRecent = bootMs(context) - (reachability.answeredMs ?? -Infinity) <= ANSWER_COUNTS_MS;
+  const isConfirmed = !isSearching && bootMs(context) - (confirmedMs ?? -Infinity) <= ANSWER_COUNTS_MS;
   return {
     ...reachability,
     isolatedSinceMs: isArmed ? reachability.isolatedSinceMs : null,
-    awaitsAnswers: (isArmed && !(isConfirmed && isRecent)) || awaitsOtherPaths(context, membership),
+    awaitsAnswers: (isArmed && !isConfirmed) || awaitsOtherPaths(context, membership),
     mainAnswersAt: answersElsewhere(context, membership.main_node_id),
     mainHeardElsewhereMs: contactWith(context, membership.main_node_id).heardElsewhereMs ?? null,
   };
@@ -69,15 +70,19 @@ export function isolationFacts(context: ObservingContext, membership: Membership
 
 /** Returns undefined if this server makes no checks, or has not begun yet. */
 export function isolationReport(context: ObservingContext, membership: Membership): IsolationReport | undefined {
-  const { machine, records, reachability, otherPaths } = context.memory.isolation;
+  const { machine, records, reachability, otherPaths, isSearching } = context.memory.isolation;
   if (machine === null || !checksIsolation(context, membership)) return undefined;
   const witnesses = knownWitnesses(membership);
+  const isIsolated = witnesses.length > 0 && reachability.isolatedSinceMs !== null;
+  const backMs = bootMs(context) - (reachability.longOutageEndedMs ?? -Infinity);
   return {
     urls: [...machine.urls],
     may_ping: machine.mayPing,
     witnesses: witnesses.map((address) => ({ address, answers: records.get(address)?.answers ?? null })),
-    is_isolated: witnesses.length > 0 && reachability.isolatedSinceMs !== null,
-    commits_complete: commitsComplete(context, membership),
+    is_isolated: isIsolated,
+    // Not even during the search: each such reply makes the secondary less fresh.
+    is_serving: !isIsolated && !isSearching && commitsComplete(context, membership),
+    counts_anew: backMs <= waitForOthersMs(membership.settings.failover_after_ms),
     other_paths: [...otherPaths].flatMap(([nodeId, { answered }]) =>
       otherUrlsOf(context, membership, nodeId).map((url) => ({
         node_id: nodeId,

@@ -196,6 +196,8 @@ function peerFacts(context: ObservingContext, membership: Membership, peer: Peer
     mayTakeOver:
       reply?.blocks === undefined ? null : reply.blocks.hand_over.every(({ code }) => code === 'manual_only'),
     isManualOnly: membership.placement?.manual_only_node_ids.includes(peer.node_id),
+    isIsolated: reply?.isolation?.is_isolated,
+    countsAnew: reply?.isolation?.counts_anew,
     following: reply?.standing === 'following' && reply.database_state === 'recovery',
     promiseAskedMs: contact.promiseAskedMs,
     promisedForMs: contact.promisedForMs,

@@ -43,9 +43,10 @@ export async function askWitnesses(
   const askedMs = bootMs(context);
   const first = chooseAddresses(isolation, known, candidates);
   let answered = await context.network.answering(first, signal);
-  if (answered.length === 0 && known.length > 0) {
-    isolation.isConfirmed = false;
+  isolation.isSearching = answered.length === 0 && known.length > 0;
+  if (isolation.isSearching) {
     answered = await askAll(context, [...first, ...(await readCandidates(context, membership))], signal);
+    isolation.isSearching = false;
   }
   // The checks were switched off meanwhile, or the membership has ended.
   if (signal.aborted || context.memory.isolation !== isolation) return;
@@ -53,11 +54,11 @@ export async function askWitnesses(
   const round = { askedMs, asked: [...first, ...answered], answered, isMainHeard: wasHeard && isHeard };
   if (known.length > 0) {
     if (!isHeard && (answered.length === 0 || isolation.reachability.isolatedSinceMs !== null)) {
-      noteAbsence(context, membership, isolation.reachability.answeredMs ?? context.own.startedMs);
+      noteTimeWithoutWitness(context, membership, isolation.reachability.answeredMs ?? context.own.startedMs);
     }
     isolation.reachability = noteReachability(isolation.reachability, round, bootMs(context));
   } else isolation.reachability = { ...isolation.reachability, isolatedSinceMs: null };
-  isolation.isConfirmed = answered.length > 0 && !wasHeard && !isHeard;
+  if (answered.length > 0 && !wasHeard && !isHeard) isolation.confirmedMs = askedMs;
   isolation.records = recordRound(isolation.records, round, (address) => candidates.includes(address));
   if (!round.isMainHeard) return;
   const witnesses = selectWitnesses(known, isolation.records, bootMs(context), MAX_WITNESSES);
@@ -92,7 +93,7 @@ async function askAll(context: ObservingContext, addresses: readonly string[], s
 }
 
 /** Noted in each round, and not only at the end: node.json then keeps the state from before, also through a reboot. */
-function noteAbsence(context: ObservingContext, membership: Membership, sinceMs: number): void {
+function noteTimeWithoutWitness(context: ObservingContext, membership: Membership, sinceMs: number): void {
   const end = mainsEndOf(context);
   if (end === null || answersElsewhere(context, membership.main_node_id) !== null) return;
   context.memory.mainsEnd = noteIsolation(end, sinceMs, bootMs(context));

@@ -1,6 +1,5 @@
 /** Calls a member at its other addresses, to tell a cut link from a dead server (docs/safety.md#isolation). */
 import { isDeepStrictEqual } from 'node:util';
-import type { IsolationReport } from '@proxpanel/contracts/cluster/isolation';
 import type { Peer, PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { isolationReport, otherUrlsOf, sharesWal } from '../observing/isolation-facts.ts';
@@ -77,18 +76,14 @@ async function ask(
   }
 }
 
-function serves(main: IsolationReport | undefined): boolean {
-  return main?.commits_complete === true && !main.is_isolated;
-}
-
 /** On main, the secondary must also say that its own calls get through. */
 function isFailoverPrevented(context: PeersContext, asked: Membership, reply: PeerStatusReply): boolean {
   const { membership } = context.nodeFile.get();
   if (membership === null || !isSameReign(membership, asked) || reply.main_node_id !== asked.main_node_id) return false;
-  if (configuredRole(membership) !== 'main') return serves(reply.isolation);
+  if (configuredRole(membership) !== 'main') return reply.isolation?.is_serving === true;
   const paths = reply.isolation?.other_paths ?? [];
   const isReached = paths.some(({ node_id: id, answers }) => id === membership.node_id && answers === true);
-  return isReached && serves(isolationReport(context, membership));
+  return isReached && isolationReport(context, membership)?.is_serving === true;
 }
 
 function noteMainServes(context: PeersContext, reply: PeerStatusReply, askedMs: number): void {

@@ -50,8 +50,10 @@ export type OwnChecks = z.infer<typeof ownChecksSchema>;
 export const isolationReportSchema = ownChecksSchema.extend({
   /** Its panel at each address of its machine. */
   urls: z.array(apiUrlSchema).max(MAX_OWN_URLS),
-  /** It is main, and its commits wait neither for a standby nor for its disk. */
-  commits_complete: z.boolean(),
+  /** It is main, its commits wait neither for a standby nor for its disk, and it has not lost all its witnesses. */
+  is_serving: z.boolean(),
+  /** Its network has returned lately, so it counts main's silence from then, and takes over later than the others. */
+  counts_anew: z.boolean(),
 });
 export type IsolationReport = z.infer<typeof isolationReportSchema>;
 

@@ -204,6 +204,9 @@ function goesFirst(peer: PeerFacts, view: CandidateView): boolean {
   if (standsAside(peer, view)) return false;
   // It will never take over, so the end of the wait would lose its acknowledged writes.
   if (peer.isManualOnly === true) return true;
+  // Only its witnesses delay it (docs/safety.md#isolation). A new count ends by itself, and a block must not cost acknowledged writes.
+  if (peer.countsAnew === true && !peer.apiSilent) return true;
+  if (peer.isIsolated === true && view.policy.durability === 'sync' && hasMore(peer, view)) return true;
   // A peer may have more WAL and still not take over. It must not block this server for ever.
   return !waitedForOthers(view);
 }
@@ -245,5 +248,10 @@ function isAhead(peer: PeerFacts, view: CandidateView): boolean {
 function waitedForOthers(view: CandidateView): boolean {
   const { arbiter, memory, policy, nowMs } = view;
   if (arbiter !== null) return memory.leaseAbsentMs !== null && nowMs - memory.leaseAbsentMs > policy.leaseTtlMs;
-  return silenceOf(view, policy).countedMs > policy.failoverAfterMs + Math.max(10_000, policy.failoverAfterMs / 4);
+  return silenceOf(view, policy).countedMs > waitForOthersMs(policy.failoverAfterMs);
+}
+
+/** Without an arbiter: after this much of main's silence, a secondary that goes first has had its turn. */
+export function waitForOthersMs(failoverAfterMs: number): number {
+  return failoverAfterMs + Math.max(10_000, failoverAfterMs / 4);
 }

@@ -61,3 +61,13 @@ test('after an outage, a secondary with more WAL still goes first', () => {
   const otherPeer = { receivedLsn: 2n ** 60n, walFlows: false };
   expect(codes(decideWith(returned(121_000), { otherPeer }))).toEqual(['other_is_ahead']);
 });
+
+test.each([
+  ['counts anew', { countsAnew: true }, 'async', ['other_is_ahead']],
+  ['counted anew when it fell silent', { countsAnew: true, apiSilent: true }, 'async', []],
+  ['reaches no witness', { isIsolated: true }, 'async', []],
+  ['reaches no witness', { isIsolated: true }, 'sync', ['other_is_ahead']],
+] as const)('after the usual wait for a secondary with more WAL that %s (%j, %s)', (_, peer, durability, blockers) => {
+  const otherPeer = { receivedLsn: 2n ** 60n, walFlows: false, ...peer };
+  expect(codes(decideWith({}, { otherPeer, policy: { durability } }))).toEqual(blockers);
+});

@@ -207,6 +207,9 @@ export interface PeerFacts {
   readonly following: boolean;
   /** The peer says that nothing blocks it from taking over when main's database dies. Missing or null: it did not say. */
   readonly mayTakeOver?: boolean | null;
+  /** By its last reply, it reaches no witness, or counts main's silence from the return of its network. */
+  readonly isIsolated?: boolean | undefined;
+  readonly countsAnew?: boolean | undefined;
   /** Only an admin may promote it. `mayTakeOver` ignores this. */
   readonly isManualOnly?: boolean | undefined;
   /**

@@ -78,7 +78,7 @@ export function noteReachability(before: Reachability, round: WitnessRound, nowM
   const { answeredMs, isolatedSinceMs } = before;
   if (round.answered.length === 0) return { ...before, isolatedSinceMs: isolatedSinceMs ?? round.askedMs };
   if (isolatedSinceMs === null) return { ...before, answeredMs: round.askedMs };
-  const isLong = nowMs - (answeredMs ?? isolatedSinceMs) >= LONG_OUTAGE_MS;
+  const isLong = round.askedMs - (answeredMs ?? isolatedSinceMs) >= LONG_OUTAGE_MS;
   return {
     answeredMs: round.askedMs,
     isolatedSinceMs: null,

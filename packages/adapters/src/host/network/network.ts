@@ -1,6 +1,5 @@
 /** This machine's network, for the isolation checks (docs/safety.md#isolation). */
 import { existsSync } from 'node:fs';
-import { isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import ipaddr from 'ipaddr.js';
 import type { NetworkPort } from '@proxpanel/cluster/ports/network-port';
@@ -21,8 +20,8 @@ export function createNetwork(place: Place): NetworkPort {
     mayPing,
     async gateways() {
       // In a container with a network of its own, the gateway is this machine's bridge, which always answers.
-      const isBridged = isContainer && isIP(place.nodeAddress) !== 0 && !(await isOwn(place.nodeAddress));
-      return isBridged ? [] : readGateways();
+      const sharesHostNetwork = () => existsSync('/sys/class/net/docker0') || isThisMachine(place.nodeAddress);
+      return isContainer && !sharesHostNetwork() ? [] : readGateways();
     },
     async answering(addresses, signal) {
       const foreign = await filter(addresses, async (address) => !(await isOwn(address)));

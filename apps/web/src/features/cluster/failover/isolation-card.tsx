@@ -64,7 +64,11 @@ function describe(
     return { tone: 'neutral', word: t`unknown`, meaning: t`Not known now: it does not answer.` };
   }
   if (secondaries.some(({ checks }) => (checks?.witnesses.length ?? 0) === 0)) {
-    return { tone: 'warn', word: t`not armed`, meaning: t`Takes over, as if main were lost: it has no witness.` };
+    return {
+      tone: 'warn',
+      word: t`not armed`,
+      meaning: t`Has no witness, so it takes over unless main answers at another address.`,
+    };
   }
   const isIsolated = secondaries.some(({ checks }) => checks?.is_isolated === true);
   return isIsolated
