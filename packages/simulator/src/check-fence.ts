@@ -47,8 +47,9 @@ function isAsked(server: Server): boolean {
 }
 
 /** A term counts from its claim, also if the candidate gives it up later. */
-export function noteClaim({ claimedTerms, panel }: Server, membership: Membership | null): void {
+export function noteClaim({ claimedTerms, heldNodeIds, panel }: Server, membership: Membership | null): void {
   if (membership === null) return;
+  heldNodeIds.add(membership.node_id);
   const { cluster_id: clusterId, term, main_term: mainTerm } = membership;
   const isCandidate = term > mainTerm && panel?.context.memory.operation?.state === 'running';
   if (!isCandidate && membership.main_node_id !== membership.node_id) return;
@@ -77,6 +78,8 @@ function wouldAllPromise(world: World, main: Server, reign: Membership): boolean
   if (listed.some((nodeId) => nodeId !== reign.node_id && !peers.includes(nodeId))) return false;
   return peers.every((nodeId) => {
     const peer = serverOf(world, nodeId);
+    // Its join has failed half-way. Main can rely on that once it has seen the arbiter's list (docs/safety.md#newcomers).
+    if (!peer.heldNodeIds.has(nodeId)) return main.panel?.context.memory.arbiter.view != null;
     const its = membershipOf(peer);
     if (its?.is_active !== true || its.node_id !== nodeId || its.main_node_id !== reign.node_id) return false;
     if (!isWorking(world, peer) || !world.network.isSteady(main.id, peer.id) || !knowsSecretOf(peer, main))

@@ -19,6 +19,20 @@ export const SLIPS_OF_LIFECYCLE: Readonly<Record<string, Slip>> = {
       cluster('lease/hold-lease.ts', 'await askPromises(context, policyOf(context, membership).leaseTtlMs);', ''),
     ],
   },
+  newcomer_must_promise: {
+    what: 'safety.md#newcomers: main needs the promise of a server whose join has failed',
+    plot: 'joinFailsHalfWay',
+    edits: [cluster('lease/promises.ts', 'assumePromises(context, durationMs);', '')],
+  },
+  promise_always_assumed: {
+    what: 'safety.md#newcomers: main still assumes the promise of a server that can take the lease',
+    plot: 'newcomerOutlastsMain',
+    edits: [
+      cluster('lease/newcomers.ts', 'if (!isUnheardNewcomer(context, nodeId)) continue;', ''),
+      cluster('lease/newcomers.ts', 'newcomers.delete(nodeId);', ';'),
+      cluster('lease/read-arbiter.ts', ' && !memory.newcomers.has(id)', ''),
+    ],
+  },
   other_main_replaced: {
     what: 'safety.md#promotion: a promotion goes on although another server has become main',
     plot: 'chosenDuringFailover',

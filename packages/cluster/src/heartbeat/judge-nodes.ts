@@ -6,6 +6,7 @@ import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import { evaluateNodeHealth, type NodeHealth } from '@proxpanel/failover/health/node-health';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { HeartbeatContext } from './context.ts';
+import { prepareForNewcomers } from '../lease/newcomers.ts';
 import { withNodeRows } from '../state/member-list.ts';
 import { configuredRole, peerById, ownEndpoints } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -123,7 +124,11 @@ async function sharePeers(context: HeartbeatContext, rows: readonly ClusterNodeR
   await changeMembership(context, (now) => {
     // While a join or a removal runs, only that operation may change the list. The rows that were read here may be older
     // than its changes.
-    return context.lock.running() === null ? withNodeRows(now, rows) : now;
+    if (context.lock.running() !== null) return now;
+    // A join that has failed half-way leaves a row.
+    const unlisted = rows.filter((row) => row.removed_at === null && peerById(now, row.id) === null);
+    prepareForNewcomers(context, unlisted, context.memory.arbiter.view);
+    return withNodeRows(now, rows);
   });
 }
 

@@ -20,6 +20,8 @@ export interface LeaseMemory {
   nodeFileTriedMs: BootMs;
   /** Main removes this member now, so the arbiter must not list it any more. Main's own list still has it. */
   leavingNodeId: number | null;
+  /** Servers that the arbiter must not list yet, each with the time at which main last assumed its promise (newcomers.ts). */
+  readonly newcomers: Map<number, BootMs>;
   /** What the arbiter had last said when this server checked whether the promotion `operationId` may begin. */
   checkedOn: { readonly operationId: string | null; readonly view: ArbiterView | null };
 }
@@ -30,6 +32,7 @@ export function createLeaseMemory(): LeaseMemory {
     isRestarting: false,
     nodeFileTriedMs: -Infinity,
     leavingNodeId: null,
+    newcomers: new Map(),
     checkedOn: { operationId: null, view: null },
   };
 }

@@ -219,11 +219,11 @@ test('safety.md#lease: a server takes the lease only by what it has decided on, 
   context.memory.arbiter.view = outside.arbiter;
   // What the arbiter says after the decision does not count.
   outside.arbiter = arbiterWith({}, { term: 6 });
-  await expect(takeLease(context, null, { alsoMember: 4 })).rejects.toMatchObject({ code: 'LEASE_HELD' });
+  await expect(takeLease(context, null)).rejects.toMatchObject({ code: 'LEASE_HELD' });
   await expect(takeLease(context, { nodeId: 1, term: 5 })).rejects.toMatchObject({ code: 'LEASE_HELD' });
   const decidedOn = { arbiterId: 'first', term: 5, durabilityRevision: 7 };
   expect(requests).toMatchObject([
-    { nodeId: 2, ownTerm: 4, takeOverFrom: null, decidedOn, foundMembers: [2, 1, 3, 4] },
+    { nodeId: 2, ownTerm: 4, takeOverFrom: null, decidedOn, foundMembers: [2, 1, 3] },
     { nodeId: 2, ownTerm: 4, takeOverFrom: { nodeId: 1, term: 5 }, decidedOn: null, foundMembers: [2, 1, 3] },
   ]);
   expect([context.memory.lease, context.nodeFile.get().membership?.term]).toEqual([null, 4]);

@@ -25,13 +25,12 @@ import {
   withoutLease,
 } from '../state/change-membership.ts';
 import { withLeaseReplaced } from '../state/who-may-write.ts';
+import { isUnheardNewcomer } from './newcomers.ts';
 import { askPromises } from './promises.ts';
 
 type Lease = NonNullable<LeaseContext['memory']['lease']>;
 
 interface LeaseOptions {
-  /** The node id of a server that is joining now. It counts as a member, although main does not list it yet. */
-  readonly alsoMember?: number;
   /**
    * Another change of the membership. It is written together with the lease, so that a crash never leaves one without the
    * other.
@@ -54,12 +53,11 @@ interface LeaseOptions {
 export async function takeLease(
   context: LeaseContext,
   takeOverFrom: LeaseRequest['takeOverFrom'],
-  { alsoMember, change = (taken) => taken, decidedOn = null, tellsGuard = false }: LeaseOptions = {},
+  { change = (taken) => taken, decidedOn = null, tellsGuard = false }: LeaseOptions = {},
 ): Promise<number> {
   const membership = requireMembership(context.nodeFile.get());
   const { view } = context.memory.arbiter;
-  const members = new Set([membership.node_id, ...otherPeers(membership).map((peer) => peer.node_id)]);
-  if (alsoMember !== undefined) members.add(alsoMember);
+  const peerIds = otherPeers(membership).map((peer) => peer.node_id);
   const ttlMsAsked = view?.main?.ttlMs ?? context.own.leaseTtlMs;
   await guardFirst(context, membership, ttlMsAsked);
   const result = await context.arbiter.takeLease({
@@ -72,7 +70,7 @@ export async function takeLease(
     // here: new values would hide the change. After a grant (main's permission to take over), no other server changes them.
     // So after a grant, the arbiter compares only the holder of the lease.
     decidedOn: takeOverFrom === null ? await decisionView(context, membership.cluster_id, decidedOn) : null,
-    foundMembers: [...members],
+    foundMembers: [membership.node_id, ...peerIds.filter((nodeId) => !isUnheardNewcomer(context, nodeId))],
     takeOverFrom,
   });
   if (!result.taken) throw new Fault('LEASE_HELD', result.sentence);

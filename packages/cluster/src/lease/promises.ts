@@ -6,6 +6,7 @@
 import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
 import { messageOf, Fault } from '@proxpanel/contracts/fault';
 import type { LeaseContext } from './context.ts';
+import { assumePromises } from './newcomers.ts';
 import { otherPeers, requireMembership, targetOf, configuredRole, withMembership } from '../state/membership.ts';
 import { bootMs, recordContact, recordNoAnswer, contactWith } from '../state/peer-contact.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -25,6 +26,7 @@ export async function askPromises(context: LeaseContext, wantedMs: number): Prom
   // question ends within the same time. So a secondary that does not answer does not delay the next promises of the others.
   // The limit is 5 s at most: when an admin lets commits end without a standby, commits wait until all questions have ended.
   const timeoutMs = Math.min(5_000, Math.max(300, Math.floor(durationMs / 5)));
+  assumePromises(context, durationMs);
   await Promise.all(
     otherPeers(membership).map(async (peer) => {
       const askedMs = bootMs(context);

@@ -4,11 +4,13 @@
  * - If a restart of the panel has deleted main's lease from memory, finds this lease again.
  * - Keeps the arbiter's list of members up to date.
  */
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import type { LeaseContext } from './context.ts';
 import { recoverLease, restoreLeaseLength } from './hold-lease.ts';
+import { admitNewcomers, findNewcomers } from './newcomers.ts';
 import { isArbiterOverridden } from '../state/change-membership.ts';
 import { configuredRole, otherPeers, requireMembership } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -101,30 +103,32 @@ async function renewOldRecord(context: LeaseContext, membership: Membership, vie
 
 /**
  * Writes main's list of members to the arbiter. Only a server on this list can take the lease. So the list must contain each
- * new node, and no removed node (docs/safety.md#lease).
+ * new node that main has heard, and no removed node (docs/safety.md#lease).
  */
 async function ensureMembersListed(context: LeaseContext, membership: Membership, view: ArbiterView): Promise<void> {
   const { lease, leavingNodeId } = context.memory;
   if (lease === null || lease.lost) return;
-  const wanted = memberIds(membership, leavingNodeId);
+  admitNewcomers(context, lease.renewedMs);
+  const wanted = memberIds(context, membership, leavingNodeId);
   const listed = [...view.memberNodeIds].sort((a, b) => a - b);
   // Equivalent mutant (ConditionalExpression 2): The last line of this function compares the two lists again.
   if (wanted.join() === listed.join()) return;
   const isNew = wanted.some((nodeId) => !listed.includes(nodeId));
-  const removed = isNew ? await removedByRows(context) : [];
+  const rows = isNew ? await readNodeRows(context) : [];
   // A removal may have begun while the database was asked.
-  if (removed === null || context.memory.leavingNodeId !== leavingNodeId) return;
-  const members = wanted.filter((nodeId) => !removed.includes(nodeId));
+  if (rows === null || context.memory.leavingNodeId !== leavingNodeId) return;
+  findNewcomers(context, rows, view);
+  // After a removal on a full disk, node.json still lists the server. Main forgets it later, and may then write without a lease. So
+  // the arbiter must not list it again (docs/safety.md#leavers).
+  const removed = rows.filter((row) => row.removed_at !== null).map(({ id }) => id);
+  const members = memberIds(context, membership, leavingNodeId).filter((nodeId) => !removed.includes(nodeId));
   if (members.join() !== listed.join()) await writeMembers(context, membership, lease.leaseId, members);
 }
 
-/**
- * Returns the servers that the database knows as removed. null: it does not answer. After a removal on a full disk, node.json still lists
- * the server. Main forgets it later, and may then write without a lease. So the arbiter must not list it again (docs/safety.md#leavers).
- */
-async function removedByRows({ rows }: LeaseContext): Promise<number[] | null> {
+/** Returns null if the database does not answer. */
+async function readNodeRows({ rows }: LeaseContext): Promise<ClusterNodeRow[] | null> {
   try {
-    return (await rows.listNodes()).filter((row) => row.removed_at !== null).map(({ id }) => id);
+    return await rows.listNodes();
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     return null;
@@ -151,9 +155,9 @@ async function writeMembers(
   return isWritten;
 }
 
-function memberIds(membership: Membership, withoutNodeId: number | null): number[] {
+function memberIds({ memory }: LeaseContext, membership: Membership, withoutNodeId: number | null): number[] {
   const ids = [membership.node_id, ...otherPeers(membership).map((peer) => peer.node_id)];
-  return ids.filter((id) => id !== withoutNodeId).sort((left, right) => left - right);
+  return ids.filter((id) => id !== withoutNodeId && !memory.newcomers.has(id)).sort((left, right) => left - right);
 }
 
 /**
@@ -175,7 +179,8 @@ export async function withoutInArbiter<Result>(
   try {
     const { lease } = memory;
     const isWritten =
-      lease?.lost === false && (await writeMembers(context, membership, lease.leaseId, memberIds(membership, nodeId)));
+      lease?.lost === false &&
+      (await writeMembers(context, membership, lease.leaseId, memberIds(context, membership, nodeId)));
     if (!isWritten) throw new Fault('ARBITER_AWAY', say('This server does not hold the lease now.'));
     return await remove();
   } finally {

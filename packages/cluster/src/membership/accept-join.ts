@@ -10,15 +10,17 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
 import { say } from '@proxpanel/contracts/messages/say';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
-import { requireStillMain, requireWritableMain } from './answer-preflight.ts';
+import { requireArbiter, requireStillMain, requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import { requireFreeName } from './rename-node.ts';
 import { takeLease } from '../lease/hold-lease.ts';
+import { prepareForNewcomers } from '../lease/newcomers.ts';
 import { closeMember, copyMemberRows, openMember, makeLogins } from '../state/member-keys.ts';
 import { withJoinedMember } from '../state/member-list.ts';
 import { hbaLinesFor, requireMembership, slotNameOf, withMembership } from '../state/membership.ts';
 import { ownPromotions } from '../observing/promotions.ts';
 import { refuseHarmfulSettings } from '../observing/recovery-settings.ts';
+import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import type { VerifiedPeer } from '../ports/peer-ports.ts';
 import type { ClusterRows, NewNode } from '../ports/ports.ts';
 import { makeEvent } from '../state/record-event.ts';
@@ -41,16 +43,18 @@ export async function acceptJoin(
     const publicKey = refuseMisfit(context, body, peer);
     // An older panel does not look at main's settings before it joins.
     refuseHarmfulSettings(await context.replication.recoverySettings());
+    const arbiterView = await requireArbiter(context);
     const keys = context.nodeFile.get().member_keys;
     const { row, logins } = await insertOrFindNode(context, body, publicKey);
     const slotName = slotNameOf(row.id);
-    await holdLeaseFor(context, row.id);
+    await holdLease(context, arbiterView);
     // With an arbiter, main takes a lease when the first secondary joins. The lease brings a new term, so read the
     // membership only after main has the lease.
     const reign = requireMembership(context.nodeFile.get());
     await context.replication.createSlot(slotName);
     const joined = await context.nodeFile.update((file) => {
       if (file.membership !== null) requireStillMain(context, reign);
+      prepareForNewcomers(context, [row], arbiterView);
       return withMembership(file, (now) => withJoinedMember(now, row, remoteAddress));
     });
     if (joined.membership !== null)
@@ -165,12 +169,11 @@ async function insertNode(
  *
  * @throws Fault ARBITER_AWAY or LEASE_HELD: then the join fails.
  */
-async function holdLeaseFor(context: MembershipContext, nodeId: number): Promise<void> {
+async function holdLease(context: MembershipContext, decidedOn: ArbiterView | null): Promise<void> {
   const { lease } = context.memory;
-  if (!context.arbiter.configured || (lease !== null && !lease.lost)) return;
-  // The last answer may be from before the last member left. If the join fails from here on, rule 47 stops the guard again.
-  const decidedOn = await context.arbiter.read(requireMembership(context.nodeFile.get()).cluster_id);
-  await takeLease(context, null, { alsoMember: nodeId, decidedOn });
+  if (decidedOn === null || (lease !== null && !lease.lost)) return;
+  // If the join fails from here on, rule 47 stops the guard again.
+  await takeLease(context, null, { decidedOn });
 }
 
 async function grantFor(

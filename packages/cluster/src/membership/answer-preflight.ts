@@ -4,10 +4,14 @@
  */
 import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
+import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import type { MembershipContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import type { Membership, NodeFile } from '../ports/node-file.ts';
 import { bootMs } from '../state/peer-contact.ts';
+
+export const ARBITER_IS_AWAY = say('Main does not reach its arbiter, so no server can join now.');
 
 /**
  * Returns the membership of this server.
@@ -46,8 +50,25 @@ export function requireStillMain(
   throw new Fault('BLOCKED', 'This server is not main any more. Do it on the page of the server that is main now.');
 }
 
+/**
+ * Returns what the arbiter says now; null without an arbiter. Without its answer, main's writes would depend on the joining server
+ * from its first call on, and nobody could remove that server (docs/safety.md#newcomers).
+ *
+ * @throws Fault ARBITER_AWAY.
+ */
+export async function requireArbiter(context: MembershipContext): Promise<ArbiterView | null> {
+  if (!context.arbiter.configured) return null;
+  try {
+    return await context.arbiter.read(requireMembership(context.nodeFile.get()).cluster_id);
+  } catch (error) {
+    if (!(error instanceof Fault) || error.code !== 'ARBITER_AWAY') throw error;
+    throw new Fault('ARBITER_AWAY', ARBITER_IS_AWAY, { cause: error });
+  }
+}
+
 export async function answerPreflight(context: MembershipContext): Promise<PreflightReply> {
   const membership = requireWritableMain(context);
+  await requireArbiter(context);
   const file = context.nodeFile.get();
   const view = context.database.view();
   const [limits, textOrder, databaseBytes, tablespaceHomes, subscriberCount, recoverySettings, cloneNeeds] =

@@ -24,6 +24,7 @@ interface Outside {
   library?: string;
   /** Directories of main's tablespaces that PostgreSQL cannot write into here. */
   unwritable?: readonly string[];
+  call?: () => Promise<unknown>;
   findServer?: () => Promise<unknown>;
   redisAnswers?: () => Promise<{ roundTripMs: number }>;
 }
@@ -144,6 +145,16 @@ test('an unreachable main ends the test, and an address of the wrong form never 
   expect(fault).toBe(refused);
   const steps = testStepByStep(context, { ...input, main_address: '' });
   await expect(steps.next()).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
+});
+
+test('safety.md#newcomers: a main that does not reach its arbiter fails the test, with the remedy', async () => {
+  const away = new Fault('ARBITER_AWAY', 'Main does not reach its arbiter, so no server can join now.');
+  const { context } = await aServerThatMayJoin({ call: () => Promise.reject(away) });
+  const { reply, fault } = await testConnection(context, input);
+  expect(reply.checks.filter(({ ok }) => !ok)).toMatchObject([
+    { name: 'main_role', detail: away.message, fix: 'Start the arbiter, or repair the way to it.' },
+  ]);
+  expect(fault).toBe(away);
 });
 
 test('a server with another C library may join, and is warned that its indexes are sorted otherwise', async () => {

@@ -12,6 +12,7 @@ import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf, sentenceOf, type ErrorCode } from '@proxpanel/contracts/fault';
 import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { ARBITER_IS_AWAY } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import {
   checkDatabasePort,
@@ -283,6 +284,8 @@ function checkOfRefusal(fault: Fault): ConnectionCheck {
       return failed('main_role', sentenceOf(fault), say("Enter the main server's address, not this one's."));
     case 'MAIN_IS_SECONDARY':
       return failed('main_role', sentenceOf(fault), say("Enter the main server's address."));
+    case 'ARBITER_AWAY':
+      return failed('main_role', ARBITER_IS_AWAY, say('Start the arbiter, or repair the way to it.'));
     case 'NOT_CONFIGURED':
       return failed(
         'main_role',

@@ -1,6 +1,7 @@
 /** Plots in which a cluster begins, changes its members or its arbiter, and ends. */
 import type { Fault } from './fault.ts';
 import { at, LONG_MS, type Plot } from './plot.ts';
+import { PLOTS_OF_MEMBERS } from './plots-of-members.ts';
 import type { Random } from './random.ts';
 
 /** The steps follow each other, sometimes before the last one has ended. */
@@ -120,4 +121,5 @@ export const PLOTS_OF_LIFECYCLE = {
   arbiterIsAdded,
   arbiterIsRebuilt,
   arbiterStartsLast,
+  ...PLOTS_OF_MEMBERS,
 } as const;

@@ -134,6 +134,7 @@ export function createServer(
     isAskedToDisband: false,
     joinsWith: null,
     endedClusters: new Set(),
+    heldNodeIds: new Set([id]),
     claimedTerms: new Map(),
     grounds: { reign: null, leaseSinceMs: 0, promisesSinceMs: 0 },
   };

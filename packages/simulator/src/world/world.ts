@@ -135,6 +135,8 @@ export interface Server {
   readonly endedClusters: Set<string>;
   /** By cluster: the highest term in which this server was main or a candidate. */
   readonly claimedTerms: Map<string, number>;
+  /** The node ids of each membership that has reached this disk. */
+  readonly heldNodeIds: Set<number>;
   /** Since when nothing has entitled anybody to fence this main (check-fence.ts). */
   readonly grounds: { reign: Membership | null; leaseSinceMs: number; promisesSinceMs: number };
 }

@@ -1,0 +1,98 @@
+/** Tests that no join stops main's writes when a real etcd is away (docs/safety.md#newcomers). */
+import pg from 'pg';
+import { expect, onTestFinished, test } from 'vitest';
+import type { TestConnectionReply } from '@proxpanel/contracts/cluster/membership';
+import { configureMain, waitForStreaming } from '@proxpanel/testbed/join-servers';
+import type { TestServer } from '@proxpanel/testbed/server';
+import { createTestbed } from '@proxpanel/testbed/testbed';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { expectRefusal, readNodeFile, waitForStatus } from './support/panel-status.ts';
+import { startPanelWriters } from './support/writers.ts';
+
+/** Kills the joining panel while main's insert of its row waits for a lock. So main's reply reaches nobody. */
+async function failHalfWay(main: TestServer, joining: TestServer, join: () => Promise<unknown>): Promise<void> {
+  const client = new pg.Client({ connectionString: main.postgres.url() });
+  await client.connect();
+  try {
+    await client.query('BEGIN; LOCK TABLE cluster_nodes IN SHARE MODE');
+    const reply = join().catch(() => null);
+    const waiting = `SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~* 'INSERT INTO .cluster_nodes'`;
+    await waitFor(async () => (await main.postgres.query(waiting)).length > 0, { describe: "main's insert" });
+    await joining.bff.kill();
+    expect(await reply).toBeNull();
+  } finally {
+    await client.end();
+  }
+  await waitFor(() => readNodeFile(main).membership?.peers.length === 2, { describe: 'main to list the server' });
+}
+
+test(
+  'safety.md#newcomers: main writes on if the arbiter is away before a join, after half of one, or during the clone',
+  { timeout: 240_000 },
+  async () => {
+    const testbed = await createTestbed();
+    onTestFinished(() => testbed.dispose());
+    const arbiter = await testbed.addArbiter();
+    // An arbiter counts as lost after 10 s, when this lease has ended.
+    const environment = { ...arbiter.environment, LEASE_TTL_MS: '8000' };
+    const [main, other] = await Promise.all([
+      testbed.addServer('main', { environment }),
+      testbed.addServer('other', { environment }),
+    ]);
+    const { clusterSecret } = await configureMain(main, main.name);
+    const panel = await main.panel().signIn();
+    await waitForStatus(panel, 'main to take writes', ({ writes }) => writes.allowed);
+    const writer = startPanelWriters(panel, 1, 'row');
+    onTestFinished(() => writer.stop());
+    const body = { main_address: main.url, cluster_secret: clusterSecret };
+    let othersPanel = await other.panel().signIn();
+    const join = () =>
+      othersPanel.post<{ slot_name: string; script_path: string }>('/api/cluster/setup-secondary', {
+        ...body,
+        display_name: other.name,
+      });
+    const untilLost = (times: number) =>
+      waitForStatus(
+        panel,
+        'the arbiter to count as lost',
+        ({ events }) => events.filter(({ type }) => type === 'arbiter_lost').length >= times,
+      );
+    const startArbiter = async (): Promise<void> => {
+      await arbiter.start();
+      await waitForStatus(panel, 'the arbiter to answer', (status) => status.arbiter?.state === 'ok');
+    };
+
+    await arbiter.stop();
+    const { checks } = await othersPanel.expectOk(
+      othersPanel.post<TestConnectionReply>('/api/cluster/test-connection', body),
+    );
+    expect(checks.filter(({ ok }) => !ok)).toMatchObject([
+      { name: 'main_role', detail: expect.stringContaining('arbiter') as string },
+    ]);
+    expectRefusal(await join(), 'ARBITER_AWAY', 'no server can join');
+    expect(await main.postgres.query('SELECT FROM cluster_nodes')).toHaveLength(1);
+    await untilLost(1);
+
+    await startArbiter();
+    await failHalfWay(main, other, join);
+    await arbiter.stop();
+    await untilLost(2);
+
+    await Promise.all([startArbiter(), other.bff.start()]);
+    othersPanel = await other.panel().signIn();
+    const joined = await othersPanel.expectOk(join());
+    await arbiter.stop();
+    expect((await other.run(['bash', joined.script_path], { timeoutMs: 120_000 })).exitCode).toBe(0);
+    await waitForStreaming(main, joined.slot_name);
+    await untilLost(3);
+
+    await startArbiter();
+    const { cluster_id: clusterId = '', node_id: nodeId } = readNodeFile(other).membership ?? {};
+    const key = Buffer.from(`/proxpanel/${clusterId}/members/${String(nodeId)}`).toString('base64');
+    const isListed = async (): Promise<boolean> =>
+      'kvs' in ((await arbiter.client.call('/v3/kv/range', { key })) as object);
+    await waitFor(isListed, { describe: 'the arbiter to list the new member' });
+    await writer.stop();
+    expect([...writer.answers.keys()]).toEqual(['201']);
+  },
+);
