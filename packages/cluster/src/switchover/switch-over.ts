@@ -110,9 +110,15 @@ export function wayToShut(context: SwitchoverContext): 'stop' | 'demote' {
 /**
  * Starts a planned change of main. Resolves once the operation is on disk and running.
  *
+ * @param beforeBegin runs after the checks, with the operation lock. If it throws, nothing begins.
  * @throws Fault BLOCKED or CONFIRMATION_NEEDED with reasons; BUSY when another operation runs.
  */
-export async function switchOver(context: SwitchoverContext, body: PromoteBody, actor: string): Promise<Operation> {
+export async function switchOver(
+  context: SwitchoverContext,
+  body: PromoteBody,
+  actor: string,
+  beforeBegin?: () => Promise<unknown>,
+): Promise<Operation> {
   requireNoOperation(context);
   const request = { nodeId: body.node_id, actor, reason: body.reason ?? null };
   const { judgement, blockers } = await checkSwitchover(context, request);
@@ -128,6 +134,7 @@ export async function switchOver(context: SwitchoverContext, body: PromoteBody, 
   }
   const plan: SwitchoverPlan = { candidateNodeId: candidate.node_id, way: wayToShut(context) };
   const begin = async (): Promise<Operation> => {
+    await beforeBegin?.();
     const operation = await beginOperation(context, {
       kind: 'switchover',
       actor,

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { answerPeerStatus } from '../../peers/answer-peer-status.ts';
 import { probePeers } from '../../peers/probe-peers.ts';
 import { twoServersInMemory, type Server } from '../../testing/two-servers.ts';
+import { setHold } from '../../promotion/set-hold.ts';
 import { switchOver } from '../switch-over.ts';
 import { changePlacement } from './change-placement.ts';
 import { reconcilePlacement } from './reconcile-placement.ts';
@@ -51,6 +52,30 @@ test('a failed return is reported, and a restart does not repeat it', async () =
   await two.restart(main);
   await run(main, 5);
   expect(main.operations.size).toBe(1);
+});
+
+test.each<[string, (main: Server) => Promise<unknown>]>([
+  ['cancels it', ({ context }) => changePlacement(context, { scheduled: null }, 'ann')],
+  [
+    'sets a hold',
+    ({ context }) =>
+      setHold(context, { until: new Date(context.clock.nowMs() + 60_000).toISOString(), reason: 'work' }, 'ann'),
+  ],
+])('a scheduled switchover does not begin if an admin %s during its checks', async (_, act) => {
+  await using two = await twoServersInMemory();
+  const { main } = two;
+  const at = new Date(main.context.clock.nowMs() + 5_000).toISOString();
+  await changePlacement(main.context, { scheduled: { at, node_id: 2 } }, 'ann');
+  const answers = main.members.get(2)?.answers ?? {};
+  const { prepare } = answers;
+  answers['prepare'] = async (body: never) => {
+    await act(main);
+    return prepare?.(body);
+  };
+  await main.clock.runFor(10_000);
+  await expect(run(main, 1)).rejects.toMatchObject({ code: 'BUSY' });
+  expect(main.operations.size).toBe(0);
+  expect(stateOf(main)?.placement).toMatchObject({ attempt: null, failure: null });
 });
 
 test("an admin's switchover cancels the scheduled one, and is not undone", async () => {

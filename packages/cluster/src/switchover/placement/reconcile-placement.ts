@@ -1,4 +1,5 @@
 /** Main begins a return or a scheduled switchover when it is due, and reports one that failed (docs/placement.md). */
+import { isDeepStrictEqual } from 'node:util';
 import type { Placement } from '@proxpanel/contracts/cluster/placement';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
@@ -101,15 +102,25 @@ function observeTarget(context: SwitchoverContext, nodeId: number, faultOf: Faul
   };
 }
 
+/** The checks of a switchover take seconds, in which an admin may cancel it or set a hold. So it is claimed only after them. */
 async function attemptSwitchover(context: SwitchoverContext, { nodeId, placement }: Due): Promise<void> {
   const { scheduled } = placement;
   const attempt = { at: new Date(context.clock.nowMs()).toISOString(), node_id: nodeId, is_open: true };
-  await savePlacement(context, (now) => ({ ...now, scheduled: null, attempt }));
+  const withAttempt = (now: Placement): Placement => {
+    const { hold } = requireMembership(context.nodeFile.get());
+    if (isDeepStrictEqual(now, placement) && !isInForce(hold, context.clock.nowMs()))
+      return { ...now, scheduled: null, attempt };
+    throw new Fault('BUSY', 'An admin has changed the placement, or paused automatic failover.');
+  };
   const reason = scheduled === null ? 'Return of the main role' : 'Scheduled switchover';
+  const body = { mode: 'switchover', node_id: nodeId, reason } as const;
   try {
-    await switchOver(context, { mode: 'switchover', node_id: nodeId, reason }, scheduled?.actor ?? PLACEMENT_ACTOR);
+    await switchOver(context, body, scheduled?.actor ?? PLACEMENT_ACTOR, () => savePlacement(context, withAttempt));
   } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-    await savePlacement(context, (now) => withFailure(context, now, sentenceOf(error)));
+    // Nothing was tried, so the next round decides again.
+    if (!(error instanceof Fault) || error.code === 'BUSY') throw error;
+    await savePlacement(context, (now) =>
+      withFailure(context, now.attempt?.is_open === true ? now : withAttempt(now), sentenceOf(error)),
+    );
   }
 }
