@@ -15,6 +15,8 @@ const firstNumberOf = (version: string): string | undefined => version.split('.'
 const UNFIT: Readonly<Record<string, IsUnfit>> = {
   'automatic failover is switched off': ({ settings }) => !settings.auto_failover,
   'an admin holds automatic failover': ({ hold }, { machine }) => Date.parse(hold?.until ?? '') > machine.wallMs(),
+  'it is never promoted automatically': ({ placement, node_id: nodeId }) =>
+    placement?.manual_only_node_ids.includes(nodeId) === true,
   'no admin has seen the last failover': ({ last_failover: last }, { machine }) =>
     last?.acknowledged === false && Math.abs(machine.wallMs() - Date.parse(last.at)) < HOUR_MS,
   'its data were not proved to be a copy': ({ fence, unproved, divergence }) =>

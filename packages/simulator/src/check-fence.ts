@@ -61,7 +61,7 @@ function hasRival({ servers }: World, main: Server, reign: Membership): boolean 
 }
 
 /** A panel that cannot write node.json neither renews nor promises (docs/safety.md#room). */
-function isWorking({ time }: World, { machine, panel, isDiskFull, diskHangsUntilMs }: Server): boolean {
+export function isWorking({ time }: World, { machine, panel, isDiskFull, diskHangsUntilMs }: Server): boolean {
   if (machine.state !== 'running' || panel?.process.state !== 'running') return false;
   return !isDiskFull && time.nowMs >= diskHangsUntilMs;
 }

@@ -2,6 +2,7 @@
 import { configuredRole, mainPeer, otherPeers, standingOf } from '@proxpanel/cluster/state/membership';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { owesSwitchover } from './check-placement.ts';
 import { secretWaitsUntilMs } from './excuse-unheard.ts';
 import { isMain } from './world/admin.ts';
 import { awaitsCopy } from './world/lifecycle.ts';
@@ -102,7 +103,7 @@ export function isSettled(world: World): boolean {
   if (main?.panel == null) return false;
   const { context } = main.panel;
   if (context.roles.view().gateShutBy !== null || context.lock.running() !== null) return false;
-  if (writers.length > 1) return false;
+  if (writers.length > 1 || owesSwitchover(main)) return false;
   const membership = membershipOf(main);
   if (membership === null) return false;
   const others = otherPeers(membership).map(({ node_id: id }) => serverOf(world, id));
@@ -173,6 +174,10 @@ function describeServer(server: Server): string {
   const sentence = panel?.context.memory.decision?.sentence ?? '';
   const running = hasEnded(server) ? '' : ' An operation has not ended.';
   const redis = hasRightRedis(server) ? '' : ` Its Redis follows ${server.redis.follows ?? 'nobody'}.`;
+  const waits =
+    isMain(server) && owesSwitchover(server)
+      ? ` It owes a switchover: ${panel?.context.memory.placement.waiting?.sentence ?? ''}`
+      : '';
   const verdict = panel === null ? '' : ` Its verdict: ${readVerdict(panel.context).code}.`;
-  return `${name} is ${role}, ${postgres.state}${standing}. ${sentence}${running}${redis}${verdict}`;
+  return `${name} is ${role}, ${postgres.state}${standing}. ${sentence}${running}${redis}${verdict}${waits}`;
 }

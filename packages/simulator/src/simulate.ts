@@ -4,6 +4,7 @@ import { checkWriters, describeWorld, isSettled } from './invariants.ts';
 import { awaitsCopy, continueLifecycle } from './world/lifecycle.ts';
 import { membershipOf, nodeIdOf } from './world/read-membership.ts';
 import { startPanel } from './panel/start-panel.ts';
+import { LARGE_DISK_BYTES } from './postgres/wal-disk.ts';
 import { choose, disbandIfUnknown, isMain, isToldToLeave, leave, mainOf, remove, settleAll } from './world/admin.ts';
 import { createWorld } from './world/create-world.ts';
 import { place } from './schedule/fault.ts';
@@ -11,7 +12,7 @@ import { ARBITER } from './world/network.ts';
 import { makeSchedule, type Schedule } from './schedule/make-schedule.ts';
 import type { PlotName } from './schedule/plots.ts';
 import { boot, wake } from './world/power.ts';
-import { compare, repair } from './world/repair.ts';
+import { compare, needsRepair, repair } from './world/repair.ts';
 import { strike } from './world/strike.ts';
 import { mendSurroundings } from './world/surroundings.ts';
 import { serverOf, type Server, type Trace, type World } from './world/world.ts';
@@ -146,6 +147,7 @@ function makePeace(world: World, broken: readonly number[]): void {
     postgres.resumeReplay();
     postgres.goOnArchiving();
     postgres.isDiskFull = false;
+    postgres.walDisk.sizeBytes = LARGE_DISK_BYTES;
   }
   const { arbiter } = world;
   if (arbiter !== null) {
@@ -199,7 +201,7 @@ function intervene(world: World, sinceMs: number, waitsMs: number): void {
     disbandIfUnknown(world, main);
     for (const server of world.servers) {
       if (isToldToLeave(server)) leave(world, server);
-      else if (membershipOf(server)?.divergence != null && server.postgres.process === 'up') repair(world, server);
+      else if (needsRepair(server)) repair(world, server);
     }
     return;
   }

@@ -5,6 +5,7 @@ import { SLIPS_OF_LIFECYCLE } from './slips-of-lifecycle.ts';
 import { SLIPS_OF_LOST_ROWS } from './slips-of-lost-rows.ts';
 import { SLIPS_OF_ISOLATION } from './slips-of-isolation.ts';
 import { SLIPS_OF_REDIS } from './slips-of-redis.ts';
+import { SLIPS_OF_UPKEEP } from './slips-of-upkeep.ts';
 import { SLIPS_OF_ARBITER } from './slips-of-arbiter.ts';
 import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
 
@@ -13,6 +14,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   ...SLIPS_OF_REDIS,
   ...SLIPS_OF_ISOLATION,
   ...SLIPS_OF_LIFECYCLE,
+  ...SLIPS_OF_UPKEEP,
   ...SLIPS_OF_LOST_ROWS,
   hand_out_waits: {
     what: 'safety.md#leavers: main stops handing out a new secret while its node.json hangs',

@@ -9,6 +9,7 @@ import { forksOf } from '../postgres/wal.ts';
 import { membershipOf } from '../world/read-membership.ts';
 import { localCallMs, serverOf, walTimeoutMs, type Server, type World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
+import { createWalDiskPort } from './wal-disk-port.ts';
 
 export const POLL_MS = 20;
 const ASK_UPSTREAM_LIMIT_MS = 2_000;
@@ -36,6 +37,7 @@ export function createReplicationPort(
   const history = () => ask(() => ({ timeline: postgres.end.timeline.number, forks: forksOf(postgres.end.timeline) }));
   return {
     ...harmless,
+    ...createWalDiskPort(world, server, ask),
     async positions() {
       const askedMs = machine.bootMs();
       return ask(() => positionsOf(server, { askedMs, timeoutMs: walTimeoutMs(world.config), world }));
@@ -156,9 +158,6 @@ const harmless = {
   cloneNeeds: () => Promise.resolve({ locales: [], icu: false, programs: [] }),
   findUnmetNeeds: () => Promise.resolve({ locales: [], icu: false, programs: [] }),
   recoverySettings: () => Promise.resolve([]),
-  releaseSlot: () => Promise.resolve(false),
-  walRetention: () => Promise.resolve({ oldestLsn: 0n, keptFromLsn: 0n, recycledBytes: 0 }),
-  diskUsage: () => Promise.resolve({ data: null, wal: null }),
   applyMainSettings: () => Promise.resolve([]),
   pendingRestart: () => Promise.resolve([]),
   listensBeyondLoopback: () => Promise.resolve(true),
@@ -174,7 +173,6 @@ const harmless = {
   restoreDelays: nothing,
   checkpoint: nothing,
   switchWal: nothing,
-  receiverError: () => Promise.resolve(null),
   refusesLogin: () => Promise.resolve(false),
   countRowsSince: () => Promise.resolve([]),
 } satisfies Partial<ReplicationPort>;
@@ -204,7 +202,7 @@ interface Asked {
 }
 
 function positionsOf({ postgres, machine }: Server, { askedMs, timeoutMs, world }: Asked): WalPositions {
-  const { isInRecovery, end, replayed, receiver, standbys, slots, tornBytes } = postgres;
+  const { isInRecovery, end, replayed, receiver, standbys, slots, tornBytes, walDisk } = postgres;
   const lsn = BigInt(end.lsn);
   const nowMs = machine.bootMs();
   const source = world.servers.find(({ id }) => id === receiver?.fromNodeId);
@@ -236,7 +234,10 @@ function positionsOf({ postgres, machine }: Server, { askedMs, timeoutMs, world 
             timeline: end.timeline.number,
             timeoutMs,
           },
-    slots: [...slots].map((name) => ({ name, active: standbys.has(Number(name.split('_')[1])), restartLsn: lsn })),
+    slots: [...slots].map((name) => {
+      const restartLsn = walDisk.restartLsn(name);
+      return { name, active: walDisk.isActive(name), restartLsn: restartLsn === null ? null : BigInt(restartLsn) };
+    }),
     clones: [],
     atMs: machine.wallMs(),
     askedMs,

@@ -1,11 +1,12 @@
 /** Starts the panel of a simulated server: the real operations and loops of packages/cluster, on ports of this world. */
 import { createClusterMemory } from '@proxpanel/cluster/loops/cluster-context';
-import { createClusterLoops, shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
+import { createClusterLoops, createNetworkLoops, shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { createDecideServices } from '@proxpanel/cluster/loops/decide-loop';
 import { createFenceService } from '@proxpanel/cluster/loops/fence-service';
 import { createIsolationLoops } from '@proxpanel/cluster/loops/isolation-loops';
 import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
 import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
+import { createPlacementLoop } from '@proxpanel/cluster/loops/placement-loop';
 import { createResumeService } from '@proxpanel/cluster/loops/resume-service';
 import { createOwnEndService, createSaveEndService } from '@proxpanel/cluster/loops/save-end-service';
 import { startServices, type Service } from '@proxpanel/cluster/loops/service';
@@ -26,6 +27,7 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { checkCandidate } from '../check-candidate.ts';
 import { checkDivergence } from '../check-divergence.ts';
 import { noteClaim } from '../check-fence.ts';
+import { checkPlacedSwitchover } from '../check-placement.ts';
 import { checkRecord } from '../check-record.ts';
 import { watchClaims } from '../check-replaced-main.ts';
 import { noteNewSecrets } from '../excuse-unheard.ts';
@@ -35,6 +37,7 @@ import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
 import { createDatabaseWatch } from './database-watch.ts';
 import { createLostRowsPorts } from './lost-rows-ports.ts';
 import { createNetworkPort } from './network-port.ts';
+import { OMITTED_LOOPS } from './omitted-loops.ts';
 import { createPanelClock, createPanelProcess, type PanelProcess } from './panel-process.ts';
 import { createAnswer, createPeerAuth, createPeerPort } from './peer-port.ts';
 import { createQuietPorts } from './quiet-ports.ts';
@@ -45,39 +48,30 @@ import { runRejoinScript } from './run-rejoin-script.ts';
 
 /** How soon a disk works again after it has hung. */
 const DISK_POLL_MS = 100;
-/**
- * No decision reads what these loops write. `exchange` only brings probes forward, and safety must hold without it. Leaving them
- * out makes a schedule faster.
- */
-const ONLY_FOR_THE_PAGE: ReadonlySet<string> = new Set([
-  'measure',
-  'disks',
-  'health-facts',
-  'verdict',
-  'figures',
-  'exchange',
-]);
 
 /** Starts the panel. It knows only what is on the disk. Does nothing if it runs, or if its machine does not. */
 export function startPanel(world: World, server: Server): void {
   if (server.panel !== null || server.machine.state !== 'running') return;
   const { panel, databaseService } = createPanel(world, server);
-  const { context } = panel;
   server.panel = panel;
-  startServices(
-    [
-      databaseService,
-      createFenceService(context),
-      createResumeService(context),
-      createSaveEndService(context),
-      createOwnEndService(context),
-      ...createClusterLoops(context).filter(({ name }) => !ONLY_FOR_THE_PAGE.has(name)),
-      ...createDecideServices(context),
-      ...createIsolationLoops(context),
-      createOldMainLoop(context),
-    ],
-    context.log,
-  );
+  const loops = createLoops(panel).filter(({ name }) => name !== 'exchange' || world.config.exchangesState === true);
+  startServices([databaseService, ...loops], panel.context.log);
+}
+
+/** Returns the product's loops that run in this world. */
+export function createLoops({ context }: Panel): Service[] {
+  return [
+    createFenceService(context),
+    createResumeService(context),
+    createSaveEndService(context),
+    createOwnEndService(context),
+    ...createClusterLoops(context),
+    ...createNetworkLoops(context),
+    ...createDecideServices(context),
+    ...createIsolationLoops(context),
+    createOldMainLoop(context),
+    createPlacementLoop(context, () => false),
+  ].filter(({ name }) => !(name in OMITTED_LOOPS));
 }
 
 /** Creates a panel whose loops do not run yet. */
@@ -215,6 +209,7 @@ function createOperationFiles(world: World, server: Server, process: PanelProces
       const isNew = !operations.has(operation.id) && !written.has(operation.id);
       if (isNew) written.set(operation.id, 0);
       if (isNew && operation.kind === 'automatic_failover') checkCandidate(world, server);
+      if (isNew) checkPlacedSwitchover(world, server, operation);
       springAtStep(world, server, operation);
       const text = JSON.stringify(operation);
       const number = (asked += 1);

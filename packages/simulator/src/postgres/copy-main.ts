@@ -10,6 +10,7 @@ export function copyMain(world: World, { id, postgres }: Server, source: Standby
   // A copy has no slots. So a standby that still had this server as its source cannot go on from the new data.
   postgres.slots.clear();
   Object.assign(postgres, { end: main.postgres.end, standbySignal: true, source, copiedMs: world.time.nowMs });
+  postgres.walDisk.oldestLsn = main.postgres.walDisk.oldestLsn;
   postgres.start();
   return true;
 }

@@ -8,6 +8,7 @@ import type { Random } from '../schedule/random.ts';
 import type { Machine } from '../world/machine.ts';
 import type { WorldTime } from '../world/world-time.ts';
 import type { ClusterTables } from './cluster-tables.ts';
+import { WalDisk } from './wal-disk.ts';
 import { recordAt, type Timeline, type WalRecord } from './wal.ts';
 
 /** The connection over which a standby gets WAL. Times are the boot clock of the standby, ms. */
@@ -90,6 +91,7 @@ export class Postgres {
   source: StandbySource | null = null;
   syncNodeIds: readonly number[] = [];
   readonly slots = new Set<string>();
+  readonly walDisk: WalDisk = new WalDisk(this);
 
   /** Called when all connections have ended. */
   readonly onDisconnect = new Set<() => void>();

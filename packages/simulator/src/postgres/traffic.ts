@@ -2,6 +2,7 @@
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership';
 import { watchGrounds } from '../check-fence.ts';
+import { watchWalDisk } from '../check-slots.ts';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from '../world/read-membership.ts';
@@ -20,6 +21,7 @@ export function startTraffic(world: World): void {
     for (const server of world.servers) receive(world, server);
     for (const server of world.servers) {
       watchGrounds(world, server);
+      watchWalDisk(world, server);
       if (!takesWrites(server)) continue;
       forgetSilentStandbys(world, server);
       if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, WRITE_BYTES);
@@ -119,7 +121,7 @@ function sourceOf(world: World, { id, postgres }: Server): Server | 'silent' | n
   if (source === undefined || source.id === id) return null;
   if (source.machine.state !== 'running' || !world.network.isConnected(id, source.id)) return 'silent';
   const isOpen = source.postgres.process === 'up' && source.postgres.slots.has(postgres.source?.slotName ?? '');
-  return isOpen ? source : null;
+  return isOpen && postgres.end.lsn >= source.postgres.walDisk.oldestLsn ? source : null;
 }
 
 /** Acknowledges all writes that enough servers have. Remembers the newest of them, if the settings promise to keep it. */

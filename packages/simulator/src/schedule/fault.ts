@@ -1,6 +1,7 @@
 /** The faults of a schedule as data: what goes wrong, and what people do. */
 import type { StepName } from '@proxpanel/failover/operations/plans';
 import { durationInWords } from '@proxpanel/contracts/messages/say';
+import { describePlacement, type PlacementFault } from './placement-fault.ts';
 
 export type Fault =
   /** Stops messages from server `from` to server `to`, or in both directions. 0 is the arbiter. */
@@ -101,6 +102,9 @@ export type Fault =
   | { readonly kind: 'replay_paused'; readonly node: number; readonly forMs: number }
   /** Somebody writes the address of another server into primary_conninfo of this main. */
   | { readonly kind: 'source_set'; readonly node: number }
+  | PlacementFault
+  /** From now on, each server has only so much space for WAL. */
+  | { readonly kind: 'small_wal_disks'; readonly sizeBytes: number }
   | { readonly kind: 'sync_switched'; readonly on: boolean }
   | { readonly kind: 'pressed'; readonly button: Button }
   /** An admin installs a new version on all servers. */
@@ -180,6 +184,8 @@ export function describeFault(fault: Fault): string {
       return `the disk with node.json of ${server} hangs${time}`;
     case 'disk_full':
       return `the disk of ${server} is full${time}${fault.hitsDatabase ? ', also for its PostgreSQL' : ''}`;
+    case 'small_wal_disks':
+      return `each server has ${String(fault.sizeBytes / 1e6)} MB for WAL`;
     case 'archiver_hangs':
       return `the archiver of ${server} hangs${time}`;
     case 'clock_jumps':
@@ -225,6 +231,7 @@ type FaultOfAdmin = Extract<
       | 'arbiter_added'
       | 'repaired'
       | 'sync_switched'
+      | 'placement'
       | 'update_installed';
   }
 >;
@@ -257,6 +264,8 @@ function describeAdmin(fault: FaultOfAdmin, server: string, time: string): strin
       return `an admin runs rejoin.sh on ${server}`;
     case 'sync_switched':
       return `durability is set to ${fault.on ? 'sync' : 'async'}`;
+    case 'placement':
+      return describePlacement(fault);
     case 'pressed':
       return `an admin presses "${fault.button.replaceAll('_', ' ')}" on main`;
     case 'update_installed':

@@ -5,6 +5,7 @@ import { ARBITER } from '../world/network.ts';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';
 import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
+import { anyPlacement } from './plots-of-upkeep.ts';
 import { PLOTS, type PlotName } from './plots.ts';
 import { createRandom, type Random } from './random.ts';
 
@@ -34,7 +35,8 @@ export function makeSchedule(seed: number, plot: PlotName | null): Schedule {
     fault,
   }));
   const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
-  return withIsolation(random, { ...schedule, faults, brokenPlaces });
+  const config = { ...schedule.config, exchangesState: random.chance(0.5) };
+  return withIsolation(random, { ...schedule, config, faults, brokenPlaces });
 }
 
 /** Most servers without an arbiter make the isolation checks, and some of them lose their network. */
@@ -151,6 +153,7 @@ function makeMore(random: Random, { config, faults, peaceMs }: Schedule): Planne
   add(0.04, (node) => ({ kind: 'copied', node }));
   add(config.hasArbiter ? 0.05 : 0.3, (node) => ({ kind: 'backend_killed', node }));
   add(0.03, () => ({ kind: 'disbanded' }));
+  add(0.15, (node) => anyPlacement(random, node));
   return more;
 }
 

@@ -8,6 +8,7 @@ import { PLOTS_OF_CANDIDATES } from './plots-of-candidates.ts';
 import { PLOTS_OF_ISOLATION } from './plots-of-isolation.ts';
 import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
 import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
+import { PLOTS_OF_UPKEEP } from './plots-of-upkeep.ts';
 import type { Random } from './random.ts';
 
 const LIMITLESS = { max_failover_lag_bytes: 'no_limit' } as const;
@@ -280,6 +281,7 @@ export const PLOTS = {
   diskHadLied,
   ...PLOTS_OF_ADMINS,
   ...PLOTS_OF_LIFECYCLE,
+  ...PLOTS_OF_UPKEEP,
 } as const satisfies Readonly<Record<string, (random: Random) => Plot>>;
 
 export type PlotName = keyof typeof PLOTS;

@@ -1,5 +1,6 @@
 /** An admin has a server repaired that has left main's history (docs/failover.md#the-old-main-returns). */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import { isWalRemoved } from '@proxpanel/cluster/observing/watch-receiver';
 import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-sides';
 import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
 import { rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
@@ -8,8 +9,14 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { checkRowsAreKept } from '../panel/lost-rows-ports.ts';
 import { copyMain } from '../postgres/copy-main.ts';
 import { ask } from './admin.ts';
-import { nodeIdOf } from './read-membership.ts';
+import { membershipOf, nodeIdOf } from './read-membership.ts';
 import type { Server, World } from './world.ts';
+
+/** Returns whether this server has diverged, or needs WAL that main has removed. */
+export function needsRepair(server: Server): boolean {
+  const lacksWal = server.panel !== null && isWalRemoved(server.panel.context.memory);
+  return server.postgres.process === 'up' && (lacksWal || membershipOf(server)?.divergence != null);
+}
 
 /** Here the script copies main's whole database. */
 export function repair(world: World, server: Server): void {

@@ -6,6 +6,7 @@ import { act } from './act.ts';
 import { demote, hold, installUpdate, makeMain, setDurability } from './admin.ts';
 import { press } from './buttons.ts';
 import { disband } from './lifecycle.ts';
+import { changePlacementOnMain } from './placement.ts';
 import { boot, cutPower, endPanel, hangPanel, wake } from './power.ts';
 import { killRedis } from './redis.ts';
 import { setBack } from './roll-back.ts';
@@ -25,6 +26,8 @@ const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
     'backup_runs',
     'copied',
     'pressed',
+    'placement',
+    'small_wal_disks',
   ] as const),
 ]);
 
@@ -78,6 +81,12 @@ function strikeWorld(world: World, fault: Exclude<Fault, ServerFault>): void {
       return;
     case 'pressed':
       press(world, fault.button);
+      return;
+    case 'placement':
+      changePlacementOnMain(world, fault);
+      return;
+    case 'small_wal_disks':
+      for (const { postgres } of world.servers) postgres.walDisk.sizeBytes = fault.sizeBytes;
       return;
     case 'update_installed':
       installUpdate(world);

@@ -37,6 +37,8 @@ export interface WorldConfig {
   readonly wakesLateMs: number;
   /** The servers make the isolation checks. Missing: ISOLATION_CHECKS=false. */
   readonly isolation?: { readonly hasOtherPath: boolean } | undefined;
+  /** The panels run the loop `exchange`. Safety must also hold without it, as with an older member. */
+  readonly exchangesState?: boolean;
   /** For scenarios that people read: nothing is lost or late by chance. */
   readonly isCalm: boolean;
 }
@@ -51,6 +53,15 @@ export interface StateDirectory {
   readonly comparedLists: LostRowList[];
   /** The rows of each list, also of lists that are not complete. */
   readonly lostRows: Map<string, LostRow[]>;
+}
+
+/** What the admins have asked for (check-placement.ts). */
+interface PlacementRequests {
+  readonly preferredNodeIds: Set<number>;
+  /** By main's wall clock. Each may begin once. */
+  readonly schedules: { readonly nodeId: number; readonly wallMs: number }[];
+  /** The servers that have confirmed the end of their pending switchover, and got no other request since. */
+  readonly cancelledOn: Set<number>;
 }
 
 /** A call on its way, as text: no two servers share an object. */
@@ -135,6 +146,8 @@ export interface Server {
   readonly endedClusters: Set<string>;
   /** By cluster: the highest term in which this server was main or a candidate. */
   readonly claimedTerms: Map<string, number>;
+  /** Since when this main has had to release a slot (check-slots.ts). */
+  mustReleaseSinceMs: number;
   /** The node ids of each membership that has reached this disk. */
   readonly heldNodeIds: Set<number>;
   /** Since when nothing has entitled anybody to fence this main (check-fence.ts). */
@@ -188,6 +201,7 @@ export interface World {
   choices: number;
   /** An admin has let commits go on alone. The secondaries have promised not to be promoted before this time. */
   promisesEndMs: number;
+  readonly placementRequests: PlacementRequests;
   /** The first broken rule. null: none. */
   violation: string | null;
 }

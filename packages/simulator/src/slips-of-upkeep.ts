@@ -1,0 +1,37 @@
+/** Mutants of what main does by itself: the release of slots, returns and scheduled switchovers. */
+import { cluster, failover, type Slip } from './slip.ts';
+
+export const SLIPS_OF_UPKEEP: Readonly<Record<string, Slip>> = {
+  slot_never_released: {
+    what: "safety.md#absent-members: main keeps an absent member's WAL until its disk is full",
+    plot: 'slotFillsDisk',
+    edits: [cluster('replication/release-slots.ts', 'if (disk === undefined) return;', 'return;')],
+  },
+  slot_released_early: {
+    what: "safety.md#absent-members: main gives up an absent member's WAL although it has enough space",
+    plot: 'slotFillsDisk',
+    edits: [
+      failover(
+        'replication/release-slots.ts',
+        'if (leftBytes >= reserveBytes(disk) + facts.burstBytes) return [];',
+        'return facts.slots.map(({ name }) => name);',
+      ),
+    ],
+  },
+  cancelled_switchover: {
+    what: 'placement.md#scheduled-switchover: a switchover begins although an admin has cancelled it during its checks',
+    plot: 'switchoverIsDue',
+    edits: [cluster('switchover/placement/reconcile-placement.ts', 'isDeepStrictEqual(now, placement)', 'true')],
+  },
+  manual_only_promoted: {
+    what: 'placement.md#never-promote-automatically: a member takes over although an admin has forbidden that',
+    plot: 'manualOnlyMember',
+    edits: [
+      cluster(
+        'observing/observe-for-decision.ts',
+        'membership.placement?.manual_only_node_ids.includes(membership.node_id)',
+        'false',
+      ),
+    ],
+  },
+};
