@@ -1,24 +1,9 @@
 /** The network beside the members' link: a gateway, a router, and a second path between the servers (docs/safety.md#isolation). */
 import type { Fault } from '../schedule/fault.ts';
-import type { Network } from './network.ts';
-import type { Server, World } from './world.ts';
+import type { Outage, Server, World } from './world.ts';
 
 export const GATEWAY = '192.0.2.1';
 export const ROUTER = '192.0.2.2';
-
-export interface Surroundings {
-  /** Carries the calls to the servers' other addresses. */
-  readonly otherPath: Network;
-  /** By server: when it last lost its network, and until when. */
-  readonly outages: Map<number, Outage>;
-  /** By witness: when it last fell silent for everybody, and until when. */
-  readonly silences: Map<string, Outage>;
-}
-
-interface Outage {
-  readonly sinceMs: number;
-  readonly untilMs: number;
-}
 
 export function otherAddressOf({ id }: Server): string {
   return `198.51.100.${String(id)}`;

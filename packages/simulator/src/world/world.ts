@@ -15,7 +15,6 @@ import type { Guard } from './guard.ts';
 import type { Machine } from './machine.ts';
 import type { Network } from './network.ts';
 import type { Redis } from './redis.ts';
-import type { Surroundings } from './surroundings.ts';
 import type { WorldTime } from './world-time.ts';
 
 export interface WorldConfig {
@@ -167,6 +166,21 @@ export function undisturbedSinceMs(world: Pick<World, 'disturbedMs'>, ...servers
 
 /** Called for everything that a reader of a replay should see. */
 export type Trace = (atMs: number, who: string, what: string) => void;
+
+/** The network beside the members' link (surroundings.ts). */
+interface Surroundings {
+  /** Carries the calls to the servers' other addresses. */
+  readonly otherPath: Network;
+  /** By server: when it last lost its network, and until when. */
+  readonly outages: Map<number, Outage>;
+  /** By witness: when it last fell silent for everybody, and until when. */
+  readonly silences: Map<string, Outage>;
+}
+
+export interface Outage {
+  readonly sinceMs: number;
+  readonly untilMs: number;
+}
 
 export interface World {
   readonly config: WorldConfig;

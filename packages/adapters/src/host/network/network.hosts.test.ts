@@ -2,12 +2,13 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runChecked } from '@proxpanel/testbed/command';
-import { createTestbed } from '@proxpanel/testbed/testbed';
+import type { Host } from '@proxpanel/testbed/hosts';
+import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 
-let testbed;
-let server;
-let plain;
-let firewalled;
+let testbed: Testbed;
+let server: Host;
+let plain: Host;
+let firewalled: Host;
 
 beforeAll(async () => {
   testbed = await createTestbed({ mode: 'hosts' });
@@ -49,7 +50,7 @@ test('a refused connection is an answer, and so is a ping where the system allow
 
 test('IPv6 works, also at a link-local address', async () => {
   await server.allowPing();
-  const add = (host, address: string) =>
+  const add = (host: Host, address: string) =>
     runChecked(host.wrap(['ip', 'address', 'add', address, 'dev', 'eth0', 'nodad']));
   await Promise.all([add(server, 'fd00::1/64'), add(server, 'fe80::1/64')]);
   await Promise.all([add(firewalled, 'fd00::2/64'), add(firewalled, 'fe80::2/64')]);
