@@ -43,12 +43,44 @@ printf '%s\\n' "$3" >"$2/etc/hostname"`;
 export class SystemdMachine {
   readonly host: Host;
   readonly #directory: string;
-  readonly #daemon: Daemon;
+  readonly #workspace: Workspace;
+  #daemon: Daemon | undefined;
+  #boots = 0;
 
-  constructor(host: Host, directory: string, daemon: Daemon) {
+  constructor(workspace: Workspace, host: Host, directory: string) {
     this.host = host;
     this.#directory = directory;
-    this.#daemon = daemon;
+    this.#workspace = workspace;
+  }
+
+  /** Boots the machine, which must be off. Its network stays up while it is off, so its ports refuse connections. */
+  async powerOn(): Promise<void> {
+    const { name, namespace } = this.host;
+    const command = ['systemd-nspawn', '--quiet', '--boot', `--directory=${this.#directory}`, `--machine=${namespace}`];
+    const network = `--network-namespace-path=/run/netns/${namespace}`;
+    const options = ['--register=no', '--keep-unit', '--console=read-only', network];
+    this.#boots += 1;
+    const group = `${namespace}-${String(this.#boots)}`;
+    this.#daemon = await startDaemon(['sh', '-c', IN_OWN_GROUP, group, ...command, ...options], {
+      name: `machine ${name}`,
+      workspace: this.#workspace,
+      cwd: this.#workspace.directory,
+      environment: plainEnvironment,
+      logPath: `${this.#directory}.log`,
+    });
+    await this.waitUntilBooted();
+  }
+
+  /** Runs `poweroff` on the machine, and waits until it is off. */
+  powerOff(): Promise<void> {
+    return this.#shutDown('poweroff');
+  }
+
+  /** Runs `reboot` on the machine, and waits until it has booted. */
+  async reboot(): Promise<void> {
+    // With --keep-unit, systemd-nspawn exits and leaves the next boot to its caller.
+    await this.#shutDown('reboot');
+    await this.powerOn();
   }
 
   /** Runs a program as root on this machine. */
@@ -79,8 +111,16 @@ export class SystemdMachine {
     });
   }
 
+  async #shutDown(command: 'poweroff' | 'reboot'): Promise<void> {
+    // The shutdown may kill the command, so its exit code says nothing.
+    const { stderr } = await this.run([command]);
+    const describe = `${this.host.name} to shut down after ${command} ${stderr}`.trim();
+    await waitFor(() => this.#daemon?.isRunning() === false, { describe, deadlineMs: 180_000 });
+  }
+
   /** Returns the process id of the machine's init, which is the only child of systemd-nspawn. */
   async #leader(): Promise<string> {
+    if (this.#daemon?.isRunning() !== true) throw new Error(`${this.host.name} is off`);
     const { pid } = this.#daemon.identity;
     const children = await readFile(`/proc/${String(pid)}/task/${String(pid)}/children`, 'utf8');
     const [leader] = children.trim().split(' ');
@@ -99,18 +139,8 @@ export async function bootMachine(
   const files = await makeDebianTree(`${suite}-1`, `${PACKAGES},${postgres}`, { suite });
   const directory = join(workspace.makeDirectory('machines'), host.name);
   await runChecked(['sh', '-c', MAKE_FILES, 'sh', files, directory, host.name]);
-  const command = ['systemd-nspawn', '--quiet', '--boot', `--directory=${directory}`, `--machine=${host.namespace}`];
-  const network = `--network-namespace-path=/run/netns/${host.namespace}`;
-  const options = ['--register=no', '--keep-unit', '--console=read-only', network];
-  const daemon = await startDaemon(['sh', '-c', IN_OWN_GROUP, host.namespace, ...command, ...options], {
-    name: `machine ${host.name}`,
-    workspace,
-    cwd: workspace.directory,
-    environment: plainEnvironment,
-    logPath: `${directory}.log`,
-  });
-  const machine = new SystemdMachine(host, directory, daemon);
-  await machine.waitUntilBooted();
+  const machine = new SystemdMachine(workspace, host, directory);
+  await machine.powerOn();
   return machine;
 }
 
