@@ -27,6 +27,8 @@ export interface StartEtcdOptions {
   authentication?: boolean;
   /** True: etcd accepts only https. The testbed creates a new certificate authority for it. */
   tls?: boolean;
+  /** Each step doubles the time of a login. Default: etcd's own, 10. */
+  bcryptCost?: number;
 }
 
 interface EtcdSetup {
@@ -39,6 +41,7 @@ interface EtcdSetup {
   initialCluster: string;
   account: EtcdAccount | undefined;
   tls: EtcdTls | undefined;
+  bcryptCost: number | undefined;
 }
 
 /** One real etcd. It runs alone, or as a member of a cluster from `startEtcdCluster`. */
@@ -185,7 +188,7 @@ export class EtcdServer {
   }
 
   #arguments(): string[] {
-    const { name, directory, peerPort, tls, initialCluster } = this.#setup;
+    const { name, directory, peerPort, tls, initialCluster, bcryptCost } = this.#setup;
     const peerUrl = `http://127.0.0.1:${peerPort}`;
     const options: Record<string, string> = {
       name,
@@ -197,6 +200,7 @@ export class EtcdServer {
       'initial-advertise-peer-urls': peerUrl,
       'initial-cluster': initialCluster,
       ...(tls ? { 'cert-file': tls.certPath, 'key-file': tls.keyPath } : {}),
+      ...(bcryptCost === undefined ? {} : { 'bcrypt-cost': String(bcryptCost) }),
     };
     return Object.entries(options).map(([option, value]) => `--${option}=${value}`);
   }
@@ -270,6 +274,7 @@ async function makeSetup(
     host,
     account: options.authentication ? { username: 'panel', password: password(), rootPassword: password() } : undefined,
     tls: options.tls ? await makeEtcdCertificates(directory, addresses) : undefined,
+    bcryptCost: options.bcryptCost,
   };
 }
 

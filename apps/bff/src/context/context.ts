@@ -5,7 +5,7 @@
 import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Logger } from 'pino';
-import { createArbiter } from '@proxpanel/adapters/etcd/arbiter';
+import { createArbiter, type Arbiter } from '@proxpanel/adapters/etcd/arbiter';
 import { balancerView } from '@proxpanel/cluster/observing/balancer-view';
 import { createClusterMemory, type ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { restoreMainsEnd } from '@proxpanel/cluster/observing/save-mains-end';
@@ -103,6 +103,7 @@ export interface Context {
   readonly services: readonly Service[];
   readonly cluster: ClusterContext;
   readonly radius: RadiusPort;
+  readonly arbiterLogin: Arbiter['login'];
   /** How the web server answers other members. */
   readonly members: Outside['members'];
   /** Closes the connections, and writes what is not on disk yet. Call it after the services have ended. */
@@ -141,11 +142,12 @@ export async function createContext(environment: Environment, log: Logger): Prom
     untilMembersAreKnown: () => holdUntilListIsNew(cluster),
   });
   const radius = createRadiusPort({ clock, log, stateDir: environment.stateDir }, outside.connections.panel);
-  const readiness = await openReadinessPort(environment, outside.connections);
+  const readiness = await openReadinessPort(environment, outside.connections, outside.arbiter);
   return {
     app: createRoutes(environment, log, outside, cluster, panel),
     cluster,
     radius,
+    arbiterLogin: outside.arbiter.login,
     members: outside.members,
     services: [
       ...createServices(environment, log, outside, cluster, panel),

@@ -20,6 +20,7 @@ import type { HostedPanel } from '@proxpanel/cli/open-panel';
 
 const PROBE_LIMIT_MS = 4_000;
 const ARBITER_LIMIT_MS = 2_000;
+const LOGIN_LIMIT_MS = 5_000;
 const RADIUS_LIMIT_MS = 6_000;
 const SHUTDOWN_LIMIT_MS = 1_000;
 
@@ -33,6 +34,7 @@ export async function runPanelInProcess(environment: Environment, verbose: boole
   const servers: HttpServer[] = [];
   let services: RunningServices | null = null;
   try {
+    await logInToArbiter(context, environment.arbiter?.urls ?? []);
     await Promise.all([lookAround(context.cluster), lookAtRadius(context)]);
     const ownDoor = await startHttpServer(context.app, { host: '127.0.0.1', port: 0, tls: null });
     servers.push(ownDoor);
@@ -66,6 +68,13 @@ async function close(
   const leaseExtended = takesWrites && (await extendLease(context.cluster));
   await context.close();
   return { leaseExtended };
+}
+
+/** A command reads the arbiter only once, and a read does not wait for a slow login (docs/safety.md#arbiter-login). */
+async function logInToArbiter({ arbiterLogin }: Context, urls: readonly string[]): Promise<void> {
+  const signal = AbortSignal.timeout(LOGIN_LIMIT_MS);
+  // The read reports a failure.
+  for (const url of urls) await arbiterLogin?.token(url, signal).catch(() => undefined);
 }
 
 /** Reads once what the loops of a panel read regularly. */

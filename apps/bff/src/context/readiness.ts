@@ -1,4 +1,5 @@
 /** Connects the port through which a server checks whether it could take over. */
+import type { Arbiter } from '@proxpanel/adapters/etcd/arbiter';
 import { createArbiterProbe } from '@proxpanel/adapters/etcd/probe-arbiter';
 import type { ReadinessPort } from '@proxpanel/cluster/ports/readiness-ports';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
@@ -10,8 +11,9 @@ import { probeRedis } from '@proxpanel/adapters/redis/probe-redis';
 export async function openReadinessPort(
   { arbiter: access, redisUrl, stateDir }: Environment,
   connections: Connections,
+  { login }: Pick<Arbiter, 'login'>,
 ): Promise<ReadinessPort & { close(): Promise<void> }> {
-  const arbiter = access === null ? null : await createArbiterProbe(access, connections.cluster.clock);
+  const arbiter = access === null ? null : await createArbiterProbe(access, connections.cluster.clock, login);
   // A write to a hung disk keeps one of Node's few threads, so never begin a second one.
   let writing: Promise<'writable'> | null = null;
   return {

@@ -109,8 +109,8 @@ test.each([
 });
 
 test('without ARBITER_URL there is no arbiter, and every call says so', async () => {
-  const { configured, close, ...calls } = await createArbiter({ ...own, access: null });
-  expect([configured, Object.keys(calls).length]).toEqual([false, 10]);
+  const { configured, login, close, ...calls } = await createArbiter({ ...own, access: null });
+  expect([configured, login, Object.keys(calls).length]).toEqual([false, null, 10]);
   for (const call of Object.values(calls) as (() => Promise<unknown>)[]) {
     await expect(call()).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
   }

@@ -5,8 +5,9 @@ import type { ArbiterPort } from '@proxpanel/cluster/ports/arbiter-ports';
 import type { ClockPort, LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { createCompaction } from './compact-history.ts';
-import { createEtcdClient, EtcdRefusal, type EtcdAccess } from './etcd-client.ts';
+import { createEtcdClient, createLogin, EtcdRefusal, type EtcdAccess } from './etcd-client.ts';
 import { createEtcdHttp } from './etcd-http.ts';
+import type { EtcdLogin } from './etcd-login.ts';
 import {
   forgetCluster,
   renewLease,
@@ -36,7 +37,11 @@ export interface ArbiterOptions {
   readonly watchIdleMs?: number;
 }
 
-export type Arbiter = ArbiterPort & { close(): Promise<void> };
+export interface Arbiter extends ArbiterPort {
+  /** For the other etcd clients of this process. null: there is no account. */
+  readonly login: EtcdLogin | null;
+  close(): Promise<void>;
+}
 
 /**
  * Creates the arbiter's port. Does not connect yet.
@@ -47,11 +52,13 @@ export async function createArbiter(options: ArbiterOptions): Promise<Arbiter> {
   const { access, timeoutMs, clock, log, watchIdleMs = 5_000 } = options;
   if (access === null) return noArbiter;
   const http = createEtcdHttp(access.caPath === null ? null : await readAuthority(access.caPath));
-  const client = createEtcdClient({ access, http, timeoutMs });
+  const login = createLogin({ access, http, timeoutMs });
+  const client = createEtcdClient({ access, http, timeoutMs, login });
   const tools: LeaseTools = { client, bootMs: () => clock.bootSeconds() * 1000, unsettled: new Set() };
   const compact = createCompaction(client, log);
   return {
     configured: true,
+    login,
     read: (clusterId, signal) =>
       settle(async () => {
         const { mainModRevision: _, ...view } = await readCluster(client, clusterId, signal);
@@ -122,6 +129,7 @@ const notConfigured = () =>
 
 const noArbiter: Arbiter = {
   configured: false,
+  login: null,
   read: notConfigured,
   takeLease: notConfigured,
   renewLease: notConfigured,

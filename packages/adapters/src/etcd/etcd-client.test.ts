@@ -114,7 +114,7 @@ test('a login is used until etcd has forgotten it, and then made anew, once', as
   expect(logins()).toBe(1);
   etcd.token = 'second';
   await Promise.all([put(), put()]);
-  expect(logins()).toBeLessThanOrEqual(3);
+  expect(logins()).toBe(2);
   const before = logins();
   await put();
   expect(logins()).toBe(before);
@@ -211,7 +211,18 @@ test('a watch that was open keeps its login', async () => {
   lines.push([line({ created: true })]);
   await expect(client.watch('key', 1_000, () => undefined, new AbortController().signal)).rejects.toThrow('closed');
   await put();
-  expect(etcd.calls).toEqual(['/v3/auth/authenticate', '/v3/kv/put']);
+  expect(etcd.calls).toEqual(['/v3/maintenance/status', '/v3/auth/authenticate', '/v3/kv/put']);
+});
+
+test('a call that times out keeps the login', async () => {
+  const { etcd, away, put } = aClient(account);
+  etcd.token = 'first';
+  await put();
+  for (const url of 'abc') away.set(url, tooSlow);
+  await expect(put()).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
+  away.clear();
+  await put();
+  expect(etcd.calls.filter((path) => path === '/v3/auth/authenticate')).toHaveLength(1);
 });
 
 test.each([

@@ -9,6 +9,7 @@ import type { z } from 'zod';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
 import type { EtcdHttp, EtcdReply } from './etcd-http.ts';
+import { createEtcdLogin, type EtcdLogin } from './etcd-login.ts';
 import { authenticateReply, errorReply, watchLine } from './etcd-replies.ts';
 
 export interface EtcdAccess {
@@ -23,7 +24,12 @@ export interface EtcdClientOptions {
   readonly http: EtcdHttp;
   /** Time limit of one call to one endpoint. */
   readonly timeoutMs: number;
+  /** A login that several clients share. Default: the client has its own. */
+  readonly login?: EtcdLogin | null;
 }
+
+/** A small or busy machine needs a second for the password hash of one login, and all servers may log in at once. */
+const LOGIN_TIMEOUT_MS = 10_000;
 
 /** An error that etcd itself reports. Every endpoint would report the same error, except for the codes in `AWAY`. */
 export class EtcdRefusal extends Error {
@@ -59,9 +65,10 @@ export interface EtcdClient {
   watch(key: string, idleMs: number, onLine: () => void, signal: AbortSignal): Promise<never>;
 }
 
-export function createEtcdClient({ access, http, timeoutMs }: EtcdClientOptions): EtcdClient {
+export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
+  const { access, http, timeoutMs, login = createLogin(options) } = options;
   let current = 0;
-  const withToken = createSignIn(access, http, timeoutMs);
+  const withToken = createWithToken(login, timeoutMs);
 
   return {
     async call(path, body, schema, signal) {
@@ -113,41 +120,56 @@ export function createEtcdClient({ access, http, timeoutMs }: EtcdClientOptions)
   };
 }
 
+/** Creates the login for this account; null without one. Does not log in yet. */
+export function createLogin({ access, http, timeoutMs }: Omit<EtcdClientOptions, 'login'>): EtcdLogin | null {
+  if (access.username === null) return null;
+  const body = { name: access.username, password: access.password };
+  const request = {
+    path: '/v3/auth/authenticate',
+    body,
+    token: null,
+    timeoutMs: Math.max(LOGIN_TIMEOUT_MS, timeoutMs),
+  };
+  return createEtcdLogin({
+    ping: (url) => http.post({ url, path: '/v3/maintenance/status', body: {}, token: null, timeoutMs }),
+    authenticate: async (url) => parseReply(await http.post({ ...request, url }), authenticateReply).token,
+  });
+}
+
 /**
  * Returns a function that runs a call with a login token. If etcd does not accept the token, runs the call once more with a
  * new token. This is normal: etcd forgets its tokens after some minutes, and when it restarts.
  *
- * A token that got no answer is dropped too. It contains an index of etcd's log, and a rebuilt etcd waits for that index
- * instead of refusing the token. `wasAnswered` exempts a watch that was open, because each quiet watch ends by a time-out.
+ * A call waits at most `timeoutMs` for a login, so main asks for promises in time. `wasAnswered` is for a watch that was open,
+ * because each quiet watch ends by a time-out.
  */
-function createSignIn(access: EtcdClientOptions['access'], http: EtcdHttp, timeoutMs: number) {
-  let token: string | null = null;
-
-  async function authenticate(url: string, signal: AbortSignal | undefined): Promise<string | null> {
-    if (access.username === null) return null;
-    const body = { name: access.username, password: access.password };
-    const reply = await http.post({ url, path: '/v3/auth/authenticate', body, token: null, timeoutMs, signal });
-    return parseReply(reply, authenticateReply).token;
-  }
-
-  async function withToken<Result>(
+function createWithToken(login: EtcdLogin | null, timeoutMs: number) {
+  return async function withToken<Result>(
     url: string,
     signal: AbortSignal | undefined,
     ask: (token: string | null) => Promise<Result>,
     wasAnswered: () => boolean = () => false,
   ): Promise<Result> {
-    const given = (token ??= await authenticate(url, signal));
-    try {
-      return await ask(given);
-    } catch (error) {
-      const isUnanswered = !(error instanceof EtcdRefusal) && !wasAnswered();
-      if (token === given && (isUnanswered || isTokenFault(error))) token = null;
-      if (access.username === null || !isTokenFault(error)) throw error;
-      return await ask((token ??= await authenticate(url, signal)));
-    }
-  }
-
-  return withToken;
+    if (login === null) return ask(null);
+    const attempt = async (): Promise<Result> => {
+      const limit = AbortSignal.timeout(timeoutMs);
+      const token = await login.token(url, signal ? AbortSignal.any([limit, signal]) : limit);
+      try {
+        const result = await ask(token);
+        login.noteAnswer(token);
+        return result;
+      } catch (error) {
+        if (isTokenFault(error)) login.drop(token);
+        else if (error instanceof EtcdRefusal) login.noteAnswer(token);
+        else if (!wasAnswered()) login.noteSilence(token, url);
+        throw error;
+      }
+    };
+    return attempt().catch((error: unknown) => {
+      if (!isTokenFault(error)) throw error;
+      return attempt();
+    });
+  };
 }
 
 function parseReply<Reply>({ status, text }: EtcdReply, schema: z.ZodType<Reply>): Reply {

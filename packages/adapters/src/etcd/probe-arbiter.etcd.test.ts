@@ -10,10 +10,11 @@ test('tries a write without changing anything, reads the expiry, and tells a ref
   const access = { urls: [etcd.url], username: etcd.username, password: etcd.password, caPath: etcd.caPath };
   let nowMs = 0;
   const clock = { steadyMs: () => nowMs };
-  const probe = await createArbiterProbe(access, clock);
-  const refused = await createArbiterProbe({ ...access, password: 'wrong' }, clock);
   const arbiter = await arbiterOn(etcd);
-  for (const each of [probe, refused, arbiter]) onTestFinished(() => each.close());
+  const wrong = await arbiterOn(etcd, { access: { ...access, password: 'wrong' } });
+  const probe = await createArbiterProbe(access, clock, arbiter.login);
+  const refused = await createArbiterProbe(access, clock, wrong.login);
+  for (const each of [probe, refused, arbiter, wrong]) onTestFinished(() => each.close());
 
   const before = await arbiter.read(CLUSTER_ID);
   expect(await probe.tryWrite(CLUSTER_ID)).toBe('writable');

@@ -6,6 +6,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { readAuthority, sentenceOf } from './arbiter.ts';
 import { createEtcdClient, EtcdRefusal, type EtcdAccess } from './etcd-client.ts';
 import { createEtcdHttp } from './etcd-http.ts';
+import type { EtcdLogin } from './etcd-login.ts';
 import { emptyReply } from './etcd-replies.ts';
 import { keysOf } from './keys.ts';
 import { put } from './lease-calls.ts';
@@ -14,17 +15,19 @@ const TIMEOUT_MS = 3_000;
 const CERTIFICATE_INTERVAL_MS = 60_000;
 
 /**
- * Has its own connections and its own token, so that it never disturbs a renewal.
+ * Has its own connections, so that it never disturbs a renewal.
  *
+ * @param login the one of the arbiter's port, so that the panel makes one login at a time.
  * @throws Fault HOST_FAULT when the file in ARBITER_CA_PATH contains no certificate.
  */
 export async function createArbiterProbe(
   access: EtcdAccess & { readonly caPath: string | null },
   clock: { steadyMs(): number },
+  login: EtcdLogin | null,
 ): Promise<ArbiterProbePort & { close(): Promise<void> }> {
   const ca = access.caPath === null ? null : await readAuthority(access.caPath);
   const http = createEtcdHttp(ca);
-  const client = createEtcdClient({ access, http, timeoutMs: TIMEOUT_MS });
+  const client = createEtcdClient({ access, http, timeoutMs: TIMEOUT_MS, login });
   // An endpoint that is away keeps its last known expiry.
   const expiries = new Map<string, number>();
   let readMs = -Infinity;
