@@ -99,7 +99,7 @@ write_file() { # path, text
   mv "$1.new" "$1"
 }
 
-# The condition keeps apt from starting etcd before it has its key.
+# The condition keeps apt from starting etcd before it has its key. The passwords are random, so a slow hash would only slow logins.
 print_drop_in() { # address to listen on
   cat <<UNIT
 # Written by proxpanel-arbiter. Settings in /etc/default/etcd win over these.
@@ -117,6 +117,7 @@ Environment=ETCD_CERT_FILE=$ETCD_HOME/arbiter.crt
 Environment=ETCD_KEY_FILE=$ETCD_HOME/arbiter.key
 Environment=ETCD_AUTO_COMPACTION_MODE=revision
 Environment=ETCD_AUTO_COMPACTION_RETENTION=10000
+Environment=ETCD_BCRYPT_COST=4
 UNIT
 }
 

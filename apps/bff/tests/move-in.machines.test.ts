@@ -119,6 +119,8 @@ test('one command makes the arbiter; a repetition keeps its tokens and its proce
   expect(await bash(arbiter, setUpArbiter)).toBe(tokens);
   expect(await pidOf(arbiter, 'etcd')).toBe(pid);
   expect(await bash(arbiter, `cat /proc/${pid}/environ`)).toContain('ETCD_AUTO_COMPACTION_RETENTION=10000');
+  const hashCosts = String.raw`grep -ahoE '\$2a\$[0-9]{2}' /var/lib/etcd/proxpanel/member/snap/db | sort -u`;
+  expect(await bash(arbiter, hashCosts)).toBe('$2a$04');
   const etcdctl = `ETCDCTL_USER=proxpanel-dc1:$(cat /etc/proxpanel-arbiter/proxpanel-dc1.password) \\
     etcdctl --endpoints https://127.0.0.1:2379 --cacert /var/lib/etcd/arbiter.crt`;
   await expect(bash(arbiter, `${etcdctl} put /other 1`)).rejects.toThrow('permission denied');
