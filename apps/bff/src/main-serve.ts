@@ -3,7 +3,7 @@
  * (docs/settings.md#environment, docs/architecture.md#modules).
  */
 import { flushCompileCache } from 'node:module';
-import { extendLeaseForRestart } from '@proxpanel/cluster/lease/hold-lease';
+import { extendLeaseForRestart } from '@proxpanel/cluster/lease/planned-restart';
 import { leaveIfCopied } from '@proxpanel/cluster/peers/end-membership';
 import { createHookLoop } from '@proxpanel/cluster/loops/hook-loop';
 import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
@@ -11,6 +11,7 @@ import { createContext, type Context } from './context/context.ts';
 import { createRadiusFollower } from './context/radius-follower.ts';
 import { EnvironmentFault, readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { isSystemStopping } from '@proxpanel/adapters/host/system-shutdown';
 import { sendSignsOfLife } from '@proxpanel/adapters/host/systemd-watchdog';
 import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
 import { startHttpServer, type HttpServer } from './http/connections/server.ts';
@@ -47,7 +48,7 @@ async function start(): Promise<void> {
     if (stopping) return;
     stopping = true;
     log.info({ signal }, 'stopping');
-    extendLeaseForRestart(context.cluster)
+    extendLeaseForRestart(context.cluster, isSystemStopping())
       .then(() => Promise.all([server.stop(SHUTDOWN_LIMIT_MS), services.stop()]))
       .then(() => context.close())
       .then(

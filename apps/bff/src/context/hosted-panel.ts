@@ -1,7 +1,7 @@
 /** Does the panel's work inside the process of a command. Used when the panel is stopped on this host. */
 import { decide } from '@proxpanel/failover/decision/decide';
 import { pino } from 'pino';
-import { extendLease } from '@proxpanel/cluster/lease/hold-lease';
+import { extendLease } from '@proxpanel/cluster/lease/planned-restart';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { configuredRole } from '@proxpanel/cluster/state/membership';
 import { observeForDecision, policyOf } from '@proxpanel/cluster/observing/observe-for-decision';

@@ -16,6 +16,8 @@ export interface LeaseMemory {
   foundLease: { readonly renewal: number | null; readonly sinceMs: BootMs } | null;
   /** This panel ends, and its lease lasts longer meanwhile. No loop that still runs may shorten it again. */
   isRestarting: boolean;
+  /** The running calls that shorten an extended lease. */
+  readonly leaseRestores: Set<Promise<void>>;
   /** After a failed write of node.json: when this server last tried to write it again (boot clock, ms). */
   nodeFileTriedMs: BootMs;
   /** Main removes this member now, so the arbiter must not list it any more. Main's own list still has it. */
@@ -30,6 +32,7 @@ export function createLeaseMemory(): LeaseMemory {
   return {
     foundLease: null,
     isRestarting: false,
+    leaseRestores: new Set(),
     nodeFileTriedMs: -Infinity,
     leavingNodeId: null,
     newcomers: new Map(),

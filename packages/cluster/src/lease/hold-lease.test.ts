@@ -3,15 +3,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import type { ArbiterView, LeaseRequest, LeaseResult } from '../ports/arbiter-ports.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
-import {
-  extendLease,
-  extendLeaseForRestart,
-  recoverLease,
-  releaseLease,
-  renewLease,
-  restoreLeaseLength,
-  takeLease,
-} from './hold-lease.ts';
+import { recoverLease, releaseLease, renewLease, takeLease } from './hold-lease.ts';
+import { extendLease, extendLeaseForRestart, restoreLeaseLength } from './planned-restart.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { NodeFilePort } from '../ports/ports.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -229,28 +222,6 @@ test('safety.md#lease: a server takes the lease only by what it has decided on, 
   expect([context.memory.lease, context.nodeFile.get().membership?.term]).toEqual([null, 4]);
 });
 
-test('safety.md#planned-restart: only under a hold, a panel that ends keeps its lease for longer', async () => {
-  const asked: number[] = [];
-  const replaceLease = (_clusterId: never, _leaseId: never, ttlMs: number): LeaseResult => {
-    asked.push(ttlMs);
-    return { taken: false, sentence: 'It has ended.' };
-  };
-  const isOver = { ...hold, until: '2025-12-31T00:00:00.000Z' };
-  const cases = [
-    [{}, 'writable'],
-    [{ hold }, 'writable'],
-    [{ hold: isOver }, 'writable'],
-    [{ hold }, 'recovery'],
-  ] as const;
-  for (const [changes, state] of cases) {
-    await using main = await aServerInMemory(changes, { arbiter: { replaceLease } });
-    main.outside.seeDatabase(state);
-    main.context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 99_000, lost: false };
-    await extendLeaseForRestart(main.context);
-  }
-  expect(asked).toEqual([120_000]);
-});
-
 test('safety.md#planned-restart: a long lease that was renewed long ago is not shortened, because main would lose its writes', async () => {
   await using main = await aServerInMemory(
     {},
@@ -270,7 +241,7 @@ test('safety.md#planned-restart: a loop that still runs while the panel ends doe
   outside.arbiter = arbiterWith({});
   outside.seeDatabase('writable');
   context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 99_000, lost: false };
-  await extendLeaseForRestart(context);
+  await extendLeaseForRestart(context, false);
   await restoreLeaseLength(context);
   expect(context.memory.lease.ttlMs).toBe(120_000);
 });

@@ -1,12 +1,10 @@
 /**
- * Takes main's lease in the arbiter, renews it, extends it for a planned restart of the panel, and gives it back. Tells
- * each new deadline to the guard: a small process beside PostgreSQL that stops the writes at the deadline
- * (docs/safety.md#lease).
+ * Takes main's lease in the arbiter, renews it, and gives it back. Tells each new deadline to the guard: a small process
+ * beside PostgreSQL that stops the writes at the deadline (docs/safety.md#lease).
  */
 import { leaseMarginMs, renewalIntervalMs, writeDeadlineMs } from '@proxpanel/failover/decision/lease';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
-import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { writtenAgain } from '../ports/shared-node-file.ts';
 import type { BootMs } from '../ports/clocks.ts';
 import type { ArbiterView, DecidedOn, LeaseRequest } from '../ports/arbiter-ports.ts';
@@ -24,11 +22,8 @@ import {
   withoutArbiterOverride,
   withoutLease,
 } from '../state/change-membership.ts';
-import { withLeaseReplaced } from '../state/who-may-write.ts';
 import { isUnheardNewcomer } from './newcomers.ts';
 import { askPromises } from './promises.ts';
-
-type Lease = NonNullable<LeaseContext['memory']['lease']>;
 
 interface LeaseOptions {
   /**
@@ -222,80 +217,6 @@ export async function extendGuardDeadline(context: LeaseContext, deadlineMs: Boo
   if (context.nodeFile.get().membership?.is_active !== true) return;
   context.memory.guardAlive = await context.guard.keep(deadlineMs);
   context.memory.guardDeadlineMs = deadlineMs;
-}
-
-/**
- * Length of the lease during a planned restart of the panel. The restart takes about 30 s (docs/safety.md#planned-restart).
- */
-const PLANNED_RESTART_MS = 120_000;
-
-/**
- * Extends the lease. Called when this panel was told to end; not called after a crash. Does nothing if no hold is set, or if
- * this server has no lease. Also does nothing in the middle of its promotion, or if its database is in recovery: then
- * another server may need the lease.
- *
- * If the lease cannot be extended, only logs the reason, so that the panel can end. In that case the lease ends after its
- * usual time, and the guard (a small process beside PostgreSQL) makes the database read-only.
- */
-export async function extendLeaseForRestart(context: LeaseContext): Promise<void> {
-  const { membership } = context.nodeFile.get();
-  if (membership === null || !isInForce(membership.hold, context.clock.nowMs())) return;
-  // A busy database may seem to be down.
-  if (configuredRole(membership) !== 'main' || context.database.view().state === 'recovery') return;
-  context.memory.isRestarting = true;
-  await extendLease(context);
-}
-
-/**
- * Extends the lease, with or without a hold. The command-line tool calls this on main when the tool ends, because main's
- * panel then needs some time to start. Returns false if the lease was not extended.
- */
-export async function extendLease(context: LeaseContext): Promise<boolean> {
-  const { lease } = context.memory;
-  if (lease === null || lease.lost) return false;
-  try {
-    const ttlMs = Math.max(PLANNED_RESTART_MS, lease.ttlMs);
-    const deadlineMs = await replaceLease(context, lease, ttlMs);
-    if (deadlineMs === null) return false;
-    await extendGuardDeadline(context, deadlineMs);
-    return true;
-  } catch (error) {
-    context.log.warn({ reason: messageOf(error) }, 'the lease could not be extended for the restart');
-    return false;
-  }
-}
-
-/** After the restart, sets the lease back to its usual length, so that the other servers notice the next crash in time. */
-export async function restoreLeaseLength(context: LeaseContext): Promise<void> {
-  const { leaseTtlMs: ttlMs } = context.own;
-  const hasLongLease = context.memory.lease?.ttlMs === PLANNED_RESTART_MS && ttlMs < PLANNED_RESTART_MS;
-  if (!hasLongLease || context.memory.isRestarting) return;
-  await renewLease(context);
-  const { lease } = context.memory;
-  if (lease === null || lease.lost || lease.ttlMs !== PLANNED_RESTART_MS) return;
-  const deadlineMs = lease.renewedMs + ttlMs - leaseMarginMs(ttlMs);
-  // The lease was not renewed a moment ago, so this deadline would end main's writes. Wait for the next renewal.
-  if (deadlineMs <= bootMs(context)) return;
-  // First shorten the time for writes, here and at the guard. If this panel dies now, the guard must not count on the long lease.
-  const short = { ...lease, ttlMs };
-  context.memory.lease = short;
-  // If PostgreSQL does not run, the panel cannot reach the guard, and no client writes.
-  if (!context.database.view().refused) await extendGuardDeadline(context, deadlineMs);
-  await replaceLease(context, short, ttlMs);
-}
-
-/** Returns the new deadline for writes (boot clock, ms), or null when this server no longer holds the lease. */
-async function replaceLease(context: LeaseContext, lease: Lease, ttlMs: number): Promise<number | null> {
-  const { cluster_id: clusterId } = requireMembership(context.nodeFile.get());
-  const result = await context.arbiter.replaceLease(clusterId, lease.leaseId, ttlMs);
-  if (!result.taken) {
-    context.log.warn({ reason: result.sentence }, 'the lease was not replaced');
-    return null;
-  }
-  const { leaseId, startedMs, ttlMs: grantedMs } = result;
-  context.memory.lease = { ...lease, leaseId, ttlMs: grantedMs, renewedMs: startedMs };
-  await changeMembership(context, (now) => withLeaseReplaced(now, leaseId, lease.term));
-  return startedMs + grantedMs - leaseMarginMs(grantedMs);
 }
 
 /**

@@ -6,15 +6,8 @@ import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory, type OtherAnswers } from '../testing/server-in-memory.ts';
 import { askConfirmation } from './ask-confirmation.ts';
-import {
-  extendLease,
-  extendLeaseForRestart,
-  recoverLease,
-  releaseLease,
-  renewLease,
-  restoreLeaseLength,
-  takeLease,
-} from './hold-lease.ts';
+import { recoverLease, releaseLease, renewLease, takeLease } from './hold-lease.ts';
+import { extendLease, extendLeaseForRestart, restoreLeaseLength } from './planned-restart.ts';
 
 const LEASE = { leaseId: '8', term: 1, ttlMs: 10_000, renewedMs: 99_000, lost: false };
 
@@ -60,7 +53,7 @@ test('a server without a lease or a cluster renews, extends and gives back nothi
   calls.length = 0;
   context.memory.lease = LEASE;
   await renewLease(context);
-  await extendLeaseForRestart(context);
+  await extendLeaseForRestart(context, false);
   expect(calls).toEqual([]);
   context.memory.lease = null;
   await recoverLease(context);
@@ -122,7 +115,7 @@ test('safety.md#planned-restart: a server whose database is down in the middle o
   const { context, outside, calls } = candidate;
   context.memory.lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs, lost: false };
   outside.seeDatabase('down');
-  await extendLeaseForRestart(context);
+  await extendLeaseForRestart(context, false);
   expect([calls, context.memory.isRestarting]).toEqual([[], false]);
 });
 

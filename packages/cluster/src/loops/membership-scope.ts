@@ -22,6 +22,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'keepingRows',
   'listingRows',
   'durabilityTurn',
+  'leaseRestores',
   'uploadsPull',
   'outbox',
   'deliveryCounts',

@@ -169,6 +169,7 @@ export async function aSecondaryInMemory(changes: Partial<Membership> = {}) {
       version: '1.0.0',
       commands: usualCommands,
       initialSettings: defaultClusterSettings,
+      installation: { installed_by: 'hand', postgres_control: null, postgres_port: 5432 },
       walTimeoutMs: 10_000,
       databaseName: 'proxpanel',
       leaseTtlMs: 10_000,

@@ -30,7 +30,7 @@ export type Fault =
   | { readonly kind: 'arbiter_restored'; readonly afterMs: number }
   | { readonly kind: 'panel_killed'; readonly node: number; readonly forMs: number }
   /** An admin holds automatic failover and restarts the panel in order, for example for an update. */
-  | { readonly kind: 'panel_restarted'; readonly node: number; readonly forMs: number }
+  | { readonly kind: 'panel_restarted'; readonly node: number; readonly forMs: number; readonly withoutHold?: true }
   | { readonly kind: 'panel_hung'; readonly node: number; readonly forMs: number }
   | { readonly kind: 'suspended'; readonly node: number; readonly forMs: number }
   /** `losesWrites`: how many of the last writes are lost, although the disk had reported them as written. */
@@ -167,7 +167,7 @@ export function describeFault(fault: Fault): string {
     case 'panel_killed':
       return `the panel of ${server} is killed, and stays away${time}`;
     case 'panel_restarted':
-      return `an admin holds automatic failover, and restarts the panel of ${server}, which stays away${time}`;
+      return `an admin ${fault.withoutHold ? '' : 'holds automatic failover, and '}restarts the panel of ${server}, which stays away${time}`;
     case 'panel_hung':
       return `the panel of ${server} hangs${time}; its PostgreSQL runs on`;
     case 'suspended':

@@ -154,6 +154,8 @@ function makeMore(random: Random, { config, faults, peaceMs }: Schedule): Planne
   add(config.hasArbiter ? 0.05 : 0.3, (node) => ({ kind: 'backend_killed', node }));
   add(0.03, () => ({ kind: 'disbanded' }));
   add(0.15, (node) => anyPlacement(random, node));
+  if (config.hasArbiter)
+    add(0.15, (node) => ({ kind: 'panel_restarted', node, forMs: random.between(500, 40_000), withoutHold: true }));
   return more;
 }
 

@@ -1,5 +1,5 @@
 /** Makes the planned faults of a schedule happen. `../schedule/fault.ts` lists them. */
-import { extendLeaseForRestart } from '@proxpanel/cluster/lease/hold-lease';
+import { extendLeaseForRestart } from '@proxpanel/cluster/lease/planned-restart';
 import { describeFault, place, type Fault, type ServerFault } from '../schedule/fault.ts';
 import { startPanel } from '../panel/start-panel.ts';
 import { act } from './act.ts';
@@ -149,7 +149,7 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
       time.after(fault.forMs, () => startPanel(world, server));
       return;
     case 'panel_restarted':
-      restartPanel(world, server, fault.forMs);
+      restartPanel(world, server, fault.forMs, fault.withoutHold !== true);
       return;
     case 'panel_hung':
       hangPanel(world, server, fault.forMs);
@@ -249,13 +249,13 @@ function fillDisk(
 }
 
 /** A panel that ends in order first asks the arbiter for a longer lease. */
-function restartPanel(world: World, server: Server, forMs: number): void {
-  hold(world, server, forMs + 10_000);
-  world.time.after(HOLD_IS_SET_MS, () => {
+function restartPanel(world: World, server: Server, forMs: number, isHeld: boolean): void {
+  if (isHeld) hold(world, server, forMs + 10_000);
+  world.time.after(isHeld ? HOLD_IS_SET_MS : 0, () => {
     const { panel, machine } = server;
     // Nobody can restart a panel whose machine sleeps.
     if (panel === null || machine.state !== 'running') return;
-    void extendLeaseForRestart(panel.context).then(() => {
+    void extendLeaseForRestart(panel.context, false).then(() => {
       if (server.panel === panel) endPanel(world, server);
       world.time.after(forMs, () => startPanel(world, server));
     });

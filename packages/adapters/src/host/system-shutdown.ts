@@ -1,0 +1,9 @@
+import { existsSync } from 'node:fs';
+
+/**
+ * Says whether the machine is known to reboot or power off. The panel's unit creates this file before it sends SIGTERM. The
+ * panel cannot ask systemd itself: without root that needs D-Bus, which may be missing or already stopped.
+ */
+export function isSystemStopping(): boolean {
+  return existsSync('/run/proxpanel-system-stopping');
+}
