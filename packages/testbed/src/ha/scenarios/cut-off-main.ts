@@ -19,15 +19,19 @@ import {
   type ScenarioRun,
 } from '../scenario.ts';
 
-function measuresOf(title: string, lost: Pick<Measure, 'goal' | 'isMet'>): Record<string, Measure> {
+function measuresOf(
+  title: string,
+  lost: Pick<Measure, 'goal' | 'isMet'>,
+  leaseSeconds: number,
+): Record<string, Measure> {
   return {
     both: { what: `${title}: seconds in which both acknowledged`, unit: 's', ...none },
     cutOff: { what: `${title}: rows that the old main still acknowledged`, unit: 'rows', ...printed },
     ended: {
       what: `${title}: the last of them after the event`,
       unit: 's',
-      goal: 'within its lease (10 s)',
-      isMet: ({ max }) => max <= 10,
+      goal: `within its lease (${leaseSeconds} s)`,
+      isMet: ({ max }) => max <= leaseSeconds,
     },
     gap: {
       what: `${title}: write gap on the other side`,
@@ -43,6 +47,8 @@ interface CutOffEvent {
   strike: (cluster: HaCluster, main: HaNode) => Promise<number>;
   /** Ends the failure while the clients still write. The old main must not take writes again. */
   relent: (cluster: HaCluster, main: HaNode) => Promise<void>;
+  /** Default: 10. */
+  leaseSeconds?: number;
 }
 
 async function cutOffMain(cluster: HaCluster, run: ScenarioRun, { strike, relent }: CutOffEvent): Promise<void> {
@@ -77,7 +83,7 @@ async function cutOffMain(cluster: HaCluster, run: ScenarioRun, { strike, relent
 function cutOff(name: string, title: string, options: ClusterOptions, event: CutOffEvent): Scenario {
   return {
     name,
-    measures: measuresOf(title, options.durability === 'sync' ? none : printed),
+    measures: measuresOf(title, options.durability === 'sync' ? none : printed, event.leaseSeconds ?? 10),
     run: (run) => inFreshClusters(run, options, (cluster) => cutOffMain(cluster, run, event)),
   };
 }
@@ -116,5 +122,7 @@ export const panelEnded = cutOff(
     },
     // Do not start the panel again. The guard alone must keep the database read-only.
     relent: () => delay(3_000),
+    // SIGTERM extends it (docs/safety.md#planned-restart).
+    leaseSeconds: 25,
   },
 );
