@@ -1,12 +1,12 @@
 /** docs/install-debian.md on Debian 13, with its own PostgreSQL, Redis and FreeRADIUS: from a mistyped address to the removal. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { installPackages } from './support/debian-packages.ts';
 import { shellBlocksOf } from './support/documents.ts';
 
 const SECRET = 'a-secret-of-the-router';

@@ -4,11 +4,11 @@
  */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { installPackages } from './support/debian-packages.ts';
 
 const LIMIT_MS = 240_000;
 /** The exit code of a program that SIGKILL has ended. */

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { noisePng } from '@proxpanel/panel/testing/png';
+import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachine, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { installPackages } from './support/debian-packages.ts';
 import { shellBlocksOf } from './support/documents.ts';
 
 const LIMIT_MS = 400_000;

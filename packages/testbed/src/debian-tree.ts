@@ -45,3 +45,14 @@ export async function makeDebianTree(
   await runChecked([...outside, ...make], { timeoutMs: limitMs });
   return directory;
 }
+
+/**
+ * Installs Debian's packages on a machine, which is in a network without Debian's servers.
+ *
+ * @param directory the files of the machine, which may run meanwhile.
+ */
+export async function installPackages(directory: string, packages: readonly string[]): Promise<void> {
+  const apt = ['apt-get', 'install', '--yes', '--quiet=2', '--no-install-recommends', ...packages];
+  const command = [...outside, 'env', 'DEBIAN_FRONTEND=noninteractive', 'chroot', directory, ...apt];
+  await runChecked(command, { timeoutMs: 300_000 });
+}

@@ -1,0 +1,85 @@
+/** Restarts and reboots on Debian machines with an arbiter, at the default timers. */
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import {
+  addArbiter,
+  installPair,
+  readStatus,
+  waitUntilProtected,
+  type Member,
+} from '@proxpanel/testbed/ha/package-cluster';
+import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+
+let workspace: Workspace;
+let pair: [Member, Member];
+let arbiter: SystemdMachine;
+
+beforeAll(async () => {
+  workspace = await openWorkspace();
+  const network = await openHostNetwork(workspace);
+  pair = await installPair(workspace, network);
+  arbiter = await addArbiter(workspace, network, pair);
+});
+
+afterAll(() => workspace.dispose());
+
+const bash = async (machine: SystemdMachine, script: string): Promise<string> =>
+  (await machine.check(['bash', '-ec', script], { timeoutMs: 180_000 })).trim();
+
+const ETCDCTL = `export ETCDCTL_USER=root:$(cat /etc/proxpanel-arbiter/root.password) ETCDCTL_COMMAND_TIMEOUT=30s
+  export ETCDCTL_DIAL_TIMEOUT=30s ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=/etc/proxpanel-arbiter/arbiter.crt`;
+const CURL = 'curl -fsS --max-time 30 --cacert /etc/proxpanel-arbiter/arbiter.crt https://127.0.0.1:2379';
+
+async function readLeaseMs(): Promise<number> {
+  const value = await bash(arbiter, `${ETCDCTL}\netcdctl get --prefix /proxpanel/ | grep lease_ttl_ms`);
+  const lease = JSON.parse(value) as { lease_ttl_ms: number; granted_ttl_ms?: number };
+  return lease.granted_ttl_ms ?? lease.lease_ttl_ms;
+}
+
+test('safety.md#planned-restart: a stop extends the lease, and the start restores it', async () => {
+  const [{ machine: main }] = await waitUntilProtected(pair);
+  await bash(main, 'systemctl stop proxpanel');
+  expect(await readLeaseMs()).toBe(25_000);
+  await bash(main, 'systemctl start proxpanel');
+  await waitFor(readLeaseMs, { describe: 'the usual lease', until: (ms) => ms === 10_000, intervalMs: 500 });
+  await waitUntilProtected(pair);
+  expect((await readStatus(main)).server.effective_role).toBe('main');
+});
+
+test('safety.md#arbiter-login: slow logins do not pile up when all three reboot', async () => {
+  await bash(
+    arbiter,
+    `${ETCDCTL}
+     echo ETCD_BCRYPT_COST=13 >>/etc/default/etcd
+     systemctl restart etcd
+     for user in proxpanel-first proxpanel-second; do
+       etcdctl user passwd $user --interactive=false </etc/proxpanel-arbiter/$user.password
+     done`,
+  );
+  const [{ machine: main }] = await waitUntilProtected(pair);
+  const startMs = performance.now();
+  await Promise.all([...pair.map(({ machine }) => machine), arbiter].map((machine) => machine.reboot()));
+  const bootedMs = performance.now();
+  const [, { machine: secondary }] = await waitUntilProtected(pair);
+  const seconds = (ms: number): string => (ms / 1_000).toFixed(1);
+  const logins = await bash(
+    arbiter,
+    `${CURL}/metrics | grep '^grpc_server_started_total.*"Authenticate"' | cut -d' ' -f2`,
+  );
+  const logIn = `printf '{"name":"proxpanel-first","password":"%s"}' "$(cat /etc/proxpanel-arbiter/proxpanel-first.password)" |
+    ${CURL}/v3/auth/authenticate --data @- --output /dev/null --write-out '%{time_total}'`;
+  const loginSeconds = await bash(arbiter, logIn);
+  process.stdout.write(
+    `booted in ${seconds(bootedMs - startMs)} s, protected ${seconds(performance.now() - bootedMs)} s later, ${logins} logins; one takes ${loginSeconds} s\n`,
+  );
+  // Each panel logs in once, and a status command that came before its panel once more.
+  expect(Number(logins)).toBeLessThanOrEqual(4);
+
+  const journal = await bash(main, 'journalctl --unit proxpanel --boot -1 --output cat');
+  expect(journal.slice(journal.lastIndexOf('"stopping"')), 'the reboot').toContain('The machine shuts down.');
+
+  await bash(secondary, 'systemctl stop proxpanel');
+  expect((await readStatus(secondary)).arbiter?.state, 'for a command without the panel').toBe('ok');
+});

@@ -1,0 +1,121 @@
+/** A cluster of booted machines with the Debian package, set up by the commands of the manual. */
+import { join } from 'node:path';
+import { runChecked } from '../command.ts';
+import { installPackages } from '../debian-tree.ts';
+import type { HostNetwork } from '../hosts.ts';
+import { PanelClient } from '../panel-client.ts';
+import { bootMachine, bootMachines, type SystemdMachine } from '../systemd-machine.ts';
+import { waitFor } from '../wait-for.ts';
+import type { Workspace } from '../workspace.ts';
+import { WRITER_DEFAULTS, WRITER_ROLE, WRITER_TABLE } from './ha-cluster.ts';
+import { standingBlockers, type StatusView } from './status-view.ts';
+import { startWriters, type Writers } from './writers.ts';
+
+const LIMIT = { timeoutMs: 240_000 };
+const PSQL = '/usr/lib/postgresql/15/bin/psql';
+
+export interface Member {
+  machine: SystemdMachine;
+  panel: PanelClient;
+}
+
+function sql(machine: SystemdMachine, statement: string): Promise<string> {
+  return machine.check(['runuser', '-u', 'postgres', '--', PSQL, '-XAtq', '-d', 'proxpanel', '-c', statement]);
+}
+
+async function buildPackage(workspace: Workspace): Promise<string> {
+  const script = join(import.meta.dirname, '../../../../packaging/debian/build.sh');
+  const environment = { ...process.env, COMPRESSION: 'zstd' };
+  const { stdout } = await runChecked(['sh', script, workspace.makeDirectory('package')], { ...LIMIT, environment });
+  return stdout.trim();
+}
+
+/** Installs `PROXPANEL_PACKAGE`, or a new build, on two machines, and joins them. The first is main. */
+export async function installPair(workspace: Workspace, network: HostNetwork): Promise<[Member, Member]> {
+  const file = process.env['PROXPANEL_PACKAGE'] ?? (await buildPackage(workspace));
+  const machines = await bootMachines(workspace, network, ['first', 'second']);
+  const install = `DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends /opt/proxpanel.deb &&
+    sed -i '1i host proxpanel ${WRITER_ROLE} all trust' /etc/postgresql/15/main/pg_hba.conf`;
+  await Promise.all(
+    machines.map(async (machine) => {
+      await machine.put(file, 'opt/proxpanel.deb');
+      await machine.check(['sh', '-c', install], LIMIT);
+    }),
+  );
+  const [first, second] = machines;
+  const setup = ({ host }: SystemdMachine): string[] => ['proxpanel-setup', host.address, '--no-radius'];
+  const said = await first.check(setup(first), LIMIT);
+  const input = `${said.trim().split('\n').at(-1)?.trim() ?? ''}\n`;
+  await second.check([...setup(second), '--join', first.host.address], { ...LIMIT, input });
+  await sql(
+    first,
+    `CREATE ROLE ${WRITER_ROLE} LOGIN; GRANT CONNECT ON DATABASE proxpanel TO ${WRITER_ROLE};
+     CREATE SCHEMA bench AUTHORIZATION ${WRITER_ROLE} CREATE TABLE ${WRITER_TABLE} (id text PRIMARY KEY)`,
+  );
+  const password = /as admin with the password (\w+)/.exec(said)?.[1] ?? '';
+  const signIn = async (machine: SystemdMachine): Promise<Member> => ({
+    machine,
+    panel: await new PanelClient(`http://${machine.host.managementAddress}`, password).signIn(),
+  });
+  return Promise.all([signIn(first), signIn(second)]);
+}
+
+/** Boots a third machine, makes it the arbiter, and gives each server its token. */
+export async function addArbiter(
+  workspace: Workspace,
+  network: HostNetwork,
+  [{ machine: main }, { machine: secondary }]: readonly [Member, Member],
+): Promise<SystemdMachine> {
+  const arbiter = await bootMachine(workspace, await network.addHost('arbiter'));
+  const files = workspace.makeDirectory('machines');
+  await installPackages(join(files, 'arbiter'), ['--download-only', 'etcd-server', 'etcd-client', 'openssl']);
+  await arbiter.put(join(files, main.host.name, 'usr/sbin/proxpanel-arbiter'), 'root');
+  const setUp = ['bash', '/root/proxpanel-arbiter', arbiter.host.address, main.host.name, secondary.host.name];
+  const tokens = (await arbiter.check(setUp, LIMIT)).split('\n');
+  for (const machine of [secondary, main]) {
+    const input = tokens.find((line) => line.startsWith(`${machine.host.name}: `)) ?? '';
+    await machine.check(['proxpanel-setup', '--arbiter'], { ...LIMIT, input });
+  }
+  return arbiter;
+}
+
+/** Asks the command line, which also works while the panel is stopped. */
+export async function readStatus(machine: SystemdMachine): Promise<StatusView> {
+  // The exit code is the verdict.
+  return JSON.parse((await machine.run(['proxpanel-cluster', 'status', '--json'])).stdout) as StatusView;
+}
+
+/**
+ * Waits until main takes writes and the secondary could take over with the arbiter. Returns them in this order. Acknowledges
+ * a failover, which would block the next one for an hour.
+ */
+export async function waitUntilProtected([one, other]: readonly [Member, Member]): Promise<[Member, Member]> {
+  const read = async ({ machine, panel }: Member): Promise<string> => {
+    const status = await readStatus(machine);
+    if (status.arbiter?.state !== 'ok') return `arbiter ${status.arbiter?.state ?? 'missing'}`;
+    if (status.server.effective_role === 'main') return status.writes.allowed ? 'main' : status.writes.sentence;
+    const blockers = standingBlockers(status);
+    if (blockers.includes('flapping')) {
+      await panel.signIn();
+      await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
+    }
+    return blockers.join() || 'ready';
+  };
+  const [first] = await waitFor(() => Promise.all([read(one), read(other)]), {
+    describe: 'the protection of the arbiter',
+    until: (states) => states.includes('main') && states.includes('ready'),
+    intervalMs: 1_000,
+    deadlineMs: 180_000,
+  });
+  return first === 'main' ? [one, other] : [other, one];
+}
+
+/** Starts one client, whose libpq finds main among these machines. */
+export function startWriter(workspace: Workspace, members: readonly Member[]): Writers {
+  const targets = members.map(({ machine: { host } }) => ({ name: host.name, host: host.address, port: 5432 }));
+  return startWriters({ workspace, psql: PSQL, config: { ...WRITER_DEFAULTS, targets, clients: 1, prefix: 'w' } });
+}
+
+export async function readWrittenIds(machine: SystemdMachine): Promise<Set<string>> {
+  return new Set((await sql(machine, `SELECT id FROM ${WRITER_TABLE}`)).split('\n'));
+}
