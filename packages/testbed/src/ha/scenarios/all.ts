@@ -8,6 +8,7 @@ import * as lost from './lost-main.ts';
 import * as stays from './main-stays.ts';
 import { partitionAlone } from './partition-alone.ts';
 import * as power from './power-cut.ts';
+import { restartsOfPackage } from './restarts-package.ts';
 import * as returnedMain from './returned-main.ts';
 import * as returnedSecondary from './returned-secondary.ts';
 import { switchoverOfPackage } from './switchover-package.ts';
@@ -21,6 +22,7 @@ export const scenarios: readonly Scenario[] = [
   switchover.switchoverUnderLoad,
   switchover.switchoverWithLibpq,
   switchoverOfPackage,
+  restartsOfPackage,
   joinByClick,
   lost.hostKilled10s,
   lost.hostKilled3s,
