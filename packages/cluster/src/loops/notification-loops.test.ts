@@ -35,6 +35,8 @@ const condition = (code: Condition['code'], changes: Partial<Condition> = {}) =>
     ...changes,
   }) as Condition;
 const DISK = condition('disk_full');
+const critical = (code: Condition['code'], changes: Partial<Condition> = {}) =>
+  condition(code, { severity: 'critical', node_id: 1, ...changes });
 
 function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: string[]) {
   const { context, membership } = seenByMain([{}], { node_id: nodeId, cluster_id: CLUSTER_ID });
@@ -191,6 +193,75 @@ test('a flapping condition stays open from its third beginning', async () => {
   }
   expect(counts).toEqual([1, 1, 1, 1, 1, 0, 0, 0, 0, 0]);
   expect(await sentIn(15 * MINUTE)).toEqual(['1 Resolved: disk_full']);
+});
+
+test.each(['main_lost_counting', 'main_lost_by_hand', 'database_down', 'commits_wait', 'radius_silent'] as const)(
+  'each outage by %s is told, also under a hold, and only its end is grouped',
+  async (code) => {
+    const { two, sentIn } = await aPair();
+    two.membership.hold = { set_at: AT, until: new Date(NOW_MS + 60 * MINUTE).toISOString(), actor: 'a', reason: '' };
+    const ends: number[] = [];
+    for (let round = 0; round < 5; round += 1) {
+      two.see(critical(code));
+      expect(await sentIn(MINUTE)).toEqual([`1 Critical: ${code}`]);
+      two.see();
+      ends.push((await sentIn(MINUTE)).length);
+    }
+    expect(ends).toEqual([1, 1, 0, 0, 0]);
+    expect(await sentIn(15 * MINUTE)).toEqual([expect.stringContaining('Resolved')]);
+  },
+);
+
+test.each([
+  ['within 10 s', [], 7_000],
+  ['while facts are unknown', [condition('readiness_unknown', { severity: 'info' })], MINUTE],
+  ['after it was only a warning', [condition('main_lost_arbiter')], MINUTE],
+])('a loss of main that returns %s is told again', async (_, between, betweenMs) => {
+  const { two, sentIn } = await aPair();
+  for (let round = 0; round < 2; round += 1) {
+    two.see(critical('main_lost_arbiter'));
+    expect(await sentIn(MINUTE)).toEqual(['1 Critical: main_lost_arbiter']);
+    two.see(...between);
+    expect(await sentIn(betweenMs)).toEqual([]);
+  }
+});
+
+test('the old main tells the loss of the new one, whose alarm was still open', async () => {
+  const { one, two, sentIn } = await aPair();
+  await one.stop();
+  two.see(critical('main_lost_counting'));
+  await sentIn(MINUTE);
+  two.see(condition('readiness_unknown', { severity: 'info' }));
+  one.start();
+  await sentIn(20_000);
+  await two.stop();
+  one.see(critical('main_lost_counting', { node_id: 2 }));
+  expect(await sentIn(2_000)).toEqual(['1 Critical: main_lost_counting']);
+});
+
+test.each(['diverged_here', 'promoted_outside'] as const)('%s does not hide the loss of main', async (code) => {
+  const { one, two, sentIn } = await aPair();
+  two.see(condition(code));
+  await sentIn(MINUTE);
+  await one.stop();
+  const losses = (['main_lost_blocked', 'main_lost_by_hand'] as const).map((each) =>
+    critical(each, { suppressed_by: code }),
+  );
+  two.see(condition(code), ...losses);
+  expect(await sentIn(MINUTE)).toEqual(['2 Critical: main_lost_blocked']);
+});
+
+test('an outage is not repeated while it lasts, nor a risk that wavers', async () => {
+  const { two, sentIn } = await aPair();
+  two.see(critical('database_down'), critical('disk_full'));
+  expect(await sentIn(MINUTE)).toHaveLength(2);
+  two.see(critical('database_down'), critical('disk_full', { severity: 'warning' }));
+  expect(await sentIn(MINUTE)).toEqual([]);
+  two.see(critical('database_down'), critical('disk_full'));
+  two.outside.answers = false;
+  expect(await sentIn(MINUTE)).toEqual([]);
+  two.outside.answers = true;
+  expect(await sentIn(MINUTE)).toEqual([]);
 });
 
 test.each([

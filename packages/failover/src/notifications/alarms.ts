@@ -1,7 +1,7 @@
 /** Decides when an alarm begins and ends, from the views of all servers that answer (docs/notifications.md#messages). */
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { Message } from './outbox.ts';
-import type { Sighting, View } from './sightings.ts';
+import { isOutage, type Sighting, type View } from './sightings.ts';
 
 export interface Alarm {
   readonly sighting: Sighting;
@@ -14,7 +14,7 @@ export interface Alarm {
   readonly flaps: number;
   /** The servers that have seen it. Only they can tell that it has ended. */
   readonly witnesses: readonly number[];
-  /** The critical codes that have had their message. */
+  /** The critical codes that have had their message. That of an outage counts only while the outage lasts. */
   readonly announced: readonly string[];
 }
 
@@ -49,7 +49,9 @@ export function decideAlarms(
   for (const { due, name } of facts.views) {
     for (const sighting of due) apply(begin(alarms.get(sighting.key), sighting, name, facts.nowMs));
   }
-  for (const alarm of alarms.values()) if (alarm.ended_ms === null) apply(follow(alarm, facts));
+  for (const step of [rearm, follow]) {
+    for (const alarm of alarms.values()) if (alarm.ended_ms === null) apply(step(alarm, facts));
+  }
   return { alarms: mergeAlarms([...alarms.values()], []), messages };
 }
 
@@ -85,6 +87,13 @@ function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Al
   };
 }
 
+/** The end of an alarm waits for certainty and for quiet. The next outage must not wait for that end. */
+function rearm(alarm: Alarm, facts: AlarmFacts): Step | null {
+  const isCritical = ({ key, severity }: Sighting): boolean => key === alarm.sighting.key && severity === 'critical';
+  if (!alarm.announced.some(isOutage) || facts.views.some(({ due }) => due.some(isCritical))) return null;
+  return viewsOfWitnesses(alarm, facts).length === 0 ? null : { alarm: { ...alarm, announced: [] } };
+}
+
 function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
   const { nowMs, views } = facts;
   const { sighting, absent_since_ms: absentMs } = alarm;
@@ -111,11 +120,17 @@ function endTitleOf({ key, title }: Sighting): Sighting['title'] {
   return key === 'main_lost' ? say('The cluster has a main server again.') : title;
 }
 
-function isAbsenceKnown({ sighting, witnesses }: Alarm, { views, memberIds, silentIds }: AlarmFacts): boolean {
+function isAbsenceKnown(alarm: Alarm, facts: AlarmFacts): boolean {
+  const { key, node_id: nodeId } = alarm.sighting;
   // A takeover ends the loss of main, although the old main stays silent.
-  if (sighting.key !== 'main_lost' && silentIds.some((id) => id === sighting.node_id)) return false;
+  if (key !== 'main_lost' && facts.silentIds.some((id) => id === nodeId)) return false;
+  return viewsOfWitnesses(alarm, facts).some((view) => view.is_complete);
+}
+
+/** If all witnesses have left the cluster, every view counts. */
+function viewsOfWitnesses({ witnesses }: Alarm, { views, memberIds }: AlarmFacts): AlarmFacts['views'] {
   const members = witnesses.filter((id) => memberIds.includes(id));
-  return views.some((view) => view.is_complete && (members.length === 0 || members.includes(view.nodeId)));
+  return views.filter((view) => members.length === 0 || members.includes(view.nodeId));
 }
 
 function dataOf({ key, code, node_id: nodeId, subject, severity }: Sighting): Message['data'] {

@@ -33,6 +33,25 @@ const HIDES_FACTS = /^(starting|switching|taking_over|resuming|database_down|cop
 /** Warnings that the maintenance of a server does not explain. */
 const DESPITE_HOLD = /disk|slot|diverged|certificate|promoted_outside|channel|hook/;
 
+/** Critical conditions that stop nothing yet. Some waver around a limit, and all outlast a restart. */
+const RISKS = new Set([
+  'disk_full',
+  'diverged_here',
+  'foreign_slot',
+  'recovery_setting',
+  'rotation_blocked',
+  'setting_lowered',
+  'text_order',
+  'wal_fills_disk',
+]);
+/** On the page, these outrank the loss of main. They do not explain it, and the lost main cannot report itself. */
+const OWN_STANDING = new Set<string | null>(['diverged_here', 'promoted_outside']);
+
+/** @param code of a critical condition. */
+export function isOutage(code: string): boolean {
+  return !RISKS.has(code);
+}
+
 function keyOf({ code, node_id: nodeId, subject }: Condition): string {
   if (code.startsWith('main_lost_')) return 'main_lost';
   return [SECONDARY_LOST.has(code) ? 'secondary_lost' : code, nodeId, subject].join(':');
@@ -62,7 +81,10 @@ export function viewConditions(
   before: ReadonlyMap<string, number>,
   { uptimeMs, isHeld }: { readonly uptimeMs: number; readonly isHeld: boolean },
 ): { view: View; since: Map<string, number> } {
-  const alarms = conditions.filter((condition) => isAlarm(condition, isHeld));
+  const loss = conditions.find((condition) => keyOf(condition) === 'main_lost');
+  const alarms = conditions
+    .map((each) => (each === loss && OWN_STANDING.has(each.suppressed_by) ? { ...each, suppressed_by: null } : each))
+    .filter((condition) => isAlarm(condition, isHeld));
   const sinceMs = (condition: Condition): number => before.get(keyOf(condition)) ?? uptimeMs;
   return {
     since: new Map(alarms.map((alarm) => [keyOf(alarm), sinceMs(alarm)])),
