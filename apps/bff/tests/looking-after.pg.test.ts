@@ -11,7 +11,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { cli } from './support/command-line.ts';
-import { readNodeFile, readStatus } from './support/panel-status.ts';
+import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 
 let testbed: Testbed;
 let main: TestServer;
@@ -64,6 +64,19 @@ test('a support archive has none of the secrets of its server', async () => {
   ]);
   expect(secrets.length).toBeGreaterThan(8);
   for (const secret of secrets.filter((each) => each !== '')) expect(text).not.toContain(secret);
+});
+
+test.each([
+  ["main's Redis", 'redis_down', () => main.redis],
+  ["the secondary's panel", 'node_offline', () => secondary.bff],
+])('updating.md: without %s, the doctor on main exits with 1', async (_, code, service) => {
+  const panel = await main.panel().signIn();
+  await service().stop();
+  await waitForStatus(panel, code, ({ conditions }) => conditions?.some((each) => each.code === code) === true);
+  const { exitCode } = await cli(main, 'doctor');
+  await service().start();
+  await waitForStatus(panel, 'health', ({ verdict }) => verdict.level === 'by_hand');
+  expect(exitCode).toBe(1);
 });
 
 test('the doctor works while PostgreSQL is down, and says so', async () => {
