@@ -1,5 +1,6 @@
 /** Entry point of the panel: first the settings that must be made before the program is loaded, then the program. */
 import './small-memory.ts';
+import './thread-pool.ts';
 import './compile-cache.ts';
 
 await import('./main-serve.ts');

@@ -5,6 +5,7 @@ import type { ReadinessPort } from '@proxpanel/cluster/ports/readiness-ports';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { probeStateDirectory } from '@proxpanel/adapters/host/state/probe-state-directory';
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import { probeDisk } from '@proxpanel/adapters/postgres/server/probe-disk';
 import { createPostgresProber } from '@proxpanel/adapters/postgres/server/probe-postgres';
 import { probeRedis } from '@proxpanel/adapters/redis/probe-redis';
 
@@ -23,6 +24,7 @@ export async function openReadinessPort(
       (writing ??= probeStateDirectory(stateDir).finally(() => {
         writing = null;
       })),
+    disk: (disk) => probeDisk(connections, disk),
     arbiter,
     close: async () => arbiter?.close(),
   };

@@ -208,6 +208,13 @@ test('a secondary that takes writes beside main is not called read-only', async 
   expect(card.queryByText('Read-only')).toBeNull();
 });
 
+test('a main whose commits hang is not said to take writes', async () => {
+  statusIs(() => secondaryStatus({ verdict: urgent({ code: 'commits_hang', act: null }) }));
+  openPanel('/settings/cluster');
+  expect(await screen.findByText('Commits hang')).toBeTruthy();
+  expect(screen.queryByText('Takes writes')).toBeNull();
+});
+
 test('the large figure of a running change says what it counts', async () => {
   const running = verdict({ code: 'switching', level: 'changing', act: null });
   statusIs(() => mainStatus({ verdict: running, operation: switchover('grant') }));

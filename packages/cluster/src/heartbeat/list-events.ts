@@ -42,6 +42,11 @@ export async function listEvents(context: EventsContext, query: ListEventsQuery)
   };
 }
 
+/** Returns the newest events that are not in the database yet. */
+export function listJournal(context: EventsContext, limit: number): ClusterEvent[] {
+  return journalEvents(context, { limit }).sort(newestFirst).slice(0, limit).map(withSaid);
+}
+
 /** Moves `details.said` to where the page expects it: beside the message. */
 function withSaid(event: ClusterEvent): ClusterEvent {
   const { said: kept, ...details } = event.details;

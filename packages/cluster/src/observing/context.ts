@@ -5,7 +5,7 @@
 import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
 import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
 import type { Decision } from '@proxpanel/failover/decision/decision';
-import type { DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
+import type { DatabaseDisk, DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
 import type { LsnSample } from '@proxpanel/failover/replication/lsn';
 import type { MainsEnd } from '@proxpanel/failover/replication/end-of-wal';
 import { emptyMemory, type Memory, type OwnWalEnd } from '@proxpanel/failover/decision/observation';
@@ -224,6 +224,8 @@ interface ObservingMemory extends DecisionFacts {
   disks: readonly DiskRoom[];
   /** What was free on them in the last hour, oldest first. */
   diskSamples: readonly DiskSample[];
+  /** Main: the test write that a disk has not answered yet. */
+  diskWrite: { readonly disk: DatabaseDisk; readonly sinceMs: BootMs } | null;
 }
 
 export function createObservingMemory(): ObservingMemory {
@@ -274,6 +276,7 @@ export function createObservingMemory(): ObservingMemory {
     resources: { cpuPercent: null, memoryPercent: null, diskPercent: null, subscriberCount: null },
     disks: [],
     diskSamples: [],
+    diskWrite: null,
   };
 }
 

@@ -1,8 +1,9 @@
-/** Measures what a takeover needs (docs/readiness.md). Each call uses connections of its own, changes nothing, and may throw. */
+/** Measures what a takeover needs (docs/readiness.md). Each call uses connections of its own, changes no data, and may throw. */
+import type { DatabaseDisk } from '@proxpanel/failover/health/disk-space';
 import type { PostgresProbe, ProbeFailure, RedisProbe } from '@proxpanel/failover/health/readiness';
 
 export type { PostgresNeeds } from '@proxpanel/failover/health/readiness';
-export type { PostgresProbe, ProbeFailure, RedisProbe };
+export type { DatabaseDisk, PostgresProbe, ProbeFailure, RedisProbe };
 
 export interface ArbiterProbePort {
   /** Throws ARBITER_AWAY if the arbiter is silent, and BLOCKED if it refuses. */
@@ -16,6 +17,8 @@ export interface ReadinessPort {
   postgres(slotNames: readonly string[]): Promise<PostgresProbe | ProbeFailure>;
   redis(): Promise<RedisProbe>;
   stateDirectory(): Promise<'writable'>;
+  /** Writes to this disk. Does not settle while the disk hangs. */
+  disk(disk: DatabaseDisk): Promise<void>;
   /** null: there is no arbiter. */
   readonly arbiter: ArbiterProbePort | null;
 }

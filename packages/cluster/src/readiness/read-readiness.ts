@@ -3,6 +3,7 @@ import type { NodeReadiness, ReadinessReport } from '@proxpanel/contracts/health
 import { ROUNDS_TO_FAIL, stopsTakeover, type ReadinessFacts } from '@proxpanel/failover/health/readiness';
 import type { Reason } from '@proxpanel/failover/reason';
 import { inTurn } from '@proxpanel/contracts/messages/say';
+import { hangingDisk } from '../observing/hanging-disk.ts';
 import { otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { ReadinessContext } from './context.ts';
@@ -10,10 +11,12 @@ import { whyTakeoverFails } from './failing-takeover.ts';
 
 const MAX_REPORT_AGE_MS = 20_000;
 
-export function ownReadiness({ memory: { readiness } }: ReadinessContext): ReadinessReport {
+export function ownReadiness(context: ReadinessContext): ReadinessReport {
+  const { readiness } = context.memory;
   return {
     checks: readiness.checks.map(({ shown }) => shown),
     connections_time_out: readiness.timeouts >= ROUNDS_TO_FAIL,
+    hanging_disk: hangingDisk(context) ?? undefined,
   };
 }
 
@@ -39,6 +42,7 @@ export function readinessFacts(context: ReadinessContext, mainNodeId: number): R
     secondaries: readReadiness(context),
     mainConnection:
       failed === undefined ? null : { cause: inTurn(failed), timesOut: main?.connections_time_out === true },
+    mainHangingDisk: main?.hanging_disk,
     mainWriteFaults: main?.checks.filter(({ name, ok }) => ok === false && (name === 'writes' || name === 'redis')),
     takeoverFailure: whyTakeoverFails(context),
     arbiterCertificateLeftMs: endsAt === null ? null : Date.parse(endsAt) - context.clock.nowMs(),

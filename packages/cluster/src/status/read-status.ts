@@ -9,13 +9,14 @@ import { describeEffectiveRole } from '@proxpanel/failover/decision/effective-ro
 import { Fault } from '@proxpanel/contracts/fault';
 import { inFields, inTurn } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
-import { listEvents } from '../heartbeat/list-events.ts';
+import { listEvents, listJournal } from '../heartbeat/list-events.ts';
 import { readLastRehearsal } from '../switchover/rehearse-switchover.ts';
 import { readCurrentOperation } from './read-change.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { readLastBackup } from '../state/record-backup.ts';
 import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { commitsHang } from '../observing/hanging-disk.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { apiUrlAt, mayRunRepair } from '../ports/own-server.ts';
 import { readReadiness } from '../readiness/read-readiness.ts';
@@ -41,11 +42,8 @@ interface Rows {
 }
 
 export async function readStatus(context: StatusContext): Promise<ClusterStatus> {
-  await observeReplication(context).catch((error: unknown) => {
-    if (!(error instanceof Fault)) throw error;
-    context.memory.positions = null;
-  });
-  const [rows] = await Promise.all([readRows(context), refreshHealthFacts(context)]);
+  // Queries would hang too, and the page would give up before it learns why.
+  const rows = commitsHang(context) ? rememberedRows(context) : await askDatabase(context);
   context.memory.rehearsal = rows.rehearsal;
   const file = context.nodeFile.get();
   // After a disbanding, the old members are in node.json until they leave. But the cluster does not exist any more.
@@ -80,6 +78,19 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
     events: [...rows.events],
   };
   return status;
+}
+
+async function askDatabase(context: StatusContext): Promise<Rows> {
+  await observeReplication(context).catch((error: unknown) => {
+    if (!(error instanceof Fault)) throw error;
+    context.memory.positions = null;
+  });
+  const [rows] = await Promise.all([readRows(context), refreshHealthFacts(context)]);
+  return rows;
+}
+
+function rememberedRows(context: StatusContext): Rows {
+  return { events: listJournal(context, SHOWN_EVENTS), rehearsal: context.memory.rehearsal };
 }
 
 async function readRows(context: StatusContext): Promise<Rows> {

@@ -18,6 +18,7 @@ export const conditionCodeSchema = z.enum([
   'change_taken_back',
   'channel_failing',
   'cloning',
+  'commits_hang',
   'commits_held',
   'commits_wait',
   'copy_away',

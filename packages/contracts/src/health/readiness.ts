@@ -13,6 +13,8 @@ export const readinessReportSchema = z.object({
   checks: z.array(readinessCheckSchema),
   /** New connections to this server's PostgreSQL get no answer, again and again. */
   connections_time_out: z.boolean(),
+  /** The disk on which this main's commits hang: `data` or `wal`. No closed list, as for the checks. */
+  hanging_disk: z.string().optional(),
 });
 export type ReadinessReport = z.infer<typeof readinessReportSchema>;
 

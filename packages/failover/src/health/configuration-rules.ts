@@ -18,7 +18,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
   check({ code: 'setting_lowered', severity: 'critical', when: ({ loweredSettings }) => loweredSettings }),
   check({
     code: 'task_failed',
-    suppressedBy: ['database_down', 'copy_down', 'switching', 'switching_granted'],
+    suppressedBy: ['commits_hang', 'database_down', 'copy_down', 'switching', 'switching_granted'],
     when: failedTasks((name) => !/^(redis|arbiter|fence)/.test(name)),
   }),
   check({

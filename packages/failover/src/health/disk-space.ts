@@ -3,6 +3,7 @@ import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** `data` and `wal` are PostgreSQL's. `state`: the panel's own files (STATE_DIR). */
 export type DiskName = 'data' | 'wal' | 'state';
+export type DatabaseDisk = Exclude<DiskName, 'state'>;
 
 export interface DiskRoom {
   readonly name: DiskName;

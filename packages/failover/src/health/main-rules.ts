@@ -46,6 +46,38 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     ],
   }),
   row({
+    code: 'commits_hang',
+    node: 'main',
+    level: 'act_now',
+    topic: 'main',
+    act: null,
+    when: (facts) => {
+      const { readiness, role, loss, main, copies } = facts;
+      const disk = readiness?.mainHangingDisk;
+      // Main's last report outlives main by some seconds.
+      if (disk === undefined || loss !== null || (role !== 'main' && isRunning(facts))) return null;
+      const copy = copies.find(
+        ({ joining, standing, silentMs }) =>
+          joining === null && standing === 'following' && silentMs < facts.offlineAfterMs,
+      );
+      return { main, disk, other: copy?.name ?? null };
+    },
+    words: (params) => [
+      say(
+        params.disk === 'wal'
+          ? "Commits hang on {main}: the disk of PostgreSQL's WAL does not answer."
+          : "Commits hang on {main}: the disk of PostgreSQL's data does not answer.",
+        params,
+      ),
+      params.other === null
+        ? say('No other server can replace {main} now.', params)
+        : say(
+            'Nobody takes over while {main} runs. If the disk does not return at once, switch {main} off, so that {other} can take over.',
+            { main: params.main, other: params.other },
+          ),
+    ],
+  }),
+  row({
     code: 'commits_wait',
     node: 'main',
     level: 'act_now',

@@ -25,10 +25,32 @@ test.each<[string, string, Partial<VerdictFacts>]>([
   ['arbiter_certificate_expires', 'at_risk', factsOf('unknown', { arbiterCertificateLeftMs: 13 * DAY_MS })],
   ['main_not_connectable', 'at_risk', factsOf('ready', { mainConnection: { cause, timesOut: false } })],
   ['main_not_connectable', 'act_now', factsOf('ready', { mainConnection: { cause, timesOut: true } })],
+  ['commits_hang', 'act_now', { ...factsOf('ready', { mainHangingDisk: 'wal' }), durability: 'stalled' }],
 ])('both servers say %s, %s', (code, level, changes) => {
   expect(verdictOn(mainFacts(changes))).toMatchObject({ code, level });
   expect(verdictOn(secondaryFacts(changes))).toMatchObject({ code, level });
 });
+
+test('a hanging disk is the one finding, until main is switched off', () => {
+  const hanging = factsOf('ready', { mainHangingDisk: 'data', mainConnection: { cause, timesOut: true } });
+  expect(verdictOn(mainFacts(hanging))).toMatchObject({
+    consequence: expect.stringMatching(/switch .* off/),
+    also: [],
+  });
+  expect(verdictOn(secondaryFacts({ ...hanging, loss: lossFacts({ takesOverAt: 'soon' }) })).code).toBe(
+    'main_lost_counting',
+  );
+  const operation = operationFacts({ kind: 'emergency_promotion', state: 'running' });
+  expect(verdictOn(secondaryFacts({ ...hanging, operation })).code).not.toBe('commits_hang');
+});
+
+test.each([[[]], [[copyFacts({ silentMs: DAY_MS })]], [[copyFacts({ standing: 'diverged' })]]])(
+  'nobody is told to switch off a main that no server can replace (%#)',
+  (copies) => {
+    const { consequence } = verdictOn(mainFacts({ ...factsOf('ready', { mainHangingDisk: 'data' }), copies }));
+    expect(consequence).toMatch(/^No other server can replace/);
+  },
+);
 
 test('a failed check is named, with no promise of a takeover beside it', () => {
   expect(verdictOn(mainFacts(factsOf('not_ready')))).toMatchObject({ consequence: 'The remedy.', also: [] });

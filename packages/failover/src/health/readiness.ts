@@ -17,6 +17,8 @@ export interface ReadinessFacts {
   readonly secondaries: readonly SecondaryReadiness[];
   /** Why a new connection to main's PostgreSQL fails. */
   readonly mainConnection: { readonly cause: Sentence; readonly timesOut: boolean } | null;
+  /** The disk on which main's commits hang. */
+  readonly mainHangingDisk?: string | undefined;
   /** Why main's PostgreSQL or Redis refuses writes. */
   readonly mainWriteFaults?: readonly Sentence[] | undefined;
   /** Why this server's takeover keeps failing. */

@@ -47,6 +47,7 @@ const changing: Telling = (finding) => ({
 /** Key: the code of a finding of the verdict. If the verdict has such a finding, these answers replace the usual ones. */
 const NOW: Readonly<Record<string, Telling>> = {
   split_brain: shut(you, say('No server chooses by itself whose rows stay.')),
+  commits_hang: shut(you, say('Bring the disk back, or switch main off.')),
   commits_wait: shut(you, say('Bring the second server back, or allow writes without it.')),
   demoted_by_admin: shut(you, say('No server opens them again by itself.')),
   main_waiting: shut(

@@ -29,7 +29,8 @@ const WARM_UP_MS = 60_000;
 
 const SECONDARY_LOST = new Set(['main_alone_cut_off', 'nobody_can_take_over', 'copy_away', 'node_offline']);
 const IN_FAILOVER_MESSAGE = new Set(['took_over', 'failover_unseen']);
-const HIDES_FACTS = /^(starting|switching|taking_over|resuming|database_down|copy_down|main_lost_|readiness_unknown)/;
+const HIDES_FACTS =
+  /^(starting|switching|taking_over|resuming|commits_hang|database_down|copy_down|main_lost_|readiness_unknown)/;
 /** Warnings that the maintenance of a server does not explain. */
 const DESPITE_HOLD = /disk|slot|diverged|certificate|promoted_outside|channel|hook/;
 

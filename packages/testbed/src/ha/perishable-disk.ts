@@ -1,9 +1,11 @@
-/** A file system that can lose its unsynced data, as in a power cut. It needs root, loop devices and ext4. */
+/** A file system that can lose its unsynced data, as in a power cut, or hang. It needs root, loop devices and ext4. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, readlinkSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { run, runChecked } from '../command.ts';
-import { isSystemError } from '../errors.ts';
+import { plainEnvironment, run, runChecked } from '../command.ts';
+import { isSystemError, TestbedError } from '../errors.ts';
 import { listProcesses } from '../processes.ts';
 import { waitFor } from '../wait-for.ts';
 import type { Workspace } from '../workspace.ts';
@@ -14,6 +16,13 @@ import type { Workspace } from '../workspace.ts';
  */
 const SHUT_DOWN =
   'open my $disk, "<", $ARGV[0] or die $!; my $how = pack("L", 2); ioctl $disk, 0x8004587d, $how or die $!';
+
+/**
+ * Freezes $DISK until standard input closes, so also a killed test thaws it. Without the check for a mount point, it could freeze
+ * the machine's own disk. The path is no argument, because the reaper kills by arguments.
+ */
+const FREEZE =
+  'mountpoint -q "$DISK" && fsfreeze --freeze "$DISK" && { echo; read -r _; fsfreeze --unfreeze "$DISK"; }';
 
 /** The disk of one directory in a workspace. It is removed together with the workspace. */
 export class PowerLossDisk {
@@ -28,6 +37,21 @@ export class PowerLossDisk {
   /** Simulates a power cut: unsynced data is lost, and all further writes fail. */
   async losePower(): Promise<void> {
     await runChecked(['perl', '-e', SHUT_DOWN, this.directory]);
+  }
+
+  /** Makes every write hang while `work` runs. */
+  async whileFrozen(work: () => Promise<void>): Promise<void> {
+    const env = { ...plainEnvironment, DISK: this.directory };
+    const holder = spawn('sh', ['-c', `trap '' PIPE; ${FREEZE}`], { cwd: '/', env, detached: true });
+    const ended = once(holder, 'exit');
+    try {
+      await Promise.race([once(holder.stdout, 'data'), ended]);
+      if (holder.exitCode !== null) throw new TestbedError('COMMAND_FAILED', `${this.directory} cannot be frozen.`);
+      await work();
+    } finally {
+      holder.stdin.destroy();
+      await ended;
+    }
   }
 
   /** Syncs all data to the disk. */

@@ -1,5 +1,5 @@
 /**
- * Two connection pools for the local PostgreSQL: as superuser for the cluster's adapters, and as the panel's own role for
+ * The connection pools for the local PostgreSQL: as superuser for the cluster's adapters, and as the panel's own role for
  * everything else (docs/settings.md#environment). A join replaces all roles by main's roles. So each pool has several
  * logins, and tries them in order.
  */
@@ -12,6 +12,8 @@ import { createDatabasePool, type DatabasePool, type Target } from './pool.ts';
 export const PANEL_ROLE = 'proxpanel_panel';
 
 const SUSPEND_LIMIT_MS = 500;
+/** The probe's answer is the only sign that a hanging disk is back. */
+const DISK_PROBE_LIMIT_MS = 7 * 86_400_000;
 
 export interface ConnectionOptions {
   /** DATABASE_URL: a superuser of the local server. */
@@ -28,6 +30,8 @@ export interface Connections {
   readonly cluster: DatabasePool;
   /** The panel's role. */
   readonly panel: DatabasePool;
+  /** One superuser connection that stays open, because no new one can be made while the disk hangs. */
+  readonly diskProbe: DatabasePool;
   /** Logins of the superuser pool, for code that makes its own connection. */
   readonly clusterTargets: () => readonly Target[];
   readonly panelTargets: () => readonly Target[];
@@ -45,7 +49,7 @@ export interface Connections {
   close(): Promise<void>;
 }
 
-/** Creates both pools without connecting. When the logins in node.json change, the pools use the new ones at once. */
+/** Creates the pools without connecting. When the logins in node.json change, the pools use the new ones at once. */
 export function createConnections(options: ConnectionOptions): Connections {
   const { nodeFile, clock, log } = options;
   const main = targetOf(options.databaseUrl);
@@ -63,15 +67,16 @@ export function createConnections(options: ConnectionOptions): Connections {
   let suspended = false;
   const isSuspended = (): boolean => suspended;
   const common = { isSuspended, clock, log };
+  const superuser = {
+    applicationName: 'proxpanel-cluster',
+    targets: clusterTargets,
+    noTargetSentence: 'DATABASE_URL names no login.',
+    commitLocally: true,
+    ...common,
+  };
   const pools = {
-    cluster: createDatabasePool({
-      applicationName: 'proxpanel-cluster',
-      targets: clusterTargets,
-      noTargetSentence: 'DATABASE_URL names no login.',
-      max: 5,
-      commitLocally: true,
-      ...common,
-    }),
+    cluster: createDatabasePool({ ...superuser, max: 5 }),
+    diskProbe: createDatabasePool({ ...superuser, max: 1, statementTimeoutMs: DISK_PROBE_LIMIT_MS }),
     panel: createDatabasePool({
       applicationName: 'proxpanel-panel',
       targets: panelTargets,
@@ -81,8 +86,7 @@ export function createConnections(options: ConnectionOptions): Connections {
     }),
   };
   const stopFollowing = nodeFile.onChange(() => {
-    pools.cluster.refresh();
-    pools.panel.refresh();
+    for (const pool of Object.values(pools)) pool.refresh();
   });
   return {
     ...pools,
@@ -93,14 +97,14 @@ export function createConnections(options: ConnectionOptions): Connections {
     isSuspended,
     async suspend() {
       suspended = true;
-      await Promise.all([pools.cluster.endIdle(SUSPEND_LIMIT_MS), pools.panel.endIdle(SUSPEND_LIMIT_MS)]);
+      await Promise.all(Object.values(pools).map((pool) => pool.endIdle(SUSPEND_LIMIT_MS)));
       return () => {
         suspended = false;
       };
     },
     async close() {
       stopFollowing();
-      await Promise.all([pools.cluster.close(), pools.panel.close()]);
+      await Promise.all(Object.values(pools).map((pool) => pool.close()));
     },
   };
 }

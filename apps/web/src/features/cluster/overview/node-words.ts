@@ -53,7 +53,7 @@ export function shownSecondary(status: ClusterStatus): StatusNode | null {
   return wanted ?? secondaries[0] ?? null;
 }
 
-type Doing = 'writes' | 'writes_too' | 'read_only' | 'shut' | 'unknown';
+type Doing = 'writes' | 'writes_too' | 'hangs' | 'read_only' | 'shut' | 'unknown';
 
 /** Says whether this secondary takes writes. Only main may. */
 function isBesideMain({ takes_writes: takesWrites, is_main: isMain }: Pick<StatusNode, 'is_main' | 'takes_writes'>) {
@@ -62,10 +62,11 @@ function isBesideMain({ takes_writes: takesWrites, is_main: isMain }: Pick<Statu
 
 /** What the server does now. Nobody knows what a silent server does. */
 export function doingOf(
-  node: Pick<StatusNode, 'is_main' | 'takes_writes'>,
+  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { commitsHang: boolean },
   silent: boolean,
 ): { kind: Doing; words: string } {
   if (silent) return { kind: 'unknown', words: t`Unknown: dead, or only cut off` };
+  if (node.commitsHang) return { kind: 'hangs', words: t`Commits hang` };
   if (isBesideMain(node)) return { kind: 'writes_too', words: t`Takes writes, but must not` };
   if (node.takes_writes === true) return { kind: 'writes', words: t`Takes writes` };
   if (node.takes_writes === null) return { kind: 'unknown', words: t`Unknown` };

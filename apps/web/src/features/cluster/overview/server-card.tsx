@@ -25,12 +25,13 @@ type Doing = ReturnType<typeof doingOf>['kind'];
 const icons: Record<Doing, LucideIcon> = {
   writes: Pencil,
   writes_too: TriangleAlert,
+  hangs: TriangleAlert,
   read_only: Lock,
   shut: OctagonPause,
   unknown: CircleHelp,
 };
 
-const colours: Partial<Record<Doing, string>> = { writes: 'text-good', writes_too: 'text-bad' };
+const colours: Partial<Record<Doing, string>> = { writes: 'text-good', writes_too: 'text-bad', hangs: 'text-bad' };
 
 /** Returns what the words of the card say. null: the server is not in the cluster any more. */
 function cardOf(status: ClusterStatus, nodeId: number) {
@@ -49,6 +50,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
     remove,
     takes_writes,
     subscriber_count,
+    commitsHang: is_main && status.verdict.code === 'commits_hang',
     badge: statusBadgeOf(node),
     silent,
     turn: turnOf(node, status),

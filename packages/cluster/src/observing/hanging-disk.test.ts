@@ -1,0 +1,38 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { DatabaseDisk } from '../ports/readiness-ports.ts';
+import { ownReadiness } from '../readiness/read-readiness.ts';
+import { twoServersInMemory } from '../testing/two-servers.ts';
+import { commitsHang, probeDisks } from './hanging-disk.ts';
+
+async function probeWithHanging(hanging: DatabaseDisk) {
+  const pair = await twoServersInMemory();
+  onTestFinished(() => pair[Symbol.asyncDispose]());
+  const { context, clock } = pair.main;
+  const answer = Promise.withResolvers<undefined>();
+  const disk = vi.fn((name: DatabaseDisk) => (name === hanging ? answer.promise : Promise.resolve()));
+  const probe = probeDisks(context, { disk }, context.ending);
+  await vi.waitUntil(() => disk.mock.lastCall?.[0] === hanging);
+  return { context, clock, answer, probe };
+}
+
+test.each(['data', 'wal'] as const)('commits hang while the %s disk has not answered for 10 s', async (disk) => {
+  const { context, clock, answer, probe } = await probeWithHanging(disk);
+  clock.pass(9_000);
+  expect(commitsHang(context)).toBe(false);
+  clock.pass(1_000);
+  expect([commitsHang(context), ownReadiness(context).hanging_disk]).toEqual([true, disk]);
+  answer.resolve(undefined);
+  await probe;
+  expect([commitsHang(context), ownReadiness(context).hanging_disk]).toEqual([false, undefined]);
+});
+
+test('the disk is not blamed for a PostgreSQL that does not answer', async () => {
+  const { context, clock, answer, probe } = await probeWithHanging('data');
+  clock.pass(10_000);
+  const view = () => ({ ...context.database.view(), state: 'down' as const });
+  expect(commitsHang({ ...context, database: { ...context.database, view } })).toBe(false);
+  answer.reject(new Fault('DATABASE_DOWN', 'The connection is lost.'));
+  await probe;
+  expect(commitsHang(context)).toBe(false);
+});
