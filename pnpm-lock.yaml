@@ -4,6 +4,9 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
+patchedDependencies:
+  csv-parse@7.0.3: 7b7f8e9d37f4e3580810faa022f821a596248fdef2b5a326e08898ef17f82f7b
+
 importers:
 
   .:
@@ -578,9 +581,12 @@ importers:
       '@proxpanel/contracts':
         specifier: workspace:*
         version: link:../contracts
+      birpc:
+        specifier: 4.2.0
+        version: 4.2.0
       csv-parse:
-        specifier: ^7.0.3
-        version: 7.0.3
+        specifier: 7.0.3
+        version: 7.0.3(patch_hash=7b7f8e9d37f4e3580810faa022f821a596248fdef2b5a326e08898ef17f82f7b)
       csv-stringify:
         specifier: ^6.5.0
         version: 6.9.0
@@ -3552,6 +3558,9 @@ packages:
 
   bintrees@1.0.2:
     resolution: {integrity: sha512-VOMgTMwjAaUG580SXn3LacVgjurrbMme7ZZNYGSSV7mmtY6QQRh0Eg3pwIcntQ77DErK1L0NxkbetjcoXzVwKw==}
+
+  birpc@4.2.0:
+    resolution: {integrity: sha512-KxgKcZPfrtzJDDALHPguGpGJUrzdgpymyiQQgzFjWreHMOpWrnFNVREr5J48x2DBh8ZVioscrV1SBkDipGiX+Q==}
 
   body-parser@2.4.0:
     resolution: {integrity: sha512-Ifk1KcLrxaGt1occQagQNFNNOqRt1LFuehEnHHzB8Z6cRgIxRU1TBaiIsUiCdA+gy5PL7Y1IX31DNKkRmxtXjQ==}
@@ -8503,6 +8512,8 @@ snapshots:
 
   bintrees@1.0.2: {}
 
+  birpc@4.2.0: {}
+
   body-parser@2.4.0(supports-color@7.2.0):
     dependencies:
       bytes: 3.1.2
@@ -8690,7 +8701,7 @@ snapshots:
 
   csstype@3.2.4: {}
 
-  csv-parse@7.0.3: {}
+  csv-parse@7.0.3(patch_hash=7b7f8e9d37f4e3580810faa022f821a596248fdef2b5a326e08898ef17f82f7b): {}
 
   csv-stringify@6.9.0: {}
 

@@ -12,3 +12,6 @@ allowBuilds:
   protobufjs: false
   '@scarf/scarf': false
   msw: false
+patchedDependencies:
+  # It builds an error, with a stack, for each row of another width, even if it is told to accept such rows.
+  csv-parse@7.0.3: packages/panel/patches/csv-parse@7.0.3.patch

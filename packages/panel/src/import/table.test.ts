@@ -1,5 +1,5 @@
 /** Files as spreadsheets save them, from their bytes to a subscriber's values. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
 import { csvLines } from '../csv.ts';
 import { mapColumns, requireClearMapping } from './columns.ts';
@@ -88,6 +88,20 @@ test('a file of many chunks is read from a source that never waits', async () =>
   const bytes = Buffer.from(HEADER + 'anna,007,,,\n'.repeat(5_000));
   const table = await openTable((at, length) => bytes.subarray(at, at + length), { dry_run: true, update: false });
   expect(await scanTable(table, [], undefined)).toMatchObject({ total: 5_000 });
+});
+
+test('rows of another width cost no error each', async () => {
+  const captures = vi.spyOn(Error, 'captureStackTrace');
+  onTestFinished(() => captures.mockRestore());
+  expect(await valuesOf(CLEAN + '\n,\n'.repeat(1_000))).toEqual(VALUES);
+  expect(captures.mock.calls.length).toBeLessThan(100);
+});
+
+test('a row of separators is refused early, although quoted line breaks keep its lines short', async () => {
+  const bytes = Buffer.from(HEADER + '\n'.repeat(70_000) + `${','.repeat(4_000)}"\n"`.repeat(1_000));
+  const options = { dry_run: true, update: false };
+  const table = await openTable((at, length) => bytes.subarray(at, at + length), options);
+  await expect(table.rows().next()).rejects.toThrow('too long');
 });
 
 test('a time zone that only PostgreSQL knows is named once a date needs it', () => {

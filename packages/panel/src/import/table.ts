@@ -1,6 +1,6 @@
 /** Finds the table in a CSV file: its separator, its header and its rows. */
 import { pipeline, Readable } from 'node:stream';
-import type { Options } from 'csv-parse';
+import { CsvError, parse, type Options, type Parser } from 'csv-parse';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
@@ -24,6 +24,8 @@ export interface Table {
 const DELIMITERS = [',', ';', '\t', '|'];
 const MAX_HEADER_ROW = 50;
 const MAX_ROW_LENGTH = 65_536;
+/** With separators and quotes. Far above any row that `MAX_ROW_LENGTH` allows, because the parser lags some chunks behind. */
+const MAX_RAW_ROW_LENGTH = 1_048_576;
 const MAX_COLUMNS = 1_024;
 const MAX_ROWS = 1_048_576;
 
@@ -114,7 +116,6 @@ function findHeader(head: readonly TableRow[], options: ImportOptions): TableRow
 }
 
 async function* parseRows(text: AsyncIterable<string>, options: Options): AsyncGenerator<TableRow> {
-  const { CsvError, parse } = await import('csv-parse');
   const parser = parse({
     ...options,
     record_delimiter: ['\r\n', '\n', '\r'],
@@ -124,7 +125,7 @@ async function* parseRows(text: AsyncIterable<string>, options: Options): AsyncG
     max_record_size: MAX_ROW_LENGTH,
   });
   // An error of the pipeline also ends the loop below.
-  pipeline(Readable.from(withShortLines(text), { highWaterMark: 1 }), parser, () => undefined);
+  pipeline(Readable.from(withShortRows(text, parser), { highWaterMark: 1 }), parser, () => undefined);
   let row = 0;
   try {
     for await (const { record: cells, raw } of parser as AsyncIterable<{ record: string[]; raw: string }>) {
@@ -156,12 +157,14 @@ function openQuote(row: number): Fault {
   );
 }
 
-/** The parser's own limit does not count separators, so a line of nothing else would fill the memory. */
-async function* withShortLines(text: AsyncIterable<string>): AsyncGenerator<string> {
-  let length = 0;
+/** The parser's own limit does not count separators, so a row of little else would fill the memory. It may span lines. */
+async function* withShortRows(text: AsyncIterable<string>, { info }: Parser): AsyncGenerator<string> {
+  let [lineLength, rowLength, rows] = [0, 0, 0];
   for await (const chunk of text) {
-    length = /[\r\n]/.test(chunk) ? 0 : length + chunk.length;
-    if (length > MAX_ROW_LENGTH / 2)
+    lineLength = /[\r\n]/.test(chunk) ? 0 : lineLength + chunk.length;
+    rowLength = info.records > rows ? 0 : rowLength + chunk.length;
+    rows = info.records;
+    if (lineLength > MAX_ROW_LENGTH / 2 || rowLength > MAX_RAW_ROW_LENGTH)
       throw new Fault('INVALID_REQUEST', 'The file has a line that is too long for CSV.');
     yield chunk;
   }
