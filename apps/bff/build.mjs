@@ -15,6 +15,7 @@ const entryPoints = {
   main: 'src/main.ts',
   cli: 'src/main-cli.ts',
   'env-file': '../../packages/cli/src/env-file-main.ts',
+  'import-worker': '../../packages/panel/src/import/import-worker.ts',
 };
 
 // Some libraries call require() for Node's own modules. An ES module has no require(), so the bundle makes one.

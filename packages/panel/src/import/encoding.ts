@@ -7,7 +7,7 @@ import { AmbiguousFile } from './question.ts';
 /** Returns a part of the file, which is empty at its end. The import reads a file several times, instead of keeping its rows. */
 export type ReadBytes = (offset: number, length: number) => Promise<Uint8Array> | Uint8Array;
 
-/** Small, so that the work on one chunk never delays a heartbeat or the lease. */
+/** Small, because the parser turns a whole chunk into rows at once. */
 const CHUNK_BYTES = 16_384;
 const OFFERED = ['windows-1252', 'windows-1256', 'windows-1250', 'windows-1251', 'windows-1254', 'macintosh'];
 /** The first bytes of .xlsx and .ods, of .xls, and of .gz. */

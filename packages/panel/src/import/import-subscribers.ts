@@ -10,15 +10,14 @@ import type {
 import type { Conflict, ImportCatalog, ImportStore, ImportTransaction, PlannedRow } from '../import-ports.ts';
 import type { Owner } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
-import { mapColumns, requireClearMapping } from './columns.ts';
+import { requireClearMapping } from './columns.ts';
 import type { ReadBytes } from './encoding.ts';
+import type { FileParser } from './file-parser.ts';
+import { startParserThread } from './parser-thread.ts';
 import { planRow, type PlanRules } from './plan-row.ts';
 import { AmbiguousFile } from './question.ts';
-import { createRowReader, type FileRow } from './read-row.ts';
-import { scanTable } from './scan-table.ts';
-import { openTable, type TableRow } from './table.ts';
+import type { FileRow } from './read-row.ts';
 
-const BATCH_ROWS = 500;
 const MAX_ERRORS = 100;
 const MAX_PREVIEW_ROWS = 10;
 
@@ -51,36 +50,39 @@ export async function importSubscribers(deps: ImportDeps, job: ImportJob): Promi
     errors: [],
     preview: [],
   };
+  const parser = startParserThread(job.read, job.options);
   try {
-    const outcome = await run(deps, job, report);
+    const outcome = await run(deps, job, parser, report);
     return { ...report, outcome };
   } catch (error) {
     if (!(error instanceof AmbiguousFile)) throw error;
     return { ...report, outcome: 'question', question: error.question };
+  } finally {
+    await parser.close();
   }
 }
 
 async function run(
   { imports, seal }: ImportDeps,
   job: ImportJob,
+  parser: FileParser,
   report: ImportReport,
 ): Promise<ImportReport['outcome']> {
   const { options, owner, onProgress } = job;
   const { counts } = report;
-  const table = await openTable(job.read, options);
-  report.header_row = table.header.row;
-  report.columns = mapColumns(table.header.cells, options);
+  const header = await parser.readHeader();
+  report.header_row = header.row;
+  report.columns = header.columns;
   requireClearMapping(report.columns);
-  const { total, ...format } = await scanTable(table, report.columns, options.date_order);
   const catalog = await imports.readCatalog(owner);
   const ownerId = owner === null ? null : catalog.resellers[0]?.id;
   if (ownerId === undefined) throw new Fault('NOT_FOUND', 'There is no such reseller.');
   const expiries = new Map(catalog.services.map(({ id, expiresAt }) => [id, expiresAt]));
   const rules = { seal, update: options.update, ownerId, expiries };
-  const readRow = createRowReader(report.columns, catalog, format);
+  const total = await parser.scan(catalog);
   return imports.transaction(async (transaction) => {
-    for await (const batch of inBatches(table.rows())) {
-      addToReport(report, catalog, await checkBatch(transaction, rules, batch.map(readRow)));
+    for (let batch = await parser.nextBatch(); batch.length > 0; batch = await parser.nextBatch()) {
+      addToReport(report, catalog, await checkBatch(transaction, rules, batch));
       counts.rows += batch.length;
       onProgress({ type: 'progress', phase: 'checking', done: counts.rows, total });
     }
@@ -92,12 +94,6 @@ async function run(
     });
     return 'imported';
   });
-}
-
-async function* inBatches(rows: AsyncIterable<TableRow>): AsyncGenerator<TableRow[]> {
-  const batch: TableRow[] = [];
-  for await (const row of rows) if (batch.push(row) === BATCH_ROWS) yield batch.splice(0);
-  if (batch.length > 0) yield batch;
 }
 
 interface CheckedBatch {

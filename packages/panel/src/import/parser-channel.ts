@@ -1,0 +1,46 @@
+/** Calls between the main thread and the parser's thread. */
+import type { MessagePort, Worker } from 'node:worker_threads';
+import { createBirpc, type BirpcReturn } from 'birpc';
+import { Fault, type ErrorCode, type FaultDetails } from '@proxpanel/contracts/fault';
+import type { ImportQuestion } from '@proxpanel/contracts/panel/subscriber-import';
+import type { ReadBytes } from './encoding.ts';
+import { AmbiguousFile } from './question.ts';
+
+/** What the main thread offers. The key of an upload never leaves it. */
+export interface FileSource {
+  readonly read: ReadBytes;
+}
+
+/** birpc's message. `e` is what the called function has thrown. */
+interface Message {
+  readonly e?: unknown;
+  /** A copy between threads drops the class and the fields of an error. */
+  readonly fault?: { readonly code: ErrorCode; readonly sentence: string; readonly details: FaultDetails };
+  readonly question?: ImportQuestion;
+}
+
+export function openChannel<Remote extends object, Local extends object>(
+  port: MessagePort | Worker,
+  local: Local,
+): BirpcReturn<Remote, Local> {
+  return createBirpc<Remote, Local>(local, {
+    post: (message) => port.postMessage(message),
+    on: (listener) => port.on('message', listener),
+    serialize,
+    deserialize,
+    // `parser-thread.ts` limits the time of all calls together.
+    timeout: -1,
+  });
+}
+
+function serialize(message: Message): Message {
+  const { e: error, ...rest } = message;
+  if (error instanceof AmbiguousFile) return { ...rest, question: error.question };
+  if (!(error instanceof Fault)) return message;
+  return { ...rest, fault: { code: error.code, sentence: error.message, details: error.details } };
+}
+
+function deserialize({ fault, question, ...message }: Message): Message {
+  if (question !== undefined) return { ...message, e: new AmbiguousFile(question) };
+  return fault === undefined ? message : { ...message, e: new Fault(fault.code, fault.sentence, fault.details) };
+}
