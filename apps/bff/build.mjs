@@ -15,6 +15,7 @@ const entryPoints = {
   main: 'src/main.ts',
   cli: 'src/main-cli.ts',
   'env-file': '../../packages/cli/src/env-file-main.ts',
+  'image-worker': '../../packages/panel/src/images/image-worker.ts',
   'import-worker': '../../packages/panel/src/import/import-worker.ts',
 };
 

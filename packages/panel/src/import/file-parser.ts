@@ -10,6 +10,11 @@ import { openTable, type Table, type TableRow } from './table.ts';
 /** Small, because the main thread plans and stages a batch without a break. */
 const BATCH_ROWS = 500;
 
+/** What the main thread offers. So the key of an upload never leaves it. */
+export interface FileSource {
+  readonly read: ReadBytes;
+}
+
 /** Call the steps in this order. Each may throw AmbiguousFile, or a Fault for the file as a whole. */
 export interface FileParser {
   readHeader(): Promise<{ readonly row: number; readonly columns: Columns }>;

@@ -1,6 +1,7 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ImportStore } from '../import-ports.ts';
 import { createColumnSeal } from '../seal-column.ts';
+import { countTurns } from '../testing/turns.ts';
 import { importSubscribers } from './import-subscribers.ts';
 
 test('the event loop goes on while a file is parsed, even if its source never waits', async () => {
@@ -9,15 +10,10 @@ test('the event loop goes on while a file is parsed, even if its source never wa
     readCatalog: () => Promise.resolve({ timeZone: 'UTC', services: [], resellers: [] }),
     transaction: () => Promise.reject(new Error('The question comes first.')),
   };
-  let turns = 0;
-  let next = setImmediate(function count() {
-    turns += 1;
-    next = setImmediate(count);
-  });
-  onTestFinished(() => clearImmediate(next));
+  const turns = countTurns();
   const turnsOfReads = new Set<number>();
   const read = (offset: number, length: number): Buffer => {
-    turnsOfReads.add(turns);
+    turnsOfReads.add(turns());
     return bytes.subarray(offset, offset + length);
   };
   const report = await importSubscribers(

@@ -1,9 +1,8 @@
-/** Entry point of the parser's thread. The bundle has it as a file of its own (apps/bff/build.mjs). */
-import { parentPort, workerData } from 'node:worker_threads';
+/** Entry point of the parser's thread. */
+import { workerData } from 'node:worker_threads';
 import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
-import { createFileParser, type FileParser } from './file-parser.ts';
-import { openChannel, type FileSource } from './parser-channel.ts';
+import { openChannelToMain } from '../threads/channel.ts';
+import { createFileParser, type FileSource } from './file-parser.ts';
 
-if (parentPort === null) throw new Error('This file runs only as a worker thread.');
 const parser = createFileParser((offset, length) => source.read(offset, length), workerData as ImportOptions);
-const source = openChannel<FileSource, FileParser>(parentPort, parser);
+const source = openChannelToMain<FileSource>(parser);

@@ -1,13 +1,14 @@
 /** The parser in a real worker thread. */
 import { expect, onTestFinished, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
+import type { ThreadLimits } from '../threads/start-thread.ts';
 import type { ReadBytes } from './encoding.ts';
-import { PARSER_LIMITS, startParserThread, type ParserLimits, type ParserThread } from './parser-thread.ts';
+import { PARSER_LIMITS, startParserThread, type ParserThread } from './parser-thread.ts';
 import { AmbiguousFile } from './question.ts';
 
 const catalog = { timeZone: 'UTC', services: [], resellers: [] };
 
-function start(file: string | ReadBytes, limits: Partial<ParserLimits> = {}, options = {}): ParserThread {
+function start(file: string | ReadBytes, limits: Partial<ThreadLimits> = {}, options = {}): ParserThread {
   const read: ReadBytes =
     typeof file === 'string' ? (offset, length) => Buffer.from(file.slice(offset, offset + length)) : file;
   const parser = startParserThread(read, { dry_run: true, update: false, ...options }, { ...PARSER_LIMITS, ...limits });

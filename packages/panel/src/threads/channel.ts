@@ -1,15 +1,9 @@
-/** Calls between the main thread and the parser's thread. */
-import type { MessagePort, Worker } from 'node:worker_threads';
+/** Calls between the main thread and a worker thread. */
+import { parentPort, type MessagePort, type Worker } from 'node:worker_threads';
 import { createBirpc, type BirpcReturn } from 'birpc';
 import { Fault, type ErrorCode, type FaultDetails } from '@proxpanel/contracts/fault';
 import type { ImportQuestion } from '@proxpanel/contracts/panel/subscriber-import';
-import type { ReadBytes } from './encoding.ts';
-import { AmbiguousFile } from './question.ts';
-
-/** What the main thread offers. The key of an upload never leaves it. */
-export interface FileSource {
-  readonly read: ReadBytes;
-}
+import { AmbiguousFile } from '../import/question.ts';
 
 /** birpc's message. `e` is what the called function has thrown. */
 interface Message {
@@ -19,18 +13,24 @@ interface Message {
   readonly question?: ImportQuestion;
 }
 
-export function openChannel<Remote extends object, Local extends object>(
-  port: MessagePort | Worker,
-  local: Local,
-): BirpcReturn<Remote, Local> {
-  return createBirpc<Remote, Local>(local, {
-    post: (message) => port.postMessage(message),
-    on: (listener) => port.on('message', listener),
-    serialize,
-    deserialize,
-    // `parser-thread.ts` limits the time of all calls together.
-    timeout: -1,
-  });
+/** For a worker's entry point: offers `local`, and returns what the main thread offers. */
+export function openChannelToMain<Remote extends object>(local: object): BirpcReturn<Remote> {
+  if (parentPort === null) throw new Error('This file runs only as a worker thread.');
+  return openChannel(parentPort, local);
+}
+
+export function openChannel<Remote extends object>(port: MessagePort | Worker, local: object): BirpcReturn<Remote> {
+  return createBirpc<Remote>(
+    { ...local },
+    {
+      post: (message) => port.postMessage(message),
+      on: (listener) => port.on('message', listener),
+      serialize,
+      deserialize,
+      // `start-thread.ts` limits the time of all calls together.
+      timeout: -1,
+    },
+  );
 }
 
 function serialize(message: Message): Message {
