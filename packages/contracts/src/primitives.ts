@@ -24,7 +24,7 @@ export type Said = readonly (string | { readonly text: string; readonly values: 
 const innerSchema = z.object({
   sentence: z.string(),
   // The description of the API cannot contain a schema that contains itself, so it says "anything" here.
-  said: z.custom<Said>((said) => saidSchema.safeParse(said).success).optional(),
+  said: z.custom<Said>((said) => z.validate(saidSchema, said)).optional(),
 });
 const valueSchema = z.union([
   z.string(),
@@ -90,12 +90,18 @@ export const HBA_WORDS = /^(all|samehost|samenet)$/i;
 export const hostSchema = z
   .string()
   .trim()
-  .max(255)
+  // The pattern takes quadratic time.
+  .max(255, { abort: true })
   .regex(/^([0-9A-Fa-f:][0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*|[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?)$/)
   .refine((host) => !HBA_WORDS.test(host), 'This is a word of pg_hba.conf, and no host.');
 
 /** Where a server's page and API are. The page makes links of it, so it must not be another kind of URL. */
-export const apiUrlSchema = z.url({ protocol: /^https?$/ }).max(300);
+export const apiUrlSchema = z
+  .string()
+  // Reading a host's name takes quadratic time.
+  .trim()
+  .max(300, { abort: true })
+  .check(z.url({ protocol: /^https?$/ }));
 
 export const displayNameSchema = z
   .string()

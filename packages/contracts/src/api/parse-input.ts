@@ -5,15 +5,33 @@
 import type { ZodError, ZodType, z } from 'zod';
 import { Fault } from '../fault.ts';
 
+/** Each wrong value costs some microseconds. The densest valid body is a part of a list of lost rows: 200 kB, at 8 bytes a value. */
+const MAX_VALUES = 25_000;
+/** Only the first problem is reported. zod sets this option for its own `validate`, which does not say what is wrong. */
+const FIRST_PROBLEM: z.core.ParseContextInternal<z.core.$ZodIssue> = { abortEarly: true };
+
 /**
  * Checks input against a schema.
  *
  * @throws Fault INVALID_REQUEST or INVALID_SECRET_FORMAT, with `field`.
  */
 export function parseInput<Schema extends ZodType>(schema: Schema, input: unknown): z.output<Schema> {
-  const result = schema.safeParse(input);
+  requireFewValues(input);
+  const result = schema.safeParse(input, FIRST_PROBLEM);
   if (result.success) return result.data;
   throw faultOfZodError(result.error);
+}
+
+/** Without recursion, because a body may be nested deeper than the stack. */
+function requireFewValues(input: unknown): void {
+  const values = [input];
+  for (const value of values) {
+    if (typeof value !== 'object' || value === null) continue;
+    const inner: unknown[] = Object.values(value);
+    if (values.length - 1 + inner.length > MAX_VALUES)
+      throw new Fault('INVALID_REQUEST', `The body has more than ${String(MAX_VALUES)} values.`);
+    for (const each of inner) values.push(each);
+  }
 }
 
 export function faultOfZodError(error: ZodError): Fault {

@@ -13,7 +13,7 @@ import {
 /** Values that are copied from right-to-left text carry invisible direction marks. */
 const pasted = z
   .string()
-  .max(2_000)
+  .max(2_000, { abort: true })
   .overwrite((text) => text.replaceAll(/\p{Cf}/gu, '').trim());
 const urlSchema = pasted.refine(
   (text) => /^https?:\/\/\S+$/i.test(text) && z.url().safeParse(text).success,
