@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { csvFile, csvLines } from './csv.ts';
+import { countTurns } from './testing/turns.ts';
 
 test('no part of a text becomes a formula, also where semicolons part the cells', () => {
   const rows = [['=1+1', 'x;=1+1', 'x\n@y', 'a-b; c=d', null, 'a\r\n\r\nb']];
@@ -17,4 +18,16 @@ test('a file without rows still names its columns, and a database that is down s
   }
   expect(await csvFile(['id'], noRows()).next()).toEqual({ done: false, value: 'id\r\n' });
   await expect(csvFile(['id'], noRows(new Error('down'))).next()).rejects.toThrow('down');
+});
+
+test('the event loop gets turns within a batch of long texts', async () => {
+  const notes = Array.from({ length: 200 }, (_, index) => `${String(index)}${';='.repeat(500)}`);
+  async function* batches(): AsyncGenerator<{ note: string }[]> {
+    yield* [notes.map((note) => ({ note }))];
+  }
+  const turns = countTurns();
+  let text = '';
+  for await (const piece of csvFile(['note'], batches())) text += piece;
+  expect(text).toBe(csvLines([['note'], ...notes.map((note) => [note])]));
+  expect(turns()).toBeGreaterThanOrEqual(4);
 });

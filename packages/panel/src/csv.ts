@@ -1,5 +1,6 @@
 /** Writes CSV files that a person opens in a spreadsheet. */
 import { stringify } from 'csv-stringify/sync';
+import { nextTurn } from './next-turn.ts';
 
 export type CsvCell = string | number | boolean | null;
 
@@ -11,6 +12,9 @@ export type CsvCell = string | number | boolean | null;
  * character after a semicolon, a tab or a line break is treated like the first character of a cell.
  */
 const BEFORE_FORMULA = /^(?=[=+\-@\uff1d\uff0b\uff0d\uff20\t\r\n])|(?<=[;\t\r\n])(?=[=+\-@\uff1d\uff0b\uff0d\uff20])/g;
+
+/** The event loop gets a turn after this much text. A batch of texts that are all escapes would hold it up. */
+const PIECE_LENGTH = 50_000;
 
 function cellText(value: CsvCell): string {
   return value === null ? '' : String(value).replace(BEFORE_FORMULA, "'");
@@ -34,10 +38,20 @@ export async function* csvFile<Column extends string>(
   columns: readonly Column[],
   batches: AsyncIterable<readonly Readonly<Partial<Record<Column, CsvCell | undefined>>>[]>,
 ): AsyncGenerator<string> {
-  let head: readonly (readonly string[])[] = [columns];
+  let piece: (readonly CsvCell[])[] = [columns];
+  let length = 0;
   for await (const rows of batches) {
-    yield csvLines([...head, ...rows.map((row) => columns.map((name) => row[name] ?? null))]);
-    head = [];
+    for (const row of rows) {
+      const cells = columns.map((name) => row[name] ?? null);
+      piece.push(cells);
+      for (const cell of cells) length += String(cell).length;
+      if (length < PIECE_LENGTH) continue;
+      yield csvLines(piece);
+      [piece, length] = [[], 0];
+      await nextTurn();
+    }
+    yield csvLines(piece);
+    [piece, length] = [[], 0];
   }
-  if (head.length > 0) yield csvLines(head);
+  if (piece.length > 0) yield csvLines(piece);
 }

@@ -13,6 +13,7 @@ import type { LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-row
 import { csvFile } from '@proxpanel/panel/csv';
 import type { Register } from '../http/endpoints/call.ts';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
+import { addedRowsReply } from './added-rows-reply.ts';
 import { withByteOrderMark } from './byte-order-mark.ts';
 
 const columns = ['at', 'by', 'table', 'act', 'old', 'main', 'is_changed_on_main'] as const;
@@ -35,7 +36,7 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   register('addAllRows', ({ params, body, user }) => addAllRows(context, params.id, body, user.username));
   register('rejoinMember', ({ params }) => rejoinMember(context, params.id));
   register('takeRejoin', (call) => memberAnswers.takeRejoin(context, call));
-  register('addedRows', ({ params }) => readAddedRows(context, params.id));
+  register('addedRows', async ({ params }) => addedRowsReply(await readAddedRows(context, params.id)));
   register('lostRowsAsCsv', ({ params, query }) => {
     const reader = readerOf(context, params.id);
     const list = requireList(reader, params.id);

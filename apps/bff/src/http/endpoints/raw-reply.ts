@@ -3,7 +3,7 @@
 /** If a value is an array, each element is sent as a header of its own. Set-Cookie needs this. */
 export type ReplyHeaders = Readonly<Record<string, string | readonly string[]>>;
 
-const JSON_TYPE = 'application/json; charset=utf-8';
+export const JSON_TYPE = 'application/json; charset=utf-8';
 
 export class RawReply {
   readonly body: string | Buffer;

@@ -92,3 +92,15 @@ test('a list that grows too long is refused, and does not count', async () => {
   await expect(keep(files, 1, [row, row, row])).rejects.toThrow('too many rows for one list');
   expect(files.list()).toEqual([]);
 });
+
+test('long rows are read in short batches', async () => {
+  const files = await openLostRowFiles({ stateDir, log });
+  await keep(
+    files,
+    1,
+    Array.from({ length: 5 }, () => ({ ...row, old: { note: 'x'.repeat(100_000) } })),
+  );
+  const sizes: number[] = [];
+  for await (const rows of files.rows(idOf(1))) sizes.push(rows.length);
+  expect(sizes).toEqual([2, 2, 1]);
+});

@@ -22,7 +22,9 @@ const LONGEST_BYTES = 500_000_000;
 const FREE_BYTES = 200_000_000;
 /** A list grows every few seconds while it is made. */
 const ABANDONED_AFTER_MS = 600_000;
+/** A reader works on a batch without a break, and one row may have 200 kB. */
 const ROWS_AT_ONCE = 200;
+const MAX_BATCH_LENGTH = 200_000;
 const HEAD = { schema: lostRowListSchema, format: 1, what: 'a list of rows' };
 
 /** @throws Fault HOST_FAULT when the directory cannot be used. */
@@ -137,12 +139,14 @@ async function* readLines(path: string): AsyncGenerator<string> {
 
 async function* readRows(path: string): AsyncGenerator<readonly StoredRow[]> {
   let rows: StoredRow[] = [];
+  let length = 0;
   try {
     for await (const line of readLines(path)) {
       rows.push(storedRowSchema.parse(JSON.parse(line)));
-      if (rows.length < ROWS_AT_ONCE) continue;
+      length += line.length;
+      if (rows.length < ROWS_AT_ONCE && length < MAX_BATCH_LENGTH) continue;
       yield rows;
-      rows = [];
+      [rows, length] = [[], 0];
     }
   } catch (error) {
     if (isFileError(error, 'ENOENT')) throw new Fault('NOT_FOUND', 'There is no such list of rows.', { cause: error });
