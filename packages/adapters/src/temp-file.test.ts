@@ -1,3 +1,4 @@
+import { Cipheriv, randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -21,6 +22,16 @@ test('every part reads as it was written, and the disk has neither a name nor th
   expect(stored).not.toContain('Olive2026');
   await file.close();
   expect(openFiles()).toEqual([]);
+});
+
+test('a long part is decrypted in pieces', async () => {
+  const bytes = randomBytes(2_500_000);
+  const file = await fileOf(bytes);
+  const update = vi.spyOn(Cipheriv.prototype, 'update');
+  onTestFinished(() => update.mockRestore());
+  expect(bytes.subarray(7).equals(await file.read(7, bytes.length))).toBe(true);
+  expect(Math.max(...update.mock.calls.map(([piece]) => piece.length))).toBe(1_000_000);
+  await file.close();
 });
 
 test('all files share one limit, and a refused one is closed', async () => {

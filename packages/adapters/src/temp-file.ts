@@ -8,6 +8,8 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 /** For all open files together, because PostgreSQL may be on the same disk. */
 export const MAX_TEMP_BYTES = 200_000_000;
 const BLOCK_BYTES = 16;
+/** Decrypting a whole upload at once would hold up the event loop. */
+const PIECE_BYTES = 1_000_000;
 
 let usedBytes = 0;
 
@@ -39,8 +41,15 @@ export class TempFile {
   }
 
   async read(offset: number, length: number): Promise<Uint8Array> {
-    const { buffer, bytesRead } = await this.#handle.read(Buffer.allocUnsafe(length), 0, length, offset);
-    return this.#applyKey(buffer.subarray(0, bytesRead), offset);
+    const bytes = Buffer.allocUnsafe(length);
+    let done = 0;
+    while (done < length) {
+      const { bytesRead } = await this.#handle.read(bytes, done, Math.min(PIECE_BYTES, length - done), offset + done);
+      if (bytesRead === 0) break;
+      bytes.set(this.#applyKey(bytes.subarray(done, done + bytesRead), offset + done), done);
+      done += bytesRead;
+    }
+    return bytes.subarray(0, done);
   }
 
   async close(): Promise<void> {
