@@ -2,11 +2,14 @@
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { readRadiusServers } from '@proxpanel/cluster/radius/read-radius';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { recipeServers, routerRecipe } from '@proxpanel/contracts/radius/router-recipe';
 import type { Register } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
 import type { NasStore } from '@proxpanel/panel/ports';
 import { lastHeard } from '@proxpanel/panel/routers/last-heard';
+
+type HeardBy = Omit<ReplyOf<'heardRouters'>['routers'][number]['servers'][number], 'at'>;
 
 export function registerRouterRoutes(register: Register, context: ClusterContext, devices: NasStore): void {
   register('routerRecipe', async () => {
@@ -16,10 +19,11 @@ export function registerRouterRoutes(register: Register, context: ClusterContext
   });
   register('heardRouters', async () => {
     const routers = await devices.list();
-    const servers = readRadiusServers(context).map(({ status, heardRouters }) => ({
-      server: { node_id: status.node_id, name: status.name, state: status.state },
-      times: lastHeard(routers, heardRouters),
-    }));
+    const servers: { server: HeardBy; times: Map<number, string> }[] = [];
+    for (const { status, heardRouters } of readRadiusServers(context)) {
+      const server = { node_id: status.node_id, name: status.name, state: status.state };
+      servers.push({ server, times: await lastHeard(routers, heardRouters) });
+    }
     return {
       routers: routers.map(({ id }) => ({
         id,
