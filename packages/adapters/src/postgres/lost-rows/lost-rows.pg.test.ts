@@ -2,7 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { FoundRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { FoundRow, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
@@ -301,4 +301,15 @@ test('main’s row has its times as a list has them, and traffic counts for the 
     return added;
   });
   expect(await server.query('SELECT day::text FROM fup_counters')).toEqual([{ day: '2026-01-02' }]);
+});
+
+test('added rows are all listed, in short statements', async () => {
+  const { connections, server } = pair.secondary;
+  const id = crypto.randomUUID();
+  await server.query(`INSERT INTO added_rows (list_id, number, at, actor, missing_secrets)
+    SELECT '${id}', n * 2, now(), 'admin', '{}' FROM generate_series(0, 5000) AS n`);
+  const statements = vi.spyOn(connections.panel, 'query');
+  const rows = await createAddedRows(connections).list(id);
+  expect(rows.map(({ number }) => number)).toEqual(Array.from({ length: 5_001 }, (_, index) => index * 2));
+  expect(statements).toHaveBeenCalledTimes(2);
 });

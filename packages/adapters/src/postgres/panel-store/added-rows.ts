@@ -13,11 +13,21 @@ import { withAuditRow } from './audit.ts';
 /** Advisory-lock key; it must be unique among our locks. */
 const ADDING_LOCK = 7_220_007;
 const ADDED_SQL = 'SELECT number, at, actor AS "by", new_key, missing_secrets FROM added_rows WHERE list_id = $1';
+/** All 200 000 rows of a list may take longer than a statement has. */
+const ROWS_AT_ONCE = 5_000;
 const actions = { created: 'create', changed: 'change', deleted: 'remove' } as const;
 
 export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 'cluster'>): AddedRowsPort {
   return {
-    list: (listId) => panel.query<AddedRow>(`${ADDED_SQL} ORDER BY number`, [listId]),
+    async list(listId) {
+      const rows: AddedRow[] = [];
+      for (;;) {
+        const values = [listId, rows.at(-1)?.number ?? -1, ROWS_AT_ONCE];
+        const page = await panel.query<AddedRow>(`${ADDED_SQL} AND number > $2 ORDER BY number LIMIT $3`, values);
+        rows.push(...page);
+        if (page.length < ROWS_AT_ONCE) return rows;
+      }
+    },
     change: (listId, work) =>
       withAuditRow(panel, async (db, audit) => {
         const query: Session['query'] = async <Row extends object>(text: string, values: readonly unknown[] = []) =>
