@@ -51,7 +51,8 @@ requirements_of() {
     check) echo shellcheck ;;
     package | package-docker) echo strip ;;
     test-install) echo servers strip namespaces docker machines ;;
-    dev | bench-panel | fuzz) echo servers ;;
+    dev | fuzz) echo servers ;;
+    bench-panel) echo servers etcd ;;
     bench-failover) echo servers etcd namespaces mounts strip machines ;;
     bench-flood) echo servers etcd namespaces mounts ;;
     bench-radius | bench-writes) echo servers etcd namespaces mounts radius ;;
