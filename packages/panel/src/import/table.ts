@@ -1,6 +1,6 @@
 /** Finds the table in a CSV file: its separator, its header and its rows. */
 import { pipeline, Readable } from 'node:stream';
-import { CsvError, parse, type Options, type Parser } from 'csv-parse';
+import { CsvError, parse, type Info, type Options, type Parser } from 'csv-parse';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
@@ -123,26 +123,36 @@ async function* parseRows(text: AsyncIterable<string>, options: Options): AsyncG
     relax_quotes: true,
     raw: true,
     max_record_size: MAX_ROW_LENGTH,
+    // The library's types do not know that `raw` changes the record.
+    on_record: numberOrDrop as unknown as NonNullable<Options['on_record']>,
   });
   // An error of the pipeline also ends the loop below.
   pipeline(Readable.from(withShortRows(text, parser), { highWaterMark: 1 }), parser, () => undefined);
-  let row = 0;
   try {
-    for await (const { record: cells, raw } of parser as AsyncIterable<{ record: string[]; raw: string }>) {
-      row += 1;
+    for await (const { row, cells, raw } of parser as AsyncIterable<RawRow>) {
       if (row > MAX_ROWS)
         throw new Fault('BODY_TOO_LARGE', `The file has more than ${String(MAX_ROWS)} rows. Split it.`);
       if (cells.length > MAX_COLUMNS)
         throw new Fault('INVALID_REQUEST', `Row ${String(row)} has more than ${String(MAX_COLUMNS)} columns.`);
       if (options.skip_records_with_error !== true && cells.some((cell) => swallowsRows(cell, raw)))
         throw openQuote(row);
-      if (cells.some(isFilled)) yield { row, cells };
+      yield { row, cells };
     }
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
     // The library's message quotes the cell, which may be a password.
     throw openQuote(parser.info.records + 1);
   }
+}
+
+type RawRow = TableRow & { readonly raw: string };
+
+/** Drops empty rows within the parser, because passing a row on costs more than parsing it. One over a limit goes on to its refusal. */
+function numberOrDrop(
+  { record: cells, raw }: { record: string[]; raw: string },
+  { records: row }: Info,
+): RawRow | null {
+  return cells.some(isFilled) || row > MAX_ROWS || cells.length > MAX_COLUMNS ? { row, cells, raw } : null;
 }
 
 /** `relax_quotes` allows `5" dish`, but also lets a stray opening quote run on to a quote in a later row. */
