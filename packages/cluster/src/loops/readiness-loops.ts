@@ -1,4 +1,4 @@
-/** The loops that check whether a takeover would succeed. No decision about main depends on them. */
+/** The loops that check whether a takeover would succeed. Only `disk probe` bears on a failover (docs/safety.md#isolation). */
 import { probeDisks } from '../observing/hanging-disk.ts';
 import { memberListIsCurrent } from '../peers/hear-who-left.ts';
 import type { ReadinessPort } from '../ports/readiness-ports.ts';

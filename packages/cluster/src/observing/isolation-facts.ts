@@ -6,6 +6,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers, peerById } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { ObservingContext } from './context.ts';
+import { commitsHang } from './hanging-disk.ts';
 import { receiverStreams, senderOf } from './observe-replication.ts';
 import { hostOf, knownWitnesses } from './witness-addresses.ts';
 
@@ -97,7 +98,7 @@ export function isolationReport(context: ObservingContext, membership: Membershi
 function commitsComplete(context: ObservingContext, membership: Membership): boolean {
   const { synchronous, heldCommit, commitsHeldMs, stalledSinceMs } = context.memory;
   if (configuredRole(membership) !== 'main' || context.database.view().state !== 'writable') return false;
-  if (synchronous === null || stalledSinceMs !== null) return false;
+  if (synchronous === null || stalledSinceMs !== null || commitsHang(context)) return false;
   if (heldCommit !== null && (commitsHeldMs ?? -Infinity) > heldCommit.sinceMs) return false;
   return synchronous.nodeIds.length === 0 || synchronous.nodeIds.some((id) => sharesWal(context, membership, id));
 }

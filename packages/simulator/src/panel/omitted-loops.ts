@@ -15,6 +15,7 @@ export const OMITTED_LOOPS: Readonly<Record<string, string>> = {
   'notification targets': ONLY_SENDS,
   'promotion messages': ONLY_SENDS,
   'heartbeat URL': ONLY_SENDS,
+  'disk probe': "PostgreSQL's disk never hangs here. If it does, main's other addresses no longer prevent a failover.",
   readiness: ONLY_DELAYS,
   'readiness reports': ONLY_DELAYS,
   radius: ONLY_DELAYS,
