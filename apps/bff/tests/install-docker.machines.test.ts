@@ -140,6 +140,23 @@ test('safety.md#root: no process of the panel or of PostgreSQL is root; the agen
   expect(await askAgent('count', 'users;')).toContain('This table is not on the list.');
 });
 
+test('safety.md#isolation: from its container, a panel pings the gateway and connects to a router', async () => {
+  const [gateway, router] = [await network.addHost('gateway'), await network.addHost('router')];
+  for (const port of [80, 443]) await gateway.setPortCut(port, true);
+  await Promise.all([secondary.host.setGateway(gateway), secondary.host.allowPing()]);
+  await runChecked(router.wrap(['sh', '-c', 'echo 1 >/proc/sys/net/ipv4/icmp_echo_ignore_all']));
+  const panel = await panelOf(main).signIn();
+  await panel.expectOk(panel.post('/api/nas', { name: 'witness', address: router.address, secret: ROUTER_SECRET }));
+  const { isolation } = await waitFor(() => panel.expectOk(panel.get<ClusterStatus>('/api/cluster/status')), {
+    describe: "the secondary's witnesses",
+    until: (status) => status.isolation?.[1]?.checks?.witnesses.length === 2,
+    intervalMs: 2_000,
+    deadlineMs: 150_000,
+  });
+  const witnesses = isolation?.[1]?.checks?.witnesses.map(({ address }) => address);
+  expect(witnesses?.toSorted()).toEqual([gateway.address, router.address]);
+});
+
 test('main loses its power: the other server is promoted, and the old main follows it by itself', async () => {
   const panel = await panelOf(secondary).signIn();
   await pausePanelUntilWalIsCopied();

@@ -13,6 +13,7 @@ import { startWriters, type Writers } from './writers.ts';
 
 const LIMIT = { timeoutMs: 240_000 };
 const PSQL = '/usr/lib/postgresql/15/bin/psql';
+const RADIUS_DOWNLOAD = ['--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils'];
 
 export interface Member {
   machine: SystemdMachine;
@@ -31,19 +32,29 @@ async function buildPackage(workspace: Workspace): Promise<string> {
 }
 
 /** Installs `PROXPANEL_PACKAGE`, or a new build, on two machines, and joins them. The first is main. */
-export async function installPair(workspace: Workspace, network: HostNetwork): Promise<[Member, Member]> {
+export async function installPair(
+  workspace: Workspace,
+  network: HostNetwork,
+  { hasRadius = false } = {},
+): Promise<[Member, Member]> {
   const file = process.env['PROXPANEL_PACKAGE'] ?? (await buildPackage(workspace));
   const machines = await bootMachines(workspace, network, ['first', 'second']);
   const install = `DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends /opt/proxpanel.deb &&
     sed -i '1i host proxpanel ${WRITER_ROLE} all trust' /etc/postgresql/15/main/pg_hba.conf`;
   await Promise.all(
     machines.map(async (machine) => {
+      if (hasRadius)
+        await installPackages(join(workspace.makeDirectory('machines'), machine.host.name), RADIUS_DOWNLOAD);
       await machine.put(file, 'opt/proxpanel.deb');
       await machine.check(['sh', '-c', install], LIMIT);
     }),
   );
   const [first, second] = machines;
-  const setup = ({ host }: SystemdMachine): string[] => ['proxpanel-setup', host.address, '--no-radius'];
+  const setup = ({ host }: SystemdMachine): string[] => [
+    'proxpanel-setup',
+    host.address,
+    ...(hasRadius ? [] : ['--no-radius']),
+  ];
   const said = await first.check(setup(first), LIMIT);
   const input = `${said.trim().split('\n').at(-1)?.trim() ?? ''}\n`;
   await second.check([...setup(second), '--join', first.host.address], { ...LIMIT, input });

@@ -13,6 +13,8 @@ export interface StatusView {
   promote: { allowed: boolean; mode: string; confirm_name: string | null; reasons?: StatusReason[] };
   operation: OperationView | null;
   failover?: { armed: boolean; sentence: string; blockers: StatusReason[] } | null;
+  verdict?: StatusReason;
+  isolation?: { checks: { witnesses: { address: string }[]; other_paths: { answers: boolean | null }[] } | null }[];
   arbiter?: { state: string; sentence: string; guard_alive: boolean | null } | null;
   durability?: { state: string; sentence: string } | null;
   /** The phases of the last script that has replaced this server's data. `at`: when the phase ended. */

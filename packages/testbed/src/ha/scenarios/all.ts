@@ -2,6 +2,7 @@ import type { Scenario } from '../scenario.ts';
 import * as comesBack from './comes-back.ts';
 import * as cutOff from './cut-off-main.ts';
 import { firstMessage } from './first-message.ts';
+import { isolationOfPackage, unseenDeathOfPackage } from './isolation-package.ts';
 import { joinByClick } from './join.ts';
 import { killRounds } from './kill-rounds.ts';
 import * as lost from './lost-main.ts';
@@ -54,5 +55,7 @@ export const scenarios: readonly Scenario[] = [
   lost.hostKilledAlone,
   firstMessage,
   partitionAlone,
+  isolationOfPackage,
+  unseenDeathOfPackage,
   killRounds,
 ];
