@@ -15,6 +15,7 @@ async function failHalfWay(main: TestServer, joining: TestServer, join: () => Pr
   await client.connect();
   try {
     await client.query('BEGIN; LOCK TABLE cluster_nodes IN SHARE MODE');
+    // The panel is killed, so the call fails.
     const reply = join().catch(() => null);
     const waiting = `SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~* 'INSERT INTO .cluster_nodes'`;
     await waitFor(async () => (await main.postgres.query(waiting)).length > 0, { describe: "main's insert" });

@@ -70,6 +70,7 @@ import { ensureFirstAdmin } from '@proxpanel/panel/accounts/ensure-first-admin';
 import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
 import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
 import { createForwardToMain } from '@proxpanel/adapters/peer/forward-to-main';
+import { localAddressTowards } from '@proxpanel/adapters/peer/local-address';
 import { createPeerAuth } from '@proxpanel/adapters/peer/peer-auth';
 import { createPeerClient } from '@proxpanel/adapters/peer/peer-client';
 import { createOutsideView } from '@proxpanel/adapters/peer/probe-public-url';
@@ -223,7 +224,7 @@ async function openAdapters(environment: Environment, log: Logger) {
     peers: createPeerClient({ http: peerHttp, clock, random, log, startId: own.startId, onNextSecret }),
     panelTls,
     portProbes: createPortProbes(clock),
-    network: createNetwork(environment),
+    network: createNetwork(environment, localAddressTowards),
     outside: createOutsideView(),
     seal: createSeal(),
     panelFacts: describePanel(connections.panel),

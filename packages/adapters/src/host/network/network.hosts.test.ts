@@ -25,8 +25,9 @@ afterAll(() => testbed.dispose());
 async function onServer(call: string) {
   const place = { host: '0.0.0.0', port: 8080, tls: null, nodeAddress: server.address };
   const program = `import { createNetwork } from '${join(import.meta.dirname, 'network.ts')}';
+    import { localAddressTowards } from '${join(import.meta.dirname, '../../peer/local-address.ts')}';
     process.setgid(65534); process.setuid(65534);
-    console.log(JSON.stringify(await createNetwork(${JSON.stringify(place)}).${call}));`;
+    console.log(JSON.stringify(await createNetwork(${JSON.stringify(place)}, localAddressTowards).${call}));`;
   const { stdout } = await runChecked(server.wrap([process.execPath, '--input-type=module', '--eval', program]));
   return JSON.parse(stdout) as unknown;
 }

@@ -3,18 +3,21 @@ import { existsSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import ipaddr from 'ipaddr.js';
 import type { NetworkPort } from '@proxpanel/cluster/ports/network-port';
+import type { PeerPort } from '@proxpanel/cluster/ports/peer-ports';
 import { MAX_OWN_URLS } from '@proxpanel/contracts/cluster/isolation';
 import type { Environment } from '../../environment/environment.ts';
 import { isThisMachine, localApiUrl } from '../../environment/own-server.ts';
-import { localAddressTowards } from '../../peer/local-address.ts';
 import { readGateways } from './gateways.ts';
 import { mayPing, ping } from './ping.ts';
 import { answersTcp } from './tcp-probe.ts';
 
 type Place = Pick<Environment, 'host' | 'port' | 'tls' | 'nodeAddress'>;
 
-export function createNetwork(place: Place): NetworkPort {
+export function createNetwork(place: Place, localAddressTowards: PeerPort['localAddressTowards']): NetworkPort {
   const isContainer = ['/.dockerenv', '/run/.containerenv'].some((path) => existsSync(path));
+  // Node lists no interface without a carrier, such as an idle bridge or one whose cable is out. Its address answers all the same.
+  const isOwn = async (address: string): Promise<boolean> =>
+    isThisMachine(address) || (await localAddressTowards(address, 80)) === address;
   return {
     ownUrls: () => ownAddresses().map((host) => localApiUrl({ ...place, host })),
     mayPing,
@@ -38,11 +41,6 @@ function ownAddresses(): string[] {
   // IPv4 first: a machine may have many temporary IPv6 addresses.
   const sorted = usable.toSorted((one, other) => one.family.localeCompare(other.family));
   return [...new Set(sorted.map(({ address }) => address))].slice(0, MAX_OWN_URLS);
-}
-
-/** Node lists no interface without a carrier, such as an idle bridge or one whose cable is out. Its address answers all the same. */
-async function isOwn(address: string): Promise<boolean> {
-  return isThisMachine(address) || (await localAddressTowards(address, 80)) === address;
 }
 
 async function filter(addresses: readonly string[], holds: (address: string) => Promise<boolean>): Promise<string[]> {
