@@ -66,18 +66,22 @@ test('a support archive has none of the secrets of its server', async () => {
   for (const secret of secrets.filter((each) => each !== '')) expect(text).not.toContain(secret);
 });
 
-test.each([
-  ["main's Redis", 'redis_down', () => main.redis],
-  ["the secondary's panel", 'node_offline', () => secondary.bff],
-])('updating.md: without %s, the doctor on main exits with 1', async (_, code, service) => {
-  const panel = await main.panel().signIn();
-  await service().stop();
-  await waitForStatus(panel, code, ({ conditions }) => conditions?.some((each) => each.code === code) === true);
-  const { exitCode } = await cli(main, 'doctor');
-  await service().start();
-  await waitForStatus(panel, 'health', ({ verdict }) => verdict.level === 'by_hand');
-  expect(exitCode).toBe(1);
-});
+test("the doctor on main exits with 1 without the secondary's panel, and without main's Redis", async () => {
+  await using own = await createTestbed();
+  const [one, other] = await Promise.all([own.addServer('one'), own.addServer('other')]);
+  await joinServers(one, other);
+  const panel = await one.panel().signIn();
+  const waitForCondition = (code: string) =>
+    waitForStatus(panel, code, ({ conditions = [] }) => conditions.some((each) => each.code === code));
+  await other.bff.stop();
+  await waitForCondition('node_offline');
+  expect((await cli(one, 'doctor')).exitCode).toBe(1);
+  await other.bff.start();
+  await waitForStatus(panel, 'the secondary', ({ verdict }) => verdict.level === 'by_hand');
+  await one.redis.stop();
+  await waitForCondition('redis_down');
+  expect((await cli(one, 'doctor')).exitCode).toBe(1);
+}, 300_000);
 
 test('the doctor works while PostgreSQL is down, and says so', async () => {
   const lone = await testbed.addServer('lone');
