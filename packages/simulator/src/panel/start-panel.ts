@@ -48,13 +48,17 @@ import { runRejoinScript } from './run-rejoin-script.ts';
 
 /** How soon a disk works again after it has hung. */
 const DISK_POLL_MS = 100;
+/** Safety must hold without `exchange`. No decision reads what the others write, and they take a quarter of a run's time. */
+const IN_SOME_WORLDS: ReadonlySet<string> = new Set(['exchange', 'verdict', 'figures']);
 
 /** Starts the panel. It knows only what is on the disk. Does nothing if it runs, or if its machine does not. */
 export function startPanel(world: World, server: Server): void {
   if (server.panel !== null || server.machine.state !== 'running') return;
   const { panel, databaseService } = createPanel(world, server);
   server.panel = panel;
-  const loops = createLoops(panel).filter(({ name }) => name !== 'exchange' || world.config.exchangesState === true);
+  const loops = createLoops(panel).filter(
+    ({ name }) => !IN_SOME_WORLDS.has(name) || world.config.exchangesState === true,
+  );
   startServices([databaseService, ...loops], panel.context.log);
 }
 

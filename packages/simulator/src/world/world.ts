@@ -36,7 +36,7 @@ export interface WorldConfig {
   readonly wakesLateMs: number;
   /** The servers make the isolation checks. Missing: ISOLATION_CHECKS=false. */
   readonly isolation?: { readonly hasOtherPath: boolean } | undefined;
-  /** The panels run the loop `exchange`. Safety must also hold without it, as with an older member. */
+  /** The panels also run the loops `exchange`, `verdict` and `figures` (start-panel.ts). */
   readonly exchangesState?: boolean;
   /** For scenarios that people read: nothing is lost or late by chance. */
   readonly isCalm: boolean;
