@@ -1,5 +1,4 @@
 /** Tests when a client logs in to etcd (docs/safety.md#arbiter-login). */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { createEtcdLogin } from './etcd-login.ts';
 
@@ -22,7 +21,7 @@ function aLogin() {
   const ask = async (outcome: string | Error, url = 'a'): Promise<unknown> => {
     const before = attempts.length;
     const token = login.token(url, never).catch((error: unknown) => error);
-    await nextTurn();
+    await new Promise(setImmediate);
     if (typeof outcome === 'string') attempts[before]?.resolve(outcome);
     else attempts[before]?.reject(outcome);
     return token;
@@ -35,7 +34,7 @@ test('callers share one login, which goes on when they give up', async () => {
   const gaveUp = AbortSignal.abort(new Error('Too late.'));
   await expect(login.token('a', gaveUp)).rejects.toThrow('Too late.');
   const waiting = [login.token('a', never), login.token('a', never)];
-  await nextTurn();
+  await new Promise(setImmediate);
   expect(attempts).toHaveLength(1);
   attempts[0]?.resolve('first');
   expect(await Promise.all(waiting)).toEqual(['first', 'first']);
@@ -45,7 +44,7 @@ test('callers share one login, which goes on when they give up', async () => {
 test('a login that hangs at one endpoint does not delay another endpoint', async () => {
   const { login, ask } = aLogin();
   void login.token('a', never);
-  await nextTurn();
+  await new Promise(setImmediate);
   expect(await ask('first', 'b')).toBe('first');
 });
 
@@ -78,7 +77,7 @@ test('a token without any answer for 3 s is replaced, and stays in use until the
   const loginsAfterSilence = async (token: string, atMs: number): Promise<number> => {
     world.nowMs = atMs;
     login.noteSilence(token, 'a');
-    await nextTurn();
+    await new Promise(setImmediate);
     return attempts.length;
   };
   await ask('first');
@@ -89,7 +88,7 @@ test('a token without any answer for 3 s is replaced, and stays in use until the
   expect(await loginsAfterSilence('first', 5_000)).toBe(2);
   expect(await login.token('a', never)).toBe('first');
   attempts[1]?.resolve('second');
-  await nextTurn();
+  await new Promise(setImmediate);
   expect(await loginsAfterSilence('second', 7_999)).toBe(2);
   // What happens to the old token says nothing about the new one.
   expect(await loginsAfterSilence('first', 9_000)).toBe(2);
@@ -97,6 +96,6 @@ test('a token without any answer for 3 s is replaced, and stays in use until the
   login.drop('first');
   expect(await loginsAfterSilence('second', 9_000)).toBe(3);
   attempts[2]?.reject(new Error('It is busy.'));
-  await nextTurn();
+  await new Promise(setImmediate);
   expect(await login.token('a', never)).toBe('second');
 });

@@ -80,8 +80,8 @@ export async function addArbiter(
   const arbiter = await bootMachine(workspace, await network.addHost('arbiter'));
   const files = workspace.makeDirectory('machines');
   await installPackages(join(files, 'arbiter'), ['--download-only', 'etcd-server', 'etcd-client', 'openssl']);
-  await arbiter.put(join(files, main.host.name, 'usr/sbin/proxpanel-arbiter'), 'root');
-  const setUp = ['bash', '/root/proxpanel-arbiter', arbiter.host.address, main.host.name, secondary.host.name];
+  await arbiter.put(join(files, main.host.name, 'usr/sbin/proxpanel-arbiter'), 'opt');
+  const setUp = ['bash', '/opt/proxpanel-arbiter', arbiter.host.address, main.host.name, secondary.host.name];
   const tokens = (await arbiter.check(setUp, LIMIT)).split('\n');
   for (const machine of [secondary, main]) {
     const input = tokens.find((line) => line.startsWith(`${machine.host.name}: `)) ?? '';
