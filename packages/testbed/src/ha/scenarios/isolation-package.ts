@@ -144,7 +144,7 @@ async function runFaults(run: ScenarioRun, faults: Readonly<Record<string, Fault
   });
   const entries = hosts.map(({ address }) => ({ address, port: 1812, accountingPort: 1813 }));
   using router = new StrictRouter({ entries, secret: ROUTER_SECRET });
-  const writers = startWriter(workspace, [main.machine, secondary.machine]);
+  const writers = startWriter(workspace, [main, secondary]);
   for (const [name, fault] of Object.entries(faults)) {
     await writers.waitForAcks(100);
     const atMs = monotonicMs();
