@@ -52,9 +52,10 @@ export async function createArbiter(options: ArbiterOptions): Promise<Arbiter> {
   const { access, timeoutMs, clock, log, watchIdleMs = 5_000 } = options;
   if (access === null) return noArbiter;
   const http = createEtcdHttp(access.caPath === null ? null : await readAuthority(access.caPath));
-  const login = createLogin({ access, http, timeoutMs });
+  const bootMs = (): number => clock.bootSeconds() * 1000;
+  const login = createLogin({ access, http, timeoutMs }, bootMs);
   const client = createEtcdClient({ access, http, timeoutMs, login });
-  const tools: LeaseTools = { client, bootMs: () => clock.bootSeconds() * 1000, unsettled: new Set() };
+  const tools: LeaseTools = { client, bootMs, unsettled: new Set() };
   const compact = createCompaction(client, log);
   return {
     configured: true,

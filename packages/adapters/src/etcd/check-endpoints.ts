@@ -3,7 +3,7 @@ import type { ArbiterEndpointFacts } from '@proxpanel/cluster/ports/arbiter-port
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { readAuthority, sentenceOf } from './arbiter.ts';
 import { CHECK_KEY as key, isUncompacted } from './compact-history.ts';
-import { createEtcdClient, EtcdRefusal, type EtcdAccess } from './etcd-client.ts';
+import { createLoneClient, EtcdRefusal, type EtcdAccess } from './etcd-client.ts';
 import { createEtcdHttp, type EtcdHttp } from './etcd-http.ts';
 import { emptyReply } from './etcd-replies.ts';
 
@@ -24,7 +24,9 @@ export async function checkEndpoints(
   const facts: ArbiterEndpointFacts[] = [];
   try {
     for (const url of access.urls) {
-      const client = createEtcdClient({ access: { ...access, urls: [url] }, http, timeoutMs: TIMEOUT_MS });
+      const client = createLoneClient({ access: { ...access, urls: [url] }, http, timeoutMs: TIMEOUT_MS }, () =>
+        clock.steadyMs(),
+      );
       const fault = await refusalOf(async () => {
         await client.call('/v3/kv/put', { key, value: '' }, emptyReply);
         await client.call('/v3/kv/deleterange', { key }, emptyReply);
@@ -49,10 +51,11 @@ export async function checkEndpoints(
  */
 export async function lacksCompaction(
   access: EtcdAccess & { readonly caPath: string | null },
+  clock: { steadyMs(): number },
 ): Promise<boolean | null> {
   const http = createEtcdHttp(access.caPath === null ? null : await readAuthority(access.caPath));
   try {
-    return await isUncompacted(createEtcdClient({ access, http, timeoutMs: TIMEOUT_MS }));
+    return await isUncompacted(createLoneClient({ access, http, timeoutMs: TIMEOUT_MS }, () => clock.steadyMs()));
   } catch (error) {
     if (error instanceof EtcdRefusal || error instanceof Fault) return null;
     throw error;

@@ -1,6 +1,6 @@
 /** Tests which endpoint of the arbiter is asked, with which login, and what counts as no answer. etcd is in memory. */
 import { expect, test } from 'vitest';
-import { createEtcdClient, reasonOf } from './etcd-client.ts';
+import { createLoneClient, reasonOf } from './etcd-client.ts';
 import type { EtcdHttp } from './etcd-http.ts';
 import { emptyReply } from './etcd-replies.ts';
 import { etcdInMemory, Refused } from './testing/etcd-in-memory.ts';
@@ -29,11 +29,14 @@ function aClient(account: { username: string | null; password: string | null } =
     },
   };
   const urls = ['http://a', 'http://b', 'http://c'];
-  const client = createEtcdClient({
-    access: { urls, ...account },
-    http: http as unknown as EtcdHttp,
-    timeoutMs: 1_250,
-  });
+  const client = createLoneClient(
+    {
+      access: { urls, ...account },
+      http: http as unknown as EtcdHttp,
+      timeoutMs: 1_250,
+    },
+    () => performance.now(),
+  );
   const put = (signal?: AbortSignal) => client.call('/v3/kv/put', { key: 'YQ==', value: '' }, emptyReply, signal);
   const askedBy = async (work: () => Promise<unknown>) => {
     asked.length = 0;
@@ -93,7 +96,7 @@ test('something else at the address is no etcd', async () => {
     const { etcd, client } = aClient();
     const http = { ...etcd, post: async () => reply } as unknown as EtcdHttp;
     const access = { urls: ['http://a'], username: null, password: null };
-    const other = createEtcdClient({ access, http, timeoutMs: 1_000 });
+    const other = createLoneClient({ access, http, timeoutMs: 1_000 }, () => performance.now());
     await expect(other.call('/', {}, emptyReply)).rejects.toThrow(
       `status ${String(reply.status)}, but not as etcd does`,
     );
@@ -231,7 +234,9 @@ test.each([
 ])('an error with only a code and a message from %s', async (_, code, expected) => {
   const post = async () => ({ status: 404, text: JSON.stringify({ code, message: 'not found' }) });
   const access = { urls: ['http://a'], username: null, password: null };
-  const client = createEtcdClient({ access, http: { post } as unknown as EtcdHttp, timeoutMs: 1_000 });
+  const client = createLoneClient({ access, http: { post } as unknown as EtcdHttp, timeoutMs: 1_000 }, () =>
+    performance.now(),
+  );
   await expect(client.call('/v3/lease/revoke', {}, emptyReply)).rejects.toMatchObject(expected);
 });
 

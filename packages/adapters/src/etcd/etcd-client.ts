@@ -24,8 +24,8 @@ export interface EtcdClientOptions {
   readonly http: EtcdHttp;
   /** Time limit of one call to one endpoint. */
   readonly timeoutMs: number;
-  /** A login that several clients share. Default: the client has its own. */
-  readonly login?: EtcdLogin | null;
+  /** Clients of one process share it. null: there is no account. */
+  readonly login: EtcdLogin | null;
 }
 
 /** A small or busy machine needs a second for the password hash of one login, and all servers may log in at once. */
@@ -66,7 +66,7 @@ export interface EtcdClient {
 }
 
 export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
-  const { access, http, timeoutMs, login = createLogin(options) } = options;
+  const { access, http, timeoutMs, login } = options;
   let current = 0;
   const withToken = createWithToken(login, timeoutMs);
 
@@ -121,7 +121,10 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
 }
 
 /** Creates the login for this account; null without one. Does not log in yet. */
-export function createLogin({ access, http, timeoutMs }: Omit<EtcdClientOptions, 'login'>): EtcdLogin | null {
+export function createLogin(
+  { access, http, timeoutMs }: Omit<EtcdClientOptions, 'login'>,
+  steadyMs: () => number,
+): EtcdLogin | null {
   if (access.username === null) return null;
   const body = { name: access.username, password: access.password };
   const request = {
@@ -130,10 +133,18 @@ export function createLogin({ access, http, timeoutMs }: Omit<EtcdClientOptions,
     token: null,
     timeoutMs: Math.max(LOGIN_TIMEOUT_MS, timeoutMs),
   };
-  return createEtcdLogin({
-    ping: (url) => http.post({ url, path: '/v3/maintenance/status', body: {}, token: null, timeoutMs }),
-    authenticate: async (url) => parseReply(await http.post({ ...request, url }), authenticateReply).token,
-  });
+  return createEtcdLogin(
+    {
+      ping: (url) => http.post({ url, path: '/v3/maintenance/status', body: {}, token: null, timeoutMs }),
+      authenticate: async (url) => parseReply(await http.post({ ...request, url }), authenticateReply).token,
+    },
+    steadyMs,
+  );
+}
+
+/** Creates a client with a login of its own, for a single check. */
+export function createLoneClient(options: Omit<EtcdClientOptions, 'login'>, steadyMs: () => number): EtcdClient {
+  return createEtcdClient({ ...options, login: createLogin(options, steadyMs) });
 }
 
 /**

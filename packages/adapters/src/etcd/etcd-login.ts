@@ -40,7 +40,7 @@ interface Backoff {
   readonly untilMs: number;
 }
 
-export function createEtcdLogin(calls: LoginCalls, steadyMs: () => number = () => performance.now()): EtcdLogin {
+export function createEtcdLogin(calls: LoginCalls, steadyMs: () => number): EtcdLogin {
   let current: string | null = null;
   let answeredMs = 0;
   // By endpoint, so that one that hangs does not delay the others.

@@ -2,7 +2,7 @@
 import { startEtcd, type EtcdServer } from '@proxpanel/testbed/etcd-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { expect, onTestFinished, test } from 'vitest';
-import { createEtcdClient } from './etcd-client.ts';
+import { createLoneClient } from './etcd-client.ts';
 import { createEtcdHttp, type EtcdHttp } from './etcd-http.ts';
 import { readCluster } from './lease-calls.ts';
 import { CLUSTER_ID } from './testing/test-arbiter.ts';
@@ -18,7 +18,10 @@ function aClient({ url, username, password }: EtcdServer, timeoutMs: number) {
     logins.maxRunning = Math.max(logins.maxRunning, logins.running);
     return real.post(request).finally(() => (logins.running -= 1));
   };
-  const client = createEtcdClient({ access: { urls: [url], username, password }, http: { ...real, post }, timeoutMs });
+  const client = createLoneClient(
+    { access: { urls: [url], username, password }, http: { ...real, post }, timeoutMs },
+    () => performance.now(),
+  );
   const readAtOnce = () => Promise.all([1, 2, 3].map(() => readCluster(client, CLUSTER_ID)));
   return { logins, untilItReads: () => waitFor(readAtOnce, { describe: 'three reads', intervalMs: 100 }) };
 }

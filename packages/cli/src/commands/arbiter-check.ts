@@ -12,7 +12,7 @@ import { clock } from '../clock.ts';
 export async function runArbiterCheck({ arbiter, leaseTtlMs }: Environment, terminal: Terminal): Promise<number> {
   if (arbiter === null) throw new Fault('NOT_AVAILABLE', 'ARBITER_URL is not set on this server: it has no arbiter.');
   const findings = evaluateArbiter(await checkEndpoints(arbiter, clock, isThisMachine), leaseTtlMs);
-  findings.push(...evaluateCompaction(await lacksCompaction(arbiter)));
+  findings.push(...evaluateCompaction(await lacksCompaction(arbiter, clock)));
   terminal.say(describeFindings(findings));
   return exitCodeOf(findings);
 }

@@ -46,7 +46,7 @@ export async function runDoctor(
     askPanel,
     askDatabase: () => withSuperuser(environment, readDatabaseFacts),
     tryKey: () => tryKey(environment),
-    lacksCompaction: async () => (environment.arbiter === null ? null : lacksCompaction(environment.arbiter)),
+    lacksCompaction: async () => (environment.arbiter === null ? null : lacksCompaction(environment.arbiter, clock)),
     readNodeFile: () => readNodeFile(environment.stateDir),
     detectControl: detectPostgresControl,
     commands: commandsOfHost(environment),

@@ -1,7 +1,7 @@
 /** The lease's functions on an etcd in memory, as a server of a cluster uses them. */
 import type { LeaseRequest } from '@proxpanel/cluster/ports/arbiter-ports';
 import { expect } from 'vitest';
-import { createEtcdClient } from '../etcd-client.ts';
+import { createLoneClient } from '../etcd-client.ts';
 import type { EtcdHttp } from '../etcd-http.ts';
 import { readCluster } from '../lease-calls.ts';
 import { takeLease } from '../take-lease.ts';
@@ -13,7 +13,9 @@ export const ID = 'c1';
 export function anArbiter() {
   const etcd = etcdInMemory();
   const access = { urls: ['http://a', 'http://b'], username: null, password: null };
-  const client = createEtcdClient({ access, http: etcd as unknown as EtcdHttp, timeoutMs: 1_000 });
+  const client = createLoneClient({ access, http: etcd as unknown as EtcdHttp, timeoutMs: 1_000 }, () =>
+    performance.now(),
+  );
   const tools = { client, bootMs: () => 5_000, unsettled: new Set<string>() };
   const read = () => readCluster(client, ID);
   const request = (nodeId: number, changes: Partial<LeaseRequest> = {}): LeaseRequest => ({

@@ -3,7 +3,7 @@ import type { EtcdServer } from '@proxpanel/testbed/etcd-server';
 import type { ArbiterView, LeaseRequest } from '@proxpanel/cluster/ports/arbiter-ports';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
 import { createArbiter, type Arbiter, type ArbiterOptions } from '../arbiter.ts';
-import { createEtcdClient } from '../etcd-client.ts';
+import { createLoneClient } from '../etcd-client.ts';
 import { createEtcdHttp } from '../etcd-http.ts';
 import { decidedOn, type LeaseTools } from '../take-lease.ts';
 
@@ -34,7 +34,7 @@ export function leaseToolsOn(etcd: EtcdServer): LeaseTools & { close(): Promise<
   const http = createEtcdHttp(null);
   const access = { urls: [etcd.url], username: null, password: null };
   return {
-    client: createEtcdClient({ access, http, timeoutMs: PATIENT_MS }),
+    client: createLoneClient({ access, http, timeoutMs: PATIENT_MS }, () => performance.now()),
     bootMs: () => performance.now(),
     unsettled: new Set(),
     close: () => http.close(),
