@@ -3,7 +3,8 @@ import { createIsolationMemory } from '../observing/context.ts';
 import { checksIsolation, mayCheckIsolation, sharesWal } from '../observing/isolation-facts.ts';
 import { askWitnesses, hearsCluster } from '../observing/watch-witnesses.ts';
 import { knownWitnesses } from '../observing/witness-addresses.ts';
-import { probeOtherPaths, saveMemberUrls } from '../peers/probe-other-paths.ts';
+import { probeOtherPaths } from '../peers/probe-other-paths.ts';
+import { saveMemberUrls } from '../peers/save-member-urls.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -65,6 +66,8 @@ function witnessPauseMs({ memory }: ClusterContext, membership: Membership, isHe
 async function watchOtherPaths(context: ClusterContext, membership: Membership, signal: AbortSignal): Promise<void> {
   const { otherPaths, machine } = context.memory.isolation;
   if (machine === null) return;
+  // Each second, so that the others soon learn of a link that has come up.
+  context.memory.isolation.machine = { ...machine, urls: context.network.ownUrls() };
   const isMain = configuredRole(membership) === 'main';
   const peers = otherPeers(membership).filter(({ node_id: id }) => isMain || id === membership.main_node_id);
   for (const nodeId of otherPaths.keys()) {

@@ -121,6 +121,8 @@ export interface IsolationMemory {
   nextCandidate: number;
   /** This panel at each address of this machine, and whether it may ping. null: not looked up yet. */
   machine: { readonly urls: readonly string[]; readonly mayPing: boolean } | null;
+  /** By a member's URL: since when that member has answered without listing it. */
+  untoldSinceMs: ReadonlyMap<string, BootMs>;
   /** Key: the node id. */
   readonly otherPaths: Map<number, OtherPathRound>;
 }
@@ -133,6 +135,7 @@ export function createIsolationMemory(): IsolationMemory {
     routers: [],
     nextCandidate: 0,
     machine: null,
+    untoldSinceMs: new Map(),
     otherPaths: new Map(),
   };
 }

@@ -1,28 +1,15 @@
 /** Calls a member at its other addresses, to tell a cut link from a dead server (docs/safety.md#isolation). */
-import { isDeepStrictEqual } from 'node:util';
 import type { Peer, PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { isolationReport, otherUrlsOf, sharesWal } from '../observing/isolation-facts.ts';
 import { noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { changeMembership, isSameReign, mergeHoldAndFailover } from '../state/change-membership.ts';
-import { configuredRole, otherPeers, targetOf } from '../state/membership.ts';
+import { isSameReign, mergeHoldAndFailover } from '../state/change-membership.ts';
+import { configuredRole, targetOf } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
-import { withMemberUrls } from '../state/saved-facts.ts';
 import type { PeersContext } from './context.ts';
 import { handleTerm } from './meet-term.ts';
 import { PROBE_TIMEOUT_MS } from './probe-peers.ts';
-
-/** Keeps the addresses that the members have told, because a server may restart while the usual link is cut. */
-export async function saveMemberUrls(context: PeersContext, membership: Membership): Promise<void> {
-  const { member_urls: saved = {} } = membership;
-  const entries = otherPeers(membership).flatMap(({ node_id: id }) => {
-    const urls = context.memory.probes.get(id)?.reply?.isolation?.urls ?? saved[id];
-    return urls === undefined ? [] : [[id, urls] as const];
-  });
-  const told = Object.fromEntries(entries);
-  if (!isDeepStrictEqual(told, saved)) await changeMembership(context, (now) => withMemberUrls(now, told));
-}
 
 /** One round of calls to a member. Each reply is signed for its own request, so none can be old. */
 export async function probeOtherPaths(

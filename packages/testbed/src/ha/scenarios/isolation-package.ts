@@ -105,7 +105,7 @@ async function importSubscribers({ machine, panel }: Member, routerAddress: stri
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: routerAddress, secret: ROUTER_SECRET }));
   await panel.expectOk(panel.post('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 }));
   const rows = Array.from({ length: SUBSCRIBERS }, (_, index) => `user${index},secret-${index},Home\n`);
-  const command = 'cat >/root/subscribers.csv && proxpanel-cluster import /root/subscribers.csv';
+  const command = 'cd && cat >subscribers.csv && proxpanel-cluster import subscribers.csv';
   await machine.check(['sh', '-c', command], { input: `Login,Password,Plan\n${rows.join('')}`, timeoutMs: MINUTE_MS });
 }
 
