@@ -69,6 +69,7 @@ test.each(Object.entries(scenes))('the scene %s has no English text', async (nam
 const pages: readonly [path: string, scene: string][] = [
   ['/protection', 'healthy'],
   ['/protection', 'arbiter'],
+  [`/protection/${dialogPaths.witnesses}`, 'healthy'],
   ['/configure', 'healthy'],
   ['/repair', 'diverged'],
   ['/repair', 'split-brain'],

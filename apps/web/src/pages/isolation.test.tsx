@@ -58,3 +58,14 @@ test('an admin types witnesses, and learns what is wrong with one', async () => 
   await user.type(field, ' 192.000.002.009; 2001:db8::1,{Enter}');
   await expect.poll(() => bodies).toEqual([{ witness_addresses: ['192.0.2.9', '2001:db8::1'] }]);
 });
+
+test('while only the link is cut, the Overview does not say that the other server may be dead', async () => {
+  const status = mainStatus();
+  const nodes = status.nodes.map((node) => (node.is_self ? node : { ...node, status: 'offline' as const }));
+  const paths = status.paths.map((path) => ({ ...path, state: 'dead' as const, main: { ...path.main, works: false } }));
+  const params = { peer: nodes[1]?.display_name ?? '' };
+  statusIs(() => ({ ...status, nodes, paths, verdict: { ...status.verdict, code: 'link_cut', params } }));
+  openPanel('/settings/cluster');
+  await screen.findByText('Answers at another address');
+  expect(screen.queryByText(/dead/)).toBeNull();
+});

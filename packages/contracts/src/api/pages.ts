@@ -45,6 +45,7 @@ export const pagePaths = [
   '/settings/cluster/protection/hold',
   '/settings/cluster/protection/allow-async',
   '/settings/cluster/protection/settings',
+  '/settings/cluster/protection/witnesses',
   '/settings/cluster/notifications',
   '/settings/cluster/configure',
   '/settings/cluster/configure/settings',

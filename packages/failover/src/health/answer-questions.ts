@@ -132,7 +132,7 @@ function canTwoWrite({ facts, findings }: Judged): Reply {
     const reason = say(
       'A secondary without a network does not take over. But if it still reaches a witness, and main at no address, a cut link looks like a dead server.',
     );
-    return reply('cut_link', {}, say('Yes, if only the link between them is cut'), reason);
+    return reply('cut_link', {}, say('Yes, if every path between them is cut'), reason);
   }
   const reason = say(
     'Without an arbiter, a cut link looks like a dead server. When the link is back, one of the two shuts its writes, and both keep their rows.',

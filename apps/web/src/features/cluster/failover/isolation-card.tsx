@@ -106,5 +106,5 @@ function MemberChecks({ member: { checks, is_current: isCurrent }, nameOf }: Mem
 
 function Answer({ answers }: { answers: boolean | null }) {
   if (answers === null) return <Badge>{t`unknown`}</Badge>;
-  return answers ? <Badge tone="good">{t`answers`}</Badge> : <Badge tone="warn">{t`silent`}</Badge>;
+  return answers ? <Badge tone="good">{t`answers`}</Badge> : <Badge>{t`silent`}</Badge>;
 }

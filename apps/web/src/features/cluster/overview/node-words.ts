@@ -62,9 +62,10 @@ function isBesideMain({ takes_writes: takesWrites, is_main: isMain }: Pick<Statu
 
 /** What the server does now. Nobody knows what a silent server does. */
 export function doingOf(
-  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { commitsHang: boolean },
+  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { commitsHang: boolean; answersElsewhere: boolean },
   silent: boolean,
 ): { kind: Doing; words: string } {
+  if (silent && node.answersElsewhere) return { kind: 'unknown', words: t`Answers at another address` };
   if (silent) return { kind: 'unknown', words: t`Unknown: dead, or only cut off` };
   if (node.commitsHang) return { kind: 'hangs', words: t`Commits hang` };
   if (isBesideMain(node)) return { kind: 'writes_too', words: t`Takes writes, but must not` };

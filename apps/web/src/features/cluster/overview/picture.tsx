@@ -60,7 +60,7 @@ function Arbiter() {
 function arbiterText(status: ClusterStatus): string {
   const { arbiter, nodes } = status;
   if (arbiter === null) {
-    return nodes.some((node) => isSilent(node, status))
+    return status.verdict.code !== 'link_cut' && nodes.some((node) => isSilent(node, status))
       ? t`No arbiter: a cut link looks the same as a dead server`
       : t`No arbiter`;
   }

@@ -51,6 +51,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
     takes_writes,
     subscriber_count,
     commitsHang: is_main && status.verdict.code === 'commits_hang',
+    answersElsewhere: status.verdict.code === 'link_cut' && status.verdict.params['peer'] === node.display_name,
     badge: statusBadgeOf(node),
     silent,
     turn: turnOf(node, status),
