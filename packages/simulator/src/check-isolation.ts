@@ -11,18 +11,23 @@ const LONG_OUTAGE_MS = 20_000;
 /** Main's WAL sender ends after 10 s, and then the other path is asked. */
 const OTHER_PATH_IS_ASKED_MS = 16_000;
 
-function hadWitnesses({ witnesses = [] }: Membership, { config }: World): boolean {
-  return config.isolation !== undefined && witnesses.length > 0;
+/** Once a server has got an arbiter, the lease decides instead. */
+function makesChecks({ panel }: Server, { config }: World): boolean {
+  return config.isolation !== undefined && panel?.context.arbiter.configured === false;
+}
+
+function hadWitnesses({ witnesses = [] }: Membership, server: Server, world: World): boolean {
+  return makesChecks(server, world) && witnesses.length > 0;
 }
 
 export function reachesNoWitness(membership: Membership, server: Server, world: World): boolean {
   const times = [GATEWAY, ROUTER].map((witness) => unreachedSinceMs(world, server, witness) ?? Infinity);
-  return hadWitnesses(membership, world) && world.time.nowMs - Math.max(...times) > ANSWER_COUNTS_MS;
+  return hadWitnesses(membership, server, world) && world.time.nowMs - Math.max(...times) > ANSWER_COUNTS_MS;
 }
 
 export function hasJustReturned(membership: Membership, server: Server, world: World): boolean {
   const outage = world.surroundings.outages.get(server.id);
-  if (outage === undefined || !hadWitnesses(membership, world)) return false;
+  if (outage === undefined || !hadWitnesses(membership, server, world)) return false;
   // A panel that hung or slept may have missed the outage.
   if (outage.untilMs - outage.sinceMs < LONG_OUTAGE_MS || server.disturbedMs >= outage.sinceMs) return false;
   const backMs = world.time.nowMs - outage.untilMs;
@@ -35,6 +40,7 @@ export function isMainOnOtherPath(membership: Membership, server: Server, world:
   const isKnown = membership.member_urls?.[membership.main_node_id] !== undefined;
   if (config.isolation?.hasOtherPath !== true || !isKnown || config.settings.durability === 'sync') return false;
   const isWell =
+    [server, main].every((each) => makesChecks(each, world)) &&
     isMain(main) &&
     main.machine.state === 'running' &&
     main.panel?.process.state === 'running' &&
