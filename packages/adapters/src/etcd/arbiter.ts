@@ -31,7 +31,7 @@ export interface ArbiterOptions {
    * the next one begins.
    */
   readonly timeoutMs: number;
-  readonly clock: Pick<ClockPort, 'bootSeconds' | 'sleep'>;
+  readonly clock: Pick<ClockPort, 'bootSeconds' | 'sleep' | 'steadyMs'>;
   readonly log: LogPort;
   /** If a watch brings no data for this time, it is opened again. Default 5 000 ms. */
   readonly watchIdleMs?: number;
@@ -52,10 +52,9 @@ export async function createArbiter(options: ArbiterOptions): Promise<Arbiter> {
   const { access, timeoutMs, clock, log, watchIdleMs = 5_000 } = options;
   if (access === null) return noArbiter;
   const http = createEtcdHttp(access.caPath === null ? null : await readAuthority(access.caPath));
-  const bootMs = (): number => clock.bootSeconds() * 1000;
-  const login = createLogin({ access, http, timeoutMs }, bootMs);
+  const login = createLogin({ access, http, timeoutMs }, () => clock.steadyMs());
   const client = createEtcdClient({ access, http, timeoutMs, login });
-  const tools: LeaseTools = { client, bootMs, unsettled: new Set() };
+  const tools: LeaseTools = { client, bootMs: () => clock.bootSeconds() * 1000, unsettled: new Set() };
   const compact = createCompaction(client, log);
   return {
     configured: true,
