@@ -63,7 +63,7 @@ test('while only the link is cut, the Overview does not say that the other serve
   const status = mainStatus();
   const nodes = status.nodes.map((node) => (node.is_self ? node : { ...node, status: 'offline' as const }));
   const paths = status.paths.map((path) => ({ ...path, state: 'dead' as const, main: { ...path.main, works: false } }));
-  const params = { peer: nodes[1]?.display_name ?? '' };
+  const params = { node_id: nodes[1]?.id ?? 0 };
   statusIs(() => ({ ...status, nodes, paths, verdict: { ...status.verdict, code: 'link_cut', params } }));
   openPanel('/settings/cluster');
   await screen.findByText('Answers at another address');

@@ -51,7 +51,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
     takes_writes,
     subscriber_count,
     commitsHang: is_main && status.verdict.code === 'commits_hang',
-    answersElsewhere: status.verdict.code === 'link_cut' && status.verdict.params['peer'] === node.display_name,
+    answersElsewhere: status.verdict.code === 'link_cut' && (is_main || status.verdict.params['node_id'] === nodeId),
     badge: statusBadgeOf(node),
     silent,
     turn: turnOf(node, status),
