@@ -12,7 +12,7 @@ export interface Alarm {
   readonly ended_ms: number | null;
   /** How often it has returned soon after its end. */
   readonly flaps: number;
-  /** The servers that have seen it. Only they can tell that it has ended. */
+  /** The servers that have seen it. Only they can tell that it has ended. Not the witnesses of the isolation checks. */
   readonly witnesses: readonly number[];
   /** The critical codes that have had their message. That of an outage counts only while the outage lasts. */
   readonly announced: readonly string[];
@@ -91,7 +91,7 @@ function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Al
 function rearm(alarm: Alarm, facts: AlarmFacts): Step | null {
   const isCritical = ({ key, severity }: Sighting): boolean => key === alarm.sighting.key && severity === 'critical';
   if (!alarm.announced.some(isOutage) || facts.views.some(({ due }) => due.some(isCritical))) return null;
-  return viewsOfWitnesses(alarm, facts).length === 0 ? null : { alarm: { ...alarm, announced: [] } };
+  return viewsOfObservers(alarm, facts).length === 0 ? null : { alarm: { ...alarm, announced: [] } };
 }
 
 function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
@@ -124,11 +124,11 @@ function isAbsenceKnown(alarm: Alarm, facts: AlarmFacts): boolean {
   const { key, node_id: nodeId } = alarm.sighting;
   // A takeover ends the loss of main, although the old main stays silent.
   if (key !== 'main_lost' && facts.silentIds.some((id) => id === nodeId)) return false;
-  return viewsOfWitnesses(alarm, facts).some((view) => view.is_complete);
+  return viewsOfObservers(alarm, facts).some((view) => view.is_complete);
 }
 
-/** If all witnesses have left the cluster, every view counts. */
-function viewsOfWitnesses({ witnesses }: Alarm, { views, memberIds }: AlarmFacts): AlarmFacts['views'] {
+/** If all servers that saw the alarm have left the cluster, every view counts. */
+function viewsOfObservers({ witnesses }: Alarm, { views, memberIds }: AlarmFacts): AlarmFacts['views'] {
   const members = witnesses.filter((id) => memberIds.includes(id));
   return views.filter((view) => members.length === 0 || members.includes(view.nodeId));
 }
