@@ -6,7 +6,7 @@ import path from 'node:path';
 import ipaddr from 'ipaddr.js';
 import { parse as parseConnectionString } from 'pg-connection-string';
 import { z } from 'zod';
-import { normalizeAddress } from '@proxpanel/contracts/values/address';
+import { normalizeAddress, withoutBrackets } from '@proxpanel/contracts/values/address';
 import { parseSwitch } from '@proxpanel/contracts/values/switch';
 import { normalizeTyped } from '@proxpanel/contracts/values/text';
 
@@ -81,7 +81,7 @@ export const directory = z.string().transform((value) => path.resolve(value));
 /** A host name or an IP address. Brackets around an IPv6 address are removed. */
 export const hostName = z
   .string()
-  .transform((value) => normalizeAddress(value).replace(/^\[(.*)\]$/, '$1'))
+  .transform((value) => withoutBrackets(normalizeAddress(value)))
   .refine((value) => isHost(value), 'must be a host name or an IP address, without scheme and port');
 
 /** IP addresses and networks, separated by commas. */
@@ -143,7 +143,7 @@ export function databaseNameOf(url: string): string {
 
 /** The host of a URL that `postgresUrl` has accepted, or the directory of its socket. */
 export function databaseHostOf(url: string): string {
-  return (parseConnectionString(url).host || 'localhost').replace(/^\[(.*)\]$/, '$1');
+  return withoutBrackets(parseConnectionString(url).host || 'localhost');
 }
 
 function postgresPort(url: string): number | null {

@@ -3,6 +3,7 @@ import { isIP } from 'node:net';
 import { connect, type DetailedPeerCertificate } from 'node:tls';
 import type { ArbiterProbePort } from '@proxpanel/cluster/ports/readiness-ports';
 import { Fault } from '@proxpanel/contracts/fault';
+import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import { readAuthority, sentenceOf } from './arbiter.ts';
 import { createEtcdClient, EtcdRefusal, type EtcdAccess } from './etcd-client.ts';
 import { createEtcdHttp } from './etcd-http.ts';
@@ -63,7 +64,7 @@ export async function createArbiterProbe(
 
 function readExpiry({ protocol, hostname, port }: URL, ca: string | null): Promise<number | null> {
   if (protocol !== 'https:') return Promise.resolve(null);
-  const host = hostname.replace(/^\[|\]$/g, '');
+  const host = withoutBrackets(hostname);
   const socket = connect({
     host,
     port: port === '' ? 443 : Number(port),

@@ -3,6 +3,7 @@ import { createSocket } from 'node:dgram';
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
 import pTimeout from 'p-timeout';
+import { withoutBrackets } from '@proxpanel/contracts/values/address';
 
 const TIMEOUT_MS = 5_000;
 
@@ -14,7 +15,7 @@ const TIMEOUT_MS = 5_000;
 export function localAddressTowards(host: string, port: number): Promise<string | null> {
   // Any error means that there is no such address.
   // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
-  const address = connectTowards(host.replace(/^\[|\]$/g, ''), port).catch(() => null);
+  const address = connectTowards(withoutBrackets(host), port).catch(() => null);
   return pTimeout(address, { milliseconds: TIMEOUT_MS, fallback: () => null });
 }
 

@@ -7,6 +7,7 @@ import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import type { PortProbePort } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
+import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import { networkFault, sayClosed, wrongServerFault, timeoutFault, type DialledAddress } from './network-errors.ts';
 
 const SSL_REQUEST = Buffer.from([0, 0, 0, 8, 0x04, 0xd2, 0x16, 0x2f]);
@@ -23,7 +24,7 @@ export function createPortProbes(clock: ClockPort, options: { readonly timeoutMs
 
 function dial(host: string, port: number, timeoutMs: number): DialledAddress {
   // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
-  const bare = host.replace(/^\[|\]$/g, '');
+  const bare = withoutBrackets(host);
   return { host: bare, address: bare.includes(':') ? `[${bare}]:${port}` : `${bare}:${port}`, timeoutMs };
 }
 

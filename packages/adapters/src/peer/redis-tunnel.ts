@@ -9,6 +9,7 @@ import { connect as connectTls } from 'node:tls';
 import type { ClockPort, LogPort } from '@proxpanel/cluster/ports/ports';
 import { REDIS_NAME, type ReadPanelCertificate, type RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { messageOf } from '@proxpanel/contracts/fault';
+import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import { joinStreams } from '../join-streams.ts';
 
 const CONNECT_LIMIT_MS = 5_000;
@@ -91,7 +92,7 @@ function passOn(parts: Parts, apiUrl: string, redis: Socket, onEnd: (error: Erro
     const { hostname, port, protocol } = new URL(apiUrl);
     const panel = connectTls({
       // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
-      host: hostname.replace(/^\[(.*)\]$/, '$1'),
+      host: withoutBrackets(hostname),
       port: Number(port || (protocol === 'https:' ? 443 : 80)),
       cert: certificate.own,
       key: certificate.own,

@@ -5,6 +5,7 @@ import { parse as parseConnectionString } from 'pg-connection-string';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
 import { Fault } from '@proxpanel/contracts/fault';
+import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import {
   SET_ASIDE_DIRECTORY,
   spoolNames,
@@ -62,5 +63,5 @@ export async function openSpool(spool: string, owner: Account | null): Promise<v
 function localDatabase(databaseUrl: string): DatabaseHost {
   const { host } = parseConnectionString(databaseUrl);
   const isNetwork = host !== null && host !== undefined && host !== '' && !host.startsWith('/');
-  return { host: isNetwork ? host.replace(/^\[(.*)\]$/, '$1') : '127.0.0.1', port: postgresPortOf(databaseUrl) };
+  return { host: isNetwork ? withoutBrackets(host) : '127.0.0.1', port: postgresPortOf(databaseUrl) };
 }

@@ -1,6 +1,7 @@
 /** Which addresses may be this server's witnesses (docs/safety.md#isolation). */
 import ipaddr from 'ipaddr.js';
 import { Fault } from '@proxpanel/contracts/fault';
+import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import type { Membership } from '../ports/node-file.ts';
 import type { ObservingContext } from './context.ts';
 
@@ -8,14 +9,14 @@ const NO_SINGLE_MACHINE: ReadonlySet<string> = new Set(['loopback', 'unspecified
 
 /** Returns the one spelling of a machine's IP address. null: a name, a network, or an address that names no other machine. */
 export function canonicalAddress(text: string): string | null {
-  const bare = text.replace(/^\[|\]$/g, '').replace(text.includes(':') ? /\/128$/ : /\/32$/, '');
+  const bare = withoutBrackets(text).replace(text.includes(':') ? /\/128$/ : /\/32$/, '');
   if (!ipaddr.IPv4.isValidFourPartDecimal(bare) && !ipaddr.IPv6.isValid(bare)) return null;
   const address = ipaddr.process(bare);
   return NO_SINGLE_MACHINE.has(address.range()) ? null : address.toString();
 }
 
 export function hostOf(url: string): string {
-  return URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? url;
+  return withoutBrackets(URL.parse(url)?.hostname ?? url);
 }
 
 /** Returns every known address of the members. A member that dies must not take a witness with it. */

@@ -14,3 +14,8 @@ export function parseIpv4(text: string): string | null {
   const address = normalizeAddress(text);
   return z.regexes.ipv4.test(address) ? address : null;
 }
+
+/** A URL keeps an IPv6 address in brackets, which sockets and address parsers refuse. */
+export function withoutBrackets(host: string): string {
+  return host.replace(/^\[(.*)\]$/, '$1');
+}
