@@ -139,7 +139,8 @@ export interface Adding {
 }
 
 export interface AddedRowsPort {
-  list(listId: string): Promise<AddedRow[]>;
+  /** Reads in pages, so that the caller's work on 200 000 rows is spread over turns of the event loop. */
+  list(listId: string): AsyncIterable<AddedRow>;
   /** Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does. */
   change<Result>(listId: string, work: (adding: Adding) => Promise<Result>): Promise<Result>;
 }

@@ -20,7 +20,9 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
   const addedFrom = ({ tables }: WalRecord, id: string) =>
     tables.additions.filter(({ listId }) => listId === id).map(({ added }) => added);
   return {
-    list: (listId) => ask(() => addedFrom(postgres.replayed, listId)),
+    async *list(listId) {
+      yield* await ask(() => addedFrom(postgres.replayed, listId));
+    },
     async change(listId, work) {
       const { begun, incarnation } = await ask(() => ({ begun: postgres.end, incarnation: postgres.incarnation }));
       const changes: RowChange[] = [];

@@ -19,14 +19,13 @@ const actions = { created: 'create', changed: 'change', deleted: 'remove' } as c
 
 export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 'cluster'>): AddedRowsPort {
   return {
-    async list(listId) {
-      const rows: AddedRow[] = [];
-      for (;;) {
-        const values = [listId, rows.at(-1)?.number ?? -1, ROWS_AT_ONCE];
-        const page = await panel.query<AddedRow>(`${ADDED_SQL} AND number > $2 ORDER BY number LIMIT $3`, values);
-        rows.push(...page);
-        if (page.length < ROWS_AT_ONCE) return rows;
-      }
+    async *list(listId) {
+      let page: AddedRow[] = [];
+      do {
+        const values = [listId, page.at(-1)?.number ?? -1, ROWS_AT_ONCE];
+        page = await panel.query<AddedRow>(`${ADDED_SQL} AND number > $2 ORDER BY number LIMIT $3`, values);
+        yield* page;
+      } while (page.length === ROWS_AT_ONCE);
     },
     change: (listId, work) =>
       withAuditRow(panel, async (db, audit) => {

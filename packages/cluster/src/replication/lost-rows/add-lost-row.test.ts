@@ -1,4 +1,5 @@
 /** Main, whose tables are in memory, takes rows of a list (docs/failover.md#add-a-row-to-main). */
+import { Readable } from 'node:stream';
 import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { AddedDeed, Adding, MainsColumn, MainsTable } from '../../ports/lost-row-ports.ts';
@@ -301,7 +302,7 @@ test('a row that was added from an earlier list of the same divergence is not ad
   const lists = context.lostRowFiles.list().flatMap((list) => [list, { ...list, id: 'earlier' }]);
   context.lostRowFiles.list = () => lists;
   context.addedRows.list = () =>
-    Promise.resolve([{ number: 1, at: AT, by: 'rania', new_key: { id: '40' }, missing_secrets: [] }]);
+    Readable.from([{ number: 1, at: AT, by: 'rania', new_key: { id: '40' }, missing_secrets: [] }]);
   expect((await readAddedRows(context, 'list')).counts).toEqual({ invoices: 1 });
   await addAll();
   await add(1, true);

@@ -32,7 +32,8 @@ export function withAdded(adding: Adding, known: ReadonlyMap<number, AddedRow>):
 }
 
 async function* createdFrom(context: ReplicationContext, list: LostRowList) {
-  const all = new Map((await context.addedRows.list(list.id)).map((row) => [row.number, row]));
+  const all = new Map<number, AddedRow>();
+  for await (const row of context.addedRows.list(list.id)) all.set(row.number, row);
   for await (const rows of rowsOf(context, list, undefined)) {
     for (const { number, table, act, old } of rows) {
       const added = all.get(number);

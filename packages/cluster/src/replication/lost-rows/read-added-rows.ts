@@ -12,7 +12,7 @@ import { createRowIndex } from './row-index.ts';
 export async function readAddedRows(context: ReplicationContext, listId: string): Promise<ReplyOf<'addedRows'>> {
   const list = requireList(context, listId);
   const added = await addedElsewhere(context, list, createRowIndex(context, list));
-  for (const row of await context.addedRows.list(list.id)) added.set(row.number, row);
+  for await (const row of context.addedRows.list(list.id)) added.set(row.number, row);
   const counts = new Map<string, number>();
   for await (const rows of rowsOf(context, list, undefined)) {
     for (const { table } of rows.filter(({ number }) => added.has(number)))
