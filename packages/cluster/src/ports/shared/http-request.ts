@@ -3,6 +3,9 @@ import { Agent as HttpAgent, request as requestHttp, type ClientRequest, type In
 import { Agent as HttpsAgent, request as requestHttps, type AgentOptions } from 'node:https';
 import { untilAborted } from './until-aborted.ts';
 
+/** TLS encrypts each write at once, and a forwarded upload has up to 64 MB (docs/safety.md#event-loop). */
+const PIECE_BYTES = 1_000_000;
+
 export interface HttpAgents {
   readonly plain: HttpAgent;
   readonly tls: HttpsAgent;
@@ -50,8 +53,19 @@ export async function sendHttp(
       ? requestHttps(url, { ...options, agent: agents.tls }, resolve)
       : requestHttp(url, { ...options, agent: agents.plain }, resolve);
   watch(request);
-  request.on('error', reject).end(body);
+  endInPieces(request.on('error', reject), body);
   return untilAborted(sent.signal, promise);
+}
+
+/** Goes by the writes' callbacks, because Node.js emits no `drain` after an early reply. */
+function endInPieces(request: ClientRequest, body: SentRequest['body']): void {
+  if (typeof body !== 'object' || body.length <= PIECE_BYTES) {
+    request.end(body);
+    return;
+  }
+  request.write(body.subarray(0, PIECE_BYTES), (error) => {
+    if (!error) endInPieces(request, body.subarray(PIECE_BYTES));
+  });
 }
 
 /** Yields the body. After an abort, throws the signal's reason: Node.js itself says only that the connection has ended. */
