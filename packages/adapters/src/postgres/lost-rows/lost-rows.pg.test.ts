@@ -309,7 +309,8 @@ test('added rows are all listed, in short statements', async () => {
   await server.query(`INSERT INTO added_rows (list_id, number, at, actor, missing_secrets)
     SELECT '${id}', n * 2, now(), 'admin', '{}' FROM generate_series(0, 5000) AS n`);
   const statements = vi.spyOn(connections.panel, 'query');
-  const rows = await Array.fromAsync(createAddedRows(connections).list(id));
-  expect(rows.map(({ number }) => number)).toEqual(Array.from({ length: 5_001 }, (_, index) => index * 2));
+  const numbers: number[] = [];
+  for await (const { number } of createAddedRows(connections).list(id)) numbers.push(number);
+  expect(numbers).toEqual(Array.from({ length: 5_001 }, (_, index) => index * 2));
   expect(statements).toHaveBeenCalledTimes(2);
 });

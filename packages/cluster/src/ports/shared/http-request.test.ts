@@ -1,12 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createAgents, destroyAgents, sendHttp } from './http-request.ts';
 
 test.each(['after', 'before'])('a large body is sent whole and in pieces, with the reply %s its end', async (when) => {
-  const received = Promise.withResolvers();
+  const received = Promise.withResolvers<Buffer>();
   await using server = createServer((request, response) => {
     received.resolve(buffer(request).finally(() => response.end()));
     if (when === 'before') response.end();
@@ -16,9 +17,10 @@ test.each(['after', 'before'])('a large body is sent whole and in pieces, with t
   onTestFinished(() => destroyAgents(agents));
   const body = randomBytes(20_500_000);
   const sent = { method: 'POST', headers: {}, body, signal: AbortSignal.timeout(50_000) };
+  const { port } = server.address() as AddressInfo;
   let write;
 
-  const reply = await sendHttp(new URL(`http://127.0.0.1:${server.address().port}`), agents, sent, (request) => {
+  const reply = await sendHttp(new URL(`http://127.0.0.1:${String(port)}`), agents, sent, (request) => {
     write = vi.spyOn(request, 'write');
   });
   await buffer(reply);
