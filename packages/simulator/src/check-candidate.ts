@@ -3,6 +3,7 @@
  * table of reasons, so they notice a row that is missing there. check-promotion.ts checks what the server has of main's data.
  */
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { hasJustReturned, isMainOnOtherPath, reachesNoWitness } from './check-isolation.ts';
 import type { Server, World } from './world/world.ts';
 
@@ -28,19 +29,25 @@ const UNFIT: Readonly<Record<string, IsUnfit>> = {
     const known = heard ?? (mains?.node_id === mainId ? mains.version : '');
     return firstNumberOf(known) !== firstNumberOf(version);
   },
-  'it had witnesses, and reaches none': reachesNoWitness,
-  'its network has only just returned': hasJustReturned,
-  'main serves, and answers at another address': isMainOnOtherPath,
   'its panel has only just started': (_, { panel }, { arbiter, time, config }) =>
     // The clock of this machine may be a little too fast.
     arbiter !== null && time.nowMs - (panel?.startedMs ?? 0) < 0.99 * config.leaseTtlMs,
 };
 
+/** In a hand-over, main itself asks. So the candidate is not the one that is cut off. */
+const CUT_OFF: Readonly<Record<string, IsUnfit>> = {
+  'it had witnesses, and reaches none': reachesNoWitness,
+  'its network has only just returned': hasJustReturned,
+  'main serves, and answers at another address': isMainOnOtherPath,
+};
+
 /** Called in the moment in which an automatic failover or a hand-over begins on this server. */
-export function checkCandidate(world: World, server: Server): void {
+export function checkCandidate(world: World, server: Server, { phases }: Operation): void {
   // The disk may have a change already of which the panel has not heard yet.
   const membership = server.panel?.context.nodeFile.get().membership ?? null;
   if (membership === null) return;
-  const [why] = Object.entries(UNFIT).find(([, isUnfit]) => isUnfit(membership, server, world)) ?? [];
+  const isHandOver = phases.some(({ name }) => name === 'ask_grant');
+  const checks = isHandOver ? UNFIT : { ...UNFIT, ...CUT_OFF };
+  const [why] = Object.entries(checks).find(([, isUnfit]) => isUnfit(membership, server, world)) ?? [];
   if (why !== undefined) world.violation ??= `${server.name} begins to take over by itself, although ${why}.`;
 }

@@ -212,7 +212,7 @@ function createOperationFiles(world: World, server: Server, process: PanelProces
     save(operation) {
       const isNew = !operations.has(operation.id) && !written.has(operation.id);
       if (isNew) written.set(operation.id, 0);
-      if (isNew && operation.kind === 'automatic_failover') checkCandidate(world, server);
+      if (isNew && operation.kind === 'automatic_failover') checkCandidate(world, server, operation);
       if (isNew) checkPlacedSwitchover(world, server, operation);
       springAtStep(world, server, operation);
       const text = JSON.stringify(operation);
