@@ -108,7 +108,7 @@ async function renewOldRecord(context: LeaseContext, membership: Membership, vie
  */
 async function ensureMembersListed(context: LeaseContext, membership: Membership, view: ArbiterView): Promise<void> {
   const { lease, leavingNodeId } = context.memory;
-  if (lease === null || lease.lost) return;
+  if (lease === null || lease.lost) return findNewcomersWithoutLease(context, membership, view);
   admitNewcomers(context, lease.renewedMs);
   const wanted = memberIds(context, membership, leavingNodeId);
   const listed = [...view.memberNodeIds].sort((a, b) => a - b);
@@ -124,6 +124,17 @@ async function ensureMembersListed(context: LeaseContext, membership: Membership
   const removed = rows.filter((row) => row.removed_at !== null).map(({ id }) => id);
   const members = memberIds(context, membership, leavingNodeId).filter((nodeId) => !removed.includes(nodeId));
   if (members.join() !== listed.join()) await writeMembers(context, membership, lease.leaseId, members);
+}
+
+/** After a reboot, main waits for a new lease, and needs every promise until then. A later main may have changed the list. */
+async function findNewcomersWithoutLease(
+  context: LeaseContext,
+  membership: Membership,
+  view: ArbiterView,
+): Promise<void> {
+  const isAllListed = memberIds(context, membership, null).every((nodeId) => view.memberNodeIds.includes(nodeId));
+  if (isAllListed || view.term !== membership.term || view.main !== null) return;
+  findNewcomers(context, (await readNodeRows(context)) ?? [], view);
 }
 
 /** Returns null if the database does not answer. */
