@@ -139,21 +139,28 @@ export function noteMainsPromotion(context: Known, reign: Reign, atMs: number): 
   if (end !== null) context.memory.mainsEnd = reign.forkLsn === null ? end : noteReignBegan(end, reign.forkLsn, atMs);
 }
 
+export function isFedByMain(receiver: WalPositions['receiver'], membership: Membership | null): boolean {
+  const main = membership === null ? null : mainPeer(membership);
+  return main !== null && receiver?.senderHost === main.address && receiver.senderPort === main.postgres_port;
+}
+
 /**
  * Records the position that main's PostgreSQL sent to this server's WAL receiver. Ignores the position if the sender is not
  * main, or if the sender takes no writes. Such a sender only forwards the WAL of another server.
  */
 export function noteReceiver(context: Known, { receiver, askedMs }: WalPositions): void {
   const { membership } = context.nodeFile.get();
-  const main = membership === null ? null : mainPeer(membership);
-  if (receiver?.lastMessageAgeMs == null || main === null) return;
-  if (receiver.senderHost !== main.address || receiver.senderPort !== main.postgres_port) return;
-  const said = context.memory.probes.get(main.node_id)?.reply?.database_state ?? 'writable';
+  if (receiver?.lastMessageAgeMs == null || membership === null || !isFedByMain(receiver, membership)) return;
+  const said = context.memory.probes.get(membership.main_node_id)?.reply?.database_state ?? 'writable';
   if (context.memory.upstreamInRecovery === true || said !== 'writable') return;
   // PostgreSQL on main reads the position when it sends a message to the receiver. So the position is as old as the last
   // message.
   const atMs = askedMs - receiver.lastMessageAgeMs;
-  const end = endInReign(context, { nodeId: main.node_id, timeline: receiver.timeline, forkLsn: null }, atMs);
+  const end = endInReign(
+    context,
+    { nodeId: membership.main_node_id, timeline: receiver.timeline, forkLsn: null },
+    atMs,
+  );
   if (end === null) return;
   const { latestEndLsn: lsn } = receiver;
   context.memory.mainsEnd = noteReceiverMessage(lsn === null ? end : notePosition(end, lsn, atMs), atMs);

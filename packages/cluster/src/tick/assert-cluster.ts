@@ -16,6 +16,7 @@ import { undoFailedDisbanding } from '../membership/disband-cluster.ts';
 import type { TickContext } from './context.ts';
 import { completeRejoinWhenStreaming, needsRepair } from '../replication/rejoin-node.ts';
 import { copyMainsPromotions, restoreSource } from '../replication/attach-to-main.ts';
+import { makeSetupScript } from '../scripts/make-script.ts';
 import { followMainRedis } from '../peers/follow-main-redis.ts';
 import { advanceTls, tlsIdentityOf } from '../membership/advance-tls.ts';
 import { lockEndedCopies } from '../membership/end-copies.ts';
@@ -25,6 +26,7 @@ import { endLongReports, releaseRowsOfAbsent } from '../replication/limit-report
 import { copyMemberRows, withMainsAccounts } from '../state/member-keys.ts';
 import { configuredRole, hbaLinesFor, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { isFedByMain } from '../observing/note-mains-end.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import { isWalRemoved } from '../observing/watch-receiver.ts';
 import { newestTimelineOf } from '../observing/own-standing.ts';
@@ -63,6 +65,10 @@ const work: Record<ServerTask, (context: TickContext, membership: Membership) =>
     if (otherPeers(membership).length > 0) await redis.openToReplicas();
   },
   attach_redis: followMainRedis,
+  make_join_script: async (context) => {
+    // The size of main's database was only in main's answer.
+    await makeSetupScript(context, 0);
+  },
   complete_rejoin: completeRejoinWhenStreaming,
   ensure_source: ensureSource,
   drop_idle_slots: async (context, membership) => {
@@ -88,13 +94,14 @@ export async function assertCluster(context: TickContext): Promise<void> {
   for (const row of rows) await attempt(context, row, () => work[row.task](context, membership));
 }
 
-function factsOf({ database }: TickContext, membership: Membership): ServerFacts {
+function factsOf({ database, nodeFile }: TickContext, membership: Membership): ServerFacts {
   const role = configuredRole(membership) === 'main' ? 'main' : 'secondary';
   return {
     role: membership.is_active ? role : 'disbanded',
     state: database.view().state,
     isAlone: otherPeers(membership).length === 0,
     needsRepair: needsRepair(membership),
+    lacksJoinScript: membership.awaits_copy && nodeFile.get().join_script === null,
   };
 }
 
@@ -183,10 +190,12 @@ async function ensureOwnRoles({ replication, nodeFile }: TickContext): Promise<v
  * main.
  */
 async function ensureSource(context: TickContext): Promise<void> {
-  const { join_script: script } = context.nodeFile.get();
+  const { membership, join_script: script } = context.nodeFile.get();
   if (script !== null && !script.finished) {
     // The panel may have been away when the join script reported its end. If this server receives WAL, the script has ended.
-    if (!receiverStreams(context.memory.positions)) return;
+    // But before the script, it may still follow the main of a disbanded cluster.
+    const { positions } = context.memory;
+    if (!receiverStreams(positions) || !isFedByMain(positions?.receiver ?? null, membership)) return;
     // A receiver that asks for removed WAL streams for a moment too.
     if (isWalRemoved(context.memory)) return;
     await context.nodeFile.update((file) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { SERVER_UPKEEP, type ServerFacts } from './reconcile-tasks.ts';
 
-const member = { isAlone: false, needsRepair: false };
+const member = { isAlone: false, needsRepair: false, lacksJoinScript: false };
 
 const CASES: readonly [facts: ServerFacts, rules: readonly number[]][] = [
   [{ ...member, role: 'main', state: 'down' }, [68, 74, 75]],
@@ -14,7 +14,8 @@ const CASES: readonly [facts: ServerFacts, rules: readonly number[]][] = [
   [{ ...member, role: 'secondary', state: 'writable' }, [84, 68, 76]],
   [{ ...member, role: 'secondary', state: 'recovery' }, [84, 67, 68, 76, 77, 79, 80, 83]],
   [{ ...member, role: 'secondary', state: 'recovery', needsRepair: true }, [84, 67, 68, 76, 77, 78, 83]],
-  [{ ...member, role: 'disbanded', state: 'writable' }, [84, 81]],
+  [{ ...member, role: 'secondary', state: 'writable', lacksJoinScript: true }, [84, 68, 76, 87]],
+  [{ ...member, role: 'disbanded', state: 'writable', lacksJoinScript: true }, [84, 81]],
   [{ ...member, role: 'disbanded', state: 'recovery' }, [84, 81]],
 ];
 

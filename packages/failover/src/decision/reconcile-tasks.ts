@@ -13,6 +13,8 @@ export interface ServerFacts {
   readonly isAlone: boolean;
   /** This server was fenced or has diverged, and waits for its repair (docs/safety.md#rejoin). */
   readonly needsRepair: boolean;
+  /** Main has accepted this server, but its panel died or failed before it wrote the join script. */
+  readonly lacksJoinScript: boolean;
 }
 
 export type ServerTask =
@@ -28,6 +30,7 @@ export type ServerTask =
   | 'detach_redis'
   | 'open_redis'
   | 'attach_redis'
+  | 'make_join_script'
   | 'complete_rejoin'
   | 'ensure_source'
   | 'drop_idle_slots'
@@ -140,6 +143,13 @@ export const SERVER_UPKEEP: readonly ServerUpkeep[] = [
     notice: 'redis_follow',
     when: isSecondary,
     otherwise: say('Redis does not follow main:'),
+  },
+  {
+    rule: 87,
+    task: 'make_join_script',
+    notice: 'join_script',
+    when: (facts) => isSecondary(facts) && facts.lacksJoinScript,
+    otherwise: say('The join script could not be written:'),
   },
   {
     rule: 77,
