@@ -14,7 +14,6 @@ const TIMEOUT_MS = 5_000;
  */
 export function localAddressTowards(host: string, port: number): Promise<string | null> {
   // Any error means that there is no such address.
-  // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
   const address = connectTowards(withoutBrackets(host), port).catch(() => null);
   return pTimeout(address, { milliseconds: TIMEOUT_MS, fallback: () => null });
 }

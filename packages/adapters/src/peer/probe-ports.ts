@@ -23,7 +23,6 @@ export function createPortProbes(clock: ClockPort, options: { readonly timeoutMs
 }
 
 function dial(host: string, port: number, timeoutMs: number): DialledAddress {
-  // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
   const bare = withoutBrackets(host);
   return { host: bare, address: bare.includes(':') ? `[${bare}]:${port}` : `${bare}:${port}`, timeoutMs };
 }

@@ -91,7 +91,6 @@ function passOn(parts: Parts, apiUrl: string, redis: Socket, onEnd: (error: Erro
     if (certificate === null) return giveUp(new Error('this server is in no cluster'));
     const { hostname, port, protocol } = new URL(apiUrl);
     const panel = connectTls({
-      // Equivalent mutant (Regex 1, Regex 2): A host has brackets only at its two ends.
       host: withoutBrackets(hostname),
       port: Number(port || (protocol === 'https:' ? 443 : 80)),
       cert: certificate.own,
