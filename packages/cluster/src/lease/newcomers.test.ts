@@ -13,8 +13,8 @@ import { readArbiter } from './read-arbiter.ts';
 
 const TTL_MS = 10_000;
 
-/** Creates a main with a lease, whose only other member answers nothing. */
-async function aMainWithSilentMember(heartbeatAt: string | null, memberNodeIds: readonly number[]) {
+/** Creates a main whose only other member answers nothing. It has the lease, unless `view` says otherwise. */
+async function aMainWithSilentMember(heartbeatAt: string | null, memberNodeIds: readonly number[], view = {}) {
   const written: number[][] = [];
   const writeMembers = (_cluster: never, _lease: never, nodeIds: number[]): boolean => written.push(nodeIds) > 0;
   const listNodes = () => [{ id: 2, last_heartbeat_at: heartbeatAt, removed_at: null }];
@@ -23,7 +23,7 @@ async function aMainWithSilentMember(heartbeatAt: string | null, memberNodeIds: 
     { arbiter: { writeMembers }, rows: { listNodes } },
   );
   const { context, outside, clock } = server;
-  outside.arbiter = arbiterWith({}, { memberNodeIds });
+  outside.arbiter = arbiterWith({}, { memberNodeIds, ...view });
   const look = (): Promise<void> => readArbiter(context, clock.timeout(3_000));
   await look();
   return {
@@ -66,4 +66,14 @@ test('safety.md#newcomers: once it is heard it must promise, and it is listed wh
   await renewLease(main.context);
   await main.look();
   expect(main.written).toEqual([[1, 2]]);
+});
+
+test.each([
+  ['is assumed if no lease exists', { main: null }, true],
+  ['is not assumed after a later term', { main: null, term: 2 }, false],
+  ['is not assumed if the arbiter has lost its data', { main: null, term: null }, false],
+  ['is not assumed if another server has the lease', { main: { ...arbiterWith({}).main, nodeId: 3 } }, false],
+])('safety.md#newcomers: without a lease, its promise %s', async (_, view, isAssumed) => {
+  await using main = await aMainWithSilentMember(null, [1], view);
+  expect(await main.gainsByPromises()).toBe(isAssumed);
 });

@@ -126,7 +126,10 @@ async function ensureMembersListed(context: LeaseContext, membership: Membership
   if (members.join() !== listed.join()) await writeMembers(context, membership, lease.leaseId, members);
 }
 
-/** After a reboot, main waits for a new lease, and needs every promise until then. A later main may have changed the list. */
+/**
+ * After a reboot, main waits for a new lease, and needs every promise until then. It assumes none while the arbiter shows a lease or
+ * another term: whoever holds that lease may list the newcomer.
+ */
 async function findNewcomersWithoutLease(
   context: LeaseContext,
   membership: Membership,
