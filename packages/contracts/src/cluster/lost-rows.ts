@@ -26,7 +26,7 @@ export const lostRowSchema = z.object({
   old: valuesSchema.nullable(),
   /** The row on main at the time of the list. null: main has no such row. */
   main: valuesSchema.nullable(),
-  /** Main has changed or deleted this row too, or has given its key to another row. */
+  /** Main has changed or deleted this row too, or has given its key to another row. A change of `open_sessions` does not count. */
   is_changed_on_main: z.boolean(),
 });
 export type LostRow = z.infer<typeof lostRowSchema>;
@@ -175,6 +175,8 @@ export const addedRowsReplySchema = z.object({
   added: z.array(addedRowSchema),
   /** How many they are, by table. Missing: main has an older panel. */
   counts: z.record(z.string(), z.int().positive()).optional(),
+  /** "Add all" takes `with_changes`. Missing: main has an older panel, which refuses that field. */
+  offers_changes: z.literal(true).optional(),
 });
 
 export const addAllRowsBodySchema = z
@@ -183,12 +185,19 @@ export const addAllRowsBodySchema = z
     preview: z.boolean().default(false),
     /** `next` of the last reply. A preview always begins at the first row. */
     after: z.int().nonnegative().default(0),
+    /**
+     * Also repeat the changes of rows that main has not touched, and merge RADIUS' rows. It has no default, because an older main
+     * refuses it: see `offers_changes`.
+     */
+    with_changes: z.boolean().optional(),
   })
   .strict();
 
 export const addAllRowsReplySchema = z.object({
-  /** How many rows this call has added, by table. */
+  /** How many new rows this call has added, by table. */
   added: z.record(z.string(), z.int().positive()),
+  /** How many changes it has repeated, by table. Only with `with_changes`. */
+  changed: z.record(z.string(), z.int().positive()).optional(),
   /** How many of them have a new key, and how many lack a password or secret. */
   renumbered: z.int().nonnegative(),
   without_secret: z.int().nonnegative(),

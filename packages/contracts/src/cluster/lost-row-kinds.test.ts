@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { isAddedWithAll, summarizeList } from './lost-row-kinds.ts';
+import type { LostTable } from './lost-rows.ts';
+
+function table(name: string, created: number, changed = 0, deleted = 0): LostTable {
+  return { name, sql_name: name, columns: [], created, changed, deleted, newest_at: null };
+}
+
+const radius = [table('radacct', 1, 2, 4), table('radpostauth', 8), table('nasreload', 16), table('fup_counters', 32)];
+
+test('counts the rows of a list by kind', () => {
+  const tables = [...radius, table('subscribers', 3, 1), table('invoices', 0), table('users', 0, 0, 1)];
+  expect(summarizeList({ tables, gaps: [] })).toEqual({
+    business: { subscribers: { created: 3, changed: 1, deleted: 0 } },
+    counts: { business: 4, radius: 27, ignored: 36, other: 1 },
+    isHarmless: false,
+  });
+});
+
+test.each([
+  ['an empty list', [], true],
+  ["a list of RADIUS' rows", radius, true],
+  ['a deleted subscriber', [...radius, table('subscribers', 0, 0, 1)], false],
+  ['an unknown table', [table('billing.radacct', 1)], false],
+])('whether %s is harmless', (_, tables, isHarmless) => {
+  expect(summarizeList({ tables, gaps: [] }).isHarmless).toBe(isHarmless);
+});
+
+test('an incomplete list is never harmless', () => {
+  expect(summarizeList({ tables: [], gaps: [{ code: 'structure', sentence: 'A column.' }] }).isHarmless).toBe(false);
+});
+
+test.each([
+  ['subscribers', 'created', true, true],
+  ['subscribers', 'changed', false, true],
+  ['subscribers', 'changed', true, false],
+  ['subscribers', 'deleted', false, false],
+  ['users', 'created', false, false],
+  ['radacct', 'changed', true, true],
+  ['radacct', 'deleted', false, false],
+  ['fup_counters', 'created', false, false],
+] as const)('Add all and a row of %s that was %s (changed on main: %s): %s', (name, act, isChanged, isAdded) => {
+  expect(isAddedWithAll({ table: name, act, is_changed_on_main: isChanged })).toBe(isAdded);
+});

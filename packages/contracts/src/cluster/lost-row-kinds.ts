@@ -1,0 +1,48 @@
+/** Sorts the rows of a list by who has to look after them (docs/failover.md#automatic-rejoin). */
+import { BUSINESS_TABLES, type LostRow, type LostRowList } from './lost-rows.ts';
+
+/** What FreeRADIUS writes, in the order in which it is merged: a router's restart ends the sessions before it. */
+export const RADIUS_TABLES: readonly string[] = ['radacct', 'radpostauth', 'nasreload'];
+
+/**
+ * - `business`: subscribers, payments, services and routers.
+ * - `radius`: main merges it without an admin.
+ * - `ignored`: main computes it from `radacct`, or it is a deletion of RADIUS' rows, which is never copied.
+ * - `other`: staff accounts, settings, the audit log, and tables that the panel does not know. It needs an admin.
+ */
+type RowKind = 'business' | 'radius' | 'ignored' | 'other';
+
+export function kindOfRow({ table, act }: Pick<LostRow, 'table' | 'act'>): RowKind {
+  if (table === 'fup_counters') return 'ignored';
+  if (RADIUS_TABLES.includes(table)) return act === 'deleted' ? 'ignored' : 'radius';
+  return BUSINESS_TABLES.includes(table) ? 'business' : 'other';
+}
+
+/** Returns whether "Add all" with `with_changes` takes this row. Main may still refuse it, which the preview tells. */
+export function isAddedWithAll(row: Pick<LostRow, 'table' | 'act' | 'is_changed_on_main'>): boolean {
+  const kind = kindOfRow(row);
+  if (kind !== 'business') return kind === 'radius';
+  return row.act === 'created' || (row.act === 'changed' && !row.is_changed_on_main);
+}
+
+export interface ListSummary {
+  /** Business rows by table. A table without rows has no entry. */
+  readonly business: Readonly<Record<string, Readonly<Record<LostRow['act'], number>>>>;
+  readonly counts: Readonly<Record<RowKind, number>>;
+  /** The list is complete, and no row of it needs an admin. */
+  readonly isHarmless: boolean;
+}
+
+export function summarizeList({ tables, gaps }: Pick<LostRowList, 'tables' | 'gaps'>): ListSummary {
+  const counts = { business: 0, radius: 0, ignored: 0, other: 0 };
+  const business: Record<string, Record<LostRow['act'], number>> = {};
+  for (const { name, created, changed, deleted } of tables) {
+    const acts = { created, changed, deleted };
+    for (const act of ['created', 'changed', 'deleted'] as const) {
+      const kind = kindOfRow({ table: name, act });
+      counts[kind] += acts[act];
+      if (kind === 'business' && acts[act] > 0) business[name] = acts;
+    }
+  }
+  return { business, counts, isHarmless: gaps.length === 0 && counts.business + counts.other === 0 };
+}
