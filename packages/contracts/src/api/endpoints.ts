@@ -9,6 +9,7 @@
 import type { z } from 'zod';
 import { clusterEndpoints } from './endpoints/cluster.ts';
 import { accountEndpoints } from './endpoints/accounts.ts';
+import { goBackEndpoints } from './endpoints/go-back.ts';
 import { lostRowEndpoints } from './endpoints/lost-rows.ts';
 import { notificationEndpoints } from './endpoints/notifications.ts';
 import { panelEndpoints } from './endpoints/panel.ts';
@@ -24,6 +25,7 @@ export const endpoints = {
   ...recordEndpoints,
   ...clusterEndpoints,
   ...lostRowEndpoints,
+  ...goBackEndpoints,
   ...notificationEndpoints,
   ...serverEndpoints,
   ...updateEndpoints,

@@ -53,6 +53,8 @@ export const operationSchema = z.object({
   granted: z.boolean().default(false),
   /** An admin chose to promote although the arbiter does not answer (docs/safety.md#arbiter-away). */
   without_arbiter: z.boolean().default(false),
+  /** Only in a switchover: the candidate is a diverged old main, which keeps its rows (docs/safety.md#going-back). */
+  goes_back: z.literal(true).optional(),
   /** Only in a failover. Missing: an older panel wrote this record. */
   replaces: replacedMainSchema.optional(),
   /** The server that was main before the change, and the one that becomes main. null: not known, or an older panel. */
