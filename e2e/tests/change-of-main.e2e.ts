@@ -21,14 +21,13 @@ test.beforeAll(async () => {
   await joinSecondary(testbed().server('main'), testbed().server('second'), configured.clusterSecret, SECOND);
 });
 
-test('"Pause automatic failover" asks why, stands on both pages, and is ended on either', async ({ browser }) => {
+test('"Pause automatic failover" takes an optional reason, stands on both pages, and is ended on either', async ({ browser }) => {
   const main = await openClusterTab(browser, testbed().server('main'));
   await goToClusterPage(main, 'Protection');
   await card(main, 'Automatic failover').getByRole('button', { name: 'Pause failover…' }).click();
   const dialog = main.getByRole('dialog', { name: 'Pause automatic failover' });
   const hold = dialog.getByRole('button', { name: 'Pause', exact: true });
-  await expect(hold).toBeDisabled();
-  await expect(dialog.getByText('Say why first.')).toBeVisible();
+  await expect(hold).toBeEnabled();
   await dialog.getByRole('radio', { name: /2 hours/ }).check();
   await dialog.getByLabel('Reason').fill('Work on the link');
   await hold.click();

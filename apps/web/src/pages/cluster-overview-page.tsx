@@ -71,7 +71,7 @@ function VerdictButtons({ verdict }: { verdict: Verdict }) {
       ) : null}
       {canRehearse ? <ActionButton action="rehearse" label={t`Rehearse`} /> : null}
       {isNeeded ? act : null}
-      {verdict.code.startsWith('main_lost') && isHoldUseful ? (
+      {verdict.code.startsWith('main_lost') && isHoldUseful && verdict.act?.code !== 'pause' ? (
         <ActionButton action="hold" label={t`Pause failover…`} />
       ) : null}
     </>

@@ -61,7 +61,7 @@ test('a countdown that has run out never falls below nothing', async () => {
   expect(await screen.findByText('A failover is due now.')).toBeTruthy();
 });
 
-test('a hold is set for one of three spans, with a reason', async () => {
+test('a pause is set for one of three spans, with an optional reason', async () => {
   const bodies: { until: string; reason: string }[] = [];
   statusIs(() => mainStatus({ failover: failoverReady({ hold: bodies.length === 0 ? null : hold }) }));
   server.use(
@@ -74,9 +74,9 @@ test('a hold is set for one of three spans, with a reason', async () => {
   await user.click(await screen.findByRole('button', { name: 'Pause failover…' }));
   const dialog = await screen.findByRole('dialog');
   const confirm = within(dialog).getByRole('button', { name: 'Pause' });
-  expect(confirm).toHaveProperty('disabled', true);
+  expect(confirm).toHaveProperty('disabled', false);
   await user.click(within(dialog).getByRole('radio', { name: '2 hours' }));
-  await user.type(within(dialog).getByLabelText('Reason'), ' Moving the rack ');
+  await user.type(within(dialog).getByLabelText('Reason (optional)'), ' Moving the rack ');
   const pressedAt = Date.now();
   await user.click(confirm);
   await screen.findByText(/set by amina: Moving the rack/);

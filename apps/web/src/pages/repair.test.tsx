@@ -74,7 +74,7 @@ test('two mains of one term: this one may be kept here, the other one on its own
     }),
   );
   const user = openPanel('/settings/cluster');
-  await user.click(await screen.findByRole('link', { name: 'Compare both sides' }));
+  await user.click(await screen.findByRole('link', { name: 'Repair' }));
   expect((await screen.findByRole('link', { name: 'Choose DC2 Secondary on its page' })).getAttribute('href')).toBe(
     'http://10.0.0.2/settings/cluster/repair',
   );

@@ -59,6 +59,30 @@ test('if another secondary goes first, the page does not advise to promote this 
   expect(state.getByRole('button', { name: 'Pause failover…' })).toBeTruthy();
 });
 
+test('during a countdown the first button pauses failover with one click, and no card repeats the advice', async () => {
+  const params = { takes_over_at: agoIso(-79_000) };
+  const counts = urgent({ code: 'main_lost_counting', act: { code: 'pause' }, params });
+  statusIs(() => stuck('main_lost_counting', null, { verdict: counts, failover: failoverReady({ armed: true }) }));
+  const bodies: { until: string }[] = [];
+  server.use(
+    http.post<never, { until: string }>('/api/cluster/hold', async ({ request }) => {
+      bodies.push(await request.json());
+      return HttpResponse.json({ hold: null });
+    }),
+  );
+  const user = openPanel('/settings/cluster');
+  const state = await stateOfCluster();
+  expect(state.getAllByRole('button').map(({ textContent }) => textContent)).toEqual([
+    'Pause failover',
+    'Promote to Main',
+  ]);
+  expect(screen.queryByText(/still serves customers/)).toBeNull();
+  await user.click(state.getByRole('button', { name: 'Pause failover' }));
+  await screen.findByText('Automatic failover is paused for 8 hours.');
+  expect(bodies.map((body) => Object.keys(body))).toEqual([['until']]);
+  expect(Date.parse(bodies[0]?.until ?? '') - Date.parse(agoIso(0))).toBeGreaterThan(7.9 * 3_600_000);
+});
+
 test('with an arbiter, the page does not say that two servers decide alone', async () => {
   statusIs(() => stuck('main_lost_blocked', null, { arbiter: arbiterAnswers() }));
   openPanel('/settings/cluster');

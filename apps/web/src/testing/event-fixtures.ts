@@ -49,7 +49,7 @@ function lastHours(nowMs: number): ClusterEvent[] {
       type: 'hold_set',
       actor: 'karim',
       severity: 'warning',
-      message: `karim holds automatic failover until ${agoIso(-hourMs, nowMs)}: The link is repaired tonight.`,
+      message: `karim paused automatic failover until ${agoIso(-hourMs, nowMs)}: The link is repaired tonight.`,
       details: { until: agoIso(-hourMs, nowMs), reason: 'The link is repaired tonight.' },
     }),
     past(2 * hourMs, { type: 'node_online', message: '"DC1 Primary" was heard again.' }),

@@ -89,11 +89,11 @@ function lostMain(changes: Partial<ClusterStatus> = {}): ClusterStatus {
     verdict: verdict({
       code: 'main_lost_counting',
       level: 'act_now',
+      act: { code: 'pause' },
       since: agoIso(41_000),
       params: { takes_over_at: agoIso(-79_000) },
-      sentence: 'DC1 Primary has been silent for 41 s. DC2 Secondary takes over by itself at 03:14:04.',
-      consequence:
-        'You need not do anything. When DC1 Primary runs again, it follows DC2 Secondary, or its page says why not. This server has everything that main had written up to 03:12:04.',
+      sentence: 'Is DC1 Primary still serving customers?',
+      consequence: 'If it is, pause failover. If not, DC2 Secondary takes over by itself at 03:14:04.',
     }),
     answers: answersWhileLost,
     nodes: [mainNode(lost), secondaryNode({ is_self: true })],

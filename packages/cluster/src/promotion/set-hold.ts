@@ -1,5 +1,5 @@
 /**
- * How an admin holds automatic failover, and lets it go on. A hold is a pause with an end and a reason. The admin may set
+ * How an admin holds automatic failover, and lets it go on. A hold is a pause with an end and an optional reason. The admin may set
  * it on any server. No server that knows of the hold takes over by itself (docs/safety.md#becoming-main).
  *
  * Also records that an admin has seen an automatic failover.
@@ -28,9 +28,9 @@ export async function setHold(
 ): Promise<Hold> {
   const nowMs = context.clock.nowMs();
   const untilMs = Date.parse(body.until);
-  if (untilMs <= nowMs) throw new Fault('INVALID_REQUEST', 'The hold would end in the past.', { field: 'until' });
+  if (untilMs <= nowMs) throw new Fault('INVALID_REQUEST', 'The pause would end in the past.', { field: 'until' });
   if (untilMs > nowMs + LONGEST_MS) {
-    throw new Fault('INVALID_REQUEST', 'A hold lasts at most 7 days; set it again when that is not enough.', {
+    throw new Fault('INVALID_REQUEST', 'A pause lasts at most 7 days.', {
       field: 'until',
     });
   }
@@ -40,11 +40,14 @@ export async function setHold(
     actor,
     severity: 'warning',
     nodeId: requireMembership(context.nodeFile.get()).node_id,
-    message: say('{actor} holds automatic failover until {until}: {reason}', {
-      actor,
-      until: hold.until,
-      reason: hold.reason,
-    }),
+    message:
+      hold.reason === ''
+        ? say('{actor} paused automatic failover until {until}.', { actor, until: hold.until })
+        : say('{actor} paused automatic failover until {until}: {reason}', {
+            actor,
+            until: hold.until,
+            reason: hold.reason,
+          }),
     details: { until: hold.until, reason: hold.reason },
   });
   return hold;
@@ -64,7 +67,7 @@ export async function endHold(context: PromotionContext, actor: string): Promise
     type: 'hold_ended',
     actor,
     nodeId: membership.node_id,
-    message: say('{actor} ended the hold on automatic failover.', { actor }),
+    message: say('{actor} resumed automatic failover.', { actor }),
   });
   return hold;
 }

@@ -73,7 +73,7 @@ test('a hold of the decision is the reason of the verdict', async () => {
   decideNow(second.context);
   const verdict = readVerdict(second.context);
   expect(verdict).toMatchObject({ code: 'main_lost_by_hand', level: 'act_now', act: { code: 'end_hold' } });
-  expect(verdict.sentence).toContain('karim holds automatic failover for another 59 min');
+  expect(verdict.sentence).toContain('karim paused automatic failover for another 59 min');
 });
 
 test('while one path to main lives, it is not lost', async () => {

@@ -105,7 +105,9 @@ function switchesOf(context: StatusContext, { settings, hold, last_failover: las
   if (hold !== null && isInForce(hold, nowMs)) {
     reasons.push({
       code: 'hold',
-      ...say('{actor} holds automatic failover: “{reason}”.', { actor: hold.actor, reason: hold.reason }),
+      ...(hold.reason === ''
+        ? say('{actor} paused automatic failover.', { actor: hold.actor })
+        : say('{actor} paused automatic failover: “{reason}”.', { actor: hold.actor, reason: hold.reason })),
     });
   }
   if (last !== null && isFlapping({ wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged }, nowMs)) {

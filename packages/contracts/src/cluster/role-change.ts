@@ -39,6 +39,7 @@ export const holdSchema = z.object({
   set_at: timestampSchema,
   until: timestampSchema,
   actor: z.string(),
+  /** Empty: the admin gave none. */
   reason: z.string(),
 });
 export type Hold = z.infer<typeof holdSchema>;
@@ -99,7 +100,7 @@ export const unprovedSchema = z.object({
 });
 export type Unproved = z.infer<typeof unprovedSchema>;
 
-export const holdBodySchema = z.object({ until: givenTimeSchema, reason: reasonTextSchema.min(1) }).strict();
+export const holdBodySchema = z.object({ until: givenTimeSchema, reason: reasonTextSchema.default('') }).strict();
 export const holdReplySchema = z.object({ hold: holdSchema.nullable() });
 /** Sends a hold to a peer. If the peer already has a hold, it keeps the newer one. */
 export const noteHoldBodySchema = z.object({ hold: holdSchema }).strict();

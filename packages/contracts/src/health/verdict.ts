@@ -10,6 +10,7 @@ export const verdictActs = [
   'allow_async',
   'acknowledge_failover',
   'go_on_with_list',
+  'pause',
   'end_hold',
   'switch_on',
   'compare',

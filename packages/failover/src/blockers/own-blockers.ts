@@ -33,7 +33,8 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
       if (!isOnHold(hold, wallMs)) return [];
       const { actor, reason } = hold;
       const values = { actor, reason, left_ms: hold.wallUntilMs - wallMs };
-      return [say('{actor} holds automatic failover for another {left_ms}: “{reason}”.', values)];
+      if (reason === '') return [say('{actor} paused automatic failover for another {left_ms}.', values)];
+      return [say('{actor} paused automatic failover for another {left_ms}: “{reason}”.', values)];
     },
   },
   {

@@ -96,7 +96,7 @@ describe('a secondary that does not say what it has', () => {
 test('the other reasons of the table that an admin is told', () => {
   const hold = { wallUntilMs: WALL_MS + 1_620_000, actor: 'karim', reason: 'new disks' };
   expect(warnings({ self: { hold } })).toEqual([
-    'hold: karim holds automatic failover for another 27 min: “new disks”.',
+    'hold: karim paused automatic failover for another 27 min: “new disks”.',
   ]);
   const async = { durability: { state: 'async', nodeIds: [] } } as const;
   expect(warnings({ policy: { durability: 'sync' }, arbiter: async })).toHaveLength(1);

@@ -11,6 +11,7 @@ export type VerdictAct =
   | 'allow_async'
   | 'acknowledge_failover'
   | 'go_on_with_list'
+  | 'pause'
   | 'end_hold'
   | 'switch_on'
   | 'compare'

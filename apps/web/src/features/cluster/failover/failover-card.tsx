@@ -168,7 +168,10 @@ function Hold({ status, hold }: FailoverProps) {
 
 function holdText({ until, actor, reason }: NonNullable<FailoverStatus['hold']>, nowMs: number): string {
   const left = durationText(Date.parse(until) - nowMs);
-  return t`Until ${{ time: dateTimeText(until) }} (${left} left), set by ${actor}: ${reason}`;
+  const time = dateTimeText(until);
+  return reason === ''
+    ? t`Until ${time} (${left} left), set by ${actor}`
+    : t`Until ${time} (${left} left), set by ${actor}: ${reason}`;
 }
 
 function LastFailover({ status }: Pick<FailoverProps, 'status'>) {

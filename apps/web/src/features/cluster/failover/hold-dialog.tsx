@@ -36,7 +36,6 @@ export function HoldDialog() {
       action={t`Pause`}
       kind="primary"
       busy={hold.isPending}
-      reasons={reason.trim() === '' ? [t`Say why first.`] : []}
       fault={shownFault(hold.error)}
       onConfirm={() => {
         hold.mutate({ until: endOf(durationMs, toServerMs(Date.now())), reason: reason.trim() });
@@ -58,7 +57,7 @@ export function HoldDialog() {
           />
         ))}
       </fieldset>
-      <ReasonField isNeeded hint={t`Shown on every server and in the history.`} value={reason} onChange={setReason} />
+      <ReasonField hint={t`Shown on every server and in the history.`} value={reason} onChange={setReason} />
     </ConfirmDialog>
   );
 }

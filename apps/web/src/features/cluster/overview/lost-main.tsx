@@ -1,7 +1,6 @@
 /** Shown while main is lost. Lists what only a person can check, and says why this server takes over or does not. */
 import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { t } from '@lingui/core/macro';
-import { Trans } from '@lingui/react/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react';
@@ -10,7 +9,6 @@ import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { Said } from '../said.tsx';
-import { canBeHeld } from '../shown-findings.ts';
 import { shownServers } from './node-words.ts';
 
 interface LostMainProps {
@@ -21,18 +19,18 @@ interface LostMainProps {
 export function LostMain({ status, verdict }: LostMainProps) {
   return (
     <div className="grid items-start gap-3 md:grid-cols-2">
-      <BeforeYou status={status} />
+      <BeforeYou status={status} verdict={verdict} />
       <WhyItTakesOver status={status} verdict={verdict} />
     </div>
   );
 }
 
-function BeforeYou({ status }: { status: ClusterStatus }) {
+function BeforeYou({ status, verdict }: LostMainProps) {
   const { main } = shownServers(status);
   if (main === null) return null;
   const { arbiter } = status;
   return (
-    <Card title={t`Before you take over yourself`}>
+    <Card title={t`How to check ${{ name: main.display_name }}`}>
       <p className="text-muted">
         {arbiter === null
           ? t`A server cannot know whether the other one has failed, or only the link between them. You can check.`
@@ -47,19 +45,13 @@ function BeforeYou({ status }: { status: ClusterStatus }) {
           <p className="mb-1.5">{t`Does it answer from another network?`}</p>
           <CommandLine command={`curl -k -m 3 ${quoted(`${main.api_url}/health`)}`} />
         </Line>
-        <Line sign={<TriangleAlert className="text-warn" />}>
-          <p>
-            {canBeHeld(status) ? (
-              <Trans>
-                If it still serves customers: <strong className="font-semibold">pause failover</strong>, do not take
-                over
-              </Trans>
-            ) : (
-              t`If it still serves customers, do not take over`
-            )}
-          </p>
-          <p className="text-sm text-muted">{t`Two mains would each hold rows that the other lacks`}</p>
-        </Line>
+        {/* With the act `pause`, the headline has already given this advice. */}
+        {verdict.act?.code === 'pause' ? null : (
+          <Line sign={<TriangleAlert className="text-warn" />}>
+            <p>{t`If it still serves customers, do not take over`}</p>
+            <p className="text-sm text-muted">{t`Two mains would each hold rows that the other lacks`}</p>
+          </Line>
+        )}
       </ul>
     </Card>
   );

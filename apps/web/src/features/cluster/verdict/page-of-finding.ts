@@ -10,6 +10,8 @@ export function pageOfFinding({ act, params }: Finding): string | null {
       return `${CLUSTER_TAB}/repair`;
     case 'look_at_server':
       return serverAddress(Number(params['node_id']));
+    case 'pause':
+      return CLUSTER_TAB;
     case 'show_join':
       return `${CLUSTER_TAB}/set-up/main`;
     case 'look_at_updates':

@@ -10,6 +10,7 @@ import { CLUSTER_TAB, useOpenDialog, type ClusterDialog } from '../../../stores/
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
+import { PauseButton } from '../failover/pause-button.tsx';
 import { commandOf, isShutByAdmin } from '../shown-findings.ts';
 import { pageOfFinding } from './page-of-finding.ts';
 
@@ -56,10 +57,12 @@ export function VerdictAct({ finding }: { finding: Finding }) {
           {t`Open checklist`}
         </Link>
       );
+    case 'pause':
+      return <PauseButton reasons={blockedBy(actions.hold)} />;
     case 'end_hold':
       return <EndHold actions={actions} />;
     case 'compare':
-      return <PageLink to={page} label={t`Compare both sides`} kind="primary" />;
+      return <PageLink to={page} label={t`Repair`} kind="primary" />;
     case 'look_at_arbiter':
       return <PageLink to={page} label={t`View arbiter`} />;
     case 'look_at_server':
