@@ -84,6 +84,8 @@ export interface LostRowFilesPort {
   finish(list: LostRowList): Promise<void>;
   /** Reads the rows of a complete list, newest first. Throws NOT_FOUND. */
   rows(id: string): AsyncIterable<readonly StoredRow[]>;
+  /** Does nothing if there is no such list. */
+  remove(id: string): Promise<void>;
 }
 
 export type MainsColumn = LostTable['columns'][number] & {

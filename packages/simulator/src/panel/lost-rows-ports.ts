@@ -43,18 +43,27 @@ export function createLostRowsPorts(
       requireUp(postgres);
       return answer();
     });
-  const filesOf = (lists: LostRowList[], onList?: (list: LostRowList) => void): LostRowFilesPort => ({
+  const filesOf = (
+    lists: LostRowList[],
+    rows: typeof disk.lostRows,
+    onList?: (list: LostRowList) => void,
+  ): LostRowFilesPort => ({
     list: () => lists,
-    begin: (id) => writeState(() => void disk.lostRows.set(id, [])),
-    append: (id, rows) => writeState(() => void disk.lostRows.get(id)?.push(...rows)),
+    begin: (id) => writeState(() => void rows.set(id, [])),
+    append: (id, more) => writeState(() => void rows.get(id)?.push(...more)),
     finish: (list) =>
       writeState(() => {
         lists.unshift(list);
         onList?.(list);
       }),
     async *rows(id) {
-      yield await Promise.resolve(disk.lostRows.get(id) ?? []);
+      yield await Promise.resolve(rows.get(id) ?? []);
     },
+    remove: (id) =>
+      writeState(() => {
+        lists.splice(0, lists.length, ...lists.filter((list) => list.id !== id));
+        rows.delete(id);
+      }),
   });
   // An admin sees the list on main's page, and works with it a moment later.
   const callAdmin = ({ node_id: oldMainId }: LostRowList): void => {
@@ -77,8 +86,8 @@ export function createLostRowsPorts(
         }),
     },
     addedRows: createAddedRowsPort(world, server, ask),
-    comparedRowFiles: filesOf(disk.comparedLists),
-    lostRowFiles: filesOf(disk.lostRowLists, callAdmin),
+    comparedRowFiles: filesOf(disk.comparedLists, disk.comparedRows),
+    lostRowFiles: filesOf(disk.lostRowLists, disk.lostRows, callAdmin),
   };
 }
 

@@ -109,6 +109,7 @@ export function createServer(
       lostRowLists: [],
       comparedLists: [],
       lostRows: new Map(),
+      comparedRows: new Map(),
       script: '',
     },
     isBroken: false,

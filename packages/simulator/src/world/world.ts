@@ -52,6 +52,7 @@ export interface StateDirectory {
   readonly comparedLists: LostRowList[];
   /** The rows of each list, also of lists that are not complete. */
   readonly lostRows: Map<string, LostRow[]>;
+  readonly comparedRows: Map<string, LostRow[]>;
 }
 
 /** What the admins have asked for (check-placement.ts). */

@@ -58,6 +58,14 @@ test('only the panel may read the files, and a restart knows the lists', async (
   expect(read).toEqual([[row]]);
 });
 
+test('a removed list is gone, also after a restart, and the others stay', async () => {
+  const files = await openLostRowFiles({ stateDir, log });
+  for (const number of [1, 2]) await keep(files, number);
+  for (const number of [1, 1]) await files.remove(idOf(number));
+  expect([numbersIn(files), numbersIn(await openLostRowFiles({ stateDir, log }))]).toEqual([[2], [2]]);
+  expect(await readdir(join(stateDir, 'lost-rows'))).toHaveLength(2);
+});
+
 test('lists that are finished at the same time are all known', async () => {
   const files = await openLostRowFiles({ stateDir, log });
   await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((number) => keep(files, number)));

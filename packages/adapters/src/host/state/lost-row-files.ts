@@ -86,6 +86,11 @@ export async function openLostRowFiles(parts: {
         for (const { id } of leaving) await remove(id);
       }),
     rows: (id) => readRows(pathOf(id, 'rows')),
+    remove: (id) =>
+      change(id, async () => {
+        await remove(id);
+        lists = lists.filter((list) => list.id !== id);
+      }),
   };
 }
 

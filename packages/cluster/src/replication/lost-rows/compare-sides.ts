@@ -101,10 +101,7 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
       files: context.comparedRowFiles,
       read: { fork, end: isCut ? fork + BigInt(MOST_BYTES) : last, mostChanges: MOST_CHANGES, signal },
       head: { fork_lsn: forkLsn, last_lsn: formatLsn(last) },
-      gapsOf: (missing, unknownRows) => [
-        ...ownGapsOf(missing, isCut),
-        ...gapsOf({ ...missing, vanished: 0 }, unknownRows),
-      ],
+      gapsOf: (missing, unknownRows) => gapsWhileWriting(missing, unknownRows, isCut),
     });
   } catch (error) {
     if (!timeout.aborted) throw error;
@@ -115,7 +112,8 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
 }
 
 /** A row is found at the place that the WAL names. It is not there any more if this server has changed it after the list's end. */
-function ownGapsOf({ vanished: count }: MissingRows, isCut: boolean): Reason[] {
+export function gapsWhileWriting(missing: MissingRows, unknownRows: number, isCut = false): Reason[] {
+  const count = missing.vanished;
   const cut = say('This list covers only the first {bytes} that this server wrote after the histories parted.', {
     bytes: MOST_BYTES,
   });
@@ -123,5 +121,6 @@ function ownGapsOf({ vanished: count }: MissingRows, isCut: boolean): Reason[] {
   return [
     ...(isCut ? [{ code: 'too_long', ...cut }] : []),
     ...(count > 0 ? [{ code: 'changed_again', ...again }] : []),
+    ...gapsOf({ ...missing, vanished: 0 }, unknownRows),
   ];
 }

@@ -17,6 +17,8 @@ const PART_ROWS = 100;
 
 interface ListOrder {
   readonly other: Peer;
+  /** Only for main's last list in going back: the operation's id. Its rows may be added later, so it has their passwords. */
+  readonly operationId?: string;
   /** Where the other server takes the rows. */
   readonly route: 'takeLostRows' | 'takeComparedRows';
   readonly files: LostRowFilesPort;
@@ -32,7 +34,7 @@ export async function makeList(
   order: ListOrder,
 ): Promise<LostRowList> {
   const { files } = order;
-  const id = context.random.uuid();
+  const id = order.operationId ?? context.random.uuid();
   const counter = createRowCounter();
   const send = createSender(context, membership, id, order);
   await files.begin(id);
@@ -41,7 +43,8 @@ export async function makeList(
     hide: (secret) => codeOfSecret(context, membership, secret),
     async take(found, nextXid) {
       // Nobody adds the rows of a comparison, so they need no passwords.
-      const needed = order.route === 'takeLostRows' ? found : found.map(({ sealed: _sealed, ...row }) => row);
+      const mayBeAdded = order.route === 'takeLostRows' || order.operationId !== undefined;
+      const needed = mayBeAdded ? found : found.map(({ sealed: _sealed, ...row }) => row);
       for (const part of partsOf(needed)) {
         const versions = await send({ rows: part, next_xid: nextXid, list: null });
         const rows = part.map((row, index) => lostRowOf(row, versions[index]));
