@@ -66,11 +66,18 @@ const packageRules = [
     to: { pathNot: [CONTRACTS, library('zod')] },
   },
   {
-    name: 'failover-imports-say-alone',
+    name: 'failover-imports-contracts-alone',
     comment: 'The core decides from data alone; with an import it could read a clock, a disk or a socket.',
     severity: 'error',
     from: { path: FAILOVER, pathNot: TESTS },
-    to: { pathNot: [FAILOVER, SAY] },
+    to: { pathNot: [FAILOVER, CONTRACTS] },
+  },
+  {
+    name: 'failover-runs-say-alone',
+    comment: 'Of the contracts, the core takes only types and the message helper; the schemas would bring zod with them.',
+    severity: 'error',
+    from: { path: FAILOVER, pathNot: TESTS },
+    to: { path: CONTRACTS, pathNot: SAY, dependencyTypesNot: ['type-only'] },
   },
   {
     name: 'say-imports-nothing',

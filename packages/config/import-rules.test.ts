@@ -50,13 +50,13 @@ const BROKEN: readonly Broken[] = [
   },
   { rule: 'contracts-imports-zod-alone', tree: { 'packages/contracts/src/a.ts': ['zod', 'node:crypto'] } },
   { rule: 'contracts-imports-zod-alone', tree: { 'packages/contracts/src/a.ts': ['zod', 'jose'] } },
-  { rule: 'failover-imports-say-alone', tree: { 'packages/failover/src/decide.ts': ['node:fs'] } },
-  { rule: 'failover-imports-say-alone', tree: { 'packages/failover/src/decide.ts': ['zod'] } },
+  { rule: 'failover-imports-contracts-alone', tree: { 'packages/failover/src/decide.ts': ['node:fs'] } },
+  { rule: 'failover-imports-contracts-alone', tree: { 'packages/failover/src/decide.ts': ['zod'] } },
   {
-    rule: 'failover-imports-say-alone',
+    rule: 'failover-runs-say-alone',
     tree: {
       'packages/contracts/src/a.ts': ['zod'],
-      'packages/failover/src/decide.ts': ['type @proxpanel/contracts/a'],
+      'packages/failover/src/decide.ts': ['@proxpanel/contracts/a'],
     },
   },
   {
@@ -180,7 +180,11 @@ test('what the design allows is left alone', { timeout: 60_000 }, async () => {
     'packages/contracts/src/a.ts': ['zod', './b.ts'],
     'packages/contracts/src/b.ts': ['zod'],
     'packages/failover/src/replication/lsn.ts': [],
-    'packages/failover/src/decide.ts': ['./replication/lsn.ts', '@proxpanel/contracts/messages/say'],
+    'packages/failover/src/decide.ts': [
+      './replication/lsn.ts',
+      '@proxpanel/contracts/messages/say',
+      'type @proxpanel/contracts/a',
+    ],
     'packages/contracts/src/messages/say.ts': [],
     [`${BFF}/main.ts`]: [
       './context/context.ts',

@@ -125,7 +125,7 @@ export const reasonTextSchema = z.string().trim().max(500, 'The reason may have 
  * (docs/decisions.md#reasons-not-booleans).
  */
 export const reasonSchema = sentenceSchema.extend({ code: z.string() });
-export type Reason = z.infer<typeof reasonSchema>;
+export type Reason<Code extends string = string> = z.infer<typeof reasonSchema> & { readonly code: Code };
 
 export const emptyBodySchema = z.object({}).strict();
 export const okReplySchema = z.object({ ok: z.literal(true) });

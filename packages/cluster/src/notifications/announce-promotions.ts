@@ -1,10 +1,11 @@
 /** Queues one message for each failover or switchover. It has the id of the replicated event, so all members make the same. */
+import type { Message } from '@proxpanel/contracts/cluster/notification-ledger';
 import { z } from 'zod';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
 import { saidSchema } from '@proxpanel/contracts/primitives';
-import { MAX_MESSAGE_AGE_MS, type Message } from '@proxpanel/failover/notifications/outbox';
+import { MAX_MESSAGE_AGE_MS } from '@proxpanel/failover/notifications/outbox';
 import { ownPromotions } from '../observing/promotions.ts';
 import type { NotificationsContext } from './context.ts';
 import { changeLedger, enqueue } from './ledger.ts';

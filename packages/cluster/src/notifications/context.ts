@@ -1,8 +1,7 @@
-import type { Ledger, NotificationReport } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Ledger, NotificationReport, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
-import type { View } from '@proxpanel/failover/notifications/sightings';
 import type { PeersContext } from '../peers/context.ts';
 import type { NotifierPort } from '../ports/notifier-ports.ts';
 

@@ -1,13 +1,8 @@
 /** Sends the outbox. Each channel has one attempt at a time, and none waits for another. */
+import type { Entry } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import {
-  expireEntries,
-  nextEntry,
-  retryPauseMs,
-  whyChannelFails,
-  type Entry,
-} from '@proxpanel/failover/notifications/outbox';
+import { expireEntries, nextEntry, retryPauseMs, whyChannelFails } from '@proxpanel/failover/notifications/outbox';
 import type { OutgoingMessage } from '../ports/notifier-ports.ts';
 import { ownEndpoints } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';

@@ -1,8 +1,8 @@
 /** Reads and changes this server's copy of the alarms and the outbox. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Ledger } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Entry, Ledger, Message } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, Delivery } from '@proxpanel/contracts/cluster/notifications';
-import { mergeEntries, type Entry, type Message } from '@proxpanel/failover/notifications/outbox';
+import { mergeEntries } from '@proxpanel/failover/notifications/outbox';
 import type { NotificationsContext } from './context.ts';
 
 export function changeLedger({ memory: { outbox } }: NotificationsContext, changes: Partial<Ledger>): void {

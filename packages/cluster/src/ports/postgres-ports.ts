@@ -4,7 +4,7 @@ import type { RecoverySetting } from '@proxpanel/contracts/cluster/own-replicati
 import type { CloneNeeds, Login, PostgresLimits } from '@proxpanel/contracts/cluster/peer';
 import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
 import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/decision/observation';
-import type { Reason } from '@proxpanel/failover/reason';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import type { WalRetention } from '@proxpanel/failover/replication/release-slots';
 import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
 import type { TextOrder } from '@proxpanel/failover/health/collation';

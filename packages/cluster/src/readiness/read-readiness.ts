@@ -1,7 +1,7 @@
 /** Reads the results of the readiness checks from memory. */
 import type { NodeReadiness, ReadinessReport } from '@proxpanel/contracts/health/readiness';
 import { ROUNDS_TO_FAIL, stopsTakeover, type ReadinessFacts } from '@proxpanel/failover/health/readiness';
-import type { Reason } from '@proxpanel/failover/reason';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn } from '@proxpanel/contracts/messages/say';
 import { hangingDisk } from '../observing/hanging-disk.ts';
 import { otherPeers } from '../state/membership.ts';

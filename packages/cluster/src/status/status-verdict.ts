@@ -91,10 +91,7 @@ function evaluate(context: StatusContext, facts: VerdictFacts): Condition[] {
   const keyOf = (...identity: unknown[]): string => JSON.stringify(identity);
   const firstMs = (code: string, nodeId: number | null, subject: string | null): number =>
     seen.get(keyOf(code, nodeId, subject))?.firstMs ?? keptMs(context, code) ?? nowMs;
-  // The core cannot import the list of codes. A test compares it with the table.
-  const conditions = evaluateConditions(facts, (...identity) =>
-    new Date(firstMs(...identity)).toISOString(),
-  ) as Condition[];
+  const conditions = evaluateConditions(facts, (...identity) => new Date(firstMs(...identity)).toISOString());
   for (const { code, node_id: nodeId, subject, suppressed_by: cause } of conditions) {
     // The time under a suppression does not count: a delayed warning must not fire the moment that a clone ends.
     if (cause === null)

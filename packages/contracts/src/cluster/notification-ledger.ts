@@ -6,6 +6,7 @@ import { severitySchema } from '../roles.ts';
 const nodeIdsSchema = z.array(z.int()).readonly();
 
 const sightingSchema = z.object({
+  /** The same on every server, and for every stage of one problem. */
   key: z.string(),
   code: z.string(),
   node_id: z.int().nullable(),
@@ -14,17 +15,23 @@ const sightingSchema = z.object({
   title: sentenceSchema,
   text: sentenceSchema,
 });
+export type Sighting = z.infer<typeof sightingSchema>;
 
 const alarmSchema = z.object({
   sighting: sightingSchema,
+  /** Rises with each change, so that a merge needs no clock. */
   version: z.int(),
   began_ms: z.number(),
   absent_since_ms: z.number().nullable(),
   ended_ms: z.number().nullable(),
+  /** How often it has returned soon after its end. */
   flaps: z.int(),
+  /** The servers that have seen it. Only they can tell that it has ended. Not the witnesses of the isolation checks. */
   witnesses: nodeIdsSchema,
+  /** The critical codes that have had their message. That of an outage counts only while the outage lasts. */
   announced: z.array(z.string()).readonly(),
 });
+export type Alarm = z.infer<typeof alarmSchema>;
 
 const entrySchema = z.object({
   message: z.object({
@@ -42,8 +49,11 @@ const entrySchema = z.object({
   attempts: z.int(),
   last_attempt_ms: z.number().nullable(),
   cause: reasonSchema.nullable(),
+  /** The servers that got a final refusal. */
   refused: nodeIdsSchema,
 });
+export type Entry = z.infer<typeof entrySchema>;
+export type Message = Entry['message'];
 
 export const ledgerSchema = z.object({
   cluster_id: z.string().nullable(),
@@ -55,8 +65,11 @@ export const ledgerSchema = z.object({
 export type Ledger = z.infer<typeof ledgerSchema>;
 
 export const notificationReportSchema = z.object({
+  /** The conditions that have lasted long enough for a message. */
   due: z.array(sightingSchema).readonly(),
+  /** The keys of all true conditions, because a suppressed one has not ended. */
   present: z.array(z.string()).readonly(),
+  /** False: a condition may be absent only because its facts are unknown. */
   is_complete: z.boolean(),
   /** The members whose reports this server gets. */
   hears: nodeIdsSchema,
@@ -64,3 +77,4 @@ export const notificationReportSchema = z.object({
   revision: z.string(),
 });
 export type NotificationReport = z.infer<typeof notificationReportSchema>;
+export type View = Omit<NotificationReport, 'hears' | 'revision'>;

@@ -109,6 +109,7 @@ export const conditionCodeSchema = z.enum([
   'versions_differ',
   'wal_fills_disk',
 ]);
+export type ConditionCode = z.infer<typeof conditionCodeSchema>;
 
 /** `code`, `node_id` and `subject` identify a condition while it lasts. `consequence`, `act` and `command` are its remedy. */
 export const conditionSchema = findingSchema.extend({

@@ -37,6 +37,8 @@ export const findingSchema = sentenceSchema.extend({
   act: z.object({ code: z.enum(verdictActs) }).nullable(),
 });
 export type Finding = z.infer<typeof findingSchema>;
+export type VerdictAct = (typeof verdictActs)[number];
+export type VerdictParams = Finding['params'];
 
 /** The most urgent finding. `also` contains all other findings that apply now, the most urgent first. */
 export const verdictSchema = findingSchema.extend({ also: z.array(findingSchema) });

@@ -10,7 +10,7 @@ import { ROWS_OF_OTHERS } from './peer-blockers.ts';
 import { ROWS_OF_SELF } from './own-blockers.ts';
 import type { Asker, BlockRow, CandidateView } from './rule.ts';
 import type { FailoverBlockerCode } from '../decision/decision.ts';
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 
 /** Page and command line show the reasons in this order. */
 export const BLOCK_ROWS: readonly BlockRow[] = [

@@ -1,4 +1,4 @@
-import type { LocalDatabaseState } from '../decision/effective-role.ts';
+import type { DatabaseState, NodeStatus } from '@proxpanel/contracts/roles';
 import {
   readinessIndicators,
   type IndicatorName,
@@ -7,9 +7,8 @@ import {
 } from '../health/indicators.ts';
 import type { FailoverBlockerCode } from '../decision/decision.ts';
 import type { LossForecast } from '../replication/loss-forecast.ts';
-import type { NodeHealthStatus } from '../health/node-health.ts';
 import type { ReplayFacts, Standing } from '../decision/observation.ts';
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import { whyReplayStopped } from '../replication/replay.ts';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 
@@ -54,12 +53,12 @@ export interface PromotionFacts extends Omit<ReadinessFacts, 'secondaryInRecover
   /** The result of `whatWarnsAdmin`, and the warning of another order of text. */
   readonly risks: readonly Reason<PromotionWarningCode>[];
   /** Status in the candidate's row of cluster_nodes. null: it has no row. */
-  readonly nodeStatus: NodeHealthStatus | null;
+  readonly nodeStatus: NodeStatus | null;
   /** Whether the candidate's data match main's (docs/safety.md#standings). */
   readonly standing: Standing;
   /** Main answered the last probe and said that it takes writes. */
   readonly mainTakesWrites: boolean;
-  readonly databaseState: LocalDatabaseState;
+  readonly databaseState: DatabaseState;
   /** Time since main answered on any path: probe, heartbeat, database port or WAL. null: never since the panel started. */
   readonly mainAnsweredAgeMs: number | null;
   readonly offlineAfterMs: number;

@@ -1,5 +1,5 @@
 import type { Memory } from './observation.ts';
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**

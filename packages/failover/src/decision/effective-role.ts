@@ -1,14 +1,9 @@
+import type { DatabaseState, Role } from '@proxpanel/contracts/roles';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
-/** The role of this server in node.json. */
-export type ConfiguredRole = 'standalone' | 'main' | 'secondary';
-
-/** State of the local PostgreSQL at the last check. `recovery`: `pg_is_in_recovery()` is true. */
-export type LocalDatabaseState = 'writable' | 'recovery' | 'starting' | 'down';
-
 export interface RoleFacts {
-  readonly configuredRole: ConfiguredRole;
-  readonly databaseState: LocalDatabaseState;
+  readonly configuredRole: Role;
+  readonly databaseState: DatabaseState;
 }
 
 /**
@@ -18,11 +13,11 @@ export interface RoleFacts {
  * - A database that does not answer proves nothing about the role.
  * - A node that has just joined is already `secondary` in node.json, although its own old database still takes writes.
  */
-export function effectiveRole({ configuredRole, databaseState }: RoleFacts): ConfiguredRole {
+export function effectiveRole({ configuredRole, databaseState }: RoleFacts): Role {
   return databaseState === 'recovery' ? 'secondary' : configuredRole;
 }
 
-const DESCRIPTIONS: Readonly<Record<ConfiguredRole, Readonly<Record<LocalDatabaseState, Sentence>>>> = {
+const DESCRIPTIONS: Readonly<Record<Role, Readonly<Record<DatabaseState, Sentence>>>> = {
   standalone: {
     writable: say('Standalone: this server belongs to no cluster and accepts writes.'),
     recovery: say('Standalone, but read-only: its database is in recovery and follows no main of this panel.'),

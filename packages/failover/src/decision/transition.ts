@@ -1,6 +1,6 @@
 import type { Action, FailoverBlockerCode } from './decision.ts';
 import type { Memory, Observation, Policy } from './observation.ts';
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /**

@@ -1,6 +1,6 @@
 /** Tests each answer of the page Protection. In each table, neighbouring rows differ in one fact. */
 import { expect, test } from 'vitest';
-import type { Question } from './answer.ts';
+import type { Answer } from '@proxpanel/contracts/health/verdict';
 import { answerQuestions } from './answer-questions.ts';
 import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
 import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './facts.ts';
@@ -8,13 +8,13 @@ import { evaluateVerdict } from './verdict.ts';
 
 type Case = readonly [what: string, facts: VerdictFacts, code: string, says: string, params?: object];
 
-function answerTo(question: Question, facts: VerdictFacts) {
+function answerTo(question: Answer['question'], facts: VerdictFacts) {
   const verdict = evaluateVerdict(facts, () => null);
   const answer = answerQuestions(facts, verdict).find((each) => each.question === question);
   return { code: answer?.code, says: `${answer?.answer ?? ''}: ${answer?.reason ?? ''}`, params: answer?.params };
 }
 
-function testAnswers(title: string, question: Question, cases: readonly Case[]): void {
+function testAnswers(title: string, question: Answer['question'], cases: readonly Case[]): void {
   const all = cases.map(([what, facts, code, says, params = {}]) => [what, facts, code, says, params] as const);
   test.each(all)(`${title} %s`, (_, facts, code, says, params) => {
     const contains = expect.stringContaining(says) as string;

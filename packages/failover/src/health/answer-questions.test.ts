@@ -1,12 +1,12 @@
 /** What the answers say beyond the verdict; `verdict-cases.test.ts` checks that they never contradict it. */
 import { expect, test } from 'vitest';
-import type { Question } from './answer.ts';
+import type { Answer } from '@proxpanel/contracts/health/verdict';
 import { answerQuestions } from './answer-questions.ts';
 import { copyFacts, mainFacts } from '../testing/test-verdict-facts.ts';
 import type { VerdictFacts } from './facts.ts';
 import { evaluateVerdict } from './verdict.ts';
 
-function answerTo(question: Question, facts: VerdictFacts): string | undefined {
+function answerTo(question: Answer['question'], facts: VerdictFacts): string | undefined {
   const answers = answerQuestions(
     facts,
     evaluateVerdict(facts, () => null),

@@ -2,14 +2,15 @@
  * Answers the five questions of the page Protection (docs/verdict.md#what-holds-now). The answers follow from the verdict and
  * its facts, so they never contradict the headline of the page.
  */
-import type { Answer, Judged, Question, Reply } from './answer.ts';
+import type { Answer, Finding, VerdictParams } from '@proxpanel/contracts/health/verdict';
+import type { Judged, Reply } from './answer.ts';
 import { whoDecides, withoutWrites } from './takeover-answers.ts';
 import { inFields, inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
 import { goodCopy } from './secondary-rules.ts';
-import { consequenceOf, type Finding, type VerdictParams } from './rule.ts';
+import { consequenceOf } from './rule.ts';
 
-const ANSWERS: Readonly<Record<Question, (judged: Judged) => Reply>> = {
+const ANSWERS: Readonly<Record<Answer['question'], (judged: Judged) => Reply>> = {
   data_lost: canDataBeLost,
   two_writers: canTwoWrite,
   without_writes: withoutWrites,
@@ -22,11 +23,11 @@ export function answerQuestions(facts: VerdictFacts, verdict: Finding & { also: 
   // A standalone server is in no cluster, so the questions do not apply to it.
   if (facts.role === 'standalone') return [];
   const judged = { facts, findings: [verdict, ...verdict.also] };
-  const questions = Object.keys(ANSWERS) as Question[];
+  const questions = Object.keys(ANSWERS) as Answer['question'][];
   return questions.map((question) => answerOf(question, ANSWERS[question](judged)));
 }
 
-function answerOf(question: Question, { code, params, answer, reason }: Reply): Answer {
+function answerOf(question: Answer['question'], { code, params, answer, reason }: Reply): Answer {
   return { question, code, params, ...inFields('answer', answer), ...inFields('reason', reason) };
 }
 

@@ -1,8 +1,11 @@
 /** The short form of a row, for a fault of one component. */
+import type { VerdictParams } from '@proxpanel/contracts/health/verdict';
+import type { Severity } from '@proxpanel/contracts/roles';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inFields, inTurn } from '@proxpanel/contracts/messages/say';
 import type { ComponentFacts, NodeFacts, Problem } from './component-facts.ts';
 import type { VerdictFacts } from './facts.ts';
-import type { Condition, Severity, VerdictParams, VerdictRow } from './rule.ts';
+import type { VerdictRow } from './rule.ts';
 
 interface Traits {
   /** Default: `warning`. */

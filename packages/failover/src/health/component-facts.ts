@@ -1,7 +1,11 @@
 /** Facts about the parts of each server. Fields in snake case are those of the status. */
 import type { DiskRoom } from './disk-space.ts';
-import type { Reason } from '../reason.ts';
-import type { sayRecoverySetting } from '../replication/recovery-settings.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
+import type {
+  ForeignSlot as ReportedSlot,
+  ReceiverError,
+  RecoverySetting,
+} from '@proxpanel/contracts/cluster/own-replication';
 import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface ComponentFacts {
@@ -52,7 +56,7 @@ export interface NodeFacts {
   readonly api_url: string;
   readonly version: string | null;
   readonly disk_percent: number | null;
-  readonly recovery_settings?: readonly Parameters<typeof sayRecoverySetting>[0][] | undefined;
+  readonly recovery_settings?: readonly RecoverySetting[] | undefined;
   readonly receiver_error?: ReceiverError | undefined;
   readonly foreignSlots: readonly ForeignSlot[];
   readonly offlineReason: Phrase | null;
@@ -64,16 +68,7 @@ export interface NodeFacts {
   readonly rejoinCommand: string | null;
 }
 
-export type ReceiverError =
-  | { readonly kind: 'slot_missing' | 'slot_lost' }
-  | { readonly kind: 'no_connection'; readonly has_pgpassword: boolean; readonly message: string };
-
-export interface ForeignSlot {
-  readonly name: string;
-  readonly active: boolean;
-  readonly is_logical: boolean;
-  readonly kept_bytes: number;
-  readonly full_in_ms: number | null;
+export interface ForeignSlot extends ReportedSlot {
   readonly dropCommand: string;
 }
 

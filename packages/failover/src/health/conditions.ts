@@ -1,4 +1,5 @@
 /** The one table of what can be true of a cluster. Verdict, notices and exit codes are views of its result (docs/verdict.md). */
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { ROWS_OF_BACKUPS } from './backup-rules.ts';
 import type { VerdictFacts } from './facts.ts';
 import { ROWS_OF_CHANGES } from './switchover-rules.ts';
@@ -13,7 +14,7 @@ import { ROWS_OF_DISKS } from './disk-rules.ts';
 import { ROWS_OF_RADIUS } from './radius-rules.ts';
 import { ROWS_OF_CONFIGURATION } from './configuration-rules.ts';
 import { ROWS_OF_SECURITY } from './security-rules.ts';
-import type { Condition, FirstSeen, Topic, VerdictRow } from './rule.ts';
+import type { FirstSeen, Topic, VerdictRow } from './rule.ts';
 import { ROWS_OF_PLACEMENT } from './placement-rules.ts';
 
 /** In order of urgency. */

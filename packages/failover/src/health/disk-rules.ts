@@ -1,10 +1,11 @@
 /** Conditions of the disks, and of the replication slots that fill them. */
+import type { Severity } from '@proxpanel/contracts/roles';
 import { FULL_PERCENT, isSameDisk, evaluateDisk, sayHowFull } from './disk-space.ts';
 import { keepsMuchWal } from '../replication/release-slots.ts';
 import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
 import { check, eachNode, type Hit } from './check.ts';
 import type { ComponentFacts, ForeignSlot, NodeFacts } from './component-facts.ts';
-import type { Severity, VerdictRow } from './rule.ts';
+import type { VerdictRow } from './rule.ts';
 
 /** So much WAL is normal after a short break of the reader. */
 const MUCH_WAL_BYTES = 1_000_000_000;

@@ -1,6 +1,6 @@
-import type { ConfiguredRole, LocalDatabaseState } from '../decision/effective-role.ts';
+import type { DatabaseState, Role } from '@proxpanel/contracts/roles';
 import type { ComponentFacts } from './component-facts.ts';
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
 import type { ReadinessFacts } from './readiness.ts';
 
@@ -9,7 +9,7 @@ import type { ReadinessFacts } from './readiness.ts';
  * and the blockers. Instants are ISO 8601, because people read them. null: not known.
  */
 export interface VerdictFacts {
-  readonly role: ConfiguredRole;
+  readonly role: Role;
   /** The display name of this server, and that of main. On main both are the same. */
   readonly self: string;
   readonly main: string;
@@ -19,7 +19,7 @@ export interface VerdictFacts {
   readonly isStarting: boolean;
   /** Missing: this server is in no cluster. */
   readonly readiness?: ReadinessFacts;
-  readonly databaseState: LocalDatabaseState;
+  readonly databaseState: DatabaseState;
   readonly mainsDatabase: MainsDatabase;
   /** The command that starts this server's PostgreSQL. null: it is not down. */
   readonly startCommand?: string | null | undefined;
@@ -68,7 +68,7 @@ export interface VerdictFacts {
  * The state of main's PostgreSQL. A secondary knows it from the last reply of main's panel. While WAL flows, it is null on a
  * secondary, unless main is read-only.
  */
-export type MainsDatabase = LocalDatabaseState | null;
+export type MainsDatabase = DatabaseState | null;
 
 /** Problems of this server: its data may differ from main's, or its writes are stopped. */
 export interface StandingFacts {

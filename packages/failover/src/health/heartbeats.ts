@@ -1,4 +1,6 @@
-export type Beat = 'ok' | 'late' | 'missed';
+import type { Heartbeats } from '@proxpanel/contracts/health/metrics';
+
+type Beat = Heartbeats['beats'][number];
 
 /** A heartbeat counts as late if its delay is longer than this part of the interval. */
 const TOLERANCE = 0.25;

@@ -1,10 +1,10 @@
+import type { Indicator } from '@proxpanel/contracts/health/status';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** Limit of an indicator that the admin checks before a failover (docs/failover.md#at-3-am). */
 export const LAG_LIMIT_SECONDS = 5;
 
-export type IndicatorName =
-  'main_heartbeat' | 'secondary_heartbeat' | 'replication_lag' | 'slot_active' | 'in_recovery' | 'versions_equal';
+export type IndicatorName = Indicator['name'];
 
 export interface ReadinessIndicator extends Sentence {
   readonly name: IndicatorName;

@@ -2,14 +2,15 @@
  * Rows of the verdict about main. They say whether exactly one server takes writes. If no server does, they say what this
  * server will do.
  */
-import type { Reason } from '../reason.ts';
+import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { sayCureOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
 import { goodCopy } from './secondary-rules.ts';
 import { waitsForChecklist } from './switchover-rules.ts';
 import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
-import { row, type VerdictAct, type VerdictRow } from './rule.ts';
+import { row, type VerdictRow } from './rule.ts';
 
 /** Says whether this blocker comes from an admin's decision. All other blockers are problems. */
 const isChoice = ({ code }: Reason): boolean => ['switched_off', 'manual_only', 'hold'].includes(code);

@@ -1,6 +1,7 @@
+import type { NodeStatus } from '@proxpanel/contracts/roles';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { evaluateNodeHealth, type NodeHealthFacts, type NodeHealthStatus } from './node-health.ts';
+import { evaluateNodeHealth, type NodeHealthFacts } from './node-health.ts';
 
 const healthy: NodeHealthFacts = {
   storedStatus: 'online',
@@ -11,7 +12,7 @@ const healthy: NodeHealthFacts = {
   walFlowing: true,
 };
 
-const CASES: readonly [what: string, facts: Partial<NodeHealthFacts>, status: NodeHealthStatus, rule: number][] = [
+const CASES: readonly [what: string, facts: Partial<NodeHealthFacts>, status: NodeStatus, rule: number][] = [
   ['a removed node stays removed', { storedStatus: 'removed' }, 'removed', 1],
   ['a diverged node stays diverged', { storedStatus: 'diverged' }, 'diverged', 2],
   ['a fenced node stays fenced', { storedStatus: 'fenced', heartbeatAgeMs: null }, 'fenced', 3],
@@ -77,7 +78,7 @@ test.each<readonly [what: string, facts: Partial<NodeHealthFacts>, sentence: str
 });
 
 const anyFacts: fc.Arbitrary<NodeHealthFacts> = fc.record({
-  storedStatus: fc.constantFrom<NodeHealthStatus>(
+  storedStatus: fc.constantFrom<NodeStatus>(
     ...(['joining', 'syncing', 'online', 'late', 'offline', 'unreachable', 'fenced', 'diverged', 'removed'] as const),
   ),
   heartbeatAgeMs: fc.option(fc.nat({ max: 300_000 })),

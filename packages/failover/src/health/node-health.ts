@@ -1,11 +1,8 @@
+import type { NodeStatus } from '@proxpanel/contracts/roles';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
-/** Values of the column `status` in the table cluster_nodes (docs/architecture.md#tables). */
-export type NodeHealthStatus =
-  'joining' | 'syncing' | 'online' | 'late' | 'offline' | 'unreachable' | 'fenced' | 'diverged' | 'removed';
-
 export interface NodeHealthFacts {
-  readonly storedStatus: NodeHealthStatus;
+  readonly storedStatus: NodeStatus;
   /** Age of the node's last heartbeat. null: none has ever arrived. */
   readonly heartbeatAgeMs: number | null;
   /**
@@ -25,7 +22,7 @@ export interface NodeHealthFacts {
 }
 
 export interface NodeHealth {
-  readonly status: NodeHealthStatus;
+  readonly status: NodeStatus;
   /** Number of the row in the table below. Events that this row causes store the number in `rule`. */
   readonly rule: number;
   readonly reason: Sentence;
@@ -33,7 +30,7 @@ export interface NodeHealth {
 
 interface Row {
   readonly rule: number;
-  readonly status: NodeHealthStatus;
+  readonly status: NodeStatus;
   readonly when: (facts: NodeHealthFacts) => boolean;
   readonly reason: (facts: NodeHealthFacts) => Sentence;
 }

@@ -6,9 +6,9 @@ import type { VerdictFacts } from './facts.ts';
 import type { VerdictRow } from './rule.ts';
 
 function radiusCheck(
-  code: string,
+  code: VerdictRow['code'],
   when: (server: RadiusFacts, facts: VerdictFacts) => Hit | false,
-  suppressedBy?: readonly string[],
+  suppressedBy?: VerdictRow['suppressedBy'],
 ): VerdictRow {
   return check({
     code,

@@ -1,17 +1,9 @@
 /** Evaluates whether a server has all that a takeover needs (docs/readiness.md). No decision about main uses the result. */
+import type { NodeReadiness } from '@proxpanel/contracts/health/readiness';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 
-export interface ReadinessCheck extends Sentence {
-  readonly name: string;
-  /** null: unknown. */
-  readonly ok: boolean | null;
-}
-
-export interface SecondaryReadiness {
-  readonly node_id: number;
-  readonly state: 'ready' | 'not_ready' | 'unknown' | 'unsupported';
-  readonly checks: readonly ReadinessCheck[];
-}
+export type ReadinessCheck = NodeReadiness['checks'][number];
+export type SecondaryReadiness = Omit<NodeReadiness, 'name'>;
 
 export interface ReadinessFacts {
   readonly secondaries: readonly SecondaryReadiness[];

@@ -1,11 +1,11 @@
 /** Conditions of the links between the servers: heartbeats, WAL and its replay. */
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { check, eachNode } from './check.ts';
-import type { ReceiverError } from './component-facts.ts';
+import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { VerdictRow } from './rule.ts';
 
-const JOINING = ['cloning', 'script_waits', 'catching_up'];
-const AWAY = ['nobody_can_take_over', 'no_candidate_diverged', 'copy_away', 'copy_down'];
+const JOINING = ['cloning', 'script_waits', 'catching_up'] as const;
+const AWAY = ['nobody_can_take_over', 'no_candidate_diverged', 'copy_away', 'copy_down'] as const;
 
 export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   check({

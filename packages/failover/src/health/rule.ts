@@ -1,61 +1,8 @@
-import { inFields, withoutCommand, type Phrase, type Said, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Condition, ConditionCode } from '@proxpanel/contracts/health/conditions';
+import type { Finding, VerdictAct, VerdictParams } from '@proxpanel/contracts/health/verdict';
+import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
+import { inFields, withoutCommand, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
-
-/** How urgent the state of the cluster is (docs/verdict.md#levels). */
-export type VerdictLevel = 'protected' | 'by_hand' | 'at_risk' | 'act_now' | 'unprotected' | 'changing' | 'no_news';
-
-/** The next thing that a person can do. The page has one button or link for each. */
-export type VerdictAct =
-  | 'promote'
-  | 'claim_main'
-  | 'allow_async'
-  | 'acknowledge_failover'
-  | 'go_on_with_list'
-  | 'pause'
-  | 'end_hold'
-  | 'switch_on'
-  | 'compare'
-  | 'look_at_server'
-  | 'look_at_arbiter'
-  | 'look_at_updates'
-  | 'copy_command'
-  | 'show_join'
-  | 'leave'
-  | 'set_up';
-
-/** The facts of a row, for programs. Their names end with the unit. None of them is a sentence. */
-export type VerdictParams = Readonly<Record<string, string | number | readonly string[] | null>>;
-
-export interface Finding extends Sentence {
-  readonly code: string;
-  readonly level: VerdictLevel;
-  /** ISO 8601. null: not known. */
-  readonly since: string | null;
-  readonly params: VerdictParams;
-  /** What the sentence means for the admin. Empty: the sentence already says it. */
-  readonly consequence: string;
-  /** What `consequence` was made from, as `said` is for the sentence. */
-  readonly consequence_said?: Said | undefined;
-  readonly act: { readonly code: VerdictAct } | null;
-}
-
-export type Severity = 'info' | 'warning' | 'critical';
-
-/** One thing that is true of the cluster now. `code`, `node_id` and `subject` identify it while it lasts. */
-export interface Condition extends Omit<Finding, 'level'> {
-  readonly severity: Severity;
-  /** null: a hint, which the verdict leaves out. */
-  readonly level: VerdictLevel | null;
-  /** null: the whole cluster, or a server that is in none. */
-  readonly node_id: number | null;
-  /** Which disk, slot or setting, if a server can have several. */
-  readonly subject: string | null;
-  readonly command: string | null;
-  /** Its code in the status' `notices`. null: it is not listed there. */
-  readonly notice: string | null;
-  /** The code of the condition that explains this one. */
-  readonly suppressed_by: string | null;
-}
 
 /**
  * Of the topics `main` and `copy`, only the first true row counts. `main` also suppresses `copy` and `failover`, because their
@@ -67,10 +14,10 @@ export type Topic = 'main' | 'copy' | 'failover' | 'rest';
 export type FirstSeen = (code: string, nodeId: number | null, subject: string | null) => string | null;
 
 export interface VerdictRow {
-  readonly code: string;
+  readonly code: ConditionCode;
   readonly topic: Topic;
   /** Codes that explain this condition, unless they are about another secondary. `main` stands for that whole topic. */
-  readonly suppressedBy?: readonly string[] | undefined;
+  readonly suppressedBy?: readonly (ConditionCode | 'main')[] | undefined;
   readonly find: (facts: VerdictFacts, firstSeen: FirstSeen) => Condition[];
 }
 

@@ -1,8 +1,8 @@
 /** Tests what the verdict says of the copies, and of what runs beside them. Neighbouring rows of a table differ in one fact. */
+import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { describe, expect, test } from 'vitest';
 import { copyFacts, mainFacts, operationFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
 import type { ArbiterVerdictFacts, CopyFacts, VerdictFacts } from './facts.ts';
-import type { Finding } from './rule.ts';
 import { evaluateVerdict } from './verdict.ts';
 
 type Case = readonly [what: string, facts: VerdictFacts, expected: Partial<Finding>];

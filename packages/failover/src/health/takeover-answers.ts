@@ -1,8 +1,9 @@
 /** Two answers of the page Protection: for how long nobody writes if main is lost, and who decides about a new main. */
+import type { Finding, VerdictParams } from '@proxpanel/contracts/health/verdict';
 import type { Judged, Reply } from './answer.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
-import { consequenceOf, type Finding, type VerdictParams } from './rule.ts';
+import { consequenceOf } from './rule.ts';
 
 type Words = readonly [answer: Sentence, reason: Sentence];
 

@@ -1,4 +1,5 @@
 /** Tests the rows of the verdict at their edges. In each table, neighbouring rows differ in one fact. */
+import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { describe, expect, test } from 'vitest';
 import {
   AT,
@@ -11,7 +12,6 @@ import {
 } from '../testing/test-verdict-facts.ts';
 import { CASES } from '../testing/verdict-cases.ts';
 import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './facts.ts';
-import type { Finding } from './rule.ts';
 import { evaluateVerdict } from './verdict.ts';
 
 const judge = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);

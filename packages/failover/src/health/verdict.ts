@@ -1,11 +1,9 @@
 /** The verdict: the conditions that count now, with the most urgent one as the headline (docs/verdict.md). */
+import type { Finding, Verdict } from '@proxpanel/contracts/health/verdict';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { evaluateConditions } from './conditions.ts';
 import type { VerdictFacts } from './facts.ts';
-import type { Condition, Finding, FirstSeen } from './rule.ts';
-
-export interface Verdict extends Finding {
-  readonly also: Finding[];
-}
+import type { FirstSeen } from './rule.ts';
 
 export function verdictOf(conditions: readonly Condition[]): Verdict {
   const [headline, ...also] = conditions.flatMap((condition): Finding[] => {

@@ -1,22 +1,7 @@
 /** Decides when an alarm begins and ends, from the views of all servers that answer (docs/notifications.md#messages). */
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import type { Message } from './outbox.ts';
-import { isOutage, type Sighting, type View } from './sightings.ts';
-
-export interface Alarm {
-  readonly sighting: Sighting;
-  /** Rises with each change, so that a merge needs no clock. */
-  readonly version: number;
-  readonly began_ms: number;
-  readonly absent_since_ms: number | null;
-  readonly ended_ms: number | null;
-  /** How often it has returned soon after its end. */
-  readonly flaps: number;
-  /** The servers that have seen it. Only they can tell that it has ended. Not the witnesses of the isolation checks. */
-  readonly witnesses: readonly number[];
-  /** The critical codes that have had their message. That of an outage counts only while the outage lasts. */
-  readonly announced: readonly string[];
-}
+import type { Alarm, Message, Sighting, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import { isOutage } from './sightings.ts';
 
 export interface AlarmFacts {
   readonly nowMs: number;

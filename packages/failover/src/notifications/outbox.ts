@@ -1,28 +1,7 @@
 /** The outbox, which is also the delivery log: one entry for each message and channel (docs/notifications.md#delivery). */
-import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import type { Reason } from '../reason.ts';
-
-export interface Message {
-  readonly id: string;
-  readonly type: string;
-  readonly at_ms: number;
-  readonly title: Sentence;
-  readonly text: Sentence;
-  readonly data: Readonly<Record<string, string | number | null>>;
-}
-
-export interface Entry {
-  readonly message: Message;
-  readonly channel_id: string;
-  readonly channel_name: string;
-  readonly server_name: string;
-  readonly state: 'pending' | 'delivered' | 'failed';
-  readonly attempts: number;
-  readonly last_attempt_ms: number | null;
-  readonly cause: Reason | null;
-  /** The servers that got a final refusal. */
-  readonly refused: readonly number[];
-}
+import type { Entry } from '@proxpanel/contracts/cluster/notification-ledger';
+import { say } from '@proxpanel/contracts/messages/say';
+import type { Reason } from '@proxpanel/contracts/primitives';
 
 export const MAX_MESSAGE_AGE_MS = 3 * 86_400_000;
 const MAX_PENDING_PER_CHANNEL = 100;

@@ -1,26 +1,8 @@
 /** Turns one server's conditions into what it reports to the sender (docs/notifications.md#messages). */
-import { inTurn, type Sentence } from '@proxpanel/contracts/messages/say';
-import { consequenceOf, type Condition, type Severity } from '../health/rule.ts';
-
-export interface Sighting {
-  /** The same on every server, and for every stage of one problem. */
-  readonly key: string;
-  readonly code: string;
-  readonly node_id: number | null;
-  readonly subject: string | null;
-  readonly severity: Severity;
-  readonly title: Sentence;
-  readonly text: Sentence;
-}
-
-export interface View {
-  /** The conditions that have lasted long enough for a message. */
-  readonly due: readonly Sighting[];
-  /** The keys of all true conditions, because a suppressed one has not ended. */
-  readonly present: readonly string[];
-  /** False: a condition may be absent only because its facts are unknown. */
-  readonly is_complete: boolean;
-}
+import type { Sighting, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
+import { inTurn } from '@proxpanel/contracts/messages/say';
+import { consequenceOf } from '../health/rule.ts';
 
 /** A good join, switchover or restart raises some conditions for a moment. */
 const DELAY_MS = { critical: 10_000, warning: 30_000, update: 1_800_000 };

@@ -2,7 +2,7 @@
  * The checklist after a failover (docs/failover.md#after-a-failover): what must work again, and what already does. The panel
  * checks most lines itself. A person ticks off the lines that no server can check.
  */
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface AfterFailoverFacts {

@@ -1,18 +1,13 @@
 /** Describes the settings that `standby.signal` activates (docs/safety.md#recovery-settings). */
+import type { RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
-interface Setting {
-  readonly name: string;
-  readonly effect: 'breaks' | 'broken_command' | 'runs';
-  readonly source: string | null;
-}
-
 /** A command that can be run is allowed: a standby may need its archive. */
-export function isHarmful({ effect }: Setting): boolean {
+export function isHarmful({ effect }: RecoverySetting): boolean {
   return effect !== 'runs';
 }
 
-export function sayEffect({ name, effect }: Setting): Sentence {
+export function sayEffect({ name, effect }: RecoverySetting): Sentence {
   switch (effect) {
     case 'breaks':
       return say(
@@ -32,7 +27,7 @@ export function sayEffect({ name, effect }: Setting): Sentence {
   }
 }
 
-export function sayRemedy({ name, effect, source }: Setting): Sentence {
+export function sayRemedy({ name, effect, source }: RecoverySetting): Sentence {
   if (source === null) return say('{name} is in no file any more, but still active. Restart PostgreSQL.', { name });
   return say(
     effect === 'runs'
@@ -42,6 +37,6 @@ export function sayRemedy({ name, effect, source }: Setting): Sentence {
   );
 }
 
-export function sayRecoverySetting(setting: Setting): Sentence {
+export function sayRecoverySetting(setting: RecoverySetting): Sentence {
   return inTurn(sayEffect(setting), sayRemedy(setting));
 }

@@ -1,6 +1,6 @@
 /** Explains why replay has stopped (docs/safety.md#replay, "paused by hand" and "cannot end"). */
 import type { LowerSetting, ReplayFacts } from '../decision/observation.ts';
-import type { Reason } from '../reason.ts';
+import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export type ReplayCode = 'replay_paused' | 'replay_cannot_end';

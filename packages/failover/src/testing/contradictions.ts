@@ -1,9 +1,10 @@
+import type { Answer } from '@proxpanel/contracts/health/verdict';
+
 /** What the verdict promises in words, and which answer on the page Protection then must stand beside it. */
-import type { Answer, Question } from '../health/answer.ts';
 
 interface Promised {
   readonly said: RegExp;
-  readonly question: Question;
+  readonly question: Answer['question'];
   /** The beginning of the answer. `$1` is the first group of `said`. */
   readonly answer: string;
 }

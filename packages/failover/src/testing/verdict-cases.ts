@@ -1,6 +1,7 @@
 /** For each code of the verdict: the facts that make it the headline, its level, its next act, and what it says. */
+import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
+import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
 import type { StandingFacts, TakeOverFacts, VerdictFacts } from '../health/facts.ts';
-import type { VerdictAct, VerdictLevel } from '../health/rule.ts';
 import {
   AT,
   checklistFacts,
