@@ -6,24 +6,17 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Finding as VerdictFinding } from '@proxpanel/contracts/health/verdict';
 import { worstOf } from '@proxpanel/contracts/health/verdict-levels';
 import { bytesInWords } from '@proxpanel/contracts/messages/say';
+import { traitsOf } from '@proxpanel/failover/health/conditions';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
-/** Key: the name of a parity line, a condition's code, or the first word of one. */
-const TOPICS: Readonly<Record<string, string>> = {
+/** Key: the name of a parity line. */
+const PARITY_TOPICS: Readonly<Record<string, string>> = {
   uploads: 'pictures',
   environment: 'variables',
   certificate: 'certificate',
   clock: 'clock',
   panel_version: 'versions',
   postgres_version: 'versions',
-  versions: 'versions',
-  database: 'postgresql',
-  copy_down: 'postgresql',
-  redis: 'redis',
-  radius: 'radius',
-  arbiter: 'arbiter',
-  path: 'ports',
-  indicator: 'replication',
 };
 
 const STATES = { info: 'ok', warning: 'warning', critical: 'fault' } as const;
@@ -55,10 +48,11 @@ function evaluateVerdict({ verdict }: ClusterStatus): Finding {
 
 function findingOf(
   { code, subject, severity, sentence, consequence = '', command }: Alarm,
-  { server }: ClusterStatus,
+  { server, conditions = [] }: ClusterStatus,
 ): Finding {
-  const key = code === 'parity_differs' ? subject : code.split('_')[0];
-  const topic = TOPICS[code] ?? TOPICS[key ?? ''] ?? 'cluster';
+  // A stopped panel's alarms are notices, which have codes of their own.
+  const source = conditions.find(({ notice }) => notice === code)?.code ?? code;
+  const topic = (code === 'parity_differs' ? PARITY_TOPICS[subject ?? ''] : traitsOf(source).doctorTopic) ?? 'cluster';
   const run = command ?? (topic === 'arbiter' ? panelCommand(server.commands, 'arbiter-check') : '');
   const fix = `${withLocalTimes(consequence)} ${run}`.trim();
   return { topic, state: STATES[severity], sentence: withLocalTimes(sentence), fix: fix === '' ? null : fix };
@@ -111,5 +105,5 @@ function listLinks({ nodes, paths, parity }: ClusterStatus): Finding[] {
       );
     });
   const same = parity.flatMap(({ lines }) => lines).filter(({ state }) => state === 'same');
-  return [...ports, ...same.map(({ name, sentence }) => ok(TOPICS[name] ?? name, sentence))];
+  return [...ports, ...same.map(({ name, sentence }) => ok(PARITY_TOPICS[name] ?? name, sentence))];
 }

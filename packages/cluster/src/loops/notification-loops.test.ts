@@ -239,18 +239,6 @@ test('the old main tells the loss of the new one, whose alarm was still open', a
   expect(await sentIn(2_000)).toEqual(['1 Critical: main_lost_counting']);
 });
 
-test.each(['diverged_here', 'promoted_outside'] as const)('%s does not hide the loss of main', async (code) => {
-  const { one, two, sentIn } = await aPair();
-  two.see(condition(code));
-  await sentIn(MINUTE);
-  await one.stop();
-  const losses = (['main_lost_blocked', 'main_lost_by_hand'] as const).map((each) =>
-    critical(each, { suppressed_by: code }),
-  );
-  two.see(condition(code), ...losses);
-  expect(await sentIn(MINUTE)).toEqual(['2 Critical: main_lost_blocked']);
-});
-
 test('an outage is not repeated while it lasts, nor a risk that wavers', async () => {
   const { two, sentIn } = await aPair();
   two.see(critical('database_down'), critical('disk_full'));

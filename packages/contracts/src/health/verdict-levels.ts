@@ -10,6 +10,10 @@ export const verdictLevels = [
 ] as const;
 export type VerdictLevel = (typeof verdictLevels)[number];
 
+/** The harm that a finding does, the worst first (docs/verdict.md#the-headline). */
+export const ranks = ['no_writer', 'two_writers', 'missing_data', 'no_spare', 'paused', 'paperwork', 'none'] as const;
+export type Rank = (typeof ranks)[number];
+
 /** The level in words, for page and command line. */
 export const verdictLevelWords: Readonly<Record<VerdictLevel, string>> = {
   protected: 'Protected',

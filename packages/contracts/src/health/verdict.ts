@@ -1,7 +1,7 @@
 /** The verdict: how the cluster is, what this means, and what to do next (docs/verdict.md). */
 import { z } from 'zod';
 import { timestampSchema, saidSchema, sentenceSchema } from '../primitives.ts';
-import { verdictLevels } from './verdict-levels.ts';
+import { ranks, verdictLevels } from './verdict-levels.ts';
 
 /** The next thing that a person can do. The page has one button or link for each. */
 export const verdictActs = [
@@ -27,6 +27,8 @@ export const findingSchema = sentenceSchema.extend({
   /** One of the codes in docs/verdict.md. */
   code: z.string(),
   level: z.enum(verdictLevels),
+  /** Missing: an older panel. */
+  rank: z.enum(ranks).optional(),
   /** Since when this finding has applied, as far as this server knows. */
   since: timestampSchema.nullable(),
   /** The facts, for programs. Their names end with the unit. None of them is a sentence. */

@@ -22,6 +22,7 @@ export function sayLastRestore({ nightlyBackup }: VerdictFacts): Sentence | null
 export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
   check({
     code: 'backup_failed',
+    incident: 'backup',
     notice: null,
     when: (_components, facts) => {
       if (facts.nightlyBackup?.state !== 'failed') return null;
@@ -35,6 +36,7 @@ export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
   }),
   check({
     code: 'backup_overdue',
+    incident: 'backup',
     notice: null,
     when: (_components, facts) =>
       facts.nightlyBackup?.state === 'verified' &&

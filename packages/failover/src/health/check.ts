@@ -5,9 +5,10 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inFields, inTurn } from '@proxpanel/contracts/messages/say';
 import type { ComponentFacts, NodeFacts, Problem } from './component-facts.ts';
 import type { VerdictFacts } from './facts.ts';
+import type { Traits } from './traits.ts';
 import type { VerdictRow } from './rule.ts';
 
-interface Traits {
+interface Urgency {
   /** Default: `warning`. */
   readonly severity?: Severity;
   /** Only `info` until it has lasted `late_after_ms`, because the next heartbeat or retry usually ends it. */
@@ -16,7 +17,7 @@ interface Traits {
   readonly notice?: string | null;
 }
 
-export interface Hit extends Problem, Traits {
+export interface Hit extends Problem, Urgency {
   /** Default: this server. */
   readonly nodeId?: number | null;
   readonly subject?: string;
@@ -28,24 +29,33 @@ type When<Of> = (of: Of, facts: VerdictFacts) => Hits;
 
 const LEVELS = { info: null, warning: 'at_risk', critical: 'act_now' } as const;
 
-export function check({
-  code,
-  suppressedBy,
-  when,
-  ...traits
-}: Traits & Pick<VerdictRow, 'code' | 'suppressedBy'> & { readonly when: When<ComponentFacts> }): VerdictRow {
+interface CheckParts extends Urgency, Partial<Traits>, Pick<VerdictRow, 'code' | 'suppressedBy'> {
+  readonly when: When<ComponentFacts>;
+}
+
+/** The default rank is `paperwork`. */
+export function check(parts: CheckParts): VerdictRow {
+  const {
+    when,
+    severity: usual = 'warning',
+    isDelayed: isUsuallyDelayed = false,
+    notice: usualNotice = parts.code,
+    ...declared
+  } = parts;
+  const { code, rank = 'paperwork' } = declared;
   const find: VerdictRow['find'] = (facts, firstSeen) => {
     const { components } = facts;
     if (components === undefined) return [];
     return listOf(when(components, facts)).map((hit): Condition => {
       const { nodeId = facts.nodeIds?.self ?? null, subject = null, command = null } = hit;
-      const { severity: full = 'warning', isDelayed = false, notice = code } = { ...traits, ...hit };
+      const { severity: full = usual, isDelayed = isUsuallyDelayed, notice = usualNotice } = hit;
       const since = firstSeen(code, nodeId, subject);
       const severity = isDelayed && (since === null || since > components.lateSince) ? 'info' : full;
       return {
         code,
         severity,
         level: LEVELS[severity],
+        rank,
         node_id: nodeId,
         subject,
         since,
@@ -59,7 +69,7 @@ export function check({
       };
     });
   };
-  return { code, topic: 'rest', suppressedBy, find };
+  return { ...declared, rank, topic: 'rest', find };
 }
 
 export function eachNode(when: When<NodeFacts>): When<ComponentFacts> {

@@ -2,6 +2,8 @@
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { ROWS_OF_BACKUPS } from './backup-rules.ts';
 import type { VerdictFacts } from './facts.ts';
+import { compareHarm, compareRanks } from './harm.ts';
+import type { Traits } from './traits.ts';
 import { ROWS_OF_CHANGES } from './switchover-rules.ts';
 import { ROWS_OF_COPIES, ROWS_OF_JOINING } from './secondary-rules.ts';
 import { ROWS_ABOUT_MAIN } from './main-rules.ts';
@@ -17,7 +19,7 @@ import { ROWS_OF_SECURITY } from './security-rules.ts';
 import type { FirstSeen, Topic, VerdictRow } from './rule.ts';
 import { ROWS_OF_PLACEMENT } from './placement-rules.ts';
 
-/** In order of urgency. */
+/** Within one rank, in order of urgency. */
 const ROWS: readonly VerdictRow[] = [
   ROW_OF_FAILING_TAKEOVER,
   ...ROWS_ABOUT_MAIN,
@@ -40,7 +42,15 @@ const ROWS: readonly VerdictRow[] = [
   ...ROWS_OF_OUTLOOK,
 ];
 
-export const CONDITION_CODES: readonly string[] = [...ROWS, ROW_OF_START].map(({ code }) => code);
+const ROW_BY_CODE = new Map<string, VerdictRow>([...ROWS, ROW_OF_START].map((row) => [row.code, row]));
+
+/** In the table's order. */
+export const CONDITION_CODES: readonly string[] = [...ROW_BY_CODE.keys()];
+
+/** A code of a newer member has the defaults. */
+export function traitsOf(code: string): Traits {
+  return ROW_BY_CODE.get(code) ?? { rank: 'paperwork' };
+}
 
 interface Match {
   readonly row: VerdictRow;
@@ -50,7 +60,8 @@ interface Match {
 /** Returns all true conditions, also the suppressed ones. The first one is the verdict's headline. */
 export function evaluateConditions(facts: VerdictFacts, firstSeen: FirstSeen): Condition[] {
   const match = (row: VerdictRow): Match[] => row.find(facts, firstSeen).map((condition) => ({ row, condition }));
-  const matches = suppress(ROWS.flatMap(match));
+  const byRank = ROWS.flatMap(match).toSorted((one, other) => compareRanks(one.condition, other.condition));
+  const matches = suppress(byRank).toSorted((one, other) => compareHarm(one.condition, other.condition));
   const headline = headlineOf(matches);
   const first = headline === undefined ? match(ROW_OF_START) : [headline];
   return [...first, ...matches.filter((each) => each !== headline)].map(({ condition }) => condition);
@@ -81,13 +92,9 @@ function explains({ row, condition }: Match, effect: Match): boolean {
   return suppressedBy.includes(row.code) && [null, effect.condition.node_id].includes(condition.node_id);
 }
 
-/** Who takes writes matters most. After that, nothing may hide a critical condition. */
 function headlineOf(matches: readonly Match[]): Match | undefined {
-  const candidates = matches.filter(({ row, condition: { level, suppressed_by: cause } }) => {
+  return matches.find(({ row, condition: { level, suppressed_by: cause } }) => {
     const isNote = level === null || (level === 'protected' && row.topic === 'rest');
     return cause === null && !isNote;
   });
-  return (
-    candidates.find(({ row, condition }) => row.topic === 'main' || condition.severity === 'critical') ?? candidates[0]
-  );
 }

@@ -14,8 +14,18 @@ const PARITY_REMEDIES: Readonly<Record<string, Sentence>> = {
 };
 
 export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
-  check({ code: 'text_order', severity: 'critical', when: ({ textOrder }) => textOrder }),
-  check({ code: 'setting_lowered', severity: 'critical', when: ({ loweredSettings }) => loweredSettings }),
+  check({
+    code: 'text_order',
+    isRisk: true,
+    severity: 'critical',
+    when: ({ textOrder }) => textOrder,
+  }),
+  check({
+    code: 'setting_lowered',
+    isRisk: true,
+    severity: 'critical',
+    when: ({ loweredSettings }) => loweredSettings,
+  }),
   check({
     code: 'task_failed',
     suppressedBy: ['commits_hang', 'database_down', 'copy_down', 'switching', 'switching_granted'],
@@ -23,6 +33,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'hook_failed',
+    ignoresPause: true,
     when: ({ failedHooks }) =>
       failedHooks.map(({ name, message }) => ({
         subject: name,
@@ -34,11 +45,14 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'redis_task_failed',
+    incident: 'redis',
+    doctorTopic: 'redis',
     suppressedBy: ['redis_down', 'redis_alert', 'split_brain', 'switching', 'switching_granted'],
     when: failedTasks((name) => name.startsWith('redis')),
   }),
   check({
     code: 'arbiter_task_failed',
+    doctorTopic: 'arbiter',
     suppressedBy: ['arbiter_away'],
     when: failedTasks((name) => name.startsWith('arbiter')),
   }),

@@ -13,14 +13,23 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
 export const ROWS_OF_DISKS: readonly VerdictRow[] = [
-  check({ code: 'disk_full', when: ({ disks, nodes }) => [...ownDisks(disks), ...nodes.map(diskOfPeer)] }),
+  check({
+    code: 'disk_full',
+    ignoresPause: true,
+    isRisk: true,
+    when: ({ disks, nodes }) => [...ownDisks(disks), ...nodes.map(diskOfPeer)],
+  }),
   check({
     code: 'slot_released',
+    incident: 'kept_wal',
+    ignoresPause: true,
     suppressedBy: ['cloning'],
     when: eachNode(({ idleSlot: slot }) => slot?.released != null && { message: slot.released }),
   }),
   check({
     code: 'slot_keeps_wal',
+    incident: 'kept_wal',
+    ignoresPause: true,
     suppressedBy: ['wal_fills_disk'],
     when: eachNode(({ idleSlot: slot, name }, { components }) => {
       const freeBytes = components?.freeForWalBytes ?? null;
@@ -32,7 +41,12 @@ export const ROWS_OF_DISKS: readonly VerdictRow[] = [
       return { message };
     }),
   }),
-  check({ code: 'foreign_slot', when: eachNode((node) => node.foreignSlots.map((slot) => foreignSlot(node, slot))) }),
+  check({
+    code: 'foreign_slot',
+    ignoresPause: true,
+    isRisk: true,
+    when: eachNode((node) => node.foreignSlots.map((slot) => foreignSlot(node, slot))),
+  }),
 ];
 
 function ownDisks(disks: ComponentFacts['disks']): Hit[] {

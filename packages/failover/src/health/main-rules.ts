@@ -20,6 +20,9 @@ const isRunning = ({ operation }: VerdictFacts): boolean => operation?.state ===
 export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   row({
     code: 'split_brain',
+    rank: 'no_writer',
+    incident: 'availability',
+    alertAfterMs: 0,
     notice: 'fenced',
     level: 'act_now',
     topic: 'main',
@@ -34,6 +37,9 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   ROW_OF_DIVERGENCE,
   row({
     code: 'promoted_outside',
+    rank: 'two_writers',
+    incident: 'availability',
+    ignoresPause: true,
     node: 'self',
     notice: 'promoted_outside',
     level: 'at_risk',
@@ -48,6 +54,9 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'commits_hang',
+    rank: 'no_writer',
+    incident: 'availability',
+    hidesFacts: true,
     node: 'main',
     level: 'act_now',
     topic: 'main',
@@ -80,6 +89,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'commits_wait',
+    rank: 'no_writer',
+    incident: 'availability',
     node: 'main',
     level: 'act_now',
     topic: 'main',
@@ -100,6 +111,11 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_lost_counting',
+    rank: 'no_writer',
+    incident: 'availability',
+    alertKey: 'main_lost',
+    alertAfterMs: 0,
+    hidesFacts: true,
     node: 'main',
     level: 'act_now',
     topic: 'main',
@@ -120,6 +136,11 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_lost_blocked',
+    rank: 'no_writer',
+    incident: 'availability',
+    alertKey: 'main_lost',
+    alertAfterMs: 0,
+    hidesFacts: true,
     node: 'main',
     level: 'act_now',
     topic: 'main',
@@ -140,6 +161,11 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_lost_by_hand',
+    rank: 'no_writer',
+    incident: 'availability',
+    alertKey: 'main_lost',
+    alertAfterMs: 0,
+    hidesFacts: true,
     node: 'main',
     level: 'act_now',
     topic: 'main',
@@ -159,6 +185,12 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_lost_arbiter',
+    rank: 'no_spare',
+    urgentRank: 'no_writer',
+    incident: 'availability',
+    alertKey: 'main_lost',
+    alertAfterMs: 0,
+    hidesFacts: true,
     node: 'main',
     level: 'at_risk',
     topic: 'main',
@@ -185,6 +217,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'link_cut',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'at_risk',
     topic: 'main',
     act: 'look_at_server',
@@ -204,10 +238,13 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_alone_cut_off',
+    rank: 'two_writers',
+    incident: 'availability',
+    alertKey: 'secondary_lost',
     level: 'at_risk',
     topic: 'main',
     act: 'look_at_server',
-    when: (facts) => (waitsForChecklist(facts) ? null : cutOff(facts)),
+    when: (facts) => (waitsForChecklist(facts) || facts.cutLink != null ? null : cutOff(facts)),
     words: (params) => [
       say('{self} hears no other server.', params),
       inTurn(
@@ -225,6 +262,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_waiting',
+    rank: 'no_writer',
+    incident: 'availability',
     node: 'main',
     notice: ({ role }) => (role === 'main' ? 'main_waiting' : null),
     level: 'act_now',
@@ -244,6 +283,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   ROW_OF_FENCE,
   row({
     code: 'not_compared',
+    rank: 'no_spare',
+    incident: 'availability',
     node: 'self',
     notice: 'unproved',
     level: 'at_risk',
@@ -259,6 +300,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'demoted_by_admin',
+    rank: 'no_writer',
+    incident: 'availability',
     node: 'self',
     notice: 'fenced',
     level: 'act_now',
@@ -271,6 +314,10 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
   }),
   row({
     code: 'database_down',
+    rank: 'no_writer',
+    incident: 'availability',
+    hidesFacts: true,
+    doctorTopic: 'postgresql',
     node: 'main',
     notice: ({ role }) => (role === 'secondary' ? 'main_database_down' : 'database_down'),
     level: 'act_now',

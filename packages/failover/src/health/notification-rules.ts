@@ -4,6 +4,7 @@ import type { VerdictRow } from './rule.ts';
 
 export const ROW_OF_FAILING_CHANNEL: VerdictRow = check({
   code: 'channel_failing',
+  ignoresPause: true,
   notice: null,
   when: ({ failingChannels }) =>
     failingChannels.map(({ id, name, cause }) => ({

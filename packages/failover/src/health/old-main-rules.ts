@@ -5,6 +5,11 @@ import { row } from './rule.ts';
 
 export const ROW_OF_DIVERGENCE = row({
   code: 'diverged_here',
+  rank: 'no_spare',
+  urgentRank: 'missing_data',
+  incident: 'availability',
+  ignoresPause: true,
+  isRisk: true,
   node: 'self',
   notice: 'diverged',
   level: 'at_risk',
@@ -39,6 +44,9 @@ export const ROW_OF_DIVERGENCE = row({
 
 export const ROW_OF_FENCE = row({
   code: 'fenced',
+  rank: 'no_spare',
+  urgentRank: 'no_writer',
+  incident: 'availability',
   node: 'self',
   notice: 'fenced',
   level: 'at_risk',

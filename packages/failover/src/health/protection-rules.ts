@@ -79,6 +79,8 @@ function sayWhoTakesOver(code: Outlook, params: Protection): Sentence {
 function protectedRow(code: Outlook): VerdictRow {
   return row({
     code,
+    rank: 'none',
+    incident: 'availability',
     level: 'protected',
     topic: 'copy',
     act: 'promote',
@@ -100,6 +102,8 @@ function protectedRow(code: Outlook): VerdictRow {
 export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
   row({
     code: 'restart_needed',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'unprotected',
     topic: 'copy',
     act: ({ restart }) => (restart?.command == null ? null : 'copy_command'),
@@ -109,6 +113,8 @@ export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
   }),
   row({
     code: 'not_armed',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'at_risk',
     topic: 'copy',
     act: 'look_at_server',
@@ -123,6 +129,8 @@ export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
   }),
   row({
     code: 'membership_ended',
+    rank: 'no_spare',
+    incident: 'availability',
     notice: 'membership_ended',
     level: 'unprotected',
     topic: 'copy',
@@ -136,6 +144,8 @@ export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
 export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   row({
     code: 'held',
+    rank: 'paused',
+    incident: 'availability',
     level: 'by_hand',
     topic: 'failover',
     act: 'end_hold',
@@ -150,6 +160,8 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   }),
   row({
     code: 'auto_off',
+    rank: 'paused',
+    incident: 'availability',
     level: 'by_hand',
     topic: 'failover',
     act: 'switch_on',
@@ -167,6 +179,8 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   }),
   row({
     code: 'manual_only',
+    rank: 'paused',
+    incident: 'availability',
     level: 'by_hand',
     topic: 'failover',
     act: 'promote',
@@ -183,6 +197,8 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   protectedRow('protected_arbiter'),
   row({
     code: 'main_without_second',
+    rank: 'none',
+    incident: 'availability',
     level: 'unprotected',
     topic: 'copy',
     act: 'show_join',
@@ -195,6 +211,8 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   }),
   row({
     code: 'standalone',
+    rank: 'none',
+    incident: 'availability',
     level: 'unprotected',
     topic: 'copy',
     act: 'set_up',
@@ -215,6 +233,9 @@ function waitsFor({ isStarting, databaseState, copies }: VerdictFacts): 'databas
 /** Used if no other row applies. It never says "protected", because too little is known for that. */
 export const ROW_OF_START: VerdictRow = row({
   code: 'starting',
+  rank: 'none',
+  incident: 'availability',
+  hidesFacts: true,
   level: 'no_news',
   topic: 'rest',
   act: (facts) => (waitsFor(facts) === 'copy' ? 'look_at_server' : null),

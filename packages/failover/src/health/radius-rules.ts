@@ -12,6 +12,8 @@ function radiusCheck(
 ): VerdictRow {
   return check({
     code,
+    incident: 'radius',
+    doctorTopic: 'radius',
     suppressedBy,
     when: ({ radius }, facts) =>
       radius.map((server) => {

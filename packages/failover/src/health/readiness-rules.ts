@@ -24,6 +24,8 @@ export function isTakeoverInDoubt(facts: VerdictFacts): boolean {
 
 export const ROW_OF_FAILING_TAKEOVER: VerdictRow = row({
   code: 'takeover_failing',
+  rank: 'no_writer',
+  incident: 'availability',
   level: 'act_now',
   topic: 'main',
   node: 'self',
@@ -42,6 +44,8 @@ export const ROW_OF_FAILING_TAKEOVER: VerdictRow = row({
 export const ROWS_OF_READINESS: readonly VerdictRow[] = [
   row({
     code: 'main_not_connectable',
+    rank: 'paperwork',
+    urgentRank: 'no_writer',
     level: 'at_risk',
     topic: 'rest',
     node: 'main',
@@ -61,6 +65,7 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
   }),
   row({
     code: 'main_refuses_writes',
+    rank: 'paperwork',
     level: 'at_risk',
     topic: 'rest',
     node: 'main',
@@ -74,6 +79,8 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
   }),
   row({
     code: 'not_ready',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'at_risk',
     topic: 'rest',
     suppressedBy: ['takeover_failing', 'nobody_can_take_over', 'copy_away'],
@@ -83,6 +90,9 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
   }),
   row({
     code: 'arbiter_certificate_expires',
+    rank: 'paperwork',
+    ignoresPause: true,
+    doctorTopic: 'arbiter',
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_arbiter',
@@ -99,6 +109,7 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
   }),
   row({
     code: 'readiness_unsupported',
+    rank: 'none',
     level: 'protected',
     topic: 'rest',
     act: 'look_at_updates',
@@ -110,6 +121,9 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
 /** Takes the place of "Protected", so it belongs after all warnings. */
 export const ROW_OF_UNKNOWN_READINESS: VerdictRow = row({
   code: 'readiness_unknown',
+  rank: 'none',
+  incident: 'availability',
+  hidesFacts: true,
   level: 'changing',
   topic: 'copy',
   act: null,

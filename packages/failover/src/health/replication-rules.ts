@@ -10,12 +10,16 @@ const AWAY = ['nobody_can_take_over', 'no_candidate_diverged', 'copy_away', 'cop
 export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   check({
     code: 'fence',
+    rank: 'two_writers',
+    incident: 'availability',
     severity: 'critical',
     suppressedBy: ['promoted_outside', 'fenced'],
     when: ({ fenceFault }) => fenceFault !== null && { message: fenceFault },
   }),
   check({
     code: 'promote_offered',
+    rank: 'no_writer',
+    incident: 'availability',
     severity: 'critical',
     when: ({ promoteCommand: command }) => {
       const message = say(
@@ -26,6 +30,8 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'commits_held',
+    rank: 'no_writer',
+    incident: 'availability',
     severity: 'critical',
     when: ({ heldCommits: held }) =>
       held && {
@@ -48,6 +54,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'receiver_error',
+    incident: 'availability',
     isDelayed: true,
     suppressedBy: ['main', ...JOINING],
     when: eachNode(({ receiver_error: error, name, rejoinCommand }) => {
@@ -57,6 +64,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'main_silent',
+    incident: 'availability',
     isDelayed: true,
     suppressedBy: ['main'],
     when: ({ heartbeatFailure: failure }, { role }) => {
@@ -66,6 +74,8 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'node_offline',
+    incident: 'availability',
+    alertKey: 'secondary_lost',
     isDelayed: true,
     suppressedBy: ['main', ...AWAY, ...JOINING],
     when: eachNode(({ offlineReason, name, idleSlot: slot, is_self: isSelf, is_main: isMain }) => {
@@ -79,6 +89,8 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'path_down',
+    incident: 'availability',
+    doctorTopic: 'ports',
     isDelayed: true,
     notice: null,
     suppressedBy: ['main', ...AWAY, ...JOINING, 'node_offline', 'receiver_error', 'redis_down', 'redis_alert'],
@@ -97,6 +109,8 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'indicator_failed',
+    incident: 'availability',
+    doctorTopic: 'replication',
     isDelayed: true,
     notice: null,
     suppressedBy: ['main', ...AWAY, ...JOINING, 'no_wal', 'behind', 'node_offline', 'main_silent', 'path_down'],

@@ -3,9 +3,10 @@ import type { Finding, VerdictAct, VerdictParams } from '@proxpanel/contracts/he
 import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { inFields, withoutCommand, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
+import type { Traits } from './traits.ts';
 
 /**
- * Of the topics `main` and `copy`, only the first true row counts. `main` also suppresses `copy` and `failover`, because their
+ * Of the topics `main` and `copy`, only the true row with the highest rank counts, and of equals the first. `main` also suppresses `copy` and `failover`, because their
  * problems follow from main's.
  */
 export type Topic = 'main' | 'copy' | 'failover' | 'rest';
@@ -13,7 +14,7 @@ export type Topic = 'main' | 'copy' | 'failover' | 'rest';
 /** Returns when this server first saw a condition (ISO 8601). null: not known. */
 export type FirstSeen = (code: string, nodeId: number | null, subject: string | null) => string | null;
 
-export interface VerdictRow {
+export interface VerdictRow extends Traits {
   readonly code: ConditionCode;
   readonly topic: Topic;
   /** Codes that explain this condition, unless they are about another secondary. `main` stands for that whole topic. */
@@ -49,13 +50,25 @@ interface RowParts<Params extends RowValues> extends Omit<VerdictRow, 'find'> {
  * act, unless the row has a better one. So no sentence of the verdict contains a command.
  */
 export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictRow {
-  const { code, isUrgent, isNote, topic, suppressedBy, node, act, notice = null } = parts;
+  const {
+    level: usualLevel,
+    isUrgent,
+    isNote,
+    node,
+    act,
+    notice = null,
+    when,
+    since: sinceOf,
+    words,
+    ...declared
+  } = parts;
+  const { code, rank, urgentRank = rank } = declared;
   const conditionOf = (params: Params, facts: VerdictFacts, firstSeen: FirstSeen): Condition => {
     const { node_id: namedId, command: namedCommand } = params as RowValues;
     const nodeId = typeof namedId === 'number' ? namedId : ((node && facts.nodeIds?.[node]) ?? null);
-    const since = parts.since?.(facts) ?? firstSeen(code, nodeId, null);
-    const level = isUrgent?.(params) === true ? 'act_now' : isNote?.(params) === true ? 'protected' : parts.level;
-    const [headline, meaning] = parts.words(params, since);
+    const since = sinceOf?.(facts) ?? firstSeen(code, nodeId, null);
+    const level = isUrgent?.(params) === true ? 'act_now' : isNote?.(params) === true ? 'protected' : usualLevel;
+    const [headline, meaning] = words(params, since);
     const sentence = withoutCommand(headline);
     const consequence = withoutCommand(meaning ?? '');
     const command = sentence.command ?? consequence.command;
@@ -70,6 +83,7 @@ export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictR
       ...sentence.rest,
       ...inFields('consequence', consequence.rest),
       level,
+      rank: level === 'act_now' ? urgentRank : level === 'protected' ? 'none' : rank,
       severity: level === 'act_now' ? 'critical' : level === 'at_risk' ? 'warning' : 'info',
       act: next === null ? null : { code: next },
       node_id: nodeId,
@@ -80,11 +94,9 @@ export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictR
     };
   };
   return {
-    code,
-    topic,
-    suppressedBy,
+    ...declared,
     find: (facts, firstSeen) => {
-      const found = parts.when(facts) ?? [];
+      const found = when(facts) ?? [];
       return (Array.isArray(found) ? found : [found]).map((params) => conditionOf(params, facts, firstSeen));
     },
   };

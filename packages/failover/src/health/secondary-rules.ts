@@ -13,6 +13,8 @@ import { areCompatible } from '../versions/panel-versions.ts';
 
 const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
+/** An admin updates all servers within this time. */
+const UPDATE_MS = 1_800_000;
 
 type Trouble = 'joining' | 'diverged' | 'silent' | 'no_wal' | 'behind' | 'unknown';
 
@@ -57,6 +59,11 @@ function isByHand({ takeOver }: VerdictFacts): 0 | 1 {
 const away: readonly VerdictRow[] = [
   row({
     code: 'no_candidate_diverged',
+    rank: 'no_spare',
+    urgentRank: 'missing_data',
+    incident: 'availability',
+    ignoresPause: true,
+    isRisk: true,
     level: 'at_risk',
     topic: 'copy',
     act: 'compare',
@@ -71,6 +78,9 @@ const away: readonly VerdictRow[] = [
   }),
   row({
     code: 'nobody_can_take_over',
+    rank: 'no_spare',
+    incident: 'availability',
+    alertKey: 'secondary_lost',
     level: 'at_risk',
     topic: 'copy',
     act: 'look_at_server',
@@ -102,6 +112,9 @@ const away: readonly VerdictRow[] = [
   }),
   row({
     code: 'copy_away',
+    rank: 'no_spare',
+    incident: 'availability',
+    alertKey: 'secondary_lost',
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_server',
@@ -119,6 +132,8 @@ const away: readonly VerdictRow[] = [
 const behind: readonly VerdictRow[] = [
   row({
     code: 'no_wal',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'at_risk',
     topic: 'copy',
     act: 'look_at_server',
@@ -134,6 +149,8 @@ const behind: readonly VerdictRow[] = [
   }),
   row({
     code: 'behind',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'at_risk',
     topic: 'copy',
     act: 'look_at_server',
@@ -152,6 +169,10 @@ const behind: readonly VerdictRow[] = [
   }),
   row({
     code: 'copy_down',
+    rank: 'no_spare',
+    incident: 'availability',
+    hidesFacts: true,
+    doctorTopic: 'postgresql',
     node: 'self',
     notice: 'database_down',
     level: 'at_risk',
@@ -169,6 +190,10 @@ const behind: readonly VerdictRow[] = [
   }),
   row({
     code: 'wal_fills_disk',
+    rank: 'paperwork',
+    incident: 'kept_wal',
+    ignoresPause: true,
+    isRisk: true,
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_server',
@@ -185,6 +210,9 @@ const behind: readonly VerdictRow[] = [
   }),
   row({
     code: 'versions_differ',
+    rank: 'no_spare',
+    alertAfterMs: UPDATE_MS,
+    doctorTopic: 'versions',
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_updates',
@@ -219,6 +247,8 @@ export const ROWS_OF_COPIES: readonly VerdictRow[] = [...away, ...behind];
 export const ROWS_OF_JOINING: readonly VerdictRow[] = [
   row({
     code: 'cloning',
+    rank: 'no_spare',
+    incident: 'availability',
     notice: ({ role, copies }) => (role === 'secondary' && copies[0]?.standing === 'diverged' ? 'diverged' : null),
     level: 'changing',
     topic: 'copy',
@@ -242,6 +272,8 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
   }),
   row({
     code: 'script_waits',
+    rank: 'no_spare',
+    incident: 'availability',
     notice: ({ role }) => (role === 'secondary' ? 'not_cloned' : null),
     level: 'changing',
     topic: 'copy',
@@ -254,6 +286,8 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
   }),
   row({
     code: 'catching_up',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'changing',
     topic: 'copy',
     act: null,

@@ -6,6 +6,7 @@ import type { VerdictRow } from './rule.ts';
 export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
   check({
     code: 'rotation_blocked',
+    isRisk: true,
     severity: 'critical',
     when: ({ rotation: { tooOld: names } }) =>
       names.length > 0 && {
@@ -25,6 +26,7 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
   }),
   check({
     code: 'arbiter_open',
+    doctorTopic: 'arbiter',
     when: ({ arbiterGap: gap }) =>
       gap && {
         message: say(

@@ -7,6 +7,9 @@ import { row, type VerdictRow } from './rule.ts';
 export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   row({
     code: 'arbiter_away',
+    rank: 'no_spare',
+    incident: 'availability',
+    doctorTopic: 'arbiter',
     notice: 'arbiter_away',
     level: 'at_risk',
     topic: 'rest',
@@ -22,6 +25,9 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'arbiter_forgot',
+    rank: 'no_spare',
+    incident: 'availability',
+    doctorTopic: 'arbiter',
     level: 'at_risk',
     topic: 'rest',
     act: 'look_at_arbiter',
@@ -33,6 +39,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'guard_dead',
+    rank: 'paperwork',
     node: 'self',
     notice: 'guard_dead',
     level: 'at_risk',
@@ -46,6 +53,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   check({
     code: 'recovery_setting',
+    isRisk: true,
     when: eachNode(({ name: server, recovery_settings: settings = [] }, { copies }) =>
       settings.map((setting) => {
         const params = { server, names: [setting.name] };
@@ -62,6 +70,9 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'redis_alert',
+    rank: 'paperwork',
+    incident: 'redis',
+    doctorTopic: 'redis',
     node: 'self',
     level: 'at_risk',
     topic: 'rest',
@@ -71,6 +82,9 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'redis_down',
+    rank: 'paperwork',
+    incident: 'redis',
+    doctorTopic: 'redis',
     node: 'self',
     notice: 'redis_down',
     level: 'at_risk',
@@ -89,6 +103,8 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   }),
   row({
     code: 'sync_degraded',
+    rank: 'no_spare',
+    incident: 'availability',
     level: 'at_risk',
     topic: 'rest',
     act: null,
@@ -102,6 +118,8 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
 
 export const ROW_OF_ARBITER_BESIDE: VerdictRow = row({
   code: 'arbiter_beside',
+  rank: 'paperwork',
+  doctorTopic: 'arbiter',
   notice: 'arbiter_beside_server',
   level: 'at_risk',
   topic: 'rest',

@@ -39,6 +39,9 @@ export function waitsForChecklist({ operation, checklist }: VerdictFacts): boole
 export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   row({
     code: 'switching',
+    rank: 'no_writer',
+    incident: 'availability',
+    hidesFacts: true,
     level: 'changing',
     topic: 'main',
     act: null,
@@ -62,6 +65,9 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'switching_granted',
+    rank: 'no_writer',
+    incident: 'availability',
+    hidesFacts: true,
     level: 'changing',
     topic: 'main',
     act: null,
@@ -79,6 +85,9 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'taking_over',
+    rank: 'no_writer',
+    incident: 'availability',
+    hidesFacts: true,
     level: 'changing',
     topic: 'main',
     act: null,
@@ -95,6 +104,9 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'resuming',
+    rank: 'no_writer',
+    incident: 'availability',
+    hidesFacts: true,
     level: 'changing',
     topic: 'main',
     act: null,
@@ -104,6 +116,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'change_taken_back',
+    rank: 'paperwork',
     level: 'at_risk',
     topic: 'rest',
     act: 'promote',
@@ -113,6 +126,8 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'change_failed',
+    rank: 'paperwork',
+    urgentRank: 'no_writer',
     suppressedBy: ['takeover_failing'],
     level: 'at_risk',
     topic: 'rest',
@@ -129,6 +144,9 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'took_over',
+    rank: 'no_spare',
+    incident: 'availability',
+    alertAfterMs: Infinity,
     level: 'at_risk',
     topic: 'rest',
     act: 'go_on_with_list',
@@ -162,6 +180,9 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'failover_unseen',
+    rank: 'paused',
+    incident: 'availability',
+    alertAfterMs: Infinity,
     level: 'at_risk',
     topic: 'failover',
     act: 'acknowledge_failover',

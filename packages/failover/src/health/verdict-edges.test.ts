@@ -55,8 +55,8 @@ test('of each topic one problem is told, but every reason why nobody takes over'
   const hold = { actor: 'karim', reason: 'new disks', leftMs: 60_000 };
   const held = { ...takeOver, isFlapping: true, hold, ...blocked('stale') };
   expect(codesOf(mainFacts({ ...copies({ lagSeconds: 9 }), takeOver: held }))).toEqual([
-    'failover_unseen',
     'behind',
+    'failover_unseen',
     'held',
   ]);
 });

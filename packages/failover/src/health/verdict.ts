@@ -7,10 +7,21 @@ import type { FirstSeen } from './rule.ts';
 
 export function verdictOf(conditions: readonly Condition[]): Verdict {
   const [headline, ...also] = conditions.flatMap((condition): Finding[] => {
-    const { code, level, since, params, sentence, said, consequence, act } = condition;
+    const { code, level, rank, since, params, sentence, said, consequence, act } = condition;
     if (level === null || condition.suppressed_by !== null) return [];
     return [
-      { code, level, since, params, sentence, said, consequence, consequence_said: condition.consequence_said, act },
+      {
+        code,
+        level,
+        rank,
+        since,
+        params,
+        sentence,
+        said,
+        consequence,
+        consequence_said: condition.consequence_said,
+        act,
+      },
     ];
   });
   if (headline === undefined) throw new Error('The conditions always have a headline.');

@@ -1,0 +1,26 @@
+/** What a row declares about its condition, for the headline, the notifications and `doctor` (docs/verdict.md#conditions). */
+import type { Rank } from '@proxpanel/contracts/health/verdict-levels';
+
+export interface Traits {
+  /** The harm that it does. */
+  readonly rank: Rank;
+  /** Replaces `rank` while the condition is critical. */
+  readonly urgentRank?: Rank;
+  /**
+   * Conditions that turn into each other share an incident. `availability` is about who takes writes and who could take over, and
+   * includes the healthy states. The others are per server. Default: an incident of its own.
+   */
+  readonly incident?: 'availability' | 'backup' | 'kept_wal' | 'radius' | 'redis';
+  /** Default: `cluster`. */
+  readonly doctorTopic?: 'arbiter' | 'ports' | 'postgresql' | 'radius' | 'redis' | 'replication' | 'versions';
+  /** A warning is sent also while failover is paused, because the maintenance of a server does not explain it. */
+  readonly ignoresPause?: true;
+  /** Replaces the code in the alert's key, so that the stages of one loss are one alert. */
+  readonly alertKey?: 'main_lost' | 'secondary_lost';
+  /** Replaces the usual delay of its alert. Infinity: the failover's own message has said it. */
+  readonly alertAfterMs?: number;
+  /** Even if critical, it stops nothing yet, and is announced only once: it may waver around a limit, and outlasts a restart. */
+  readonly isRisk?: true;
+  /** While it holds, another condition may be absent only because its facts are unknown. */
+  readonly hidesFacts?: true;
+}
