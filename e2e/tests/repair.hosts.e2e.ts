@@ -1,4 +1,4 @@
-/** Both servers took writes while their link was cut. An admin repairs that (docs/failover.md#the-old-main-returns). */
+/** Both servers took writes while their link was cut. An admin repairs that (docs/failover.md#recovery). */
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
@@ -42,25 +42,22 @@ test('both pages lead through the repair of a split brain: compare, add all, rej
   const old = await openClusterTab(browser, testbed().server('beirut'));
   const main = await openClusterTab(browser, testbed().server('tripoli'));
   for (const page of [old, main]) {
-    await page.getByRole('link', { name: 'Repair', exact: true }).click({ timeout: 60_000 });
+    await page.getByRole('link', { name: 'Recovery' }).click({ timeout: 60_000 });
     await expect(card(page, 'What differs')).toContainText('4 subscribers, 4 invoices', { timeout: 60_000 });
+    await expect(card(page, 'What differs')).toContainText('2 subscribers, 2 invoices');
   }
-  await main.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(card(old, 'What differs')).toContainText('2 subscribers, 2 invoices');
 
-  await old.getByRole('button', { name: 'Add all…' }).click();
-  const preview = old.getByRole('dialog', { name: 'Add all' });
-  await expect(preview).toContainText('karim (Subscribers): Main has another subscriber with this name.');
-  await preview.getByRole('button', { name: 'Add all' }).click();
+  await expect(old.getByText('karim (Subscribers): Main has another subscriber with this name.')).toBeVisible();
+  await old.getByRole('button', { name: 'Add all' }).click();
   await expect(old.getByText('Added: 3 subscribers, 3 invoices')).toBeVisible();
   await expect(card(old, 'What differs')).toContainText('1 subscriber, 1 invoice');
 
-  const rejoin = card(main, '2. Rejoin Beirut');
-  await rejoin.getByRole('checkbox').check();
+  const rejoin = card(main, '4. Rejoin Beirut');
+  await rejoin.getByRole('checkbox', { name: 'Rejoin although Tripoli lacks rows: 1 subscriber, 1 invoice' }).check();
   await rejoin.getByRole('button', { name: 'Rejoin' }).click();
   const end = await runInShell(testbed().server('beirut'), await rejoin.locator('code').innerText());
   expect(end.exitCode, end.stderr).toBe(0);
-  for (const page of [old, main]) await expect(page.getByText('Nothing to repair on this server.')).toBeVisible();
+  for (const page of [old, main]) await expect(page.getByText('No server needs a rejoin.')).toBeVisible();
   await goToSubscribers(old);
   await findSubscriber(old, 'rania');
 });

@@ -131,8 +131,11 @@ test('after the failover: its report and its checklist, in both languages', asyn
   await expect(page.getByText(`${STANDBY} is the main server.`)).toBeVisible({ timeout: 60_000 });
   const change = new URL(page.url()).pathname;
   expect(change).toMatch(/\/change\/[^/]+$/);
-  const list = await page.getByRole('link', { name: 'After the failover' }).getAttribute('href');
-  const addresses = [change, list ?? '', `${list ?? ''}/leave-out?line=tell`];
+  await page.getByRole('link', { name: 'Recovery' }).click();
+  await page.getByRole('button', { name: 'Skip… Notify your team' }).click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  const list = new URL(page.url()).pathname.replace('/leave-out', '');
+  const addresses = [change, list, `${list}/leave-out?line=tell`];
   for (const each of languages) await expectFaultless(browser, secondary, addresses, each);
 });
 

@@ -115,6 +115,15 @@ export function useClaimMain(onSuccess: () => void) {
   );
 }
 
+/** Makes the diverged server of this list main again. */
+export function useGoBack(onSuccess: () => void) {
+  return useClusterAction(
+    ({ listId, confirm }: { listId: string; confirm: string }) =>
+      call('goBack', { params: { id: listId }, body: { confirm }, timeout_ms: SLOW_ACTION_MS }),
+    onSuccess,
+  );
+}
+
 export function useDemote(onSuccess: () => void) {
   return useClusterAction(
     (body: BodyInputOf<'demote'>) => call('demote', { body, timeout_ms: DEMOTION_MS }),

@@ -1,9 +1,20 @@
 /** Rows that only an old main had. They are read only when a page shows them. */
+import { t } from '@lingui/core/macro';
 import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { countMissingRows, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
+import {
+  keepPreviousData,
+  queryOptions,
+  useMutation,
+  useQuery,
+  useQueryClient,
+  type QueryClient,
+} from '@tanstack/react-query';
 import { addressOf, call } from './client.ts';
+import { sentenceOf } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
+import { saidText } from './said.ts';
 
 /** The server makes the list in the background, some seconds after it has diverged. */
 const REFETCH_MS = 5_000;
@@ -35,24 +46,53 @@ export function useParting() {
 /** Each server may need two minutes for its list. */
 const COMPARISON_MS = 130_000;
 
-export function useCompareSides() {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: () => call('compareSides', { body: {}, timeout_ms: COMPARISON_MS }),
-    // Also after a failure: one of the two lists may be there.
-    onSettled: () => client.invalidateQueries({ queryKey: queryKeys.lostRowLists, exact: true }),
+/** Asks once for the lists that no server makes by itself: that of main, or after a split those of both servers. */
+export function useComparison(enabled: boolean) {
+  return useQuery({
+    queryKey: [...queryKeys.lostRowLists, 'comparison'],
+    queryFn: ({ client }) =>
+      // Also after a failure: one of the two lists may be there.
+      call('compareSides', { body: {}, timeout_ms: COMPARISON_MS }).finally(() =>
+        client.invalidateQueries({ queryKey: queryKeys.lostRowLists, exact: true }),
+      ),
+    enabled,
+    gcTime: 0,
+    refetchOnWindowFocus: false,
+    refetchOnReconnect: false,
   });
 }
 
-/** Main knows which rows of a list were added. Without main, the rows can still be read. */
-export function useAddedRows(id: string, enabled: boolean) {
-  return useQuery({
+const addedRowsQuery = (id: string) =>
+  queryOptions({
     queryKey: queryKeys.addedRows(id),
     queryFn: ({ signal }) => call('addedRows', { signal, params: { id } }),
-    enabled,
     // The admin may have added rows on the other server's page.
     refetchOnWindowFocus: 'always',
   });
+
+/** Main knows which rows of a list were added. Without main, the rows can still be read. */
+export function useAddedRows(id: string, enabled: boolean) {
+  return useQuery({ ...addedRowsQuery(id), enabled });
+}
+
+/** Returns whether both servers keep this list. The rows of any other list are from a comparison, and cannot be added. */
+export function useIsKept(list: LostRowList | null): boolean {
+  return useLostRowLists().data?.lists.some(({ id }) => id === list?.id) === true;
+}
+
+/** Main reads the whole list for each answer. */
+const MAX_POLLED_ROWS = 2_000;
+
+/** Returns the rows of a list that the other server still lacks. */
+export function useMissingRows(list: LostRowList | null): RowCounts {
+  const size = list?.tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0) ?? 0;
+  const isInRepair = useParting()?.lists.some(({ id }) => id === list?.id) === true;
+  const { data } = useQuery({
+    ...addedRowsQuery(list?.id ?? ''),
+    enabled: useIsKept(list),
+    refetchInterval: isInRepair && size <= MAX_POLLED_ROWS ? REFETCH_MS : false,
+  });
+  return list === null ? {} : countMissingRows(list, data?.counts);
 }
 
 export function useAddLostRow(id: string) {
@@ -67,15 +107,19 @@ export function useAddLostRow(id: string) {
 /** Longer than a secondary waits for main. */
 const ON_MAIN_MS = 35_000;
 
-function callAddAll(id: string, body: BodyInputOf<'addAllRows'>): Promise<AddAllResult> {
-  return call('addAllRows', { params: { id }, body, timeout_ms: ON_MAIN_MS });
+async function callAddAll(client: QueryClient, id: string, body: BodyInputOf<'addAllRows'>): Promise<AddAllResult> {
+  // An older main refuses the field.
+  const { offers_changes: offersChanges } = await client.ensureQueryData(addedRowsQuery(id));
+  const more = offersChanges === true ? { with_changes: true } : {};
+  return call('addAllRows', { params: { id }, body: { ...body, ...more }, timeout_ms: ON_MAIN_MS });
 }
 
-/** Asks once each time that the dialog opens. */
-export function useAddAllPreview(id: string) {
+/** Asks again only when the number of missing rows has changed. */
+export function useAddAllPreview(id: string, missing: number, enabled: boolean) {
   return useQuery({
-    queryKey: [...queryKeys.addedRows(id), 'preview'],
-    queryFn: () => callAddAll(id, { preview: true }),
+    queryKey: [...queryKeys.addedRows(id), 'preview', missing],
+    queryFn: ({ client }) => callAddAll(client, id, { preview: true }),
+    enabled,
     staleTime: Infinity,
     gcTime: 0,
   });
@@ -85,8 +129,8 @@ export function useAddAllRows(id: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: async () => {
-      let sum = await callAddAll(id, {});
-      while (sum.next !== null) sum = sumOf(sum, await callAddAll(id, { after: sum.next }));
+      let sum = await callAddAll(client, id, {});
+      while (sum.next !== null) sum = sumOf(sum, await callAddAll(client, id, { after: sum.next }));
       return sum;
     },
     onSettled: () => {
@@ -96,17 +140,35 @@ export function useAddAllRows(id: string) {
   });
 }
 
+function countsOf(before: RowCounts = {}, more: RowCounts = {}): RowCounts {
+  const counts = { ...before };
+  for (const [table, count] of Object.entries(more)) counts[table] = (counts[table] ?? 0) + count;
+  return counts;
+}
+
 function sumOf(before: AddAllResult, more: AddAllResult): AddAllResult {
-  const added = { ...before.added };
-  for (const [table, count] of Object.entries(more.added)) added[table] = (added[table] ?? 0) + count;
   return {
-    added,
+    added: countsOf(before.added, more.added),
+    changed: countsOf(before.changed, more.changed),
     renumbered: before.renumbered + more.renumbered,
     without_secret: before.without_secret + more.without_secret,
     skipped_count: before.skipped_count + more.skipped_count,
     skipped: [...before.skipped, ...more.skipped],
     next: more.next,
   };
+}
+
+/** Returns why the diverged server of this list cannot become main again. Empty: it can. */
+export function useGoBackReasons(list: LostRowList | null): string[] {
+  const id = list?.id ?? '';
+  const { data, error } = useQuery({
+    queryKey: [...queryKeys.addedRows(id), 'go_back'],
+    queryFn: ({ signal }) => call('previewGoBack', { signal, params: { id }, timeout_ms: ON_MAIN_MS }),
+    enabled: list !== null,
+    refetchInterval: REFETCH_MS,
+  });
+  if (error !== null) return [sentenceOf(error)];
+  return data?.reasons.map((reason) => saidText(reason)) ?? [t`Checking…`];
 }
 
 /** On main: rejoins the server whose rows are in the list with this id. */

@@ -54,10 +54,10 @@ test('what happened stands in one row, and each line says how it is known', asyn
   expect(facts.textContent).toContain('Lost184 kB');
   const writes = await lineOf('Accept writes');
   expect(writes.textContent).toMatch(/done.*The database took a write at/);
-  expect(within(writes).queryByRole('checkbox')).toBeNull();
+  expect(within(writes).queryByRole('button')).toBeNull();
   const old = await lineOf('Rejoin DC1 Primary');
   expect(old.textContent).toMatch(/not yet.*Silent since/);
-  expect(within(old).queryByRole('checkbox'), 'the server itself sees when this is done').toBeNull();
+  expect(within(old).queryByRole('button', { name: /^Done/ }), 'the server itself sees when this is done').toBeNull();
   expect((await lineOf('Resume backups')).textContent).toMatch(/rania skipped this at .*: The nightly one runs/);
   const tower = await lineOf('Check router Tower 3');
   expect(tower.textContent).toContain('/radius set [find] address=10.0.0.2');
@@ -67,12 +67,9 @@ test('what happened stands in one row, and each line says how it is known', asyn
 test('a person ticks a line off, and takes that back', async () => {
   const { sent } = listIs();
   const user = openPanel(address);
-  await user.click(await screen.findByRole('checkbox', { name: 'Notify your team' }));
-  await waitFor(() => {
-    expect(screen.getByRole('checkbox', { name: 'Notify your team' })).toHaveProperty('checked', true);
-  });
-  expect((await lineOf('Notify your team')).textContent).toContain('admin ticked this off');
-  await user.click(screen.getByRole('checkbox', { name: 'Notify your team' }));
+  await user.click(await screen.findByRole('button', { name: 'Done Notify your team' }));
+  await screen.findByText(/admin ticked this off/);
+  await user.click(screen.getByRole('button', { name: 'Reopen Notify your team' }));
   await waitFor(() => {
     expect(sent).toEqual([
       { keys: ['tell'], state: 'done' },
@@ -105,7 +102,7 @@ test('the name of the panel is asked for, and a wrong one is refused beside its 
     ),
   );
   const user = openPanel(address);
-  await user.click(await screen.findByRole('button', { name: 'The panel has another name…' }));
+  await user.click(await screen.findByRole('button', { name: 'Change the name…' }));
   const field = screen.getByLabelText('Name of the panel');
   await user.clear(field);
   await user.type(field, 'https://x');
@@ -120,7 +117,7 @@ test('what stands in a field stays there when the page gets news, also if a prog
   const user = openPanel(address);
   const field = await screen.findByLabelText<HTMLInputElement>('Name of the panel');
   field.value = 'panel.example.net';
-  await user.click(screen.getByRole('checkbox', { name: 'Notify your team' }));
+  await user.click(screen.getByRole('button', { name: 'Done Notify your team' }));
   await screen.findByText(/admin ticked this off/);
   expect(field.value).toBe('panel.example.net');
 });
@@ -135,12 +132,32 @@ test('Resume acknowledges the failover', async () => {
     }),
   );
   const user = openPanel(address);
-  const part = await screen.findByRole('region', { name: 'Acknowledge the failover' });
-  expect(part.textContent).toContain('Automatic failover is paused.');
+  const part = await screen.findByRole('region', { name: 'Resume automatic failover' });
+  expect(part.textContent).toContain('Automatic failover is paused until');
   await user.click(within(part).getByRole('button', { name: 'Resume' }));
   await waitFor(() => {
     expect(acknowledged).toBe(true);
   });
+});
+
+test.each([
+  [{}, 'LostNothing'],
+  [{ subscribers: 3, invoices: 1 }, 'Lost3 subscribers, 1 invoice'],
+])('the loss is told in rows once they are known: %j', async (rows, text) => {
+  listIs(checklist({ takeover: { ...checklist().takeover, proved_lost_bytes: 56, missing_rows: rows } }));
+  openPanel(address);
+  const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
+  expect(facts.textContent).toContain(text);
+  expect(facts.textContent).not.toContain('56');
+});
+
+test('the address of the repair shows the same tasks', async () => {
+  listIs();
+  const user = openPanel('/settings/cluster/repair');
+  expect(await screen.findByRole('button', { name: 'Done Update DNS for panel.north.example' })).toBeTruthy();
+  expect(screen.getByRole('link', { name: 'Recovery' }).getAttribute('aria-current')).toBe('page');
+  await user.click(screen.getByRole('button', { name: 'Skip… Rejoin DC1 Primary' }));
+  expect(await screen.findByRole('dialog', { name: 'Skip this task?' })).toBeTruthy();
 });
 
 test('many routers have a card of their own, and one click for all', async () => {

@@ -85,7 +85,7 @@ const pages: readonly [path: string, scene: string][] = [
   [`/${dialogPaths.claim_main}`, 'diverged'],
   [`/${dialogPaths.demote}`, 'healthy'],
   [`/${dialogPaths.allow_async}`, 'healthy'],
-  [`/${dialogPaths.rejoin}`, 'diverged'],
+  [`/${dialogPaths.rejoin}`, 'one-way'],
   [`/${dialogPaths.leave}`, 'main-lost'],
   ...settingChoices.map((choice): [string, string] => [`/${dialogPaths.settings}?to=${choice}`, 'healthy']),
   [`/configure/${dialogPaths.rotate_secret}`, 'healthy'],

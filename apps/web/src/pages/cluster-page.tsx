@@ -4,11 +4,11 @@ import { Suspense } from 'react';
 import { NavLink, Outlet, useLocation } from 'react-router';
 import { usePolledStatus, useStatus } from '../api/cluster-status.ts';
 import { notLoaded } from '../api/not-loaded.ts';
-import { differenceOf } from '../features/cluster/divergence/sides.ts';
+import { isRepairNeeded } from '../features/cluster/divergence/sides.ts';
 import { Freshness } from '../features/cluster/verdict/freshness.tsx';
 import { ShownSecretDialog } from '../features/cluster/secret/shown-secret.tsx';
 import { openListIn } from '../features/cluster/shown-findings.ts';
-import { afterAddress, CLUSTER_TAB, pageBehind } from '../stores/cluster-address.ts';
+import { CLUSTER_TAB, pageBehind } from '../stores/cluster-address.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useSkeleton } from '../ui/skeleton.tsx';
@@ -62,27 +62,25 @@ const pages = () => [
   { address: `${CLUSTER_TAB}/notifications`, name: t`Notifications` },
   { address: `${CLUSTER_TAB}/configure`, name: t`Configure` },
 ];
-const repair = () => ({ address: `${CLUSTER_TAB}/repair`, name: t`Repair` });
 
-/** Returns the page of the checklist while something is left to do after a failover. */
-function afterFailover(status: ClusterStatus) {
-  const finding = openListIn(status);
-  return finding === null
-    ? []
-    : [{ address: afterAddress(String(finding.params['promotion_id'])), name: t`After the failover` }];
+/** "Recovery" appears only while two servers hold different rows, or a failover has open tasks. */
+function recovery(status: ClusterStatus, pathname: string) {
+  const repair = `${CLUSTER_TAB}/repair`;
+  const isOpen = pathname === repair || pathname.startsWith(`${CLUSTER_TAB}/after/`);
+  if (!isOpen && !isRepairNeeded(status) && openListIn(status) === null) return [];
+  return [{ address: isOpen ? pathname : repair, name: t`Recovery` }];
 }
 
-/** Returns the pages that have a link. "Repair" appears only if two servers hold different rows. */
-function shownPages(status: ClusterStatus) {
-  const isDifferent = differenceOf(status) !== null || status.nodes.some((node) => node.status === 'diverged');
+/** Returns the pages that have a link. */
+function shownPages(status: ClusterStatus, pathname: string) {
   const isAlone = status.cluster === null && status.events.length === 0 && !status.actions.leave.allowed;
-  return isAlone ? [] : [...pages(), ...afterFailover(status), ...(isDifferent ? [repair()] : [])];
+  return isAlone ? [] : [...pages(), ...recovery(status, pathname)];
 }
 
 /** The links to the tab's pages. A server that was never in a cluster shows no links. */
 function Pages() {
-  const shown = useStatus(shownPages);
   const { pathname } = useLocation();
+  const shown = useStatus((status) => shownPages(status, pageBehind(pathname)));
   const tabs = useTabInView(`${pathname} ${String(shown.length)}`);
   if (shown.length === 0) return <span />;
   return (

@@ -10,9 +10,8 @@ const History = lazyPage(async () => (await import('./cluster-history-page.tsx')
 const Protection = lazyPage(async () => (await import('./cluster-protection-page.tsx')).ClusterProtectionPage);
 const Notifications = lazyPage(async () => (await import('./cluster-notifications-page.tsx')).ClusterNotificationsPage);
 const Configure = lazyPage(async () => (await import('./cluster-configure-page.tsx')).ClusterConfigurePage);
-const Repair = lazyPage(async () => (await import('./cluster-repair-page.tsx')).ClusterRepairPage);
+const Recovery = lazyPage(async () => (await import('./cluster-recovery-page.tsx')).ClusterRecoveryPage);
 const Server = lazyPage(async () => (await import('./cluster-server-page.tsx')).ClusterServerPage);
-const After = lazyPage(async () => (await import('./cluster-after-page.tsx')).ClusterAfterPage);
 const Change = lazyPage(async () => (await import('./cluster-change-page.tsx')).ClusterChangePage);
 const Dialog = lazyPage(async () => (await import('./cluster-dialogs.tsx')).ClusterDialog);
 
@@ -44,10 +43,10 @@ export const clusterRoutes = (
     <Route path="configure" element={<Configure />}>
       {dialogs('settings', 'rotate_secret', 'leave', 'disband', 'remove_node')}
     </Route>
-    <Route path="after/:promotionId" element={<After />}>
+    <Route path="after/:promotionId" element={<Recovery />}>
       {dialogs('leave_out')}
     </Route>
-    <Route path="repair" element={<Repair />} />
+    <Route path="repair" element={<Recovery />} />
     <Route path="servers/:id" element={<Server />}>
       {dialogs('rename_node')}
     </Route>

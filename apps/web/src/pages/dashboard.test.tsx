@@ -34,6 +34,17 @@ test('after a failover, the dashboard leads to what is left to do', async () => 
   expect(link.parentElement?.textContent).toMatch(/^DC2 Secondary took over from DC1 Primary at/);
 });
 
+test.each([
+  ['at_risk', true],
+  ['protected', false],
+] as const)('open tasks at the level %s make the dashboard amber: %s', async (level, isAmber) => {
+  statusIs(() => tookOver({ verdict: { ...tookOver().verdict, level } }));
+  server.use(http.get('/api/dashboard', () => HttpResponse.json(dashboard())));
+  openPanel('/dashboard');
+  const link = await screen.findByRole('link', { name: 'Open checklist' });
+  expect(link.closest('.bg-warn-soft') !== null).toBe(isAmber);
+});
+
 test('a reseller’s dashboard has no figures of the server', async () => {
   server.use(
     signedInAs('reseller'),

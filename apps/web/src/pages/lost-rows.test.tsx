@@ -1,10 +1,10 @@
-import type { AddedRow, Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import type { AddedRow, LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
 import { divergedStatus, lostRowList, lostRows, splitStatus } from '../testing/repair-fixtures.ts';
-import { mainNode, secondaryNode } from '../testing/node-fixtures.ts';
+import { agoIso, allowed, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { mainStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -36,26 +36,25 @@ test('main shows the rows that the old main had, also after its repair', async (
   );
   await user.click(screen.getByRole('button', { name: 'Show Rows of Subscribers' }));
   const rows = within(await screen.findByRole('region', { name: 'Rows of Subscribers (DC1 Primary)' }));
-  expect(rows.getByText('id: 12 · username: ranya → rania')).toBeTruthy();
+  expect(rows.getByText('Username: “ranya” → “rania”')).toBeTruthy();
   expect(rows.getByText('Main has changed this row too.')).toBeTruthy();
-  expect(rows.getByText('id: 13 · username: omar · password_sealed: •••')).toBeTruthy();
+  expect(rows.getByText('Password: set')).toBeTruthy();
   expect(queries).toEqual(['?table=subscribers&after=0']);
 });
 
 test('Rejoin waits until the admin has the rows, or does not need them', async () => {
   statusIs(() => divergedStatus());
   const bodies: unknown[] = [];
+  partingIs({ lists: [lostRowList()] }, [ofOther]);
   server.use(
-    listsAre(lostRowList()),
     http.post('/api/cluster/rejoin', async ({ request }) => {
       bodies.push(await request.json());
       return refusal(409, 'BUSY', 'This server is busy.');
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await screen.findByRole('region', { name: 'Rows that only “DC1 Primary” had' });
+  const tick = await screen.findByRole('checkbox', { name: 'Rejoin although DC2 Secondary lacks rows: 2 subscribers' });
   const rejoin = screen.getByRole('button', { name: 'Rejoin' });
-  const tick = await screen.findByRole('checkbox', { name: 'I have added or downloaded the rows that I need' });
   expect(rejoin).toHaveProperty('disabled', true);
   await user.click(tick);
   await user.click(rejoin);
@@ -78,7 +77,7 @@ test('without a list, Rejoin makes it first, unless the admin wants none', async
   await screen.findByRole('region', { name: 'Rows that only “DC1 Primary” had' });
   await user.click(screen.getByRole('button', { name: 'Rejoin' }));
   expect(await screen.findByText('The list could not be made.')).toBeTruthy();
-  await user.click(screen.getByRole('checkbox', { name: 'Repair it also without a list of these rows' }));
+  await user.click(screen.getByRole('checkbox', { name: 'Rejoin even without a list' }));
   await user.click(screen.getByRole('button', { name: 'Rejoin' }));
   await expect.poll(() => bodies).toEqual([{ without_list: false }, { without_list: true }]);
 });
@@ -102,11 +101,11 @@ test('an admin adds a row to main, with a new number only after a second questio
   );
   const user = openPanel('/settings/cluster/repair');
   await user.click(await screen.findByRole('button', { name: 'Show Rows of Subscribers' }));
-  await user.click(await screen.findByRole('button', { name: 'Add to main: id: 13 · username: omar' }));
+  await user.click(await screen.findByRole('button', { name: 'Add to main: omar' }));
   const dialog = within(await screen.findByRole('dialog'));
   await user.click(dialog.getByRole('button', { name: 'Add to main' }));
   await user.click(await dialog.findByRole('button', { name: 'Add with a new number' }));
-  expect(await screen.findByText(/Its new number is 57\. Set this again: password_sealed\./)).toBeTruthy();
+  expect(await screen.findByText(/Its new number is 57\. Set this again: Password\./)).toBeTruthy();
   expect(bodies).toEqual([false, true].map((withNewKey) => ({ number: 1, with_new_key: withNewKey })));
   await expect.poll(() => screen.queryAllByRole('button', { name: /^Add to main: / })).toHaveLength(1);
 });
@@ -118,6 +117,8 @@ const ofOther = lostRowList({
   bytes: 2_000,
   gaps: [{ code: 'too_long', sentence: 'It covers only the beginning.' }],
 });
+
+const nothingAdded = { added: {}, renumbered: 0, without_secret: 0, skipped_count: 0, skipped: [], next: null };
 
 /** The server knows `before`, and after a comparison also `compared`. */
 function partingIs(before: Partial<Parting>, compared: Parting['lists']) {
@@ -133,6 +134,9 @@ function partingIs(before: Partial<Parting>, compared: Parting['lists']) {
   server.use(
     http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: kept, parting: { ...parting, lists } })),
     http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: lostRows(), next: null })),
+    http.post('/api/cluster/lost-rows/:id/add-all', () =>
+      HttpResponse.json({ ...nothingAdded, added: { subscribers: 1 } }),
+    ),
     http.post('/api/cluster/lost-rows/comparison', () => {
       lists = [...kept, ...compared];
       return HttpResponse.json({ ok: true });
@@ -142,15 +146,13 @@ function partingIs(before: Partial<Parting>, compared: Parting['lists']) {
 
 const side = (name: string) => screen.getByRole('region', { name }).textContent;
 
-test('main’s rows are listed on request, say what they cover, and are only for reading', async () => {
+test('main’s rows are listed without a click, say what they cover, and are only for reading', async () => {
   statusIs(() => divergedStatus());
   partingIs({ lists: [lostRowList()], promoted: [{ node_id: 2, at: '2024-06-06T03:14:06.000Z' }] }, [ofOther]);
   const user = openPanel('/settings/cluster/repair');
-  const list = await screen.findByRole('button', { name: 'Compare' });
-  expect(side('DC1 Primary')).toContain('2 subscribers');
-  expect(side('DC2 Secondary')).toMatch(/Not compared yetBecame main.*2024/);
-  await user.click(list);
   const card = within(await screen.findByRole('region', { name: 'Rows that only “DC2 Secondary” has' }));
+  expect(side('DC1 Primary')).toContain('2 subscribers');
+  expect(side('DC2 Secondary')).toMatch(/At least 2 subscribersBecame main.*2024/);
   expect(card.getByText(/^Changes after/)).toBeTruthy();
   expect(card.getByText('It covers only the beginning.')).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Show Rows of Subscribers' }));
@@ -162,23 +164,23 @@ test('main’s rows are listed on request, say what they cover, and are only for
 test('after a split, the admin sees the rows of both servers before the choice', async () => {
   statusIs(() => splitStatus());
   partingIs({}, [lostRowList({ bytes: 1_000, tables: [] }), ofOther]);
-  const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Compare' }));
-  await expect.poll(() => side('DC2 Secondary')).toMatch(/At least 2 subscribers.* or later$/);
-  expect(side('DC1 Primary')).toContain('No rows');
+  openPanel('/settings/cluster/repair');
+  await screen.findByText('Recommended: keep DC2 Secondary. It has more business changes.');
+  expect(side('DC2 Secondary')).toMatch(/At least 2 subscribers.* or later$/);
+  expect(side('DC1 Primary')).toContain('Nothing');
 });
 
-test('if no row differs, main’s page Repair says so, and one click rejoins the other server', async () => {
+test('if no row differs, main’s page says so, and one click rejoins the other server', async () => {
   statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode({ status: 'diverged' })] }));
   partingIs({ lists: [{ ...ofOther, tables: [], gaps: [] }] }, []);
   server.use(
     http.post(`/api/cluster/lost-rows/${ofOther.id}/rejoin`, () => HttpResponse.json({ script_command: null })),
   );
   const user = openPanel('/settings/cluster/history');
-  await user.click(await screen.findByRole('link', { name: 'Repair' }));
-  await screen.findByText('No row differs: DC1 Primary has everything that DC2 Secondary wrote.');
+  await user.click(await screen.findByRole('link', { name: 'Recovery' }));
+  await screen.findByText(/^Nothing was lost\./);
   await user.click(screen.getByRole('button', { name: 'Rejoin' }));
-  expect(await screen.findByText('The rejoin was started.')).toBeTruthy();
+  expect(await screen.findByText(/DC2 Secondary is rejoining/)).toBeTruthy();
 });
 
 test('an empty list with a gap does not say that no row differs', async () => {
@@ -193,7 +195,7 @@ test('an empty list with a gap does not say that no row differs', async () => {
 test('Add all calls main until a long list is done, and shows the sum', async () => {
   statusIs(() => mainStatus());
   const bodies: unknown[] = [];
-  const part = { added: { subscribers: 2 }, renumbered: 0, without_secret: 0, skipped_count: 0, skipped: [] };
+  const part = { ...nothingAdded, added: { subscribers: 2 } };
   server.use(
     listsAre(lostRowList()),
     http.post('/api/cluster/lost-rows/:id/add-all', async ({ request }) =>
@@ -201,9 +203,92 @@ test('Add all calls main until a long list is done, and shows the sum', async ()
     ),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
-  await screen.findByText(/covers only its first rows/);
+  await user.click(await screen.findByRole('button', { name: 'Preview' }));
+  await screen.findByText('Adds at least 2 subscribers.');
   await user.click(screen.getByRole('button', { name: 'Add all' }));
   await screen.findByText('Added: 4 subscribers');
   expect(bodies).toEqual([{ preview: true }, {}, { after: 7 }]);
+});
+
+const withRows = (list: LostRowList, changes: Partial<LostRowList['tables'][number]>): LostRowList => ({
+  ...list,
+  gaps: [],
+  tables: list.tables.map((table) => ({ ...table, ...changes })),
+});
+
+test('the side with more business changes is recommended, and going back needs its name', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [withRows(ofOther, { name: 'radacct', created: 500 })]);
+  const bodies: unknown[] = [];
+  server.use(
+    http.post(`/api/cluster/lost-rows/${lostRowList().id}/go-back`, async ({ request }) => {
+      bodies.push(await request.json());
+      return HttpResponse.json({ operation_id: ofOther.id }, { status: 202 });
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await screen.findByText('Recommended: go back to DC1 Primary. It has more business changes.');
+  await user.click(screen.getByRole('button', { name: 'Go back to DC1 Primary…' }));
+  const confirm = within(await screen.findByRole('dialog')).getByRole('button', { name: 'Go back to DC1 Primary' });
+  expect(confirm).toHaveProperty('disabled', true);
+  await user.keyboard('DC1 Primary');
+  await user.click(confirm);
+  await expect.poll(() => bodies).toEqual([{ confirm: 'DC1 Primary' }]);
+});
+
+test('going back is not recommended while main would refuse it, and the button says why', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [withRows(ofOther, { changed: 0 })]);
+  const reasons = [{ code: 'rows_added', sentence: 'Rows were added already.' }];
+  server.use(http.get('/api/cluster/lost-rows/:id/go-back', () => HttpResponse.json({ reasons })));
+  openPanel('/settings/cluster/repair');
+  await screen.findByText('Rows were added already.');
+  await screen.findByText('1 subscriber');
+  expect(screen.getByRole('button', { name: 'Go back to DC1 Primary…' })).toHaveProperty('disabled', true);
+  expect(screen.queryByText(/^Recommended/)).toBeNull();
+});
+
+test('main stays on a tie; Add all takes the changes too, and then Rejoin needs no confirmation', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [withRows(ofOther, {})]);
+  const bodies: unknown[] = [];
+  server.use(
+    http.get('/api/cluster/lost-rows/:id/added', () =>
+      HttpResponse.json({ added: [], counts: bodies.length < 2 ? {} : { subscribers: 2 }, offers_changes: true }),
+    ),
+    http.post('/api/cluster/lost-rows/:id/add-all', async ({ request }) => {
+      bodies.push(await request.json());
+      return HttpResponse.json({ ...nothingAdded, added: { subscribers: 1 }, changed: { subscribers: 1 } });
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await screen.findByText(/^Recommended: keep DC2 Secondary/);
+  await screen.findByText('Adds 1 subscriber; changes to 1 subscriber.');
+  await user.click(screen.getByRole('button', { name: 'Add all' }));
+  await screen.findByText('Nothing is missing');
+  expect(screen.getByRole('button', { name: 'Rejoin' })).toHaveProperty('disabled', false);
+  expect(bodies).toEqual([{ preview: true, with_changes: true }, { with_changes: true }]);
+});
+
+test('the rows differ since the oldest of them, not since the promotion', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [withRows(lostRowList(), { oldest_at: '2023-06-06T03:14:06.000Z' })] }, [ofOther]);
+  openPanel('/settings/cluster/repair');
+  expect(await screen.findByText(/^since .*2023/)).toBeTruthy();
+});
+
+test('one Resume ends both the pause after the failover and the one of going back', async () => {
+  const base = mainStatus();
+  const hold = { set_at: agoIso(60_000), until: agoIso(-3_600_000), actor: 'admin', reason: 'Going back' };
+  const paused = { hold, last_failover: { at: agoIso(600_000), term: 2, acknowledged: false } };
+  const failover = { sentence: '', armed: false, countdown_ms: null, blockers: [], ...paused };
+  statusIs(() => mainStatus({ failover, actions: { ...base.actions, end_hold: allowed } }));
+  const calls: string[] = [];
+  server.use(
+    http.post('/api/cluster/failover/acknowledge', () => HttpResponse.json({ ok: calls.push('acknowledge') > 0 })),
+    http.delete('/api/cluster/hold', () => HttpResponse.json({ hold: calls.push('end') > 0 ? hold : null })),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await user.click(await screen.findByRole('button', { name: 'Resume' }));
+  await expect.poll(() => calls.toSorted()).toEqual(['acknowledge', 'end']);
 });

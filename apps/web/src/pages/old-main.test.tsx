@@ -36,7 +36,7 @@ test('a main that waits says for what; "I am the only main" wants the name typed
   const user = openPanel('/settings/cluster');
   const card = await screen.findByRole('region', { name: 'This server is main, waiting, read-only' });
   expect(screen.getByText(wait)).toBeTruthy();
-  expect(within(card).getByText(/waits for the signed word of another server/)).toBeTruthy();
+  expect(within(card).getByText(/when another server confirms that it is still main/)).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'I am the only main…' }));
   const dialog = await screen.findByRole('dialog');
   const confirm = within(dialog).getByRole('button', { name: 'I am the only main' });

@@ -11,17 +11,17 @@ serveInTests();
 test('a diverged server offers no choice that it cannot carry out, and takes no promotion time from its own events', async () => {
   statusIs(() => divergedStatus());
   openPanel('/settings/cluster/repair');
-  const sides = await screen.findByRole('region', { name: 'What differs' });
+  const sides = await screen.findByRole('region', { name: '1. What differs' });
   expect(within(sides).getAllByText('Not compared yet')).toHaveLength(2);
   expect(sides.textContent).not.toContain('Became main');
-  expect(screen.queryByRole('radio')).toBeNull();
+  expect(screen.getByRole('button', { name: 'Go back to DC1 Primary…' })).toHaveProperty('disabled', true);
 });
 
 test('after a split, a third server that only follows is no side', async () => {
   const third = secondaryNode({ id: 3, display_name: 'DC3', is_main: true, status: 'fenced', takes_writes: false });
   statusIs(() => splitStatus({ nodes: [mainNode({ is_main: false }), secondaryNode(), third] }));
   openPanel('/settings/cluster/repair');
-  const sides = within(await screen.findByRole('region', { name: 'What differs' }));
+  const sides = within(await screen.findByRole('region', { name: '1. What differs' }));
   expect(sides.getAllByRole('heading', { level: 3 }).map(({ textContent }) => textContent)).toEqual([
     'DC1 Primary',
     'DC3',
@@ -64,6 +64,21 @@ test('Rejoin shows the command and the steps', async () => {
   expect(screen.queryByRole('button', { name: 'Rejoin' })).toBeNull();
 });
 
+test('a rejoin that the panel runs shows no command', async () => {
+  const { join } = cloningStatus();
+  if (join === null) throw new Error('The fixture has no join.');
+  statusIs(() =>
+    divergedStatus({
+      join: { ...join, script_path: '/tmp/rejoin.sh', script_command: 'bash /tmp/rejoin.sh', runs: 'running' },
+    }),
+  );
+  server.use(http.get('/api/cluster/rejoin.sh', () => HttpResponse.text('')));
+  openPanel('/settings/cluster/rejoin');
+  await screen.findByRole('link', { name: 'Recovery', current: 'page' });
+  await screen.findByRole('list', { name: 'Steps of the repair' });
+  expect(screen.queryByText('bash /tmp/rejoin.sh')).toBeNull();
+});
+
 test('two mains of one term: this one may be kept here, the other one on its own page', async () => {
   const bodies: unknown[] = [];
   statusIs(() => splitStatus());
@@ -75,10 +90,10 @@ test('two mains of one term: this one may be kept here, the other one on its own
   );
   const user = openPanel('/settings/cluster');
   await user.click(await screen.findByRole('link', { name: 'Repair' }));
-  expect((await screen.findByRole('link', { name: 'Choose DC2 Secondary on its page' })).getAttribute('href')).toBe(
+  expect((await screen.findByRole('link', { name: 'Keep DC2 Secondary, on its page' })).getAttribute('href')).toBe(
     'http://10.0.0.2/settings/cluster/repair',
   );
-  await user.click(screen.getByRole('button', { name: 'Choose DC1 Primary' }));
+  await user.click(screen.getByRole('button', { name: 'Keep DC1 Primary…' }));
   await user.type(await screen.findByRole('textbox'), 'DC1 Primary');
   await user.click(screen.getByRole('button', { name: 'I am the only main' }));
   expect(await screen.findByText('DC2 Secondary takes writes.')).toBeTruthy();

@@ -63,7 +63,7 @@ export type ClusterDialog =
   /** The server of the page on which the dialog opens. */
   | { kind: 'rename_node' }
   /** `lines`: the keys of the lines of the checklist that are left out. */
-  | { kind: 'leave_out'; lines: readonly string[] };
+  | { kind: 'leave_out'; promotionId: string; lines: readonly string[] };
 
 /** The end of each dialog's address. */
 export const dialogPaths: Readonly<Record<ClusterDialog['kind'], string>> = {
@@ -105,7 +105,9 @@ function addressOn(page: string, dialog: ClusterDialog): string {
     return `${page === CLUSTER_TAB ? page : `${CLUSTER_TAB}/configure`}/remove/${String(dialog.nodeId)}`;
   // The overview shows the script's command and its progress afterwards.
   if (dialog.kind === 'rejoin') return `${CLUSTER_TAB}/${dialogPaths.rejoin}`;
-  return `${page}/${dialogPaths[dialog.kind]}${queryOf(dialog)}`;
+  // The recovery page shows a checklist also without its id in the address.
+  const base = dialog.kind === 'leave_out' ? afterAddress(dialog.promotionId) : page;
+  return `${base}/${dialogPaths[dialog.kind]}${queryOf(dialog)}`;
 }
 
 function queryOf(dialog: ClusterDialog): string {

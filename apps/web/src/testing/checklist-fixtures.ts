@@ -31,8 +31,7 @@ export function router(id: number, name: string, changes: Partial<ChecklistLine>
     name,
     by_hand: true,
     code: 'not_heard',
-    sentence:
-      'No accounting of this router has come since the failover. Only if it has a single RADIUS entry, paste this line:',
+    sentence: 'No accounting since the failover. Only if it has a single RADIUS entry, paste this line:',
     command: '/radius set [find] address=10.0.0.2',
     ...changes,
   });
@@ -77,7 +76,7 @@ export function checklist(changes: Partial<Checklist> = {}): Checklist {
         kind: 'old_main',
         name: 'DC1 Primary',
         code: 'silent',
-        sentence: `Silent since ${agoIso(482_000).slice(0, 19)}Z. Switch it off, or repair it. When it comes back, it is read-only.`,
+        sentence: `Silent since ${agoIso(482_000).slice(0, 19)}Z. It returns read-only.`,
       }),
       line({
         kind: 'backup',
@@ -87,7 +86,7 @@ export function checklist(changes: Partial<Checklist> = {}): Checklist {
         sentence: 'Backups run on one server. This one may have none yet.',
         settled: { at: agoIso(60_000), by: 'rania', node_id: 2, reason: 'The nightly one runs on a third machine.' },
       }),
-      line({ kind: 'tell', by_hand: true, code: 'by_hand', sentence: 'Who has to know what happened?' }),
+      line({ kind: 'tell', by_hand: true, code: 'by_hand', sentence: 'Send them the summary.' }),
     ],
     ...changes,
   };

@@ -41,6 +41,7 @@ export const server = setupServer(
   http.get('/api/settings/radius', () => HttpResponse.json(radiusSettings())),
   http.get('/api/cluster/status', () => HttpResponse.json(standaloneStatus())),
   http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added: [] })),
+  http.get('/api/cluster/lost-rows/:id/go-back', () => HttpResponse.json({ reasons: [] })),
   http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: [] })),
 );
 

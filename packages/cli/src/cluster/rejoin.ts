@@ -72,7 +72,7 @@ async function sayOwnRows(panel: OpenPanel, terminal: Terminal, { divergence }: 
     terminal.say(`Only on this server: ${name}: ${counts.join(', ')}`);
   }
   for (const { sentence } of list.gaps) terminal.say(sentence);
-  terminal.say('Both servers keep these rows in a list. The page Repair shows it.');
+  terminal.say('Both servers keep these rows in a list. The page Recovery shows it.');
   return true;
 }
 

@@ -1,4 +1,5 @@
 /** The checklist of a new main whose outside world is in memory. Node 2 has just taken over from node 1. */
+import { Readable } from 'node:stream';
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
@@ -121,9 +122,7 @@ test('a new main makes the list once, with what it knew of the old one, and tick
     writes: 'done, accepted',
     redis: 'done, main',
     dns: 'open, no_name',
-    router: 'open, none_known',
     old_main: 'open, silent',
-    backup: 'open, by_hand',
     tell: 'open, by_hand',
   });
   const { saves } = world;
@@ -175,7 +174,7 @@ test('the verdict counts what is left, and tells no false alarm of the old main'
   const { code, sentence, params } = readVerdict(context);
   expect([code, params['promotion_id']]).toEqual(['took_over', PROMOTION]);
   expect(sentence).toBe(
-    'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; any outage lasted at most 2 min 2 s. 5 tasks open.',
+    'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; any outage lasted at most 2 min 2 s. 3 tasks open.',
   );
 });
 
@@ -239,6 +238,40 @@ test.each<[string, Partial<ClusterEvent>[], number | undefined]>([
   expect(world.lists.get(PROMOTION)?.takeover.proved_lost_bytes).toBe(lostBytes);
 });
 
+test.each([
+  ['before', 60_000, 'open, by_hand'],
+  ['after', 1_000, 'done, made'],
+])('a cluster whose last backup was %s the failover has a task for it', async (_when, agoMs, line) => {
+  const { context, lines } = aNewMain();
+  await updateChecklist(context);
+  const details = { tool: 'pg_dump', server: 'Node 1', size_bytes: null };
+  const events = [failover({ type: 'backup_done', at: ago(agoMs), details })];
+  context.rows.listEvents = async ({ type }) => ({ events: type === 'backup_done' ? events : [], next_before: null });
+  await updateChecklist(context);
+  expect(lines()['backup']).toBe(line);
+});
+
+test('the old main’s rows are a task only while main lacks them, and logs never are', async () => {
+  const { context, lines, world } = aNewMain();
+  const tables = ['subscribers', 'audit_log'].map((name) => ({ name, created: 1, changed: 0, deleted: 0 }));
+  const rows = { id: OPERATION, node_id: 1, made_at: ago(0), tables, gaps: [] };
+  const added: { number: number }[] = [];
+  Object.assign(context, {
+    lostRowFiles: {
+      list: () => [rows],
+      rows: () => Readable.from([[{ table: 'subscribers' }, { table: 'audit_log' }]]),
+    },
+    addedRows: { list: () => Readable.from(added) },
+  });
+  const seen = async () => {
+    await updateChecklist(context);
+    return [lines()['kept_rows'], world.lists.get(PROMOTION)?.takeover.missing_rows];
+  };
+  expect(await seen()).toEqual(['open, listed', { subscribers: 1 }]);
+  added.push({ number: 0 });
+  expect(await seen()).toEqual([undefined, {}]);
+});
+
 test('a router is ticked off by a record that is newer than the first look, while no other server is heard', async () => {
   const { context, world, lines } = aNewMain();
   const router = { id: 3, name: 'Tower 3', command: '/radius set', newestAt: ago(60_000) };
@@ -296,6 +329,7 @@ test('a name that is typed during a look-up is looked up itself', async () => {
 
 test('who ended what, and why, is an event; the last line ends the list and all calls to the outside', async () => {
   const { context, world, lines } = aNewMain();
+  world.routers = [1, 2].map((id) => ({ id, name: `Tower ${String(id)}`, command: '/radius set', newestAt: null }));
   await updateChecklist(context);
   await settleLines(context, PROMOTION, { keys: ['tell'], state: 'done' }, 'rania');
   await settleLines(context, PROMOTION, { keys: ['tell'], state: 'done' }, 'karim');
@@ -303,12 +337,12 @@ test('who ended what, and why, is an event; the last line ends the list and all 
   await settleLines(
     context,
     PROMOTION,
-    { keys: ['dns', 'backup', 'old_main', 'router'], state: 'waived', reason: 'A test' },
+    { keys: ['dns', 'old_main', 'router:1', 'router:2'], state: 'waived', reason: 'A test' },
     'karim',
   );
   expect(world.events.map(({ message }) => message)).toEqual([
     'rania ticked off “Notify your team” after the failover.',
-    'karim skipped “Update DNS”, “Check the routers”, “Rejoin Node 1” and 1 more after the failover. A test',
+    'karim skipped “Update DNS”, “Check router Tower 1”, “Check router Tower 2” and 1 more after the failover. A test',
     'Nothing is left to do after the failover to "Node 2".',
   ]);
   expect(readVerdict(context).code).not.toBe('took_over');

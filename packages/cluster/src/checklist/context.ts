@@ -1,8 +1,8 @@
 /** What the code in `checklist/` uses, and what it keeps in memory. */
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
-import type { PeersContext } from '../peers/context.ts';
 import type { BootMs } from '../ports/clocks.ts';
 import type { Ports } from '../ports/ports.ts';
+import type { ReplicationContext } from '../replication/context.ts';
 
 export interface ChecklistMemory {
   /**
@@ -23,7 +23,6 @@ export function createChecklistMemory(): ChecklistMemory {
   return { newestChecklist: null, checklistMadeFor: null, checklistLookedMs: -Infinity };
 }
 
-export interface ChecklistContext
-  extends PeersContext, Pick<Ports, 'lostRowFiles' | 'operationFiles' | 'outside' | 'panelFacts'> {
-  readonly memory: PeersContext['memory'] & ChecklistMemory;
+export interface ChecklistContext extends ReplicationContext, Pick<Ports, 'operationFiles' | 'outside' | 'panelFacts'> {
+  readonly memory: ReplicationContext['memory'] & ChecklistMemory;
 }

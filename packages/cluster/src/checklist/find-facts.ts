@@ -2,7 +2,7 @@
  * Collects the facts for the checklist after a failover. For example: does DNS lead to this server, and does each router
  * send its requests here? No call to another machine takes more than 4 s.
  */
-import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { AfterFailoverFacts, OldMainFacts, RouterFacts } from '@proxpanel/failover/operations/checklist';
@@ -10,7 +10,6 @@ import { inTurn } from '@proxpanel/contracts/messages/say';
 import { senderOf, cloneOf } from '../observing/observe-replication.ts';
 import { apiUrlAt } from '../ports/own-server.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { countOf } from '../replication/lost-rows/lost-row.ts';
 import { addressOfMain, otherPeers, peerById } from '../state/membership.ts';
 import { readLastBackup } from '../state/record-backup.ts';
 import type { ChecklistContext } from './context.ts';
@@ -27,6 +26,7 @@ export async function findFacts(
   context: ChecklistContext,
   membership: Membership,
   list: Checklist,
+  keptRows: number,
 ): Promise<AfterFailoverFacts> {
   const address = addressOfMain(context);
   const hasEnded = (kind: string): boolean => {
@@ -38,17 +38,18 @@ export async function findFacts(
     hasEnded('certificate') ? null : readCertificate(context, address, list.panel_name),
     hasEnded('router') ? null : findRouters(context, membership, list, address),
   ]);
-  const backup = hasEnded('backup') ? null : await readLastBackup(context, list.takeover.writing_at);
+  const backup = hasEnded('backup') ? null : await readLastBackup(context);
   const { writesAllowed: allowed, sentence, said } = context.roles.view();
   const redis = await context.redis.look();
-  const oldMain = findOldMain(context, membership, list);
+  const oldMain = findOldMain(context, membership, list, keptRows);
   return {
     address,
     name,
     certificate,
     routers,
     oldMain,
-    backup,
+    hadBackups: backup !== null,
+    backup: backup !== null && Date.parse(backup.at) >= Date.parse(list.takeover.writing_at) ? backup : null,
     backupCommand: panelCommand(context.own.commands, 'backup-done --tool pg_dump'),
     // Main wrote the checklist to its database at `opened_at`. This proves that the database took writes at that time.
     writes: { allowed, sentence, said, tookWriteAt: withoutMs(list.opened_at) },
@@ -57,7 +58,12 @@ export async function findFacts(
   };
 }
 
-function findOldMain(context: ChecklistContext, membership: Membership, list: Checklist): OldMainFacts | null {
+function findOldMain(
+  context: ChecklistContext,
+  membership: Membership,
+  list: Checklist,
+  keptRows: number,
+): OldMainFacts | null {
   const { from_node_id: nodeId, heard_at: heardAt } = list.takeover;
   const peer = nodeId === null ? null : peerById(membership, nodeId);
   if (peer === null || peer.status === 'removed') return null;
@@ -67,19 +73,7 @@ function findOldMain(context: ChecklistContext, membership: Membership, list: Ch
   // Report the time of the last contact only for a silent server. While the old main answers, this time changes at every
   // check, and each change would write the list again.
   const silentSince = state !== 'silent' || lastHeardAt === null ? null : withoutMs(lastHeardAt);
-  return { name: peer.display_name, state, heardAt: silentSince, keptRows: countKeptRows(context, list) };
-}
-
-/** Returns how many rows that only the old main had were put into a list since this failover. */
-export function countKeptRows(
-  { lostRowFiles }: Pick<ChecklistContext, 'lostRowFiles'>,
-  { takeover }: { readonly takeover: Pick<Takeover, 'from_node_id' | 'writing_at'> },
-): number {
-  const since = Date.parse(takeover.writing_at);
-  const list = lostRowFiles
-    .list()
-    .find(({ node_id: nodeId, made_at: at }) => nodeId === takeover.from_node_id && Date.parse(at) >= since);
-  return list === undefined ? 0 : countOf(list);
+  return { name: peer.display_name, state, heardAt: silentSince, keptRows };
 }
 
 function stateOfOldMain({ memory }: ChecklistContext, membership: Membership, peer: Peer): OldMainFacts['state'] {

@@ -3,6 +3,7 @@
  * it out. When all lines have ended, the list is closed.
  */
 import type { Checklist, ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
+import type { RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import type { FoundLine } from '@proxpanel/failover/operations/checklist';
 
 export interface Moment {
@@ -12,10 +13,9 @@ export interface Moment {
 }
 
 /**
- * An open line of these kinds disappears when its router or its server is no longer in the panel: then there is nothing left
- * to do.
+ * An open line of these kinds disappears when it no longer applies: its router or server has left the panel, or main has the rows.
  */
-const MAY_GO: ReadonlySet<string> = new Set(['router', 'old_main']);
+const MAY_GO: ReadonlySet<string> = new Set(['router', 'old_main', 'kept_rows', 'backup']);
 
 /** Updates the open lines of the list with the findings of the panel. */
 export function withFound(list: Checklist, found: readonly FoundLine[], now: Moment): Checklist {
@@ -26,9 +26,14 @@ export function withFound(list: Checklist, found: readonly FoundLine[], now: Mom
   return withLines(list, lines, now);
 }
 
-/** Records how many bytes were really lost, as the old main found. null: not known yet. */
-export function withProvedLoss(list: Checklist, lostBytes: number | null): Checklist {
-  return lostBytes === null ? list : { ...list, takeover: { ...list.takeover, proved_lost_bytes: lostBytes } };
+/** Records what was really lost, as the old main found. null: not known yet. */
+export function withProvedLoss(list: Checklist, lostBytes: number | null, missingRows: RowCounts | null): Checklist {
+  const takeover = {
+    ...list.takeover,
+    ...(lostBytes === null ? {} : { proved_lost_bytes: lostBytes }),
+    ...(missingRows === null ? {} : { missing_rows: { ...missingRows } }),
+  };
+  return { ...list, takeover };
 }
 
 function merged({ isDone, isByHand, ...line }: FoundLine, kept: ChecklistLine | undefined, now: Moment): ChecklistLine {

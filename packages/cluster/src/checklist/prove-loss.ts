@@ -3,8 +3,11 @@
  * when it comes back, it compares the end of its own WAL with the point at which the new main was promoted
  * (docs/failover.md#the-old-main-returns).
  */
-import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
+import { readAddedRows } from '../replication/lost-rows/read-added-rows.ts';
 import type { ChecklistContext } from './context.ts';
 
 /**
@@ -28,6 +31,27 @@ export async function readProvedLoss(context: ChecklistContext, { takeover }: Ch
     .flatMap(({ events }) => events)
     .toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at));
   return first === undefined ? null : provedBy(first);
+}
+
+/** Returns the list of the old main's own rows, if it has made one since this failover. */
+export function findOldMainsRows(
+  { lostRowFiles }: Pick<ChecklistContext, 'lostRowFiles'>,
+  takeover: Pick<Takeover, 'from_node_id' | 'writing_at'>,
+): LostRowList | undefined {
+  const since = Date.parse(takeover.writing_at);
+  return lostRowFiles
+    .list()
+    .find(({ node_id: nodeId, made_at: at }) => nodeId === takeover.from_node_id && Date.parse(at) >= since);
+}
+
+/**
+ * Returns the rows of this list that main still lacks.
+ *
+ * @throws Fault of the database or the disk.
+ */
+export async function readMissingRows(context: ChecklistContext, rows: LostRowList): Promise<RowCounts> {
+  if (totalOf(countMissingRows(rows)) === 0) return {};
+  return countMissingRows(rows, (await readAddedRows(context, rows.id)).counts);
 }
 
 function provedBy({ type, details }: ClusterEvent): number | null {

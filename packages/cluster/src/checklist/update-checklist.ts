@@ -8,8 +8,10 @@ import type { Checklist, Takeover, ChecklistLine } from '@proxpanel/contracts/cl
 import { evaluateAfterFailover } from '@proxpanel/failover/operations/checklist';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
+import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { uuidSchema } from '@proxpanel/contracts/primitives';
 import type { Membership } from '../ports/node-file.ts';
+import { countOf } from '../replication/lost-rows/lost-row.ts';
 import { configuredRole, peerById, requireMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { changeChecklist } from './change-checklist.ts';
@@ -17,7 +19,7 @@ import type { ChecklistContext } from './context.ts';
 import { findFacts } from './find-facts.ts';
 import { isObsolete } from './is-obsolete.ts';
 import { withFound, withProvedLoss } from './lines.ts';
-import { readProvedLoss } from './prove-loss.ts';
+import { findOldMainsRows, readMissingRows, readProvedLoss } from './prove-loss.ts';
 
 /** An admin watches a new checklist, so main checks it in every round. After this time, main checks it less often. */
 const FRESH_MS = 3_600_000;
@@ -26,6 +28,8 @@ const FRESH_MS = 3_600_000;
  * ended.
  */
 const LATER_EVERY_MS = 60_000;
+/** Each check also reads the old main's rows. With more than these, a new checklist is checked less often too. */
+const MAX_QUICK_ROWS = 2_000;
 
 /**
  * On main: creates the checklist if it is needed, and checks its lines. On every server: reads the newest checklist into
@@ -46,7 +50,8 @@ export async function updateChecklist(context: ChecklistContext): Promise<void> 
   context.memory.newestChecklist = list;
   if (!isMain || list === null || list.closed_at !== null) return;
   const isFresh = context.clock.nowMs() - Date.parse(list.opened_at) < FRESH_MS;
-  if (!isFresh && bootMs(context) - context.memory.checklistLookedMs < LATER_EVERY_MS) return;
+  const isQuick = countOf(findOldMainsRows(context, list.takeover) ?? { tables: [] }) <= MAX_QUICK_ROWS;
+  if (!(isFresh && isQuick) && bootMs(context) - context.memory.checklistLookedMs < LATER_EVERY_MS) return;
   context.memory.checklistLookedMs = bootMs(context);
   await lookAfterFailover(context, membership, list);
 }
@@ -57,10 +62,14 @@ async function lookAfterFailover(
   membership: Membership,
   list: Checklist,
 ): Promise<Checklist> {
-  const found = evaluateAfterFailover(await findFacts(context, membership, list));
+  const rows = findOldMainsRows(context, list.takeover);
+  const missing = rows === undefined ? {} : await readMissingRows(context, rows);
+  const missingRows = rows?.gaps.length === 0 ? missing : null;
+  const found = evaluateAfterFailover(await findFacts(context, membership, list, totalOf(missing)));
   const lostBytes = await readProvedLoss(context, list);
   const now = { at: new Date(context.clock.nowMs()).toISOString(), nodeId: membership.node_id };
-  const updated = (current: Checklist): Checklist => withProvedLoss(withFound(current, found, now), lostBytes);
+  const updated = (current: Checklist): Checklist =>
+    withProvedLoss(withFound(current, found, now), lostBytes, missingRows);
   if (isDeepStrictEqual(updated(list), list)) return list;
   return changeChecklist(context, list.promotion_id, (current) =>
     // During the check, somebody may have typed another name for the panel. Then do not use the results: they are about the

@@ -29,11 +29,10 @@ export async function recordBackup(context: BackupContext, body: BackupDoneBody,
 /**
  * Returns the last backup; null if none is known.
  *
- * @param from looks only for backups after this time.
  * @throws Fault of the database.
  */
-export async function readLastBackup({ rows }: Pick<BackupContext, 'rows'>, from?: string): Promise<Backup | null> {
-  const { events } = await rows.listEvents({ type: 'backup_done', limit: 1, ...(from === undefined ? {} : { from }) });
+export async function readLastBackup({ rows }: Pick<BackupContext, 'rows'>): Promise<Backup | null> {
+  const { events } = await rows.listEvents({ type: 'backup_done', limit: 1 });
   const [last] = events;
   const read = backupSchema.safeParse({ ...last?.details, at: last?.at });
   return read.success ? read.data : null;

@@ -8,6 +8,7 @@ const facts: AfterFailoverFacts = {
   redis: { isMain: true, sentence: 'Redis takes writes.' },
   oldMain: { name: 'Beirut DC1', state: 'follows', heardAt: AT, keptRows: 0 },
   hasSamePictures: true,
+  hadBackups: true,
   backup: null,
   backupCommand: 'proxpanel-cluster backup-done',
   name: { name: 'panel.example.net', addresses: ['10.0.0.2'], fault: null, server: null, isPassedOn: false },
@@ -36,12 +37,8 @@ test('rows that only the old main had are for a person, until somebody has looke
       .filter(({ kind }) => kind === 'kept_rows')
       .map(({ sentence, isDone, isByHand }) => [sentence, isDone, isByHand]);
   expect(judgeRows(0)).toEqual([]);
-  expect(judgeRows(1)).toEqual([
-    ['One row that only Beirut DC1 had is in a list. Look whether it is missing on the new main.', false, true],
-  ]);
-  expect(judgeRows(12)).toEqual([
-    ['12 rows that only Beirut DC1 had are in a list. Look whether they are missing on the new main.', false, true],
-  ]);
+  expect(judgeRows(1)).toEqual([['The new main lacks one row of Beirut DC1. You can add it below.', false, true]]);
+  expect(judgeRows(12)).toEqual([['The new main lacks 12 rows of Beirut DC1. You can add them below.', false, true]]);
 });
 
 test('everything that a server can know ends by itself, the rest is for a person', () => {
@@ -69,10 +66,8 @@ test('a line without facts is left out; the name of the panel is asked for', () 
   ]);
 });
 
-test('a panel without routers asks a person, because other programs may need the new address', () => {
-  expect(judged({ routers: [] })).toContain('router: none_known');
-  const [line] = evaluateAfterFailover({ ...facts, routers: [] }).filter(({ kind }) => kind === 'router');
-  expect(line).toMatchObject({ isByHand: true, sentence: expect.stringContaining('10.0.0.2') as string });
+test('a cluster without routers or backups has no task for them', () => {
+  expect(judged({ routers: [], hadBackups: false }).filter((line) => /^(router|backup)/.test(line))).toEqual([]);
 });
 
 test('the line that overwrites all entries of a router is always labelled', () => {

@@ -17,6 +17,8 @@ export interface AfterFailoverFacts {
    * True if this server has the same logo and sign-in picture as the old main had when it was last heard. null: not known.
    */
   readonly hasSamePictures: boolean | null;
+  /** True if the cluster has ever had a backup. Otherwise there is none to resume. */
+  readonly hadBackups: boolean;
   /** The first backup since the failover. null: none is known. */
   readonly backup: { readonly tool: string; readonly server: string } | null;
   /** The command with which a backup script tells the cluster that it has made a backup. */
@@ -38,7 +40,7 @@ export interface OldMainFacts {
   readonly state: 'silent' | 'returned' | 'copying' | 'diverged' | 'follows' | 'main';
   /** When the old main was last heard. null: it answers now, or the time is not known. */
   readonly heardAt: string | null;
-  /** How many rows that only the old main had are in a list since the failover. */
+  /** How many rows of the old main's list the new main still lacks. */
   readonly keptRows: number;
 }
 
@@ -93,8 +95,7 @@ export interface FoundLine extends Reason {
 const CERTIFICATE_DAYS = 30;
 
 /**
- * Returns the lines in the order of the page. Leaves out the lines about the certificate, the pictures and the old main if
- * their facts are null.
+ * Returns the lines in the order of the page. Leaves out each line that does not apply to this cluster.
  */
 export function evaluateAfterFailover(facts: AfterFailoverFacts): FoundLine[] {
   return [
@@ -106,8 +107,8 @@ export function evaluateAfterFailover(facts: AfterFailoverFacts): FoundLine[] {
     ...(facts.hasSamePictures === null ? [] : [evaluatePictures(facts.hasSamePictures, facts.oldMain)]),
     ...(facts.oldMain === null ? [] : [evaluateOldMain(facts.oldMain)]),
     ...(facts.oldMain === null || facts.oldMain.keptRows === 0 ? [] : [evaluateKeptRows(facts.oldMain)]),
-    evaluateBackup(facts),
-    byPerson('tell', say('Who has to know what happened?')),
+    ...(facts.hadBackups ? [evaluateBackup(facts)] : []),
+    byPerson('tell', say('Send them the summary.')),
   ];
 }
 
@@ -123,9 +124,7 @@ function byPerson(kind: string, question: Sentence): FoundLine {
 
 function evaluateBackup({ backup, backupCommand: command }: AfterFailoverFacts): FoundLine {
   if (backup === null) {
-    const question = say(
-      'No backup is known since the failover. Let your backup script run on the new main. At its end, it tells the cluster:',
-    );
+    const question = say('No backup since the failover. Run your backup script on the new main, and end it with:');
     return { ...byPerson('backup', question), command };
   }
   const { tool, server } = backup;
@@ -149,14 +148,14 @@ function evaluateOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
   const sentences: Readonly<Record<OldMainFacts['state'], Sentence>> = {
     silent:
       heardAt === null
-        ? say('Silent. Switch it off, or repair it. When it comes back, it is read-only.')
-        : say('Silent since {heard_at}. Switch it off, or repair it. When it comes back, it is read-only.', {
+        ? say('Silent. It returns read-only.')
+        : say('Silent since {heard_at}. It returns read-only.', {
             heard_at: heardAt,
           }),
-    returned: say('It is back and read-only. It is compared with the new main before it follows.'),
+    returned: say('It is back, read-only, and being compared with the new main.'),
     copying: say('It copies the database of the new main.'),
-    diverged: say('It is read-only and holds rows that the new main does not have. It waits for you.'),
-    follows: say('It is read-only and follows the new main.'),
+    diverged: say('It is back and read-only, and must rejoin.'),
+    follows: say('It follows the new main.'),
     main: say('It is main again.'),
   };
   const isDone = state === 'follows' || state === 'main';
@@ -167,8 +166,8 @@ function evaluateOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
 function evaluateKeptRows({ name, keptRows: rows }: OldMainFacts): FoundLine {
   const found = say(
     rows === 1
-      ? 'One row that only {name} had is in a list. Look whether it is missing on the new main.'
-      : '{rows} rows that only {name} had are in a list. Look whether they are missing on the new main.',
+      ? 'The new main lacks one row of {name}. You can add it below.'
+      : 'The new main lacks {rows} rows of {name}. You can add them below.',
     { name, rows },
   );
   return line(found, { kind: 'kept_rows', name, code: 'listed', params: { rows }, isDone: false, isByHand: true });
@@ -243,17 +242,11 @@ function evaluateCertificate({ daysLeft, name, isForName }: CertificateFacts): F
   return found('good', whole, true);
 }
 
-/** A router that the panel does not know may sign in subscribers, too. So without any router, a person has to look. */
-function evaluateRouters({ routers, address, oldMain }: AfterFailoverFacts): FoundLine[] {
+function evaluateRouters({ routers, oldMain }: AfterFailoverFacts): FoundLine[] {
   if (routers === null) return [];
   // Every member answers routers, but an old main that does not follow knows no new subscribers.
   const isOldMainCurrent = oldMain?.state === 'follows' || oldMain?.state === 'main';
-  if (routers.length > 0) return routers.map((router) => evaluateRouter(router, isOldMainCurrent));
-  const question = say(
-    'The panel knows no router. If a router or another program asks for RADIUS, give it the new address: {address}.',
-    { address },
-  );
-  return [{ ...byPerson('router', question), code: 'none_known', params: { address } }];
+  return routers.map((router) => evaluateRouter(router, isOldMainCurrent));
 }
 
 function evaluateRouter(router: RouterFacts, isOldMainCurrent: boolean): FoundLine {
@@ -265,8 +258,7 @@ function evaluateRouter(router: RouterFacts, isOldMainCurrent: boolean): FoundLi
   });
   // The command overwrites all of a router's entries, and with them its fallback.
   const label = say('Only if it has a single RADIUS entry, paste this line:');
-  if (!hasAsked)
-    return found('not_heard', inTurn(say('No accounting of this router has come since the failover.'), label));
+  if (!hasAsked) return found('not_heard', inTurn(say('No accounting since the failover.'), label));
   if (isCertainlyHere) return found('asks_here', say('Its accounting comes to the new main.'), true);
   if (isOldMainCurrent) return found('asks_one', say('Its accounting comes to a member of the cluster.'), true);
   const doubt = say('Its accounting comes, and another server may have taken it. Look at the router.');

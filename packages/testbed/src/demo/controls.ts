@@ -48,7 +48,7 @@ export async function bringBack(demo: Demo): Promise<void> {
     (status) => demo.main() === node || isFollowing(status) || status.divergence != null,
   );
   if (divergence) {
-    demo.say(`${node.place} has writes that the new main never got. Rejoining it; the page Repair keeps these rows.`);
+    demo.say(`${node.place} has writes that the new main never got. Rejoining it; the page Recovery keeps these rows.`);
     await rejoin(node);
   }
   const { main, secondary } = rolesOf(demo);

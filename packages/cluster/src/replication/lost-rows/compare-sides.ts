@@ -1,5 +1,5 @@
 /**
- * An admin asks for the rows that only main has, or after a split for those of both servers (docs/failover.md#rows-of-both-sides).
+ * The recovery page asks for the rows that only main has, or after a split for those of both servers (docs/failover.md#rows-of-both-sides).
  * Nothing else makes these lists, and no repair waits for them.
  */
 import { Fault } from '@proxpanel/contracts/fault';

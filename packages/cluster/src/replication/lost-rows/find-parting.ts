@@ -47,7 +47,7 @@ function partingPromotion(context: ReplicationContext, other: Peer) {
   return reply === null ? null : divergingPromotion(ownPromotions(context), reply.promotions);
 }
 
-/** Returns what the page *Repair* shows of both sides. */
+/** Returns what the page *Recovery* shows of both sides. */
 export function findParting(context: ReplicationContext): Parting | null {
   const { membership } = context.nodeFile.get();
   const fork = membership === null ? null : findFork(context, membership);

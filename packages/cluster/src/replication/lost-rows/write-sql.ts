@@ -31,7 +31,7 @@ export async function* asSql(list: LostRowList, tables: readonly LostTable[], ro
   yield [
     `-- Rows that only ${inComment(list.node_name)} had. Read this file before you run it on main.`,
     '-- Lines that begin with -- do nothing: main has changed these rows too, or a person has to decide.',
-    '-- Passwords and other secrets are not in this file. "Add all" on the page Repair brings those of subscribers and routers.',
+    '-- Passwords and other secrets are not in this file. "Add all" on the page Recovery brings those of subscribers and routers.',
     ...list.gaps.map(({ sentence }) => `-- ${inComment(sentence)}`),
     `SET timezone = 'UTC';`,
     ...['SET standard_conforming_strings = on;', 'BEGIN;', ''],

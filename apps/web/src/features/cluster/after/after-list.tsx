@@ -1,6 +1,5 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
-import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { useSettleLines } from '../../../api/checklist.ts';
 import { shownFault } from '../../../api/faults.ts';
@@ -13,33 +12,35 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { AfterLine } from './after-line.tsx';
 
 interface AfterListProps {
-  status: ClusterStatus;
   list: Checklist;
+  /** The steps above show the old main and its rows, so the list leaves them out. */
+  hasSteps: boolean;
 }
 
 /** If there are this many routers or more, they get their own card. A provider may have hundreds. */
 const MANY_ROUTERS = 4;
 
 /** The checklist after a failover. A line keeps its place when its state changes. */
-export function AfterList({ status, list }: AfterListProps) {
+export function AfterList({ list, hasSteps }: AfterListProps) {
   if (list.is_obsolete === true) {
     return (
       <p className="text-muted">{t`The main server has changed since this failover, so its tasks no longer apply.`}</p>
     );
   }
-  if (list.lines.length === 0) return <p className="text-muted">{t`The new main checks what is already right…`}</p>;
+  if (list.lines.length === 0) return <p className="text-muted">{t`Checking the tasks…`}</p>;
   const routers = list.lines.filter(({ kind }) => kind === 'router');
   const isSplit = routers.length >= MANY_ROUTERS;
-  const lines = isSplit ? list.lines.filter(({ kind }) => kind !== 'router') : list.lines;
+  const elsewhere = [...(isSplit ? ['router'] : []), ...(hasSteps ? ['old_main', 'kept_rows'] : [])];
+  const lines = list.lines.filter(({ kind }) => !elsewhere.includes(kind));
   return (
     <>
-      <LineCard title={t`Tasks for ${{ name: list.takeover.to_name }}`} lines={lines} status={status} list={list} />
-      {isSplit ? <LineCard title={t`Routers`} lines={routers} status={status} list={list} /> : null}
+      <LineCard title={t`Tasks for ${{ name: list.takeover.to_name }}`} lines={lines} list={list} />
+      {isSplit ? <LineCard title={t`Routers`} lines={routers} list={list} /> : null}
     </>
   );
 }
 
-function LineCard({ title, lines, status, list }: AfterListProps & { title: string; lines: Checklist['lines'] }) {
+function LineCard({ title, lines, list }: { title: string; lines: Checklist['lines']; list: Checklist }) {
   const settle = useSettleLines(list.promotion_id);
   const open = useOpenDialog();
   const mayChange = useViewerReasons().length === 0;
@@ -67,14 +68,12 @@ function LineCard({ title, lines, status, list }: AfterListProps & { title: stri
             key={line.key}
             line={line}
             list={list}
-            status={status}
             mayChange={mayChange}
-            isBusy={settle.isPending}
             onSettle={(state) => {
               settle.mutate({ keys: [line.key], state });
             }}
             onLeaveOut={() => {
-              open({ kind: 'leave_out', lines: [line.key] });
+              open({ kind: 'leave_out', promotionId: list.promotion_id, lines: [line.key] });
             }}
           />
         ))}

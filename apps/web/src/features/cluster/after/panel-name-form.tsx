@@ -25,7 +25,7 @@ export function PanelNameForm({ promotionId, name }: PanelNameFormProps) {
           setIsOpen(true);
         }}
       >
-        {t`The panel has another name…`}
+        {t`Change the name…`}
       </Button>
     );
   }

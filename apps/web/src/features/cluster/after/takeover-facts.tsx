@@ -2,7 +2,8 @@ import { t } from '@lingui/core/macro';
 import type { Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { locale, ownOrder } from '../../../stores/language.ts';
 import { bytesText, dateTimeText, durationText, unknownText } from '../../../ui/format.ts';
-import { isByPerson, reasonText, withoutWritesMs } from './takeover-words.ts';
+import { countsText } from '../table-words.ts';
+import { isByPerson, isNothingLost, reasonText, withoutWritesMs } from './takeover-words.ts';
 
 interface Fact {
   label: string;
@@ -39,8 +40,7 @@ export function TakeoverFacts({ takeover }: { takeover: Takeover }) {
 }
 
 function factsOf(takeover: Takeover): Fact[] {
-  const { heard_at: heardAt, decided_at: decidedAt, writing_at: writingAt, lost_bytes: lostBytes } = takeover;
-  const { proved_lost_bytes: provedBytes } = takeover;
+  const { heard_at: heardAt, decided_at: decidedAt, writing_at: writingAt } = takeover;
   const pauseMs = withoutWritesMs(takeover);
   return [
     { label: t`Silent since`, ...momentOf(heardAt) },
@@ -51,7 +51,7 @@ function factsOf(takeover: Takeover): Fact[] {
       value: pauseMs === null ? unknownText() : durationText(pauseMs),
       note: t`at most`,
     },
-    { label: t`Lost`, value: bytesText(provedBytes ?? lostBytes), note: lossNote(takeover) },
+    { label: t`Lost`, ...lossOf(takeover) },
     isByPerson(takeover)
       ? { label: t`Decided by`, value: ownOrder(takeover.actor), note: t`by hand` }
       : { label: t`Decided by`, value: t`the cluster`, note: t`automatic failover` },
@@ -64,8 +64,14 @@ function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
   return { value: new Date(at).toLocaleTimeString(locale()), note: day, title: dateTimeText(at) };
 }
 
+function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
+  if (isNothingLost(takeover)) return { value: t`Nothing`, note: t`confirmed by the old main` };
+  const rows = countsText(takeover.missing_rows ?? {});
+  if (rows !== null) return { value: rows, note: t`kept in a list` };
+  return { value: bytesText(takeover.proved_lost_bytes ?? takeover.lost_bytes), note: lossNote(takeover) };
+}
+
 function lossNote({ lost_known_at: at, lost_bytes: bytes, proved_lost_bytes: proved }: Takeover): string {
-  if (proved === 0) return t`confirmed: nothing was lost`;
   if (proved != null) return t`confirmed by the old main`;
   if (bytes === null)
     return at === null ? '' : t`anything written after ${{ time: new Date(at).toLocaleTimeString(locale()) }}`;

@@ -1,9 +1,11 @@
 /** The failover in words, for the page and for the summary that an admin sends to others. */
 import { t } from '@lingui/core/macro';
 import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
+import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { bytesText, dateTimeText, durationText } from '../../../ui/format.ts';
 import { saidText, sentenceIn } from '../said.tsx';
+import { countsText } from '../table-words.ts';
 import { lineText } from '../words.ts';
 
 /** Returns for how long nobody could write, at most. null: it is not known when the old main wrote last. */
@@ -22,9 +24,16 @@ export function reasonText(takeover: Takeover): string {
   return isByPerson(takeover) ? withLocalTimes(reason) : saidText(sentenceIn(takeover, 'reason'));
 }
 
+/** An idle main writes a little WAL too, so its rows decide where they are known. */
+export function isNothingLost({ missing_rows: rows, proved_lost_bytes: proved }: Takeover): boolean {
+  return rows === undefined ? proved === 0 : totalOf(rows) === 0;
+}
+
 function lossText(takeover: Takeover, old: string): string {
   const { lost_bytes: forecast, lost_known_at: knownAt, proved_lost_bytes: proved = null } = takeover;
-  if (proved === 0) return t`Nothing is lost: ${old} is back, and the new main has all its changes.`;
+  if (isNothingLost(takeover)) return t`Nothing was lost.`;
+  const rows = countsText(takeover.missing_rows ?? {});
+  if (rows !== null) return t`Only ${old} had: ${rows}.`;
   if (proved === null && forecast === null) return t`How much of the last changes is lost is not known.`;
   const lost = bytesText(proved ?? forecast);
   return proved !== null || knownAt === null

@@ -1,81 +1,65 @@
 import { t } from '@lingui/core/macro';
 import { BUSINESS_TABLES, type AddAllResult, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
-import { useAddAllPreview, useAddAllRows, useAddedRows } from '../../../api/lost-rows.ts';
+import { useAddAllPreview, useAddAllRows, useMissingRows } from '../../../api/lost-rows.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
-import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
+import { FormFault } from '../../../ui/form-fault.tsx';
 import { countText } from '../../../ui/format.ts';
 import { Said } from '../said.tsx';
-import { countsText, thingsIn } from './table-words.ts';
+import { countsText, thingsIn } from '../table-words.ts';
 
-/** Adds all new business rows of a list to main, after a preview. */
-export function AddAll({ list }: { list: LostRowList }) {
-  const [isOpen, setOpen] = useState(false);
+/**
+ * Adds the business rows of a list to main, below a preview.
+ *
+ * @param isStep shows the preview at once. For the list of an earlier repair, main works only on request.
+ */
+export function AddAll({ list, isStep }: { list: LostRowList; isStep: boolean }) {
+  const [isAsked, setAsked] = useState(isStep);
+  const missing = useMissingRows(list);
+  const isNeeded = Object.keys(missing).some((table) => BUSINESS_TABLES.includes(table));
+  const preview = useAddAllPreview(list.id, totalOf(missing), isAsked && isNeeded);
   const add = useAddAllRows(list.id);
-  const count = useAddedRows(list.id, true).data?.added.length ?? 0;
-  if (!list.tables.some(({ name, created }) => created > 0 && BUSINESS_TABLES.includes(name))) return null;
+  const plan = isNeeded ? preview.data : undefined;
+  const rows = plan === undefined ? null : resultText(plan);
+  const isDone = plan?.next === null && rows === null;
   return (
     <>
-      <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
-        <Button
-          kind={count === 0 ? 'primary' : 'plain'}
-          busy={add.isPending}
-          onClick={() => {
-            setOpen(true);
-          }}
-        >
-          {t`Add all…`}
-        </Button>
-        {count === 0 ? null : <p>{t`Rows added: ${{ count: countText(count) }}`}</p>}
-        <p className="text-sm text-muted">{t`Adds new rows. For changes, deletions and staff accounts, use Show.`}</p>
-      </div>
       {add.data === undefined ? null : (
-        <Banner role="status" tone={add.data.skipped_count + add.data.without_secret > 0 ? 'warn' : 'good'}>
-          <p className="font-medium">{t`Added: ${{ rows: countsText(add.data.added) ?? t`No rows` }}`}</p>
-          <Remarks {...add.data} />
+        <Banner role="status" tone={add.data.without_secret > 0 ? 'warn' : 'good'}>
+          <p className="font-medium">{t`Added: ${{ rows: resultText(add.data) ?? t`No rows` }}`}</p>
+          <Remarks {...add.data} skipped_count={plan?.next == null ? 0 : add.data.skipped_count} />
         </Banner>
       )}
-      {isOpen ? (
-        <Preview
-          id={list.id}
-          add={add}
-          onClose={() => {
-            setOpen(false);
-          }}
-        />
-      ) : null}
+      {!isNeeded || isDone ? null : (
+        <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
+          <Button
+            kind={isStep ? 'primary' : 'plain'}
+            busy={preview.isFetching || add.isPending}
+            onClick={() => {
+              if (plan !== undefined) add.mutate();
+              else if (isAsked) void preview.refetch();
+              setAsked(true);
+            }}
+          >
+            {plan === undefined ? t`Preview` : t`Add all`}
+          </Button>
+          {rows === null ? null : <p>{plan?.next === null ? t`Adds ${rows}.` : t`Adds at least ${rows}.`}</p>}
+        </div>
+      )}
+      {plan === undefined ? null : <Remarks {...plan} />}
+      <FormFault fault={shownFault(add.error ?? preview.error)} />
     </>
   );
 }
 
-function Preview({ id, add, onClose }: { id: string; add: ReturnType<typeof useAddAllRows>; onClose: () => void }) {
-  const { data, error, isPending } = useAddAllPreview(id);
-  const rows = countsText(data?.added ?? {});
-  const isDone = data?.next === null && rows === null;
-  return (
-    <ConfirmDialog
-      title={t`Add all`}
-      description={t`Main gets these new rows, and keeps its own.`}
-      kind="primary"
-      busy={isPending || add.isPending}
-      reasons={isDone ? [t`No more rows can be added.`] : error === null ? [] : [t`The preview has failed.`]}
-      fault={shownFault(error ?? add.error)}
-      onConfirm={() => {
-        add.mutate(undefined, { onSuccess: onClose });
-      }}
-      onClose={onClose}
-    >
-      {data === undefined ? null : (
-        <>
-          <p className="text-lg font-semibold">{rows ?? t`No rows`}</p>
-          {data.next === null ? null : <p>{t`The list is long: this preview covers only its first rows.`}</p>}
-          <Remarks {...data} />
-        </>
-      )}
-    </ConfirmDialog>
-  );
+/** "3 subscribers, 1 invoice; changes to 1 subscriber". null: there is no row. */
+function resultText({ added, changed = {} }: AddAllResult): string | null {
+  const [rows, changes] = [countsText(added), countsText(changed)];
+  if (changes === null) return rows;
+  return rows === null ? t`changes to ${changes}` : t`${rows}; changes to ${changes}`;
 }
 
 function Remarks({ renumbered, without_secret: withoutSecret, skipped, skipped_count: count }: AddAllResult) {

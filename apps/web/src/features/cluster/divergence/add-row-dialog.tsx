@@ -1,5 +1,11 @@
 import { t } from '@lingui/core/macro';
-import type { LostRow, LostRowList, LostTable, NumberedRow } from '@proxpanel/contracts/cluster/lost-rows';
+import {
+  nameOfRow,
+  type LostRow,
+  type LostRowList,
+  type LostTable,
+  type NumberedRow,
+} from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
 import { ApiError } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
@@ -49,10 +55,11 @@ export function AddRowDialog({ list, table, row, onClose }: AddRowDialogProps) {
       }}
       onClose={onClose}
     >
+      <p className="font-medium wrap-anywhere empty:hidden">{nameOfRow(row.old ?? row.main)}</p>
       <ul className="text-sm">
         {valuesOf(table, row).map((value) => (
           <li key={value} className="wrap-anywhere">
-            <bdi dir="ltr">{value}</bdi>
+            <bdi>{value}</bdi>
           </li>
         ))}
       </ul>

@@ -1,28 +1,45 @@
 import { t } from '@lingui/core/macro';
-import type { LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import type { Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { useAddedRows, useLostRowLists } from '../../../api/lost-rows.ts';
+import { shownFault } from '../../../api/faults.ts';
+import { useComparison, useMissingRows } from '../../../api/lost-rows.ts';
 import { Badge } from '../../../ui/badge.tsx';
+import { Button } from '../../../ui/button.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
+import { FormFault } from '../../../ui/form-fault.tsx';
 import { bytesText, dateTimeText } from '../../../ui/format.ts';
 import { Said, sentenceIn } from '../said.tsx';
-import { CompareRows } from './compare-rows.tsx';
-import { listedText, sidesOf, type Side } from './sides.ts';
+import { differenceOf, missingText, type Side } from './sides.ts';
 
-/** Shows what only each of the two servers has. Nothing here says which server is right. */
-export function BothSides({ status, parting }: { status: ClusterStatus; parting: Parting | null }) {
-  const sides = sidesOf(status, parting);
+interface BothSidesProps {
+  title: string;
+  status: ClusterStatus;
+  parting: Parting | null;
+  sides: readonly Side[];
+}
+
+/** Shows what only each of the two servers has. */
+export function BothSides({ title, status, parting, sides }: BothSidesProps) {
   const { divergence } = status;
-  const since = parting?.at == null ? null : t`since ${{ time: dateTimeText(parting.at) }}`;
+  const isSplit = differenceOf(status) === 'split';
+  const listed = parting?.lists.length ?? 0;
+  // A diverged server makes its list by itself, and main's list is of no use before that.
+  const mayCompare = parting !== null && (isSplit ? listed < 2 : listed > 0) && status.join?.finished !== false;
+  const comparison = useComparison(mayCompare && listed < 2);
+  const again = (
+    <Button compact busy={comparison.isFetching} onClick={() => void comparison.refetch()}>
+      {comparison.isFetching ? t`Comparing…` : t`Compare again`}
+    </Button>
+  );
   return (
-    <Card title={t`What differs`} beside={<span className="text-sm text-muted">{since}</span>}>
+    <Card title={title} beside={<Since sides={sides} />} aside={mayCompare ? again : null}>
       <div className="flex flex-col gap-3">
         <div className="grid gap-3 md:grid-cols-2">
           {sides.map((side) => (
             <OneSide key={side.node.id} {...side} />
           ))}
         </div>
-        {parting === null ? null : <CompareRows status={status} parting={parting} />}
+        <FormFault fault={shownFault(comparison.error)} />
         <details className="text-sm">
           <summary className="min-h-(--touch) cursor-pointer content-center text-muted">{t`Technical details`}</summary>
           <dl className="my-2 grid gap-3 md:grid-cols-3">
@@ -43,7 +60,15 @@ export function BothSides({ status, parting }: { status: ClusterStatus; parting:
   );
 }
 
-function OneSide({ node, list, rows, tookOverAt, lastWrite }: Side) {
+/** The time of the oldest row. The promotion is no such time: the old main wrote its own rows from the moment of the cut. */
+function Since({ sides }: Pick<BothSidesProps, 'sides'>) {
+  const [oldest] = sides.flatMap(({ list }) => list?.tables.flatMap(({ oldest_at: at }) => at ?? []) ?? []).sort();
+  if (oldest === undefined) return null;
+  return <span className="text-sm text-muted">{t`since ${{ time: dateTimeText(oldest) }}`}</span>;
+}
+
+function OneSide({ node, list, tookOverAt, lastWrite }: Side) {
+  const missing = useMissingRows(list);
   const { display_name: name, takes_writes: takesWrites } = node;
   return (
     <section aria-label={name} className="min-w-0 rounded-md border border-line p-3.5">
@@ -56,8 +81,8 @@ function OneSide({ node, list, rows, tookOverAt, lastWrite }: Side) {
       </div>
       <dl className="mt-2.5 grid grid-cols-2 gap-2.5">
         <Fact wide label={t`Only on ${name}`}>
-          <span className={rows === null ? 'text-lg text-muted' : 'text-lg font-semibold'}>
-            {list === null ? t`Not compared yet` : <RemainingRows list={list} />}
+          <span className={list === null ? 'text-lg text-muted' : 'text-lg font-semibold'}>
+            {list === null ? t`Not compared yet` : missingText(list, missing)}
           </span>
         </Fact>
         {tookOverAt === null ? null : <Fact label={t`Became main`}>{dateTimeText(tookOverAt)}</Fact>}
@@ -66,11 +91,4 @@ function OneSide({ node, list, rows, tookOverAt, lastWrite }: Side) {
       </dl>
     </section>
   );
-}
-
-function RemainingRows({ list }: { list: LostRowList }) {
-  // The rows of a comparison cannot be added.
-  const isAddable = useLostRowLists().data?.lists.some(({ id }) => id === list.id) === true;
-  const { data } = useAddedRows(list.id, isAddable);
-  return <>{listedText(list, data?.counts)}</>;
 }

@@ -16,10 +16,11 @@ import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
+import { fieldWord } from '../../field-words.ts';
 import { listText } from '../words.ts';
 import { AddRowDialog } from './add-row-dialog.tsx';
-import { actText, valuesOf } from './row-words.ts';
-import { thingsIn } from './table-words.ts';
+import { actText, secretField, valuesOf } from './row-words.ts';
+import { thingsIn } from '../table-words.ts';
 
 const SHOWN_VALUES = 6;
 
@@ -47,7 +48,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
       addedAs(row) === undefined ? (
         <Button
           compact
-          aria-label={t`Add to main: ${{ row: valuesOf(table, row).slice(0, 2).join(' · ') }}`}
+          aria-label={t`Add to main: ${{ row: nameOfRow(row.old ?? row.main) ?? valuesOf(table, row).slice(0, 2).join(' · ') }}`}
           onClick={() => {
             setAdding(row);
           }}
@@ -121,7 +122,9 @@ function Remark({ conflict, added }: { conflict: string | null; added: AddedRow 
         {t`Added to main ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`}
       </span>{' '}
       {newKey === null ? null : t`Its new number is ${{ number: Object.values(newKey).join(' ') }}.`}{' '}
-      {secrets.length === 0 ? null : t`Set this again: ${{ secrets: listText(secrets) }}.`}
+      {secrets.length === 0
+        ? null
+        : t`Set this again: ${{ secrets: listText(secrets.map((column) => fieldWord(secretField(column)))) }}.`}
     </span>
   );
 }

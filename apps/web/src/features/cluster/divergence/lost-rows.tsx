@@ -1,7 +1,8 @@
 import { t } from '@lingui/core/macro';
 import type { LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
-import { lostRowsAddress, useLostRowLists } from '../../../api/lost-rows.ts';
+import { lostRowsAddress, useIsKept, useLostRowLists, useMissingRows } from '../../../api/lost-rows.ts';
+import { Badge } from '../../../ui/badge.tsx';
 import { Button, buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { countText, dateTimeText } from '../../../ui/format.ts';
@@ -10,21 +11,22 @@ import { Said } from '../said.tsx';
 import { AddAll } from './add-all.tsx';
 import { LostRowPages } from './lost-row-pages.tsx';
 import { actText } from './row-words.ts';
-import { isEmpty } from './sides.ts';
-import { byImportance, thingsIn } from './table-words.ts';
+import { lacksNothing } from './sides.ts';
+import { byImportance, thingsIn } from '../table-words.ts';
 
 /** Shows the lists of a comparison, and the kept lists, which stay after a repair. `except`: the list that the steps show. */
 export function LostRows({ except }: { except: string | undefined }) {
   const { data } = useLostRowLists();
   const lists = new Map([...(data?.parting?.lists ?? []), ...(data?.lists ?? [])].map((list) => [list.id, list]));
   return [...lists.values()]
-    .filter((list) => list.id !== except && !isEmpty(list))
+    .filter((list) => list.id !== except && list.tables.length + list.gaps.length > 0)
     .map((list) => <ListCard key={list.id} list={list} />);
 }
 
-/** The rows of a kept list may be added to main. The list of a comparison is only for reading. */
+/** The rows of a kept list may be added to main. The list of a comparison is only for reading. `title`: it is a step. */
 export function ListCard({ list, title }: { list: LostRowList; title?: string }) {
-  const isKept = useLostRowLists().data?.lists.some(({ id }) => id === list.id) === true;
+  const isKept = useIsKept(list);
+  const isSettled = lacksNothing(list, useMissingRows(list));
   const [shown, setShown] = useState<string | null>(null);
   const table = list.tables.find(({ name }) => name === shown);
   return (
@@ -35,10 +37,11 @@ export function ListCard({ list, title }: { list: LostRowList; title?: string })
           ? t`Rows that only “${{ name: list.node_name }}” had`
           : t`Rows that only “${{ name: list.node_name }}” has`)
       }
+      beside={isKept && isSettled ? <Badge tone="good">{t`Nothing is missing`}</Badge> : null}
       aside={list.tables.length === 0 ? null : <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />}
     >
       <div className="flex flex-col gap-3">
-        {isKept ? <AddAll list={list} /> : null}
+        {isKept ? <AddAll list={list} isStep={title !== undefined} /> : null}
         {list.gaps.length === 0 ? null : (
           <ul className="list-disc ps-5">
             {list.gaps.map((gap) => (
@@ -67,7 +70,7 @@ export function ListCard({ list, title }: { list: LostRowList; title?: string })
 
 function noteOf({ made_at: madeAt }: LostRowList, isKept: boolean): string {
   const time = dateTimeText(madeAt);
-  if (isKept) return t`Both servers keep this list from ${time}, also after a repair.`;
+  if (isKept) return t`Listed ${time}. The list stays after the rejoin. Show a table to add single rows.`;
   return t`Changes after ${time} are not in this list.`;
 }
 
@@ -120,11 +123,11 @@ const FORMATS = ['csv', 'sql'] as const;
 
 interface DownloadsProps {
   list: LostRowList;
-  formats?: readonly (typeof FORMATS)[number][];
+  formats: readonly (typeof FORMATS)[number][];
 }
 
 /** The SQL is for a person who reads it before it runs on main. */
-export function Downloads({ list, formats = FORMATS }: DownloadsProps) {
+function Downloads({ list, formats }: DownloadsProps) {
   return (
     <div className="flex flex-wrap gap-2">
       {formats.map((format) => (

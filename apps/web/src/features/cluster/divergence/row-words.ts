@@ -1,22 +1,55 @@
 /** Says in words what a listed row is, and what has happened to it. */
 import { t } from '@lingui/core/macro';
-import { HIDDEN, type LostRow, type LostTable } from '@proxpanel/contracts/cluster/lost-rows';
+import { HIDDEN, nameOfRow, type LostRow, type LostTable } from '@proxpanel/contracts/cluster/lost-rows';
+import { changeTexts } from '../../change-text.ts';
 
 export const actText = (act: LostRow['act']): string =>
   ({ created: t`Created`, changed: t`Changed`, deleted: t`Deleted` })[act];
 
-/** The key, and then what was changed. For a new or deleted row: all values. */
-export function valuesOf({ columns }: LostTable, { act, old, main }: LostRow): string[] {
+/** The database maintains these columns. */
+const INTERNAL: ReadonlySet<string> = new Set(['row_version', 'created_at', 'updated_at', 'at', 'open_sessions']);
+
+/** A session has some 30 columns. These are the ones that a person reads, with the panel's names for them. */
+const SESSION_FIELDS: Readonly<Record<string, string>> = {
+  acctstarttime: 'started_at',
+  acctstoptime: 'ended_at',
+  acctoutputoctets: 'download_bytes',
+  acctinputoctets: 'upload_bytes',
+  nasipaddress: 'router',
+};
+
+/** Returns the name of a secret's column as the forms have it. */
+export const secretField = (column: string): string => column.replace(/_(sealed|hash)$/, '');
+
+function fieldOf(table: string, column: string): string | undefined {
+  if (table === 'radacct') return SESSION_FIELDS[column];
+  if (table === 'invoices' && column === 'id') return 'number';
+  return INTERNAL.has(column) ? undefined : secretField(column);
+}
+
+/** Converts PostgreSQL's text into the value that the audit log would have. */
+function valueOf(field: string, text: string | null = null): unknown {
+  if (text === null) return null;
+  if (field.startsWith('is_')) return text === 't' || text === 'true';
+  if (/(^|_)(id|number|kbps|bytes|minor)$/.test(field) && /^-?\d{1,15}$/.test(text)) return Number(text);
+  return field.endsWith('_at') ? text.replace(/^([\d-]+) ([\d:.]+)\+00$/, '$1T$2Z') : text;
+}
+
+/** Returns what was changed. For a new or deleted row: its values, except the name. */
+export function valuesOf(table: LostTable, { act, old, main }: LostRow): string[] {
   const row = old ?? main ?? {};
-  const keys = columns.filter((column) => column.is_key && row[column.name] != null);
-  const others = columns.filter(({ name, is_key: isKey, is_generated: isGenerated }) => {
-    if (isKey || isGenerated) return false;
-    return act === 'changed' && main !== null ? row[name] !== main[name] : row[name] != null && row[name] !== '';
+  const name = nameOfRow(row);
+  const changes = table.columns.flatMap(({ name: column, is_key: isKey, is_generated: isGenerated }) => {
+    const field = fieldOf(table.name, column);
+    if (field === undefined || isGenerated) return [];
+    const value = valueOf(field, row[column]);
+    if (isKey) return name === null || field === 'number' ? [[field, value] as const] : [];
+    const isSecret = row[column]?.startsWith(HIDDEN) === true;
+    if (act === 'changed' && main !== null) {
+      if (row[column] === main[column]) return [];
+      return [[field, isSecret ? 'changed' : [valueOf(field, main[column]), value]] as const];
+    }
+    return column.endsWith('name') && row[column] === name ? [] : [[field, isSecret ? 'set' : value] as const];
   });
-  const shown = (value: string | null | undefined): string =>
-    value == null ? '–' : value.startsWith(HIDDEN) ? '•••' : value;
-  return [...keys, ...others].map(({ name, is_key: isKey }) => {
-    const isChange = act === 'changed' && main !== null && !isKey;
-    return isChange ? `${name}: ${shown(main[name])} → ${shown(row[name])}` : `${name}: ${shown(row[name])}`;
-  });
+  return changeTexts(Object.fromEntries(changes));
 }

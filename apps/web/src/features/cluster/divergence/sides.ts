@@ -1,11 +1,12 @@
 /** The two servers that hold different rows, as far as this server knows them (docs/safety.md#rejoin). */
 import { t } from '@lingui/core/macro';
-import type { LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import { BUSINESS_TABLES, type LostRowList, type Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { dateTimeText } from '../../../ui/format.ts';
-import { countsText } from './table-words.ts';
+import { countsText } from '../table-words.ts';
 
 /**
  * - `diverged`: another server is main, and this server has rows that main does not have.
@@ -16,23 +17,24 @@ type Difference = 'diverged' | 'split';
 /** null: not known on this server. */
 export interface Side {
   node: StatusNode;
-  /** The rows that only this server has, as a list and in words. */
+  /** The rows that only this server has. */
   list: LostRowList | null;
-  rows: string | null;
   tookOverAt: string | null;
   lastWrite: string | null;
   term: number | null;
   bytes: number | null;
 }
 
-/** Returns whether it is certain that the server of this list has no row of its own. */
-export const isEmpty = (list: LostRowList | null): boolean => list?.tables.length === 0 && list.gaps.length === 0;
-
 export const repairPageOf = (node: StatusNode): string => `${node.api_url}${CLUSTER_TAB}/repair`;
 
 export function differenceOf({ divergence, verdict }: ClusterStatus): Difference | null {
   if ([verdict, ...verdict.also].some(({ code }) => code === 'split_brain')) return 'split';
   return divergence === null ? null : 'diverged';
+}
+
+/** Returns whether any two servers hold different rows. */
+export function isRepairNeeded(status: ClusterStatus): boolean {
+  return differenceOf(status) !== null || status.nodes.some((node) => node.status === 'diverged');
 }
 
 /**
@@ -56,7 +58,6 @@ function sideOf(status: ClusterStatus, parting: Parting | null, node: StatusNode
   return {
     node,
     list,
-    rows: list === null ? null : listedText(list),
     // The events here end at the fork, so they do not say when the other server took over.
     tookOverAt: parting?.promoted?.find(({ node_id: nodeId }) => nodeId === node.id)?.at ?? null,
     lastWrite: list === null || node.takes_writes === true ? null : wroteUntil(list),
@@ -89,13 +90,34 @@ function wroteUntil({ tables, gaps }: LostRowList): string | null {
   return gaps.some(({ code }) => code === 'too_many' || code === 'too_long') ? t`${time} or later` : time;
 }
 
-/** @param added how many rows of each table main has by now. */
-export function listedText({ tables, gaps }: LostRowList, added: Readonly<Record<string, number>> = {}): string {
-  const rows = countsText(
-    Object.fromEntries(
-      tables.map(({ name, created, changed, deleted }) => [name, created + changed + deleted - (added[name] ?? 0)]),
-    ),
-  );
-  if (gaps.length === 0) return rows ?? t`No rows`;
+/** Returns whether a list has every row, and main has all that a provider would miss. */
+export const lacksNothing = (list: LostRowList, missing: RowCounts): boolean =>
+  list.gaps.length === 0 && totalOf(missing) === 0;
+
+/** Returns whether the server of this list wrote nothing but logs and counters. */
+export const lostNothing = (list: LostRowList | null): boolean =>
+  list !== null && lacksNothing(list, countMissingRows(list));
+
+export function missingText({ gaps }: LostRowList, missing: RowCounts): string {
+  const rows = countsText(missing);
+  if (gaps.length === 0) return rows ?? t`Nothing`;
   return rows === null ? t`Unknown` : t`At least ${rows}`;
+}
+
+/**
+ * Returns the side with more business changes, so that fewer rows must be added and fewer can conflict. Main wins a tie, because
+ * keeping it pauses no writes. null: the lists do not tell.
+ */
+export function recommendedOf(sides: readonly Side[], old: Side | undefined): Side | null {
+  const [one, other] = sides.flatMap((side) => (side.list === null ? [] : [{ side, ...changesIn(side.list) }]));
+  if (one === undefined || other === undefined) return null;
+  const [more, fewer] =
+    one.count > other.count || (one.count === other.count && one.side !== old) ? [one, other] : [other, one];
+  return fewer.isComplete && (old !== undefined || more.count > fewer.count) ? more.side : null;
+}
+
+/** Routers send their sessions to whichever server answers, so sessions do not show where people have worked. */
+function changesIn(list: LostRowList): { count: number; isComplete: boolean } {
+  const tables = list.tables.filter(({ name }) => name !== 'radacct' && BUSINESS_TABLES.includes(name));
+  return { count: totalOf(countMissingRows({ tables })), isComplete: list.gaps.length === 0 };
 }

@@ -26,7 +26,7 @@ const toldByVerdict: ReadonlySet<string> = new Set(['demoted_by_admin', 'promote
 /** Returns why the card is shown: this server is or was main, but takes no writes. null: do not show the card. */
 function waitingState(status: ClusterStatus): Waiting | null {
   const { server, operation, writes, database, nodes, actions } = status;
-  // If the servers hold different rows, the page Repair says so and asks whose rows stay.
+  // If the servers hold different rows, the recovery page says so and asks whose rows stay.
   if (differenceOf(status) !== null) return null;
   if (toldByVerdict.has(status.verdict.code) || database.state === 'writable') return null;
   // This server waits for nothing: it can never follow its main.
@@ -94,7 +94,7 @@ export function WaitingCard() {
 function whatFor(waiting: Waiting): string {
   switch (waiting) {
     case 'main':
-      return t`It waits for the signed word of another server that it is still the main one, and then takes writes again by itself. When you know that no other server has become main, you can say so.`;
+      return t`It takes writes when another server confirms that it is still main. If you know that it is, say so.`;
     case 'fenced':
       return t`It waits until it can follow the main server. If its history allows this, it happens by itself.`;
     case 'shut':

@@ -21,18 +21,23 @@ export function RejoinCard({ join, runsAgain }: RejoinCardProps) {
   const renew = useRenewRejoin();
   const started = join.phases.length > 0;
   const failure = failedRun(join);
+  const isByPanel = join.runs === 'running';
   return (
-    <Card title={started ? t`Rejoining the main server` : t`One step left: rejoin the main server`}>
+    <Card title={started || isByPanel ? t`Rejoining the main server` : t`One step left: rejoin the main server`}>
       <div className="flex flex-col gap-5">
         <div className="flex flex-col gap-2">
-          <p>{t`Run this on this server, as root:`}</p>
-          <CommandLine command={join.script_command} />
+          {isByPanel ? null : (
+            <>
+              <p>{t`Run this on this server, as root:`}</p>
+              <CommandLine command={join.script_command} />
+            </>
+          )}
           <p className="text-sm text-muted">
-            {t`It stops this server’s PostgreSQL, keeps its data, takes over the history of ${{ address: join.main_address }} and starts it as a replica. If anything fails, the old data is put back. This page stays signed in meanwhile.`}{' '}
+            {t`PostgreSQL stops, and starts again as a replica of ${{ address: join.main_address }}. If a step fails, the old data is put back.`}{' '}
             <Said of={sentenceIn(join, 'old_database_note')} />
           </p>
         </div>
-        <ScriptToken join={join} renew={renew} />
+        {isByPanel ? null : <ScriptToken join={join} renew={renew} />}
         {failure === null ? null : (
           <FailureReport failure={failure} runsAgain={runsAgain} command={join.script_command} />
         )}

@@ -16,7 +16,8 @@ export function OpenList() {
   const page = finding === null ? null : pageOfFinding(finding);
   if (finding === null || page === null) return null;
   return (
-    <Banner tone="warn">
+    // Once a secondary follows again, the open tasks endanger nothing.
+    <Banner tone={finding.level === 'protected' ? 'neutral' : 'warn'}>
       <p>
         {findingText(finding).sentence}{' '}
         <Link to={page} className="font-medium underline">

@@ -8,7 +8,7 @@ import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
-import { changeTexts } from './change-text.ts';
+import { changeTexts } from '../../change-text.ts';
 import { actorText, deedText, subjectText } from './deed-text.ts';
 
 const sizes = [25, 50, 100, 200] as const;

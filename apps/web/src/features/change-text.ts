@@ -1,7 +1,7 @@
-/** Converts the changes of an audit row into readable text. */
+/** Converts the changes of an audit row, or of a row of an old main, into readable text. */
 import { t } from '@lingui/core/macro';
-import { leftToRight } from '../../../stores/language.ts';
-import { bytesText, dateTimeText, moneyText, speedText } from '../../../ui/format.ts';
+import { leftToRight } from '../stores/language.ts';
+import { bytesText, dateTimeText, moneyText, speedText } from '../ui/format.ts';
 import { fieldWord, secretWord, valueWord } from './field-words.ts';
 
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;

@@ -1,6 +1,6 @@
-/** The names of the fields in the audit log. */
+/** The names of the fields in the audit log and in the rows of an old main. */
 import { t } from '@lingui/core/macro';
-import { unitWords, wordText } from '../../../ui/format.ts';
+import { unitWords, wordText } from '../ui/format.ts';
 
 const fields = (): Readonly<Record<string, string>> => ({
   username: t`Username`,
@@ -35,6 +35,7 @@ const fields = (): Readonly<Record<string, string>> => ({
   to_time: t`To time`,
   amount_minor: t`Amount`,
   status: t`Status`,
+  issued_at: t`Issued`,
   due_at: t`Due at`,
   number: t`Number`,
   company_name: t`Company name`,
@@ -48,6 +49,11 @@ const fields = (): Readonly<Record<string, string>> => ({
   role: t`Role`,
   sessions: t`Sessions`,
   second_factor: t`Second factor`,
+  started_at: t`Started`,
+  ended_at: t`Ended`,
+  download_bytes: t`Download`,
+  upload_bytes: t`Upload`,
+  router: t`Router`,
 });
 
 /** Returns the name of a field in words. A newer server may have more fields: they are shown as it names them. */

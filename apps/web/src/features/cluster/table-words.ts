@@ -1,7 +1,7 @@
 /** Names and counts rows in the provider's words. */
 import { plural, t } from '@lingui/core/macro';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { listText } from '../words.ts';
+import { listText } from './words.ts';
 
 /** Names what the rows of a table are. */
 export function thingsIn(table: string): string {
@@ -18,6 +18,12 @@ export function thingsIn(table: string): string {
     notification_targets: t`Notification channels`,
     sign_ins: t`Staff sign-ins`,
     audit_log: t`Audit log`,
+    fup_counters: t`Usage counters`,
+    radpostauth: t`RADIUS sign-ins`,
+    nasreload: t`Router restarts`,
+    panel_settings: t`Settings`,
+    radius_settings: t`RADIUS settings`,
+    revoked_tokens: t`Sign-outs`,
   };
   return names[table] ?? table;
 }
