@@ -9,11 +9,11 @@ export function addedRowsReply(reply: ReplyOf<'addedRows'>): StreamReply {
   return new StreamReply({ chunks: piecesOf(reply), contentType: JSON_TYPE, headers: {} });
 }
 
-async function* piecesOf({ added, counts }: ReplyOf<'addedRows'>): AsyncGenerator<string> {
+async function* piecesOf({ added, ...rest }: ReplyOf<'addedRows'>): AsyncGenerator<string> {
   yield '{"added":[';
   for (let start = 0; start < added.length; start += ROWS_AT_ONCE) {
     yield `${start === 0 ? '' : ','}${JSON.stringify(added.slice(start, start + ROWS_AT_ONCE)).slice(1, -1)}`;
     await nextTurn();
   }
-  yield `],"counts":${JSON.stringify(counts ?? {})}}`;
+  yield `],${JSON.stringify({ counts: {}, ...rest }).slice(1)}`;
 }

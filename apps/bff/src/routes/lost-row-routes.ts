@@ -23,6 +23,7 @@ const comparedColumns = ['at', 'by', 'table', 'act', 'own', 'other', 'is_changed
 export function registerLostRowRoutes(register: Register, context: ClusterContext): void {
   register('takeLostRows', (call) => memberAnswers.takeLostRows(context, call));
   register('takeComparedRows', (call) => memberAnswers.takeComparedRows(context, call));
+  register('mergeLostRows', (call) => memberAnswers.mergeLostRows(context, call));
   register('listOwnRows', (call) => memberAnswers.listOwnRows(context, call));
   register('lostRowLists', () =>
     Promise.resolve({ lists: [...context.lostRowFiles.list()], parting: findParting(context) }),

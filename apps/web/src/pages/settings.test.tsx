@@ -190,10 +190,11 @@ test('while TLS is being switched on, the page says for which server main waits'
   expect(within(card).getByText(/Main waits for/)).toBeTruthy();
 });
 
-test('without an arbiter, an old main waits for the admin', async () => {
+test('without an arbiter, an old main rejoins by itself, but never with business rows', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster/protection');
-  expect(await screen.findByText('Manual')).toBeTruthy();
+  expect(await screen.findByText(/unless it has business rows/)).toBeTruthy();
+  expect(screen.getByRole('button', { name: 'Manual…' })).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Always automatic…' })).toBeNull();
 });
 

@@ -21,6 +21,7 @@ import { currentReport } from '../radius/read-radius.ts';
 import { ownNotificationReport } from '../notifications/exchange-reports.ts';
 import { ownReadiness } from '../readiness/read-readiness.ts';
 import { answerListOwnRows } from '../replication/lost-rows/compare-sides.ts';
+import { acceptMerge } from '../replication/lost-rows/merge-list.ts';
 import { takeComparedRows, takeLostRows } from '../replication/lost-rows/take-lost-rows.ts';
 import { acceptRejoin } from '../replication/rejoin-member.ts';
 import { acceptPrepare } from '../switchover/accept-prepare.ts';
@@ -79,6 +80,7 @@ export const memberAnswers: MemberAnswers = {
   },
   takeLostRows: (context, { body, peer }) => takeLostRows(context, body, peer),
   takeComparedRows: (context, { body, peer }) => takeComparedRows(context, body, peer),
+  mergeLostRows: (context, { body, peer }) => acceptMerge(context, body, peer),
   takeRejoin: (context, { body, peer }) => acceptRejoin(context, body.list_id, peer),
   async listOwnRows(context, { body, peer }) {
     await answerListOwnRows(context, body.fork_lsn, peer);

@@ -35,6 +35,7 @@ export type PeerEndpointName = Extract<
   | 'takeRotation'
   | 'renewLogins'
   | 'takeLostRows'
+  | 'mergeLostRows'
   | 'takeRejoin'
   | 'listOwnRows'
   | 'takeComparedRows'

@@ -2,17 +2,19 @@
  * An old main that has diverged comes back by itself (docs/failover.md#automatic-rejoin). First both servers keep the rows
  * that only it has. Then it runs the same repair as an admin.
  */
-import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
+import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { decideComeBack, type ComeBackFacts } from '@proxpanel/failover/decision/auto-rejoin';
 import { inFields, say } from '@proxpanel/contracts/messages/say';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { divergingPromotion, mainsPromotionsOf, ownPromotions } from '../observing/promotions.ts';
+import { probePeer } from '../peers/probe-peers.ts';
 import type { JoinScript, Membership } from '../ports/node-file.ts';
 import { mayRunRepair } from '../ports/own-server.ts';
 import { startScript } from '../scripts/join-script.ts';
 import { withDivergenceOutdated } from '../state/change-membership.ts';
-import { withMembership } from '../state/membership.ts';
+import { mainPeer, withMembership } from '../state/membership.ts';
 import {
   isRejoinScript,
   isScriptUnderway,
@@ -22,6 +24,7 @@ import {
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
 import { countOf, spanMsOf } from './lost-rows/lost-row.ts';
+import { requestMerge } from './lost-rows/merge-list.ts';
 import { whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { beginRejoin } from './rejoin-node.ts';
 
@@ -29,10 +32,10 @@ import { beginRejoin } from './rejoin-node.ts';
 const PAUSE_MS = 60_000;
 
 /**
- * Does the next step of an old main that has diverged: keeps its rows, or begins its repair. Does nothing on every other server. Call
+ * Does the next step of an old main that has diverged: keeps its rows, has main merge them, or begins its repair. Does nothing on every other server. Call
  * it again and again.
  *
- * @throws Fault if the rows could not be kept, or if the repair could not begin. Nothing was changed then.
+ * @throws Fault if the rows could not be kept or merged, or if the repair could not begin. This server's data are unchanged then.
  */
 export async function comeBack(context: ReplicationContext, signal: AbortSignal): Promise<void> {
   const { memory, nodeFile, database, lock } = context;
@@ -55,11 +58,44 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   if (decision.code !== memory.comesBackLogged) context.log.info({ code: decision.code }, decision.sentence);
   memory.comesBackLogged = decision.code;
   memory.comesBack = decision;
-  if (decision.state !== 'repairs' || isTooSoon(context, rejoin) || isRepaired(context, membership, repair)) return;
+  if (decision.state === 'waits' || isTooSoon(context, rejoin) || isRepaired(context, membership, repair)) return;
+  if (list === null) return;
+  if (decision.code === 'not_merged') return mergeRows(context, membership, list, signal);
+  if (!context.arbiter.configured && !(await isConfirmedNow(context, membership, rejoin, list, signal))) return;
   await observeReplication(context);
   if (whyListIsOutdated(context) !== null) return compareAgain(context);
-  context.log.info({ list_id: list?.id, bytes: membership.divergence.bytes_past_fork }, 'this old main comes back');
+  context.log.info({ list_id: list.id, bytes: membership.divergence.bytes_past_fork }, 'this old main comes back');
   await beginRejoin(context, (rejoin?.attempt ?? 0) + 1);
+}
+
+/** Asks main again: its last reply may be half a minute old. The new one may also tell of a pause, or of another main. */
+async function isConfirmedNow(
+  context: ReplicationContext,
+  before: Membership,
+  rejoin: JoinScript | null,
+  list: LostRowList,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const main = mainPeer(before);
+  if (main === null || !(await probePeer(context, before, main, signal))) return false;
+  const { membership: now } = context.nodeFile.get();
+  if (now?.divergence == null || now.term !== before.term || !isListOf(list, now.divergence)) return false;
+  return decideComeBack(factsOf(context, now, rejoin, list)).state === 'repairs';
+}
+
+async function mergeRows(
+  context: ReplicationContext,
+  membership: Membership,
+  list: LostRowList,
+  signal: AbortSignal,
+): Promise<void> {
+  try {
+    await requestMerge(context, membership, list, signal);
+  } catch (error) {
+    const why = say('Its RADIUS rows could not be added to main yet: {fault}', { fault: messageOf(error) });
+    context.memory.comesBack = { state: 'waits', code: 'not_merged', ...why };
+    throw error;
+  }
 }
 
 /** After the new comparison with main, this server gets a new list. */
@@ -90,7 +126,7 @@ async function keepRows(context: ReplicationContext, signal: AbortSignal): Promi
     return await keepLostRows(context, signal);
   } catch (error) {
     if (error instanceof Fault && context.memory.comesBack?.state === 'lists') {
-      const why = say('The rows that only it has could not be put into a list yet: {fault}', {
+      const why = say('Its own rows could not be listed yet: {fault}', {
         fault: messageOf(error),
       });
       context.memory.comesBack = { state: 'waits', code: 'no_list', ...why };
@@ -117,10 +153,32 @@ function factsOf(
     code: divergence.code,
     bytesPastFork: divergence.bytes_past_fork,
     waitedForNewMain: waitedForNewMain(context, membership),
-    list: list === null ? null : { rows: countOf(list), spanMs: spanMsOf(list), isComplete: list.gaps.length === 0 },
+    list: list === null ? null : factsOfList(context, membership, list),
     failedRepairs: rejoin?.attempt ?? 0,
     mainHasLease: holder?.nodeId === membership.main_node_id && holder.term === membership.term,
+    mainTakesWrites: saysItTakesWrites(context, membership, divergence.own_term),
   };
+}
+
+function factsOfList({ memory }: ReplicationContext, { term }: Membership, list: LostRowList): ComeBackFacts['list'] {
+  const { counts, isHarmless } = summarizeList(list);
+  // A later main may lack what an earlier one has merged.
+  const outcome = memory.merged?.listId === list.id && memory.merged.term === term ? memory.merged.outcome : 'due';
+  return {
+    rows: countOf(list),
+    spanMs: spanMsOf(list),
+    isComplete: list.gaps.length === 0,
+    isHarmless,
+    merge: counts.radius + counts.sign_in === 0 ? 'done' : outcome,
+  };
+}
+
+/** Returns whether main has answered the last probe, as the writable main of the present term. */
+function saysItTakesWrites({ memory }: ReplicationContext, membership: Membership, ownTerm: number): boolean {
+  const probe = memory.probes.get(membership.main_node_id ?? 0);
+  if (probe?.reply == null || probe.lastFailedAtMs !== null) return false;
+  const { effective_role: role, gate_open: isOpen, database_state: state, term } = probe.reply;
+  return role === 'main' && isOpen && state === 'writable' && term === membership.term && term > ownTerm;
 }
 
 /**

@@ -32,6 +32,8 @@ export interface ReplicationMemory {
   comesBack: ComeBack | null;
   /** The code of the last decision about that which is in the log. */
   comesBackLogged: string | null;
+  /** On an old main: what main of this term has answered when it was asked to merge the rows of this list. */
+  merged: { readonly listId: string; readonly term: number; readonly outcome: 'done' | 'refused' } | null;
 }
 
 export function createReplicationMemory(): ReplicationMemory {
@@ -46,6 +48,7 @@ export function createReplicationMemory(): ReplicationMemory {
     listingRows: null,
     comesBack: null,
     comesBackLogged: null,
+    merged: null,
   };
 }
 

@@ -12,7 +12,7 @@ test('counts the rows of a list by kind', () => {
   const tables = [...radius, table('subscribers', 3, 1), table('invoices', 0), table('users', 0, 0, 1)];
   expect(summarizeList({ tables, gaps: [] })).toEqual({
     business: { subscribers: { created: 3, changed: 1, deleted: 0 } },
-    counts: { business: 4, radius: 27, ignored: 36, other: 1 },
+    counts: { business: 4, radius: 27, sign_in: 0, ignored: 36, other: 1 },
     isHarmless: false,
   });
 });
@@ -20,6 +20,8 @@ test('counts the rows of a list by kind', () => {
 test.each([
   ['an empty list', [], true],
   ["a list of RADIUS' rows", radius, true],
+  ['a sign-in to the panel', [table('sign_ins', 1, 0, 1)], true],
+  ['a sign-out', [table('revoked_tokens', 1)], false],
   ['a deleted subscriber', [...radius, table('subscribers', 0, 0, 1)], false],
   ['an unknown table', [table('billing.radacct', 1)], false],
 ])('whether %s is harmless', (_, tables, isHarmless) => {

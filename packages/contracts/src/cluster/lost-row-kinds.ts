@@ -2,26 +2,29 @@
 import { BUSINESS_TABLES, type LostRow, type LostRowList } from './lost-rows.ts';
 
 /** What FreeRADIUS writes, in the order in which it is merged: a router's restart ends the sessions before it. */
-export const RADIUS_TABLES: readonly string[] = ['radacct', 'radpostauth', 'nasreload'];
+const RADIUS_TABLES: readonly string[] = ['radacct', 'radpostauth', 'nasreload'];
+/** The tables whose rows main takes without an admin. `sign_ins` only lists the panel's sessions, and gives no access. */
+export const MERGED_TABLES: readonly string[] = [...RADIUS_TABLES, 'sign_ins'];
 
 /**
  * - `business`: subscribers, payments, services and routers.
- * - `radius`: main merges it without an admin.
- * - `ignored`: main computes it from `radacct`, or it is a deletion of RADIUS' rows, which is never copied.
+ * - `radius`, `sign_in`: main merges it without an admin.
+ * - `ignored`: main computes it from `radacct`, or it is a deletion of a merged row, which is never copied.
  * - `other`: staff accounts, settings, the audit log, and tables that the panel does not know. It needs an admin.
  */
-type RowKind = 'business' | 'radius' | 'ignored' | 'other';
+type RowKind = 'business' | 'radius' | 'sign_in' | 'ignored' | 'other';
 
 export function kindOfRow({ table, act }: Pick<LostRow, 'table' | 'act'>): RowKind {
   if (table === 'fup_counters') return 'ignored';
-  if (RADIUS_TABLES.includes(table)) return act === 'deleted' ? 'ignored' : 'radius';
+  if (MERGED_TABLES.includes(table) && act === 'deleted') return 'ignored';
+  if (MERGED_TABLES.includes(table)) return RADIUS_TABLES.includes(table) ? 'radius' : 'sign_in';
   return BUSINESS_TABLES.includes(table) ? 'business' : 'other';
 }
 
 /** Returns whether "Add all" with `with_changes` takes this row. Main may still refuse it, which the preview tells. */
 export function isAddedWithAll(row: Pick<LostRow, 'table' | 'act' | 'is_changed_on_main'>): boolean {
   const kind = kindOfRow(row);
-  if (kind !== 'business') return kind === 'radius';
+  if (kind !== 'business') return kind === 'radius' || kind === 'sign_in';
   return row.act === 'created' || (row.act === 'changed' && !row.is_changed_on_main);
 }
 
@@ -34,7 +37,7 @@ export interface ListSummary {
 }
 
 export function summarizeList({ tables, gaps }: Pick<LostRowList, 'tables' | 'gaps'>): ListSummary {
-  const counts = { business: 0, radius: 0, ignored: 0, other: 0 };
+  const counts = { business: 0, radius: 0, sign_in: 0, ignored: 0, other: 0 };
   const business: Record<string, Record<LostRow['act'], number>> = {};
   for (const { name, created, changed, deleted } of tables) {
     const acts = { created, changed, deleted };

@@ -211,6 +211,9 @@ export const addAllRowsReplySchema = z.object({
 });
 export type AddAllResult = z.infer<typeof addAllRowsReplySchema>;
 
+/** `after`: as for "Add all". */
+export const mergeLostRowsBodySchema = z.object({ list_id: uuidSchema, after: z.int().nonnegative() }).strict();
+
 export const takeRejoinBodySchema = z.object({ list_id: uuidSchema }).strict();
 export const rejoinMemberReplySchema = z.object({
   /** What an admin must run on that server. null: its panel runs the script. */
@@ -226,6 +229,11 @@ export const foundRowSchema = storedRowSchema.omit({ main: true, is_changed_on_m
   place: z.string().nullable(),
   /** The row may be new in spite of `place`. If main does not have it, it is. */
   may_be_new: z.boolean(),
+  /**
+   * Only for a subscriber: each older transaction had ended at the fork. Without it, main cannot prove that it has changed only
+   * `open_sessions`. An older main ignores it.
+   */
+  settled_xid: z.int().nonnegative().optional(),
 });
 export type FoundRow = z.infer<typeof foundRowSchema>;
 

@@ -8,6 +8,20 @@ import {
   type ComeBackFacts,
 } from './auto-rejoin.ts';
 
+type List = NonNullable<ComeBackFacts['list']>;
+
+const listOf = (rows: number, spanMs: number, more: Partial<List> = {}): List => ({
+  rows,
+  spanMs,
+  isComplete: true,
+  isHarmless: false,
+  merge: 'due',
+  ...more,
+});
+const empty = listOf(0, 0, { isHarmless: true, merge: 'done' });
+const radius = (merge: List['merge'], rows = 2, spanMs = 0) => listOf(rows, spanMs, { isHarmless: true, merge });
+const alone = { hasArbiter: false, mainHasLease: false, waitedForNewMain: false };
+
 /** Main was killed under writes, with `sync`: nobody believes that its last rows are saved. */
 const usual: ComeBackFacts = {
   setting: 'on',
@@ -16,22 +30,17 @@ const usual: ComeBackFacts = {
   code: 'past_fork',
   bytesPastFork: 5_600,
   waitedForNewMain: true,
-  list: { rows: 2, spanMs: 0, isComplete: true },
+  list: listOf(2, 0),
   failedRepairs: 0,
   mainHasLease: true,
+  mainTakesWrites: true,
   isBegunByAdmin: false,
   isHeld: false,
 };
 
-const listOf = (rows: number, spanMs: number) => ({ rows, spanMs, isComplete: true });
-
 const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: string][] = [
   ['a main that was killed under writes comes back', {}, 'repairs repairs'],
-  [
-    'async, and no row differs: comes back',
-    { waitedForNewMain: false, list: { rows: 0, spanMs: 0, isComplete: true } },
-    'repairs repairs',
-  ],
+  ['async, and no row differs: comes back', { waitedForNewMain: false, list: empty }, 'repairs repairs'],
   ['async, and its clients believe that rows are saved: waits', { waitedForNewMain: false }, 'waits acknowledged'],
   ['as many rows for as long as allowed: comes back', { list: listOf(MAX_ROWS, MAX_SPAN_MS) }, 'repairs repairs'],
   ['too many rows: waits', { list: listOf(MAX_ROWS + 1, 0) }, 'waits too_much'],
@@ -45,11 +54,32 @@ const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: s
   ['its rows are in no list yet: the list comes first', { list: null, setting: 'always' }, 'lists no_list'],
   [
     'rows are missing in the list: never touched',
-    { list: { rows: 2, spanMs: 0, isComplete: false }, setting: 'always' },
+    { list: listOf(2, 0, { isComplete: false }), setting: 'always' },
     'waits list_incomplete',
   ],
   ['switched off', { setting: 'off' }, 'waits switched_off'],
-  ['no arbiter: an admin chooses a side', { hasArbiter: false, setting: 'always' }, 'waits no_arbiter'],
+  [
+    'no arbiter, and a business row: waits, also with "always" and sync',
+    { hasArbiter: false, setting: 'always' },
+    'waits no_arbiter',
+  ],
+  ['no arbiter, and no row differs: rejoins', { ...alone, list: empty }, 'repairs repairs'],
+  ['the same, switched off', { ...alone, list: empty, setting: 'off' }, 'waits switched_off'],
+  ['the same, paused', { ...alone, list: empty, isHeld: true }, 'waits held'],
+  ['the same, but main takes no writes', { ...alone, list: empty, mainTakesWrites: false }, 'waits main_unsure'],
+  ['with an arbiter, the reply of main is not enough', { list: empty, mainHasLease: false }, 'waits main_unsure'],
+  ['with an arbiter, the lease is enough', { list: empty, mainTakesWrites: false }, 'repairs repairs'],
+  ['RADIUS rows are merged first', { ...alone, list: radius('due') }, 'lists not_merged'],
+  ['also with an arbiter and "always"', { list: radius('due'), setting: 'always' }, 'lists not_merged'],
+  ['but only onto a sure main', { list: radius('due'), mainHasLease: false }, 'waits main_unsure'],
+  ['they are merged: rejoins', { ...alone, list: radius('done') }, 'repairs repairs'],
+  ['they are merged, with an arbiter and async', { waitedForNewMain: false, list: radius('done') }, 'repairs repairs'],
+  ['one is refused: waits', { list: radius('refused'), setting: 'always' }, 'waits row_refused'],
+  [
+    'no arbiter: "always" lifts no limit',
+    { ...alone, list: radius('done', 2, MAX_SPAN_MS + 1), setting: 'always' },
+    'waits too_much',
+  ],
   ['the panel may not stop PostgreSQL', { hasControl: false, setting: 'always' }, 'waits no_control'],
   ['an admin repairs it already', { isBegunByAdmin: true, setting: 'always' }, 'waits begun_by_admin'],
   ['an admin has set a hold, perhaps to look at this server first', { isHeld: true, setting: 'always' }, 'waits held'],

@@ -14,7 +14,7 @@ export const MAX_SPAN_MS = 180_000;
 export const MAX_REPAIRS = 3;
 
 export interface ComeBackFacts {
-  /** The setting `auto_rejoin`. `always`: also if the rows were acknowledged, or if there are very many. */
+  /** The setting `auto_rejoin`. `always`: also if the rows were acknowledged, or if there are very many. That needs an arbiter. */
   readonly setting: 'off' | 'on' | 'always';
   readonly hasArbiter: boolean;
   /** The panel can run the repair. */
@@ -35,13 +35,19 @@ export interface ComeBackFacts {
     /** From its first commit to its last one. */
     readonly spanMs: number;
     readonly isComplete: boolean;
+    /** No row needs an admin: the list is empty, or main can merge its rows. */
+    readonly isHarmless: boolean;
+    /** Whether main has the rows of a harmless list. `done` also if there is nothing to merge. */
+    readonly merge: 'due' | 'done' | 'refused';
   } | null;
   readonly failedRepairs: number;
   /** The arbiter answers, and says that the main which this server knows holds the lease. */
   readonly mainHasLease: boolean;
+  /** Main's newest signed reply says that it takes writes, under a higher term than this server had. */
+  readonly mainTakesWrites: boolean;
 }
 
-/** `lists`: the rows come into a list first. `repairs`: the repair may start. `waits`: it does not come back now. */
+/** `lists`: the rows come into a list, or onto main, first. `repairs`: the repair may start. `waits`: it does not come back now. */
 export interface ComeBack extends Sentence {
   readonly state: 'lists' | 'repairs' | 'waits';
   readonly code: string;
@@ -59,37 +65,34 @@ function isMoreThanLastMoments({ bytesPastFork, list }: ComeBackFacts): boolean 
   return list !== null && (list.rows > MAX_ROWS || list.spanMs > MAX_SPAN_MS);
 }
 
+/** Without an arbiter, two mains may have served customers for a long time. So `always` acts as `on`. */
+const isAlways = ({ setting, hasArbiter }: ComeBackFacts): boolean => setting === 'always' && hasArbiter;
+
 /** The first row that is true decides. */
 const ROWS: readonly Row[] = [
   {
     code: 'switched_off',
     state: 'waits',
     when: ({ setting }) => setting === 'off',
-    sentence: say('It does not come back by itself, because this is switched off.'),
-  },
-  {
-    code: 'no_arbiter',
-    state: 'waits',
-    when: ({ hasArbiter }) => !hasArbiter,
-    sentence: say('It does not come back by itself, because there is no arbiter. Check what differs, then rejoin it.'),
+    sentence: say('It waits for you: automatic rejoin is off.'),
   },
   {
     code: 'no_control',
     state: 'waits',
     when: ({ hasControl }) => !hasControl,
-    sentence: say('It does not come back by itself, because its panel may not stop and start PostgreSQL.'),
+    sentence: say('It waits for you: its panel may not stop and start PostgreSQL.'),
   },
   {
     code: 'begun_by_admin',
     state: 'waits',
     when: ({ isBegunByAdmin }) => isBegunByAdmin,
-    sentence: say('It does not come back by itself, because you have begun its repair.'),
+    sentence: say('It waits for you: you have begun its rejoin.'),
   },
   {
     code: 'held',
     state: 'waits',
     when: ({ isHeld }) => isHeld,
-    sentence: say('It does not come back by itself while automatic failover is on hold.'),
+    sentence: say('It does not rejoin while failover is paused.'),
   },
   {
     // Only this code means: a lawful main went on for a moment after its successor was promoted. In all other cases, somebody has
@@ -97,44 +100,67 @@ const ROWS: readonly Row[] = [
     code: 'other_history',
     state: 'waits',
     when: ({ code }) => code !== 'past_fork',
-    sentence: say('It does not come back by itself, because it was promoted beside main.'),
+    sentence: say('It waits for you: it was promoted beside main.'),
   },
   {
     code: 'too_much',
     state: 'waits',
-    when: (facts) => facts.bytesPastFork === null || (facts.setting !== 'always' && isMoreThanLastMoments(facts)),
-    sentence: say('It does not come back by itself, because it holds too many writes that main does not have.'),
+    when: (facts) => facts.bytesPastFork === null || (!isAlways(facts) && isMoreThanLastMoments(facts)),
+    sentence: say('It waits for you: it wrote too much that main lacks.'),
   },
   {
     code: 'failed',
     state: 'waits',
     when: ({ failedRepairs }) => failedRepairs >= MAX_REPAIRS,
-    sentence: say('It does not come back by itself, because its repair has failed several times.'),
+    sentence: say('It waits for you: its rejoin has failed several times.'),
   },
   {
     code: 'no_list',
     state: 'lists',
     when: ({ list }) => list === null,
-    sentence: say('The rows that only it has are put into a list first.'),
+    sentence: say('Its own rows are listed first.'),
   },
   {
     code: 'list_incomplete',
     state: 'waits',
     when: ({ list }) => list?.isComplete === false,
-    sentence: say('It does not come back by itself, because the list of the rows that only it has is not complete.'),
+    sentence: say('It waits for you: the list of its own rows is incomplete.'),
+  },
+  {
+    code: 'no_arbiter',
+    state: 'waits',
+    when: ({ hasArbiter, list }) => !hasArbiter && list?.isHarmless !== true,
+    sentence: say('It waits for you: it has rows that main lacks.'),
   },
   {
     code: 'acknowledged',
     state: 'waits',
-    // Equivalent mutant (LogicalOperator 3): An earlier row has decided if there is no list.
-    when: ({ setting, waitedForNewMain, list }) => setting !== 'always' && !waitedForNewMain && (list?.rows ?? 1) > 0,
-    sentence: say('It does not come back by itself, because its clients believe that the rows in its list are saved.'),
+    when: (facts) => !isAlways(facts) && !facts.waitedForNewMain && facts.list?.isHarmless !== true,
+    sentence: say('It waits for you: it has acknowledged writes that main lacks.'),
   },
   {
     code: 'main_unsure',
     state: 'waits',
-    when: ({ mainHasLease }) => !mainHasLease,
-    sentence: say('It comes back by itself as soon as the arbiter says which server is main.'),
+    when: ({ hasArbiter, mainHasLease }) => hasArbiter && !mainHasLease,
+    sentence: say('It rejoins as soon as the arbiter says which server is main.'),
+  },
+  {
+    code: 'main_unsure',
+    state: 'waits',
+    when: ({ hasArbiter, mainTakesWrites }) => !hasArbiter && !mainTakesWrites,
+    sentence: say('It rejoins as soon as main confirms that it takes writes.'),
+  },
+  {
+    code: 'row_refused',
+    state: 'waits',
+    when: ({ list }) => list?.isHarmless === true && list.merge === 'refused',
+    sentence: say('It waits for you: main has refused one of its RADIUS rows.'),
+  },
+  {
+    code: 'not_merged',
+    state: 'lists',
+    when: ({ list }) => list?.isHarmless === true && list.merge === 'due',
+    sentence: say('Its RADIUS rows are added to main first.'),
   },
 ];
 
@@ -142,5 +168,5 @@ const ROWS: readonly Row[] = [
 export function decideComeBack(facts: ComeBackFacts): ComeBack {
   const row = ROWS.find(({ when }) => when(facts));
   if (row !== undefined) return { state: row.state, code: row.code, ...row.sentence };
-  return { state: 'repairs', code: 'repairs', ...say('It comes back by itself.') };
+  return { state: 'repairs', code: 'repairs', ...say('It rejoins by itself.') };
 }

@@ -36,6 +36,8 @@ export interface WalChanges {
    * fork.
    */
   readonly nextXidAtFork: number;
+  /** Each older transaction had ended at the fork, so both servers have its changes, or neither. null: not known. */
+  readonly settledXid: number | null;
   /** A transaction that committed after the fork may have begun before the first record that was read. */
   readonly mayBeginEarlier: boolean;
   /** Changes in other databases of the same PostgreSQL, without statistics. */
@@ -91,6 +93,7 @@ export function createWalChangeReader(options: Options): WalChangeReader {
   let elsewhere = 0;
   let kept = 0;
   let leftOut = 0;
+  const settled = createSettledXid();
 
   const meetXid = (next: number): void => {
     if (nextXidAtFork === 0 || isOlderXid(nextXidAtFork, next)) nextXidAtFork = next;
@@ -126,6 +129,7 @@ export function createWalChangeReader(options: Options): WalChangeReader {
       const record = parseWalRecord(line);
       if (record === null) return;
       const isAfterFork = parseLsn(record.lsn) >= options.fork;
+      if (!isAfterFork) settled.take(record);
       if (record.kind === 'running') {
         firstNextXid ??= record.nextXid;
         if (!isAfterFork) meetXid(record.nextXid);
@@ -140,6 +144,7 @@ export function createWalChangeReader(options: Options): WalChangeReader {
       return {
         changes: netChanges(done.toSorted(byLsn)).toSorted((one, other) => byLsn(other, one)),
         nextXidAtFork,
+        settledXid: settled.xid(),
         mayBeginEarlier:
           oldestCommitted !== null && (firstNextXid === null || isOlderXid(oldestCommitted, firstNextXid)),
         elsewhere,
@@ -147,6 +152,23 @@ export function createWalChangeReader(options: Options): WalChangeReader {
         leftOut,
       };
     },
+  };
+}
+
+/** Follows the oldest transaction that has not ended. */
+function createSettledXid() {
+  let oldest: number | null = null;
+  const ended = new Set<number>();
+  return {
+    take(record: WalRecord): void {
+      if (record.kind === 'end') for (const xid of record.xids) ended.add(xid);
+      if (record.kind === 'running') {
+        oldest = record.oldestXid;
+        for (const xid of ended) if (isOlderXid(xid, oldest)) ended.delete(xid);
+      }
+      while (oldest !== null && ended.has(oldest)) oldest += 1;
+    },
+    xid: () => oldest,
   };
 }
 

@@ -32,7 +32,7 @@ export type WalRecord =
       /** The files of tables and indexes that the transaction has removed: it dropped, emptied or rewrote them. */
       readonly removedFiles: readonly number[];
     }
-  | { readonly kind: 'running'; readonly lsn: string; readonly nextXid: number };
+  | { readonly kind: 'running'; readonly lsn: string; readonly nextXid: number; readonly oldestXid: number };
 
 const LINE = /^rmgr: (\w+) .*?, tx: +(\d+), lsn: ([0-9A-F]+\/[0-9A-F]+), prev \S+, desc: ([A-Z_]+)(\+INIT)? ?(.*)$/;
 const PAGE = /blkref #(\d): rel \d+\/(\d+)\/(\d+) blk (\d+)/g;
@@ -43,8 +43,9 @@ export function parseWalRecord(line: string): WalRecord | null {
   if (tx === undefined || lsn === undefined || act === undefined || rest === undefined) return null;
   if (manager === 'Transaction') return endOf(act, Number(tx), lsn, rest);
   if (manager === 'Standby') {
-    const next = /^nextXid (\d+)/.exec(rest)?.[1];
-    return act === 'RUNNING_XACTS' && next !== undefined ? { kind: 'running', lsn, nextXid: Number(next) } : null;
+    const [, next, oldest] = /^nextXid (\d+) .*?oldestRunningXid (\d+)/.exec(rest) ?? [];
+    if (act !== 'RUNNING_XACTS' || next === undefined) return null;
+    return { kind: 'running', lsn, nextXid: Number(next), oldestXid: Number(oldest) };
   }
   return rowOf(act, rest, init !== undefined, { kind: 'row', xid: Number(tx), lsn });
 }

@@ -5,6 +5,7 @@ import type { CompareOptions } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 import { inRowSession, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
+import { findUnedited } from './unedited-subscribers.ts';
 
 const STATEMENT_LIMIT_MS = 10_000;
 
@@ -32,11 +33,14 @@ interface SameKey {
   readonly row: RowValues;
   /** Main has not touched this row since the fork. */
   readonly is_from_before: boolean;
+  /** The same, but for `open_sessions`. */
+  readonly is_unedited: boolean;
 }
 
 function judge(row: FoundRow, atFork: RowValues | undefined, sameKey: SameKey | undefined): MainsVersion {
   if (atFork !== undefined) return { act: row.act, main: atFork, is_changed_on_main: false };
   const main = sameKey?.row ?? null;
+  if (sameKey?.is_unedited === true) return { act: 'changed', main, is_changed_on_main: false };
   if (main === null && row.may_be_new && row.act === 'changed')
     return { act: 'created', main, is_changed_on_main: false };
   if (row.act !== 'created') return { act: row.act, main, is_changed_on_main: true };
@@ -93,11 +97,14 @@ async function findByKey(
        JOIN ${table.sql_name} AS mains ON ${equal.join(' AND ')}`,
     [...keys.map((_, index) => wanted.map(({ key }) => key[index])), String(nextXid)],
   );
+  const named = found.map(({ values, ...each }) => ({ ...each, row: namedValues(table, values, hide).row }));
+  const settledXid = table.name === 'subscribers' ? rows[0]?.settled_xid : undefined;
+  const mains = named.map(({ row }) => row);
+  const unedited = settledXid === undefined ? new Set() : await findUnedited(session, mains, settledXid);
   return new Map(
-    found.flatMap(({ place, is_from_before, values }) => {
+    named.flatMap(({ place, is_from_before, row }) => {
       const each = wanted[place - 1];
-      const row = namedValues(table, values, hide).row;
-      return each === undefined ? [] : [[each.row, { row, is_from_before }] as const];
+      return each === undefined ? [] : [[each.row, { row, is_from_before, is_unedited: unedited.has(row) }] as const];
     }),
   );
 }

@@ -20,6 +20,7 @@ import {
   valuesSql,
   type TableOnDisk,
 } from './row-tables.ts';
+import { findUnedited } from './unedited-subscribers.ts';
 
 /** Each change needs some 300 bytes of the panel's memory while the list is made. */
 const MAX_CHANGES = 200_000;
@@ -42,10 +43,15 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
   for (let index = 0; index < ofRows.length; index += ROWS_AT_ONCE) {
     options.signal.throwIfAborted();
     const changes = ofRows.slice(index, index + ROWS_AT_ONCE);
-    const rows = await readVersions(pool, tables, changes, options.hide, counts);
+    const versions = await readVersions(pool, tables, changes, options.hide, counts);
+    const rows = await withoutSessionCounts(pool, versions, found.settledXid);
     for (const { table } of rows) met.add(table);
     await options.take(
-      rows.map(({ table, change, old, ...secrets }) => ({ ...describe(table, change, old, users), ...secrets })),
+      rows.map(({ table, change, old, ...secrets }) => ({
+        ...describe(table, change, old, users),
+        ...secrets,
+        ...(table.name === 'subscribers' && found.settledXid !== null ? { settled_xid: found.settledXid } : {}),
+      })),
       found.nextXidAtFork,
     );
   }
@@ -161,6 +167,20 @@ async function readVersions(
   });
   counts.vanished += changes.filter((change) => !versions.has(change)).length;
   return changes.flatMap((change) => versions.get(change) ?? []);
+}
+
+/** Leaves out the subscribers of whom only `open_sessions` has changed. Main counts that from its own `radacct`. */
+async function withoutSessionCounts(
+  pool: DatabasePool,
+  versions: readonly Version[],
+  settledXid: number | null,
+): Promise<readonly Version[]> {
+  const subscribers = versions.flatMap(({ table, old }) => (table.name === 'subscribers' && old !== null ? [old] : []));
+  if (settledXid === null || subscribers.length === 0) return versions;
+  const unedited = await inRowSession(pool, STATEMENT_LIMIT_MS, (session) =>
+    findUnedited(session, subscribers, settledXid),
+  );
+  return versions.filter(({ old }) => old === null || !unedited.has(old));
 }
 
 interface PlacedRow {

@@ -31,6 +31,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0020_fixed_ip': '9cbb8796e1cb59599c33e90b83d2341a58b670ed48aa556d4ebdf838fb0d6df6',
   '0021_radius_spellings': '1977620f968d99cfb8a2015107ba53f2031cbe975c3a9bed30b2983df1268529',
   '0022_reseller_moves': '2001c0153498be1d97dea897d950c86caed5347829b039003fe160b83335c57f',
+  '0023_subscriber_edits': 'a3afb106bd4efc8c839e8f4ec55e32dbb94ded785c92b61396624e6adb6a19bc',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

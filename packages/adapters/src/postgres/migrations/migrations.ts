@@ -22,6 +22,7 @@ import { createDatabasePool, type DatabasePool } from '../connections/pool.ts';
 import { runStatements } from '../connections/run-statements.ts';
 import { RADIUS_SPELLINGS } from './radius-spellings.ts';
 import { RESELLER_MOVES } from './reseller-moves.ts';
+import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
 /** Time limit of the migration. It includes the wait for another process that migrates at the same time. */
 const MIGRATION_TIMEOUT_MS = 60_000;
@@ -323,5 +324,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0022_reseller_moves': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...RESELLER_MOVES),
+  },
+  '0023_subscriber_edits': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...SUBSCRIBER_EDITS),
   },
 };

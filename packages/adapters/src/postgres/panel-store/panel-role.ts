@@ -32,6 +32,8 @@ const PANEL_TABLES = [
   'panel_settings',
   'reseller_counts',
   'radacct',
+  'radpostauth',
+  'nasreload',
   'added_rows',
   'newest_sessions',
   'radius_settings',

@@ -13,7 +13,7 @@ import { createRowIndex, type RowIndex } from './row-index.ts';
 import { differing, isHidden, keyOf, pick, requireWholeRow, writableIn } from './row-values.ts';
 import { COUNTED_TABLES } from './write-sql.ts';
 
-interface Work {
+export interface Work {
   readonly context: ReplicationContext;
   readonly list: LostRowList;
   readonly adding: Adding;
@@ -22,11 +22,11 @@ interface Work {
   readonly find: RowIndex;
 }
 
-interface Done extends Pick<AddedRow, 'new_key' | 'missing_secrets'> {
+export interface Done extends Pick<AddedRow, 'new_key' | 'missing_secrets'> {
   readonly changes: Readonly<Record<string, unknown>>;
 }
 
-const NOTHING: Done = { new_key: null, missing_secrets: [], changes: {} };
+export const NOTHING: Done = { new_key: null, missing_secrets: [], changes: {} };
 
 /**
  * Does on main what the old main did with this row: creates, changes or deletes it. A second call changes nothing, and returns what
@@ -69,8 +69,12 @@ export async function requireTable(adding: Adding, name: string): Promise<MainsT
 
 /** Adds a row that was not added before, in the caller's transaction. Throws as `addLostRow`. */
 export async function addRow(work: Work, withNewKey: boolean, actor: string): Promise<AddedRow> {
+  return recordRow(work, await apply(work, withNewKey), actor);
+}
+
+/** Notes that the row is on main now, also in the audit log. */
+export async function recordRow(work: Work, { changes, ...done }: Done, actor: string): Promise<AddedRow> {
   const { context, adding, table, row } = work;
-  const { changes, ...done } = await apply(work, withNewKey);
   const added = { number: row.number, at: new Date(context.clock.nowMs()).toISOString(), by: actor, ...done };
   const key = done.new_key ?? keyOf(table, row.old ?? row.main) ?? {};
   await adding.record(added, { act: row.act, row: [row.table, ...Object.values(key)].join(' '), changes });
@@ -178,7 +182,7 @@ function requireUntouched({ table, row }: Work, now: RowValues): void {
  * A row may refer to a row that the old main has created. On main, that row may have another key, and its old key may belong to a
  * stranger. Then an invoice would go to the wrong subscriber. So returns the row with main's keys in these columns.
  */
-async function withMainsKeys(work: Work, old: RowValues, names: readonly string[]): Promise<RowValues> {
+export async function withMainsKeys(work: Work, old: RowValues, names: readonly string[]): Promise<RowValues> {
   const values = { ...old };
   for (const { table: name, columns } of work.table.references) {
     if (!columns.some(([own]) => names.includes(own))) continue;

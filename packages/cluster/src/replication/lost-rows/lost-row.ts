@@ -7,6 +7,7 @@ import type {
   MainsVersion,
   StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
+import { kindOfRow } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { MissingRows, RowTable } from '../../ports/lost-row-ports.ts';
@@ -32,7 +33,8 @@ export function createRowCounter(): RowCounter {
   return {
     add(found, row) {
       if (row === null) {
-        if (found.old === null && !found.may_be_new) unknown += 1;
+        // Both servers delete the same expired sign-ins, for example. That is no gap.
+        if (found.old === null && !found.may_be_new && kindOfRow(found) !== 'ignored') unknown += 1;
         return;
       }
       const before = counts.get(row.table) ?? {

@@ -5,6 +5,9 @@ import type { Adding } from '../../ports/lost-row-ports.ts';
 /** Stands for the key of a row that is not on main yet. No value of PostgreSQL has this character. */
 const PENDING = '\0';
 
+const withoutPending = (values: RowValues): RowValues =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== PENDING));
+
 /** @param added the rows that the preview has passed so far, by number. */
 export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding {
   let pendingKey: RowValues | null = null;
@@ -16,12 +19,12 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
         ...table,
         nextNumber: () => Promise.resolve(PENDING),
         async insert(values) {
-          await table.check(Object.fromEntries(Object.entries(values).filter(([, value]) => value !== PENDING)));
+          await table.check(withoutPending(values));
           pendingKey = Object.fromEntries(
             table.columns.filter((each) => each.is_key).map((each) => [each.name, PENDING]),
           );
         },
-        update: () => Promise.resolve(),
+        update: (_, values) => table.check(withoutPending(values)),
         remove: () => Promise.resolve(),
       };
     },

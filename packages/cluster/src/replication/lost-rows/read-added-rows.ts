@@ -18,5 +18,5 @@ export async function readAddedRows(context: ReplicationContext, listId: string)
     for (const { table } of rows.filter(({ number }) => added.has(number)))
       counts.set(table, (counts.get(table) ?? 0) + 1);
   }
-  return { added: [...added.values()], counts: Object.fromEntries(counts) };
+  return { added: [...added.values()], counts: Object.fromEntries(counts), offers_changes: true };
 }

@@ -193,6 +193,14 @@ export const serverEndpoints = {
     body: lostRows.takeLostRowsBodySchema,
     reply: lostRows.takeLostRowsReplySchema,
   },
+  mergeLostRows: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/merged-rows',
+    summary: 'An old main asks main to merge the RADIUS rows of its list, before it rejoins',
+    body: lostRows.mergeLostRowsBodySchema,
+    reply: lostRows.addAllRowsReplySchema,
+  },
   takeRejoin: {
     ...servers,
     method: 'POST',

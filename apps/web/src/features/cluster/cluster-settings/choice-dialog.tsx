@@ -53,10 +53,13 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
   return: {
     title: t`Rejoin automatically`,
     patch: { auto_rejoin: 'on' },
-    meaning: t`After a failover, the old main repairs itself and follows the new one. So there soon is a spare server again.`,
+    meaning: t`After a failover, the old main rejoins by itself, so there soon is a spare server again.`,
     effects: [
       t`Both servers first keep the rows that only the old main has in a list.`,
-      t`It waits for you if its clients believe that these rows are saved, or if they are very many.`,
+      t`If these are only RADIUS rows, they are added to main.`,
+      status.arbiter === null
+        ? t`It waits for you if it has other rows, or very many.`
+        : t`It waits for you if it has acknowledged other rows, or has very many.`,
     ],
   },
   return_always: {
@@ -71,7 +74,7 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
   return_by_hand: {
     title: t`Rejoin manually`,
     patch: { auto_rejoin: 'off' },
-    meaning: t`After a failover, the old main stays read-only until you have it repaired.`,
+    meaning: t`After a failover, the old main stays read-only until you rejoin it.`,
     effects: [t`Until then, no other server can take over.`],
   },
   ...oldDataChoices(),

@@ -14,14 +14,16 @@ const values = (): Record<AutoRejoin, string> => ({
   off: t`Manual`,
 });
 
-const meanings = (): Record<AutoRejoin, string> => ({
-  on: t`An old main rejoins by itself, unless it has acknowledged writes that the new main lacks.`,
+const meanings = (hasArbiter: boolean): Record<AutoRejoin, string> => ({
+  on: hasArbiter
+    ? t`An old main rejoins by itself, unless it has acknowledged business rows that the new main lacks.`
+    : t`An old main rejoins by itself, unless it has business rows that the new main lacks.`,
   always: t`An old main rejoins even if it has acknowledged writes that the new main lacks. They are kept in a list.`,
-  off: t`After a failover, the old main stays read-only until you have it repaired.`,
+  off: t`After a failover, the old main stays read-only until you rejoin it.`,
 });
 
 const withoutControl = () =>
-  t`The panel of this server may not stop and start PostgreSQL. So after a failover, this server waits until you have it repaired.`;
+  t`This server’s panel may not stop and start PostgreSQL, so you must rejoin it after a failover.`;
 
 const changes = (): readonly { value: AutoRejoin; to: SettingChoice; text: string }[] => [
   { value: 'on', to: 'return', text: t`Automatic…` },
@@ -29,55 +31,53 @@ const changes = (): readonly { value: AutoRejoin; to: SettingChoice; text: strin
   { value: 'off', to: 'return_by_hand', text: t`Manual…` },
 ];
 
-/** Shows whether an old main that has diverged comes back by itself (docs/failover.md#automatic-rejoin). */
+/** Shows whether an old main that has diverged rejoins by itself (docs/failover.md#automatic-rejoin). */
 export function OldMainRow({ status }: { status: ClusterStatus }) {
   const open = useOpenDialog();
   const { cluster, arbiter, actions } = status;
   if (cluster === null) return null;
-  const now = cluster.settings.auto_rejoin;
+  const chosen = cluster.settings.auto_rejoin;
+  // Without an arbiter, `always` acts as `on`.
+  const now = arbiter === null && chosen === 'always' ? 'on' : chosen;
   const mayRepair = status.server.may_repair_itself;
-  const meaning = mayRepair || now === 'off' ? meanings()[now] : withoutControl();
+  const meaning = mayRepair || now === 'off' ? meanings(arbiter !== null)[now] : withoutControl();
   return (
     <ActRow
       title={t`Rejoin of an old main`}
-      help={arbiter === null ? t`Automatic rejoin needs an arbiter.` : meaning}
-      act={
-        arbiter === null
-          ? undefined
-          : changes()
-              .filter(({ value }) => value !== now)
-              .map(({ to, text }) => (
-                <ReasonedButton
-                  key={to}
-                  align="end"
-                  reasons={blockedBy(actions.change_settings)}
-                  onClick={() => {
-                    open({ kind: 'settings', to });
-                  }}
-                >
-                  {text}
-                </ReasonedButton>
-              ))
-      }
+      help={meaning}
+      act={changes()
+        .filter(({ value }) => value !== now && (arbiter !== null || value !== 'always'))
+        .map(({ to, text }) => (
+          <ReasonedButton
+            key={to}
+            align="end"
+            reasons={blockedBy(actions.change_settings)}
+            onClick={() => {
+              open({ kind: 'settings', to });
+            }}
+          >
+            {text}
+          </ReasonedButton>
+        ))}
     >
-      {values()[arbiter === null || !mayRepair ? 'off' : now]}
+      {values()[mayRepair ? now : 'off']}
     </ActRow>
   );
 }
 
-/** Shows what an old main keeps of its data when it repairs itself. Shows nothing if it does not do that. */
+/** Shows what an old main keeps of its data when it rejoins by itself. Shows nothing if it does not do that. */
 export function OldDataRow({ status }: { status: ClusterStatus }) {
   const open = useOpenDialog();
-  const { cluster, arbiter, actions } = status;
-  if (cluster === null || arbiter === null || cluster.settings.auto_rejoin === 'off') return null;
+  const { cluster, actions } = status;
+  if (cluster === null || cluster.settings.auto_rejoin === 'off') return null;
   const keepsAll = cluster.settings.keep_old_data;
   return (
     <ActRow
       title={t`Data kept after a rejoin`}
       help={
         keepsAll
-          ? t`An old main that repairs itself keeps its whole old database beside the new one.`
-          : t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`
+          ? t`An old main that rejoins by itself keeps its whole old database beside the new one.`
+          : t`An old main that rejoins by itself keeps the list of its own rows, and the WAL of its last writes.`
       }
       act={
         <ReasonedButton

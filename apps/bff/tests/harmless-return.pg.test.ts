@@ -1,0 +1,181 @@
+/**
+ * Without an arbiter, an old main rejoins by itself if it has only RADIUS' rows (docs/failover.md#automatic-rejoin). With a business
+ * row it waits, and "Add all" takes its renewals (docs/failover.md#add-a-row-to-main). The two servers take turns as main.
+ */
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import pg from 'pg';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
+import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { TestServer } from '@proxpanel/testbed/server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { eventTypesOf, promoteWhenLost } from './support/promotions.ts';
+import { makePair, panelOf, setControl, waitUntilSettled, type Pair } from './support/switchovers.ts';
+
+let pair: Pair;
+
+beforeAll(async () => {
+  pair = await makePair({ AUTO_FAILOVER: 'true' });
+  await setControl(pair, true);
+  await pair.one.postgres.query(`
+    INSERT INTO subscribers (username) SELECT unnest('{anna,omar,lina,sami,nour,gone}'::text[]);
+    INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) SELECT id, username, 1 FROM subscribers WHERE username = 'gone'`);
+  await waitUntilSettled(pair);
+}, 180_000);
+
+afterAll(() => pair.testbed.dispose());
+
+/** A record of the session `id`, which began at noon. */
+const record = (id: string, user: string, seconds: number, bytes: number, cause: string | null = null): string => `
+  INSERT INTO radacct AS known (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime, acctupdatetime, acctsessiontime,
+                                acctoutputoctets, acctstoptime, acctterminatecause)
+  SELECT '${id}', '${id}', '${user}', '10.0.0.1', noon, at, ${String(seconds)}, ${String(bytes)},
+         ${cause === null ? 'NULL, NULL' : `at, '${cause}'`}
+    FROM (SELECT '2026-01-01 12:00Z'::timestamptz AS noon) AS began, LATERAL (SELECT noon + interval '${String(seconds)} s' AS at) AS heard
+  ON CONFLICT (acctuniqueid) DO UPDATE SET acctupdatetime = excluded.acctupdatetime, acctsessiontime = excluded.acctsessiontime,
+    acctoutputoctets = excluded.acctoutputoctets, acctstoptime = excluded.acctstoptime, acctterminatecause = excluded.acctterminatecause;`;
+
+const linesOf = async (server: TestServer, sql: string): Promise<string[]> =>
+  (await server.postgres.query<Record<string, unknown>>(sql)).map((row) => Object.values(row).map(String).join(' '));
+
+/** Makes `next` main without what `write` has done on `old`. `old` stays off. */
+async function loseWrites(old: TestServer, next: TestServer, write: () => Promise<unknown>): Promise<void> {
+  await old.postgres.query(`INSERT INTO subscribers (username) VALUES ('last of ${old.name}')`);
+  await waitFor(() => subscribersOf(next), {
+    describe: 'the rows',
+    until: (names) => names.includes(`last of ${old.name}`),
+  });
+  await next.postgres.stop();
+  await write();
+  await old.kill();
+  await next.postgres.start();
+  await promoteWhenLost(panelOf(pair, next));
+}
+
+/** Starts the old main, and returns its list as main has it. */
+async function listAfterReturn(old: TestServer, main: TestServer): Promise<LostRowList> {
+  const panel = panelOf(pair, main);
+  const lists = async () => (await panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows'))).lists;
+  const before = (await lists()).length;
+  await old.start();
+  const [list] = await waitFor(lists, {
+    describe: 'the list',
+    deadlineMs: 60_000,
+    until: ({ length }) => length > before,
+  });
+  if (list === undefined) throw new Error('There is no list.');
+  return list;
+}
+
+async function waitForRejoins(main: TestServer, count: number): Promise<void> {
+  await waitFor(() => eventTypesOf(main), {
+    describe: 'the rejoin',
+    deadlineMs: 90_000,
+    until: (types) => types.filter((type) => type === 'rejoin_completed').length === count,
+  });
+  await waitUntilSettled(pair);
+}
+
+test('an idle main dies and returns: it rejoins by itself, during the pause after the failover', async () => {
+  const { one: old, other: main } = pair;
+  await old.kill();
+  await waitForStatus(panelOf(pair, main), 'the failover', ({ writes }) => writes.allowed, 90_000);
+  // An idle main diverges only if it dies just after a write of its own, such as a heartbeat.
+  await rm(join(old.postgres.dataDirectory, 'standby.signal'), { force: true });
+  await old.postgres.start();
+  await old.postgres.query('UPDATE cluster_nodes SET last_heartbeat_at = now(); ANALYZE');
+  expect(await listAfterReturn(old, main)).toMatchObject({ tables: [], gaps: [] });
+  await waitForRejoins(main, 1);
+  expect(readNodeFile(old).membership?.last_failover).toMatchObject({ acknowledged: false });
+}, 240_000);
+
+test('RADIUS rows are merged before the rejoin: no counter falls, and no session reopens', async () => {
+  const { other: old, one: main } = pair;
+  await old.postgres.query(`
+    ${['ahead', 'behind', 'stopped', 'stale', 'purged'].map((id) => record(id, 'anna', 10, 100)).join('')}
+    INSERT INTO nasreload VALUES ('10.0.0.2', '2026-01-01Z'), ('10.0.0.3', '2026-01-01Z');
+    INSERT INTO radpostauth (username, authdate) VALUES ('expired', now() - interval '91 days')`);
+  await loseWrites(old, main, async () => {
+    await old.postgres.query(`
+      ${record('ahead', 'anna', 30, 300)} ${record('behind', 'anna', 20, 200)} ${record('stopped', 'anna', 20, 200, 'User-Request')}
+      ${record('new', 'omar', 5, 50)} ${record('on both', 'lina', 5, 50)}
+      UPDATE radacct SET acctstoptime = acctupdatetime, acctterminatecause = 'Stale-Session' WHERE acctuniqueid = 'stale';
+      DELETE FROM radacct WHERE acctuniqueid = 'purged';
+      UPDATE nasreload SET reloadtime = '2026-01-03Z'; INSERT INTO nasreload VALUES ('10.0.0.4', '2026-01-03Z');
+      INSERT INTO radpostauth (username) VALUES ('omar')`);
+    await old.panel().signIn();
+  });
+  await main.postgres.query(`
+    ${record('ahead', 'anna', 20, 200, 'Lost-Carrier')} ${record('behind', 'anna', 40, 400)} ${record('on both', 'lina', 9, 90)}
+    UPDATE nasreload SET reloadtime = '2026-01-05Z' WHERE nasipaddress = '10.0.0.3';
+    UPDATE subscribers SET note = 'renewed on main' WHERE username = 'omar';
+    INSERT INTO radpostauth (username) VALUES ('lina')`);
+  const list = await listAfterReturn(old, main);
+  expect(summarizeList(list)).toMatchObject({ isHarmless: true, counts: { sign_in: 1 } });
+  await waitForRejoins(main, 2);
+  expect(
+    await linesOf(main, 'SELECT acctuniqueid, acctoutputoctets, acctterminatecause FROM radacct ORDER BY 1'),
+  ).toEqual([
+    'ahead 300 Lost-Carrier',
+    'behind 400 null',
+    'new 50 null',
+    'on both 90 null',
+    'purged 100 null',
+    'stale 100 null',
+    'stopped 200 User-Request',
+  ]);
+  const counted =
+    'SELECT username, open_sessions, download_bytes FROM subscribers JOIN fup_counters ON subscriber_id = id ORDER BY 1';
+  expect(await linesOf(main, counted)).toEqual(['anna 3 1100', 'lina 1 90', 'omar 1 50']);
+  expect(await linesOf(main, 'SELECT username FROM radpostauth ORDER BY 1')).toEqual(['lina', 'omar']);
+  const days = `SELECT extract(day FROM reloadtime AT TIME ZONE 'UTC') FROM nasreload ORDER BY nasipaddress`;
+  expect(await linesOf(main, days)).toEqual(['3', '5', '3']);
+}, 240_000);
+
+test('with a business row it waits, and Add all repeats only the changes that main has not touched', async () => {
+  const { one: old, other: main } = pair;
+  const panel = panelOf(pair, main);
+  await panelOf(pair, old).expectOk(panelOf(pair, old).patch('/api/cluster/settings', { auto_rejoin: 'always' }));
+  await loseWrites(old, main, () =>
+    old.postgres.query(`
+      UPDATE subscribers SET expires_at = '2040-01-01Z' WHERE username IN ('anna', 'omar', 'lina', 'sami', 'nour');
+      DELETE FROM subscribers WHERE username = 'gone'`),
+  );
+  await main.postgres.query(`
+    ${record('online', 'omar', 1, 1)}
+    UPDATE subscribers SET is_active = false WHERE username = 'lina';
+    SET session_replication_role = replica; UPDATE subscribers SET is_active = false WHERE username = 'nour'; RESET session_replication_role`);
+  const path = `/api/cluster/lost-rows/${(await listAfterReturn(old, main)).id}`;
+  expect(await panel.expectOk(panel.get(`${path}/added`))).toMatchObject({ added: [], offers_changes: true });
+  const addAll = (body: object) => panel.expectOk(panel.post<AddAllResult>(`${path}/add-all`, body));
+  const skippedIn = ({ skipped }: AddAllResult) =>
+    skipped.map(({ name, reason }) => `${String(name)} ${reason.code}`).toSorted();
+  expect(await addAll({})).toMatchObject({ added: {}, skipped: [] });
+  const preview = await addAll({ preview: true, with_changes: true });
+  expect(preview.changed).toEqual({ subscribers: 3 });
+  expect(skippedIn(preview)).toEqual(['gone NOT_AVAILABLE', 'lina ROW_CHANGED', 'nour ROW_CHANGED']);
+
+  // Somebody edits a subscriber at the same moment.
+  const editor = new pg.Client({ connectionString: main.postgres.url() });
+  await editor.connect();
+  await editor.query(`BEGIN; UPDATE subscribers SET is_active = false WHERE username = 'sami'`);
+  const adding = addAll({ with_changes: true });
+  const waiting = () => linesOf(main, `SELECT pid FROM pg_stat_activity WHERE wait_event = 'transactionid'`);
+  await waitFor(waiting, { describe: 'Add all to wait for the row', until: ({ length }) => length > 0 });
+  await editor.query('COMMIT');
+  await editor.end();
+  expect(skippedIn(await adding)).toContain('sami ROW_CHANGED');
+  const renewed = 'SELECT username, open_sessions FROM subscribers WHERE expires_at IS NOT NULL ORDER BY 1';
+  expect(await linesOf(main, renewed)).toEqual(['anna 3', 'omar 2']);
+  expect(
+    await linesOf(main, 'SELECT username FROM invoices JOIN subscribers ON subscribers.id = subscriber_id'),
+  ).toEqual(['gone']);
+  await waitFor(() => old.bff.readLog(), {
+    describe: 'its decision',
+    until: (log) => log.includes('it has rows that main lacks'),
+  });
+  expect(readNodeFile(old).membership?.divergence).not.toBeNull();
+}, 240_000);

@@ -1,0 +1,70 @@
+/** Puts a row that both servers may have written onto main, without losing what main knows (docs/safety.md#merging-radius-rows). */
+import { Fault } from '@proxpanel/contracts/fault';
+import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { say } from '@proxpanel/contracts/messages/say';
+import { NOTHING, withMainsKeys, type Done, type Work } from './add-lost-row.ts';
+import { isLater, isSameSession, mergeSession } from './merge-session.ts';
+import { pick, requireWholeRow, writableIn } from './row-values.ts';
+
+type Merge = (work: Work, old: RowValues) => Promise<Done>;
+
+const MERGES: ReadonlyMap<string, Merge> = new Map([
+  ['radacct', mergeAccounting],
+  ['nasreload', mergeRestart],
+]);
+
+/** Returns whether rows of this table are merged by their values. Then a second merge changes nothing. */
+export const isMergedByValue = (table: string): boolean => MERGES.has(table);
+
+/** @throws Fault DUPLICATE or NOT_AVAILABLE if a person has to decide; the faults of the table's constraints. */
+export function mergeRow(work: Work): Promise<Done> {
+  const { list, table, row } = work;
+  const merge = MERGES.get(row.table);
+  if (merge === undefined || row.old === null) throw new Error(`This row of ${row.table} cannot be merged.`);
+  requireWholeRow(list, table, row.table, row.old);
+  return merge(work, pick(row.old, writableIn(table, row.old)));
+}
+
+async function mergeAccounting(work: Work, old: RowValues): Promise<Done> {
+  const { table } = work;
+  // Throws if the session is of a new subscriber who was not added.
+  await withMainsKeys(work, old, ['username']);
+  const main = await table.lock(pick(old, ['acctuniqueid']));
+  if (main === null) {
+    await requireNewSession(work, old);
+    // Programs that bill by `radacctid` expect a new row to have a higher one.
+    const key = { radacctid: await table.nextNumber('radacctid') };
+    await table.insert({ ...old, ...key });
+    return { ...NOTHING, new_key: key, changes: { ...old, ...key } };
+  }
+  if (!isSameSession(old, main)) throw new Fault('DUPLICATE', say('Main has another session with the same ID.'));
+  const key = pick(main, ['radacctid']);
+  const done = await update(work, key, main, mergeSession(old, main));
+  return { ...done, new_key: key['radacctid'] === old['radacctid'] ? null : key };
+}
+
+/** An insert would count the traffic twice if main had this session. A server renames a session when its id is used again. */
+async function requireNewSession({ table, row }: Work, old: RowValues): Promise<void> {
+  const suffix = `-${old['radacctid'] ?? ''}`;
+  const id = old['acctuniqueid'] ?? '';
+  const isRenamedHere =
+    id.endsWith(suffix) && (await table.lock({ acctuniqueid: id.slice(0, -suffix.length) })) !== null;
+  const wasOnMain = row.main === null ? row.act === 'changed' : row.main['acctsessionid'] === old['acctsessionid'];
+  if (isRenamedHere || wasOnMain) {
+    throw new Fault('NOT_AVAILABLE', say('This session was deleted or renamed on one server. Change it by hand.'));
+  }
+}
+
+async function mergeRestart(work: Work, old: RowValues): Promise<Done> {
+  const key = pick(old, ['nasipaddress']);
+  const main = await work.table.lock(key);
+  if (main !== null) return update(work, key, main, isLater(old, main, 'reloadtime') ? pick(old, ['reloadtime']) : {});
+  await work.table.insert(old);
+  return { ...NOTHING, changes: old };
+}
+
+async function update({ table }: Work, key: RowValues, main: RowValues, values: RowValues): Promise<Done> {
+  const changes = Object.entries(values).map(([name, value]) => [name, [main[name], value]] as const);
+  if (changes.length > 0) await table.update(key, values);
+  return { ...NOTHING, changes: Object.fromEntries(changes) };
+}

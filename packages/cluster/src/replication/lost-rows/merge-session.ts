@@ -1,0 +1,46 @@
+/** Merges two versions of a row of `radacct`. Pure functions (docs/safety.md#merging-radius-rows). */
+import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+
+const COUNTERS = ['acctsessiontime', 'acctinputoctets', 'acctoutputoctets'];
+/** Each server has its own value. */
+const OWN_COLUMNS: ReadonlySet<string> = new Set(['radacctid', 'received_at']);
+const END_COLUMNS = ['acctstoptime', 'acctterminatecause', 'connectinfo_stop'];
+/** The causes with which a server closes a session whose Stop it has not seen. */
+const INFERRED: ReadonlySet<unknown> = new Set(['Superseded', 'NAS-Reboot', 'Stale-Session']);
+/** As in the trigger `panel_receive_record`: a session's record may be this late. */
+const MAX_DELAY_MS = 300_000;
+
+const timeOf = (row: RowValues, name: string): number => Date.parse(row[name] ?? '');
+const countOf = (row: RowValues, name: string): bigint => BigInt(row[name] ?? -1);
+
+/** Returns whether `name` is a later time in `one` than in `other`. */
+export function isLater(one: RowValues, other: RowValues, name: string): boolean {
+  return timeOf(one, name) > timeOf(other, name);
+}
+
+/** After a restart, a router may give the `acctuniqueid` of an ended session to a new one. */
+export function isSameSession(old: RowValues, main: RowValues): boolean {
+  const endsBefore = (first: RowValues, second: RowValues): boolean => {
+    const delayMs = first['acctterminatecause'] === 'NAS-Reboot' ? 0 : MAX_DELAY_MS;
+    return timeOf(first, 'acctstoptime') + delayMs < timeOf(second, 'acctstarttime');
+  };
+  return old['username'] === main['username'] && !endsBefore(old, main) && !endsBefore(main, old);
+}
+
+/** Returns the columns that main takes from the old main's version. They never lower a counter, and never reopen the session. */
+export function mergeSession(old: RowValues, main: RowValues): RowValues {
+  const isTaken = (name: string): boolean => {
+    if (OWN_COLUMNS.has(name) || old[name] === null || old[name] === main[name]) return false;
+    if (END_COLUMNS.includes(name)) return takesEnd(old, main);
+    if (COUNTERS.includes(name)) return countOf(old, name) > countOf(main, name);
+    if (main[name] === null) return true;
+    return name === 'acctupdatetime' ? isLater(old, main, name) : name === 'acctstarttime' && isLater(main, old, name);
+  };
+  return Object.fromEntries(Object.entries(old).filter(([name]) => isTaken(name)));
+}
+
+/** Only a router's own Stop counts. A server that was cut off infers the end of sessions that went on at the new main. */
+function takesEnd(old: RowValues, main: RowValues): boolean {
+  const hasStop = (row: RowValues): boolean => row['acctstoptime'] != null && !INFERRED.has(row['acctterminatecause']);
+  return hasStop(old) && !hasStop(main);
+}
