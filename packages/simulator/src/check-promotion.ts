@@ -3,6 +3,7 @@
  * real server can do that.
  */
 import { standingOf } from '@proxpanel/cluster/state/membership';
+import { checkGoingBack } from './check-going-back.ts';
 import { excuseUnheard } from './excuse-unheard.ts';
 import { hasRecord, type WalRecord } from './postgres/wal.ts';
 import { ADMIN } from './world/admin.ts';
@@ -35,6 +36,11 @@ export function checkPromotion(world: World, server: Server, last: WalRecord): v
   if (operation?.actor === ADMIN && operation.kind !== 'switchover') endChoice(world);
   // The admin may have begun to promote two servers. Each of these promotions may lose rows.
   if (operation?.kind === 'emergency_promotion' && operation.state === 'running') world.protectedRecord = null;
+  if (operation?.goes_back === true && operation.state === 'running' && operation.to_node_id === nodeIdOf(server)) {
+    checkGoingBack(world, server, operation, last);
+    // Main's acknowledged writes are in a list now.
+    world.protectedRecord = null;
+  }
   if (violation !== null || world.choices > 0 || isExcused(world, server)) return;
   const { protectedRecord } = world;
   if (protectedRecord !== null && !hasRecord(last, protectedRecord)) {

@@ -1,5 +1,6 @@
 /** Runs one seed: a world, its faults, and then a time without faults in which the cluster must recover. */
 import { otherPeers } from '@proxpanel/cluster/state/membership';
+import { checkNoStrayList } from './check-going-back.ts';
 import { checkWriters, describeWorld, isSettled } from './invariants.ts';
 import { awaitsCopy, continueLifecycle } from './world/lifecycle.ts';
 import { membershipOf, nodeIdOf } from './world/read-membership.ts';
@@ -64,6 +65,7 @@ export async function runSchedule(seed: number, schedule: Schedule, trace: Trace
     if (looks === 0) intervene(world, sinceMs, ADMIN_WAITS_MS);
     return looks === SETTLED_LOOKS;
   });
+  checkNoStrayList(world);
   return { violation: world.violation, lastedMs: world.time.nowMs };
 }
 

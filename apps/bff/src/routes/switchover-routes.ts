@@ -2,6 +2,7 @@
  * Routes for a change of main. An admin may call `promote` and `rehearse` on any server. A secondary forwards
  * these calls to main, but it carries out an emergency promotion itself.
  */
+import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { configuredRole, requireMembership } from '@proxpanel/cluster/state/membership';
 import { promoteSecondary } from '@proxpanel/cluster/promotion/fail-over';
@@ -9,6 +10,8 @@ import { readLastGapMs, readOperation } from '@proxpanel/cluster/status/read-cha
 import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switchover';
 import type { StatusCache } from '@proxpanel/cluster/status/status-cache';
 import { switchOver } from '@proxpanel/cluster/switchover/switch-over';
+import { checkGoBack } from '@proxpanel/cluster/switchover/go-back/check-go-back';
+import { goBack } from '@proxpanel/cluster/switchover/go-back/go-back';
 import { changePlacement } from '@proxpanel/cluster/switchover/placement/change-placement';
 import { readPlacement } from '@proxpanel/cluster/status/status-placement';
 import type { Register } from '../http/endpoints/call.ts';
@@ -42,6 +45,14 @@ export function registerSwitchoverRoutes(
     requireMembership(context.nodeFile.get());
     return forward({ ...passedOn(call), name: 'rehearse', method: 'POST', path: '/api/cluster/rehearse', body: {} });
   });
+  register('previewGoBack', async ({ params, user }) => ({
+    reasons: await checkGoBack(context, params.id, user.username),
+  }));
+  register('goBack', async ({ params, body, user }) => {
+    const operation = await status.after(() => goBack(context, params.id, body, user.username));
+    return { operation_id: operation.id };
+  });
+  register('prepareGoBack', (call) => memberAnswers.prepareGoBack(context, call));
   register('changePlacement', async ({ body, user }) => {
     await status.after(() => changePlacement(context, body, user.username));
     return { placement: readPlacement(context, requireMembership(context.nodeFile.get())) };

@@ -27,6 +27,7 @@ import { acceptRejoin } from '../replication/rejoin-member.ts';
 import { acceptPrepare } from '../switchover/accept-prepare.ts';
 import { answerDiscard } from '../switchover/answer-discard.ts';
 import { answerGrant } from '../switchover/answer-grant.ts';
+import { acceptGoBack } from '../switchover/go-back/accept-go-back.ts';
 import type { ClusterContext } from './cluster-context.ts';
 
 /** Members also tell each other which sessions have begun and ended. The panel answers that itself. */
@@ -97,6 +98,7 @@ export const memberAnswers: MemberAnswers = {
     operation: await operationFiles.read(params['id'] ?? ''),
   }),
   prepare: (context, { body, peer }) => acceptPrepare(context, body, peer.nodeId),
+  prepareGoBack: (context, { body, peer }) => acceptGoBack(context, body, peer.nodeId),
   grant: (context, { body, peer }) => answerGrant(context, body, peer.nodeId),
   discard: (context, { body, peer }) => answerDiscard(context, body, peer.nodeId),
 };

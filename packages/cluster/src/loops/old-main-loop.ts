@@ -1,5 +1,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import { comeBack } from '../replication/come-back.ts';
+import { swapLists } from '../replication/lost-rows/swap-lists.ts';
+import { isGoingBack } from '../state/handover.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { createTicker, type Service } from './service.ts';
 
@@ -20,7 +22,8 @@ export function createOldMainLoop(context: ClusterContext): Service {
     tick: async (signal) => {
       hasFailed = false;
       try {
-        await comeBack(context, signal);
+        if (context.lock.running() === null) await swapLists(context);
+        if (!isGoingBack(context)) await comeBack(context, signal);
       } catch (error) {
         if (signal.aborted) return;
         if (!(error instanceof Fault)) throw error;

@@ -59,6 +59,7 @@ export interface OperationInput {
   /** In a switchover, main gives the same id to both servers. Missing: this server makes a new id. */
   readonly id?: string;
   readonly withoutArbiter?: boolean;
+  readonly goesBack?: boolean;
   /** Only for a failover: what this server knows of the lost main. */
   readonly replaces?: ReplacedMain;
   /** The node ids of the server that was main until now, and of the one that becomes main. */
@@ -92,6 +93,7 @@ function newOperation(context: OperationsContext, input: OperationInput): Operat
     outcome: null,
     granted: false,
     without_arbiter: input.withoutArbiter ?? false,
+    ...(input.goesBack === true ? { goes_back: true } : {}),
     ...(input.replaces === undefined ? {} : { replaces: input.replaces }),
     from_node_id: input.between?.[0] ?? null,
     to_node_id: input.between?.[1] ?? null,

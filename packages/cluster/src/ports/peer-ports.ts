@@ -23,6 +23,7 @@ export type PeerEndpointName = Extract<
   | 'notificationLedger'
   | 'noteHold'
   | 'prepare'
+  | 'prepareGoBack'
   | 'grant'
   | 'discard'
   | 'operationPart'

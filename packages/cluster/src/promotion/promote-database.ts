@@ -112,8 +112,11 @@ export async function saveNewPromotion(
 
 function newPromotion(context: PromotionContext, timeline: number, forkLsn: string): Promotion {
   const membership = requireMembership(context.nodeFile.get());
+  const { handover, divergence } = membership;
+  // In going back, main's list of rows has the operation's id too. So this promotion tells both servers that the list counts.
+  const goesBack = divergence !== null && handover?.side === 'candidate' && handover.state === 'granted';
   return {
-    promotion_id: context.random.uuid(),
+    promotion_id: goesBack ? handover.operation_id : context.random.uuid(),
     term: membership.term,
     timeline,
     fork_lsn: forkLsn,

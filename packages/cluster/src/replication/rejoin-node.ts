@@ -15,6 +15,7 @@ import { keepLostRows, listOf } from './lost-rows/keep-lost-rows.ts';
 import { countOf } from './lost-rows/lost-row.ts';
 import { sayWhyOutdated, whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { makeRejoinScript } from '../scripts/make-rejoin-script.ts';
+import { isGoingBack } from '../state/handover.ts';
 import { isAttached, isMainRemoved, mainPeer, withMembership } from '../state/membership.ts';
 import { isWalRemoved } from '../observing/watch-receiver.ts';
 import { compareWithMain, readOwnHistory } from '../observing/own-standing.ts';
@@ -42,6 +43,9 @@ export function judgeRejoin(context: ReplicationContext): Reason[] {
   }
   if (!needsRepair(membership) && !(isAttached(membership) && isWalRemoved(context.memory))) {
     return [{ code: 'not_diverged', ...say('This server has not parted from main: there is nothing to repair.') }];
+  }
+  if (isGoingBack(context)) {
+    return [{ code: 'going_back', ...say('This server is about to become main again. Wait until that has ended.') }];
   }
   if (isMainRemoved(membership)) {
     const why = say('This server had removed the new main from the cluster. Leave the cluster, and join again.');

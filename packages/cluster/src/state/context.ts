@@ -166,6 +166,10 @@ interface HandoverMemory {
    * The candidate undoes this if it is not promoted.
    */
   preparedId: string | null;
+  /** A diverged old main: main has begun to go back to it, so it begins no rejoin until this time. */
+  reserved: { readonly operationId: string; readonly untilMs: BootMs } | null;
+  /** The running attempt to swap the lists of rows after going back. */
+  swapping: Promise<void> | null;
   /** Main: the operation for which it stopped writes, and when; null after a restart of this process. */
   shut: ShutGate | null;
   /**
@@ -195,6 +199,8 @@ function createHandoverMemory(): HandoverMemory {
     grantedId: null,
     discardingId: null,
     preparedId: null,
+    reserved: null,
+    swapping: null,
     shut: null,
     end: null,
     unheardId: null,

@@ -48,6 +48,14 @@ export function isOpenHandover(handover: Handover | null): handover is Handover 
   return handover !== null && handover.state !== 'discarded';
 }
 
+/** Returns whether main is going back to this diverged server. No rejoin may begin then (docs/safety.md#going-back). */
+export function isGoingBack(context: StateContext): boolean {
+  const { divergence = null, handover = null } = context.nodeFile.get().membership ?? {};
+  if (divergence === null) return false;
+  const isReserved = (context.memory.handover.reserved?.untilMs ?? 0) > bootMs(context);
+  return isReserved || (isOpenHandover(handover) && handover.side === 'candidate');
+}
+
 export async function beginHandover(context: StateContext, handover: Handover): Promise<void> {
   const { handover: before } = requireMembership(context.nodeFile.get());
   if (isOpenHandover(before) && before.operation_id !== handover.operation_id) {
@@ -143,7 +151,9 @@ export function discardedAndFenced(
 export function withGrant(context: StateContext, membership: Membership): Membership {
   const { handover } = membership;
   if (handover?.state !== 'asked' || handover.operation_id !== context.memory.handover.grantedId) return membership;
-  return { ...membership, handover: { ...handover, state: 'granted' } };
+  // In going back, the candidate is a fenced old main. Its panel would shut the database again as soon as it is promoted.
+  const fence = membership.divergence === null ? membership.fence : null;
+  return { ...membership, fence, handover: { ...handover, state: 'granted' } };
 }
 
 /**

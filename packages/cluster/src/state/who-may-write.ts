@@ -90,6 +90,12 @@ export function withMainHandedOver(membership: Membership, met: MetTerm): Member
   return { ...withMetTerm(membership, met), handover: null, lease: null };
 }
 
+/** Records the end of going back on the former main. It has rows of its own, so it is fenced like every old main. */
+export function withWentBack(membership: Membership, at: string, reason: Phrase): Membership {
+  if (configuredRole(membership) === 'main' || membership.fence !== null) return membership;
+  return { ...membership, fence: { kind: 'superseded', at, ...inFields('reason', reason), term: membership.term } };
+}
+
 /** Records an admin's pause of automatic failover, or its end. */
 export function withHold(membership: Membership, hold: Omit<Hold, 'set_at'>, nowMs: WallMs): Membership {
   // The clock of the server that set the present hold may be ahead. So give the new hold a later `set_at` than the present

@@ -32,6 +32,9 @@ import { observeReplication } from '../observing/observe-replication.ts';
  */
 const ASK_LIMIT_MS = 2_000;
 
+/** When main's writes have ended, WAL may stop streaming. A later step waits until this server has all of it. */
+const AFTER_LAST_WRITE: readonly string[] = ['not_streaming', 'lag'];
+
 type PrepareReply = z.infer<typeof prepareReplySchema>;
 
 /**
@@ -44,6 +47,18 @@ export async function acceptPrepare(
   body: PrepareBody,
   callerNodeId: number | null,
 ): Promise<PrepareReply> {
+  await requireOwnMain(context, body, callerNodeId);
+  const reasons = body.stage === 'take_over' ? await takeOver(context, body) : await judge(context, body);
+  const replayed = context.memory.positions?.replayLsn ?? null;
+  return { ready: reasons.length === 0, reasons, replay_lsn: replayed === null ? null : formatLsn(replayed) };
+}
+
+/** @throws Fault as `acceptPrepare`. */
+export async function requireOwnMain(
+  context: SwitchoverContext,
+  body: Pick<PrepareBody, 'term' | 'candidate_node_id'>,
+  callerNodeId: number | null,
+): Promise<void> {
   // Main may have taken a new lease a moment ago, and each lease brings a new term. Learn this term now, because no
   // heartbeat has brought it yet.
   const speaker = { mainNodeId: callerNodeId, saidBy: say('main'), speakerIsMain: true };
@@ -61,13 +76,10 @@ export async function acceptPrepare(
     );
   }
   recordContact(context, callerNodeId);
-  const reasons = body.stage === 'take_over' ? await takeOver(context, body) : await judge(context, body);
-  const replayed = context.memory.positions?.replayLsn ?? null;
-  return { ready: reasons.length === 0, reasons, replay_lsn: replayed === null ? null : formatLsn(replayed) };
 }
 
 async function judge(context: SwitchoverContext, body: PrepareBody): Promise<string[]> {
-  const reasons = await judgeCandidate(context, false);
+  const reasons = await judgeCandidate(context);
   if (reasons.length > 0 || body.stage === 'rehearse') return reasons.map(({ sentence }) => sentence);
   await prepareForPromotion(context, body.operation_id);
   await pullBeforeTakingOver(context);
@@ -95,9 +107,15 @@ async function askMainHowFar(context: SwitchoverContext): Promise<void> {
  * Starts the candidate's own operation for this change of main, with the same operation id as main's operation. If the
  * operation runs already, a repeated call changes nothing.
  *
+ * @param ignored codes of the reasons that do not count.
  * @returns the reasons why this server does not take over; empty if the operation runs.
  */
-async function takeOver(context: SwitchoverContext, body: PrepareBody): Promise<string[]> {
+export async function takeOver(
+  context: SwitchoverContext,
+  body: PrepareBody,
+  run = candidateRun({ lastLsn: body.last_lsn, lastIsCheckpoint: body.last_is_checkpoint }),
+  ignored = AFTER_LAST_WRITE,
+): Promise<string[]> {
   const known = await context.operationFiles.read(body.operation_id);
   if (known !== null) return known.state === 'running' ? [] : [known.outcome ?? 'The candidate gave it up.'];
   const { handover, main_node_id: mainNodeId } = requireMembership(context.nodeFile.get());
@@ -107,11 +125,8 @@ async function takeOver(context: SwitchoverContext, body: PrepareBody): Promise<
     if (await mainTakesWrites(context)) return ["Main's PostgreSQL takes writes."];
     await askMainHowFar(context);
   }
-  // Main's writes have ended already, so WAL may have stopped streaming. Ignore this, and the lag: a later step waits until
-  // this server has all WAL.
-  const stopped = new Set(['not_streaming', 'lag']);
   const reasons = whatBlocksHere(context, body.kind === 'switchover' ? 'planned' : 'hand_over');
-  const [reason] = reasons.filter(({ code }) => !stopped.has(code));
+  const [reason] = reasons.filter(({ code }) => !ignored.includes(code));
   if (reason !== undefined) return [reason.sentence];
   const live = context.memory.handover;
   const begin = () =>
@@ -120,7 +135,8 @@ async function takeOver(context: SwitchoverContext, body: PrepareBody): Promise<
       kind: body.kind,
       actor: body.actor,
       reason: body.reason,
-      phases: stepNames('switchover_candidate'),
+      phases: stepNames(run.plan.kind),
+      goesBack: run.plan.kind === 'go_back_candidate',
       between: [mainNodeId, body.candidate_node_id],
       // `heard_at` is the time until which main may have taken writes. In a hand-over, main's panel still answers, but its
       // database stopped taking writes earlier. This server does not know when, so `heard_at` is null.
@@ -130,10 +146,10 @@ async function takeOver(context: SwitchoverContext, body: PrepareBody): Promise<
   // write.
   const asking = Promise.withResolvers<void>();
   await startOperation(context, say('taking over as main'), begin, ({ operation, written }) => {
-    const { operation_id: id, last_lsn: lastLsn, last_is_checkpoint: lastIsCheckpoint } = body;
+    const { operation_id: id } = body;
     beginCandidacy(context, id).then(asking.resolve, asking.reject);
     live.asking = { operationId: id, written: asking.promise };
-    return runPlan(context, candidateRun({ lastLsn, lastIsCheckpoint }), operation, written);
+    return runPlan(context, run, operation, written);
   });
   await asking.promise;
   return [];
@@ -147,10 +163,10 @@ const PREFLIGHT_TIMEOUT_MS = 5_000;
  * Reads the state of the database and of WAL, and applies the rules of every planned promotion. If these rules allow the
  * promotion, also compares main's PostgreSQL limits and panel version with this server's.
  */
-async function judgeCandidate(context: SwitchoverContext, ignoreLock: boolean): Promise<Reason[]> {
+export async function judgeCandidate(context: SwitchoverContext, ignored: readonly string[] = []): Promise<Reason[]> {
   await context.database.look();
   await observeReplication(context);
-  const reasons = whatBlocksHere(context, 'planned', ignoreLock);
+  const reasons = whatBlocksHere(context, 'planned').filter(({ code }) => !ignored.includes(code));
   if (reasons.length > 0) return reasons;
   const [checks, mains] = await Promise.all([context.replication.checkForShutdown(), compareWithMain(context)]);
   return [

@@ -4,6 +4,9 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Reason } from '@proxpanel/contracts/primitives';
+import type { Membership } from '../ports/node-file.ts';
+import type { PeerCallOptions } from '../ports/peer-ports.ts';
 import type { SwitchoverContext } from './context.ts';
 import { peerById, requireMembership, targetOf } from '../state/membership.ts';
 import { recordContact } from '../state/peer-contact.ts';
@@ -16,6 +19,8 @@ export function candidatePeer(context: SwitchoverContext, nodeId: number): Peer 
   return peer;
 }
 
+type Question = Pick<Operation, 'id' | 'actor' | 'reason' | 'goes_back'>;
+
 export type PrepareOrder = Pick<PrepareBody, 'stage' | 'kind' | 'last_lsn' | 'last_is_checkpoint'>;
 
 /**
@@ -26,25 +31,42 @@ export type PrepareOrder = Pick<PrepareBody, 'stage' | 'kind' | 'last_lsn' | 'la
  */
 export async function askToPrepare(
   context: SwitchoverContext,
-  operation: Pick<Operation, 'id' | 'actor' | 'reason'>,
+  operation: Question,
   candidateNodeId: number,
   order: PrepareOrder,
-  options: { readonly timeoutMs: number; readonly signal?: AbortSignal },
+  options: PeerCallOptions,
 ): Promise<readonly string[]> {
+  if (operation.goes_back === true) {
+    const reasons = await askToGoBack(context, operation, candidateNodeId, order, options);
+    return reasons.map(({ sentence }) => sentence);
+  }
   const membership = requireMembership(context.nodeFile.get());
-  const body = {
-    operation_id: operation.id,
-    term: membership.term,
-    candidate_node_id: candidateNodeId,
-    actor: operation.actor.slice(0, 100),
-    reason: operation.reason,
-    ...order,
-  };
+  const body = { ...headOf(operation, membership, candidateNodeId), ...order };
   const target = targetOf(membership, candidatePeer(context, candidateNodeId));
   const { body: reply } = await context.peers.call('prepare', target, body, options);
   recordContact(context, candidateNodeId);
   if (reply.ready) return [];
   return reply.reasons.length > 0 ? reply.reasons : ['The candidate is not ready and does not say why.'];
+}
+
+/** As `askToPrepare`, for a diverged old main. An older panel does not know this call. */
+export async function askToGoBack(
+  context: SwitchoverContext,
+  operation: Question,
+  candidateNodeId: number,
+  { stage, last_lsn: lastLsn }: Pick<PrepareOrder, 'stage' | 'last_lsn'>,
+  options: PeerCallOptions,
+): Promise<readonly Reason[]> {
+  const membership = requireMembership(context.nodeFile.get());
+  const body = { ...headOf(operation, membership, candidateNodeId), stage, last_lsn: lastLsn };
+  const target = targetOf(membership, candidatePeer(context, candidateNodeId));
+  const { body: reply } = await context.peers.call('prepareGoBack', target, body, options);
+  recordContact(context, candidateNodeId);
+  return reply.reasons;
+}
+
+function headOf({ id, actor, reason }: Question, { term }: Membership, candidateNodeId: number) {
+  return { operation_id: id, term, candidate_node_id: candidateNodeId, actor: actor.slice(0, 100), reason };
 }
 
 export type DiscardAnswer =

@@ -208,13 +208,23 @@ const START_EVERY_MS = 2_000;
  * (docs/safety.md#following-main).
  */
 export const followNewMain: RunStep<SwitchoverContext> = async (context, operation, signal) => {
+  await untilCompared(context, signal, follows);
+  return tellDemoted(context, operation);
+};
+
+/** Starts the former main's PostgreSQL as a standby, and asks `isDone` until it says yes. */
+export async function untilCompared(
+  context: SwitchoverContext,
+  signal: AbortSignal,
+  isDone: (context: SwitchoverContext, signal: AbortSignal) => Promise<boolean>,
+): Promise<void> {
   // Start PostgreSQL in this step and not earlier: a start during the promotion of the new main would delay that promotion.
   let nextStartMs = -Infinity;
   while (!signal.aborted) {
     const { state } = await context.database.look();
     // Somebody has promoted it by hand, beside the new main. No operation may run while the panel's loop shuts it.
     if (state === 'writable') throw new Fault('NOT_SECONDARY', say('Its database was promoted and accepts writes.'));
-    if (state === 'recovery' && (await follows(context, signal))) return tellDemoted(context, operation);
+    if (state === 'recovery' && (await isDone(context, signal))) return;
     if (state === 'down' && context.postgresControl.kind !== null && context.clock.steadyMs() >= nextStartMs) {
       nextStartMs = context.clock.steadyMs() + START_EVERY_MS;
       await startAgain(context, signal);
@@ -223,7 +233,7 @@ export const followNewMain: RunStep<SwitchoverContext> = async (context, operati
     await context.clock.sleep(FOLLOW_POLL_MS, signal);
   }
   throw new Fault('DATABASE_DOWN', say('No WAL of the new main has arrived yet; it is tried again by itself.'));
-};
+}
 
 async function startAgain(context: SwitchoverContext, signal: AbortSignal): Promise<void> {
   const { postgresControl: control } = context;

@@ -66,7 +66,8 @@ function choose(context: SwitchoverContext, membership: Membership, nodeId: numb
   return peers.toSorted((left, right) => lagOf(left) - lagOf(right))[0] ?? null;
 }
 
-function ownReasons(context: SwitchoverContext, membership: Membership): Reason[] {
+/** Returns why this main cannot give its role to any server now. */
+export function ownReasons(context: SwitchoverContext, membership: Membership): Reason[] {
   const reasons: Reason[] = [];
   const add = (code: string, why: Sentence): void => void reasons.push({ code, ...why });
   const view = context.database.view();
@@ -87,7 +88,8 @@ function ownReasons(context: SwitchoverContext, membership: Membership): Reason[
   return reasons;
 }
 
-function panelReasons(context: SwitchoverContext, { node_id: nodeId, display_name: name }: Peer): Reason[] {
+/** Returns why main cannot work with this member's panel. */
+export function panelReasons(context: SwitchoverContext, { node_id: nodeId, display_name: name }: Peer): Reason[] {
   const probe = context.memory.probes.get(nodeId);
   const reply = probe?.reply ?? null;
   if (reply === null || probe?.lastFailure != null) {
@@ -120,7 +122,7 @@ function walReasons(context: SwitchoverContext, candidate: Peer): Reason[] {
   return reasons;
 }
 
-function sayVersions(context: SwitchoverContext, name: string, version: string): Sentence {
+export function sayVersions(context: SwitchoverContext, name: string, version: string): Sentence {
   return say('"{name}" has version {version}, this server {own_version}.', {
     name,
     version,

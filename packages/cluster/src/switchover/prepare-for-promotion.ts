@@ -41,6 +41,7 @@ export async function prepareForPromotion(context: SwitchoverContext, operationI
  */
 export async function undoPreparation(context: SwitchoverContext, operationId: string): Promise<void> {
   const live = context.memory.handover;
+  if (live.reserved?.operationId === operationId) live.reserved = null;
   if (live.preparedId !== null && live.preparedId !== operationId) return;
   live.preparedId = null;
   if (context.database.view().state !== 'recovery') return;

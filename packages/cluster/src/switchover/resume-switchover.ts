@@ -5,6 +5,8 @@
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
+import { oldMainsRun } from './go-back/accept-go-back.ts';
+import { cancelGoBack, goBackRun } from './go-back/go-back-main.ts';
 import { handOverRun } from './hand-over-dead-main.ts';
 import {
   currentHandover,
@@ -55,13 +57,15 @@ export async function resumeMainsHalf(context: SwitchoverContext, operation: Ope
   const membership = requireMembership(context.nodeFile.get());
   const handover = handoverOf(context, 'main', operation.id);
   if (handover === null && phaseOf(operation, 'shut_gate')?.state === 'pending') {
+    if (operation.goes_back === true) await cancelGoBack(context, operation);
     await endOperation(context, operation, 'failed', inTurn(interrupted, say('Nothing had been changed.')));
     return;
   }
   const candidateNodeId = handover?.candidate_node_id ?? membership.main_node_id;
   // Equivalent mutant (LogicalOperator 1): Only the step `shut_gate` reads this way, and it never runs after a restart.
   const way = handover?.way ?? 'demote';
-  const run = operation.kind === 'hand_over' ? handOverRun(candidateNodeId) : switchoverRun({ candidateNodeId, way });
+  const plannedRun = operation.goes_back === true ? goBackRun : switchoverRun;
+  const run = operation.kind === 'hand_over' ? handOverRun(candidateNodeId) : plannedRun({ candidateNodeId, way });
   if (handover?.state === 'granted' || configuredRole(membership) === 'secondary') {
     return goOn(context, run, upTo({ ...operation, granted: true }, 'await_new_main'));
   }
@@ -81,7 +85,7 @@ export async function resumeCandidatesHalf(context: SwitchoverContext, operation
   const handover = handoverOf(context, 'candidate', operation.id);
   const { state } = await context.database.look();
   // Equivalent mutant (BooleanLiteral 1): Without a last LSN, nobody reads this field.
-  const run = candidateRun({ lastLsn: null, lastIsCheckpoint: false });
+  const run = (operation.goes_back === true ? oldMainsRun : candidateRun)({ lastLsn: null, lastIsCheckpoint: false });
   const isMain = configuredRole(context.nodeFile.get().membership) === 'main';
   if (isMain || (state === 'writable' && handover?.state === 'granted')) {
     return goOn(context, run, upTo(operation, 'record_promotion'));

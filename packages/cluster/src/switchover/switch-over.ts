@@ -88,7 +88,7 @@ function askToRehearse(
  * Checks whether main's PostgreSQL can go into recovery. If the planned change would stop PostgreSQL for this, also checks
  * what a stop would wait for. A demotion (recovery without a stop) waits for none of this.
  */
-async function checkForShutdown(context: SwitchoverContext): Promise<ShutdownChecks> {
+export async function checkForShutdown(context: SwitchoverContext): Promise<ShutdownChecks> {
   const checks = await context.replication.checkForShutdown();
   if (wayToShut(context) === 'demote') return checks;
   const ofStop = judgeStop(checks.hindrances);

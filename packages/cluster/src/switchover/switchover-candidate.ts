@@ -48,7 +48,7 @@ export function candidateRun(takeOver: MainsWalEnd): PlanRun<SwitchoverContext> 
       ...promotionSteps,
       prepare_candidate: prepareCandidate,
       reach_end: reachEnd(takeOver),
-      ask_grant: askGrant(takeOver),
+      ask_grant: askGrant((context) => receivedLsn(context, takeOver)),
       promote_database: promoteWithinGrant,
     },
     outcome: (context) =>
@@ -126,12 +126,13 @@ function requireReplay(replay: ReplayFacts | null | undefined): void {
  * Asks main for the grant. Since the operation began, node.json says that this server asks for the grant. So after a restart
  * this server knows that main may have given the grant. The next step writes the grant to disk, together with the term or
  * the lease. If the panel restarts before that, this server discards the grant.
+ *
+ * @param heldLsn returns the LSN up to which this server has main's writes.
  */
-const askGrant =
-  ({ lastLsn }: MainsWalEnd): RunStep<SwitchoverContext> =>
+export const askGrant =
+  (heldLsn: (context: SwitchoverContext) => string): RunStep<SwitchoverContext> =>
   async (context, operation, signal) => {
-    const replayed = context.memory.positions?.replayLsn ?? null;
-    const received = lastLsn === null || replayed === null ? (lastLsn ?? '0/0') : formatLsn(replayed);
+    const received = heldLsn(context);
     const { asking } = context.memory.handover;
     if (asking?.operationId === operation.id) await asking.written;
     const asked = requireHandover(context, 'candidate', operation.id);
@@ -150,6 +151,11 @@ const askGrant =
     context.memory.handover.grantedId = operation.id;
     return { detail: say('Main has granted it.') };
   };
+
+function receivedLsn({ memory }: SwitchoverContext, { lastLsn }: MainsWalEnd): string {
+  const replayed = memory.positions?.replayLsn ?? null;
+  return lastLsn === null || replayed === null ? (lastLsn ?? '0/0') : formatLsn(replayed);
+}
 
 /** Returns whether main sends WAL of a timeline that this server has not compared with main's promotions yet. */
 function isTimelineNew({ memory, nodeFile }: SwitchoverContext): boolean {

@@ -4,6 +4,7 @@
  * (docs/failover.md#switchover).
  */
 import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
+import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { askToDiscard } from './ask-candidate.ts';
@@ -18,7 +19,7 @@ import { promoteAndSave } from '../promotion/promote-database.ts';
 import { recordPromotion as recordAnyPromotion } from '../promotion/record-promotion.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { judgeLostWal } from '../promotion/returned-main.ts';
-import { bootMs } from '../state/peer-contact.ts';
+import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { RunStep, StepTable } from '../operations/run-plan.ts';
 
 const POLL_MS = 50;
@@ -49,7 +50,7 @@ const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, si
   }
   const [{ state, timeline }, mayGoBack] = await Promise.all([
     untilUp(context, signal),
-    isStillMain(context, operation.id, handover),
+    isStillMain(context, operation, handover),
   ]);
   if (isSuperseded(context)) return { detail: superseded, skipped: true };
   if (state === 'writable' && timeline === handover.own_timeline) {
@@ -86,14 +87,20 @@ function isSuperseded(context: SwitchoverContext): boolean {
  * any main that loses its network. After a longer time, another server must answer (docs/safety.md#terms). With an arbiter,
  * the lease decides instead.
  */
-async function isStillMain(context: SwitchoverContext, operationId: string, handover: MainsHandover): Promise<boolean> {
+async function isStillMain(
+  context: SwitchoverContext,
+  operation: Operation,
+  handover: MainsHandover,
+): Promise<boolean> {
   if (context.arbiter.configured) return true;
   const isAnswered = await probePeers(context, context.clock.timeout(PROBE_LIMIT_MS));
   // If `good_until` is set, main had given the grant. Then this code runs only after the candidate has given up, or an admin
   // has said that this server is main.
   if (handover.good_until !== null) return true;
   const { shut } = context.memory.handover;
-  const isFresh = shut?.operationId === operationId && bootMs(context) - shut.atBootMs < FRESH_MS;
+  // Going back may keep main shut for minutes. The time counts only from when the candidate fell silent.
+  const heardMs = operation.goes_back === true ? (contactWith(context, handover.candidate_node_id).heardMs ?? 0) : 0;
+  const isFresh = shut?.operationId === operation.id && bootMs(context) - Math.max(shut.atBootMs, heardMs) < FRESH_MS;
   // Only an answer to this question counts. After a pause of the machine, memory.probes still has answers from before it.
   return isFresh || isAnswered;
 }
@@ -103,7 +110,7 @@ async function isStillMain(context: SwitchoverContext, operationId: string, hand
  * program has to start it. If PostgreSQL is still stopping, ends it at once. After its start it is read-only, because
  * standby.signal exists.
  */
-async function untilUp(context: SwitchoverContext, signal: AbortSignal) {
+export async function untilUp(context: SwitchoverContext, signal: AbortSignal) {
   const { postgresControl: control } = context;
   for (let isFirst = true; ; isFirst = false) {
     const view = await context.database.look();

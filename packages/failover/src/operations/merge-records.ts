@@ -84,8 +84,8 @@ const AFTER_PROMOTION: readonly Group[] = [
 
 /** The steps if main gives its role away. Each of the two servers does some of them. */
 const BY_TWO: readonly Group[] = [
-  { name: 'check', by: ['main', 'candidate'], main: ['check'] },
-  { name: 'shut', by: ['main'], main: ['shut_gate', 'shut_database'] },
+  { name: 'check', by: ['main', 'candidate'], main: ['try_list', 'pause_failover', 'check'] },
+  { name: 'shut', by: ['main'], main: ['shut_gate', 'shut_database', 'list_rows'] },
   { name: 'receive', by: ['candidate'], main: ['hand_over'], candidate: ['prepare_candidate', 'reach_end'] },
   { name: 'grant', by: ['main', 'candidate'], main: ['await_grant'], candidate: ['ask_grant'] },
   { name: 'promote', by: ['candidate'], main: ['await_new_main'], candidate: ['take_lease', 'promote_database'] },

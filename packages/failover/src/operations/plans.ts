@@ -49,6 +49,8 @@ export type PlanKind =
   | 'automatic_failover'
   | 'switchover_main'
   | 'switchover_candidate'
+  | 'go_back_main'
+  | 'go_back_candidate'
   | 'resume_main'
   | 'hand_over';
 
@@ -61,6 +63,11 @@ export type StepName =
   | 'await_grant'
   | 'await_new_main'
   | 'follow_new_main'
+  // Only in going back.
+  | 'try_list'
+  | 'pause_failover'
+  | 'list_rows'
+  | 'swap_lists'
   // Steps that undo a planned change, on main.
   | 'withdraw'
   | 'resume_database'
@@ -101,6 +108,32 @@ const afterPromotion: readonly PlanStep[] = [
   { name: 'announce', limitMs: 10_000, onFailure: 'note' },
 ];
 
+const shutMain: readonly PlanStep[] = [
+  // Includes a CHECKPOINT, which is slow on a large, busy database. Writes still go on during this step.
+  { name: 'check', limitMs: 120_000, onFailure: 'give_up' },
+  { name: 'shut_gate', limitMs: 5_000, onFailure: 'roll_back' },
+  // Stopping or demoting PostgreSQL has its own, shorter limit. This limit is longer, because a supervised PostgreSQL
+  // (for example, one that systemd restarts) must also be up again.
+  { name: 'shut_database', limitMs: 300_000, onFailure: 'roll_back' },
+];
+
+const giveRoleAway: readonly PlanStep[] = [
+  { name: 'hand_over', limitMs: 10_000, onFailure: 'roll_back' },
+  { name: 'await_grant', limitMs: 30_000, onFailure: 'roll_back' },
+  { name: 'await_new_main', limitMs: GRANT_VALID_MS + GRANT_MARGIN_MS, onFailure: 'repeat' },
+  { name: 'follow_new_main', limitMs: 60_000, onFailure: 'note' },
+];
+
+const reopenMain: readonly StepName[] = ['withdraw', 'resume_database', 'record_promotion', 'open_gate'];
+
+const takeRole: readonly PlanStep[] = [
+  { name: 'prepare_candidate', limitMs: 15_000, onFailure: 'give_up', isLight: true },
+  { name: 'reach_end', limitMs: 20_000, onFailure: 'give_up', isLight: true },
+  { name: 'ask_grant', limitMs: 5_000, onFailure: 'give_up' },
+  { name: 'take_lease', limitMs: 5_000, onFailure: 'give_up' },
+  { name: 'promote_database', limitMs: GRANT_VALID_MS, onFailure: 'give_up', onDiskFirst: true },
+];
+
 export const PLANS: Readonly<Record<PlanKind, Plan>> = {
   /**
    * An admin says that main is lost. If main still answers, the candidate first fences main (stops its writes). With an
@@ -137,33 +170,28 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
    * Main's part of a planned change: main is alive, and nothing is lost. The point of no return is the grant. Main writes
    * the grant to node.json before it sends the grant to the candidate.
    */
-  switchover_main: {
-    kind: 'switchover_main',
-    steps: [
-      // Includes a CHECKPOINT, which is slow on a large, busy database. Writes still go on during this step.
-      { name: 'check', limitMs: 120_000, onFailure: 'give_up' },
-      { name: 'shut_gate', limitMs: 5_000, onFailure: 'roll_back' },
-      // Stopping or demoting PostgreSQL has its own, shorter limit. This limit is longer, because a supervised PostgreSQL
-      // (for example, one that systemd restarts) must also be up again.
-      { name: 'shut_database', limitMs: 300_000, onFailure: 'roll_back' },
-      { name: 'hand_over', limitMs: 10_000, onFailure: 'roll_back' },
-      { name: 'await_grant', limitMs: 30_000, onFailure: 'roll_back' },
-      { name: 'await_new_main', limitMs: GRANT_VALID_MS + GRANT_MARGIN_MS, onFailure: 'repeat' },
-      { name: 'follow_new_main', limitMs: 60_000, onFailure: 'note' },
-    ],
-    takeBack: ['withdraw', 'resume_database', 'record_promotion', 'open_gate'],
-  },
+  switchover_main: { kind: 'switchover_main', steps: [...shutMain, ...giveRoleAway], takeBack: reopenMain },
   /** The candidate's part of a planned change. This part begins when main says that its database takes no more writes. */
-  switchover_candidate: {
-    kind: 'switchover_candidate',
+  switchover_candidate: { kind: 'switchover_candidate', steps: [...takeRole, ...afterPromotion], takeBack: [] },
+  /**
+   * A switchover to a diverged old main. It gets a list of main's own rows instead of main's WAL (docs/safety.md#going-back).
+   * Both plans keep every step of a switchover, so that an older panel can finish their records.
+   */
+  go_back_main: {
+    kind: 'go_back_main',
     steps: [
-      { name: 'prepare_candidate', limitMs: 15_000, onFailure: 'give_up', isLight: true },
-      { name: 'reach_end', limitMs: 20_000, onFailure: 'give_up', isLight: true },
-      { name: 'ask_grant', limitMs: 5_000, onFailure: 'give_up' },
-      { name: 'take_lease', limitMs: 5_000, onFailure: 'give_up' },
-      { name: 'promote_database', limitMs: GRANT_VALID_MS, onFailure: 'give_up', onDiskFirst: true },
-      ...afterPromotion,
+      { name: 'try_list', limitMs: 120_000, onFailure: 'give_up' },
+      { name: 'pause_failover', limitMs: 15_000, onFailure: 'give_up' },
+      ...shutMain,
+      // Longer than the trial: PostgreSQL has to start first, and main has written more since.
+      { name: 'list_rows', limitMs: 180_000, onFailure: 'roll_back' },
+      ...giveRoleAway,
     ],
+    takeBack: reopenMain,
+  },
+  go_back_candidate: {
+    kind: 'go_back_candidate',
+    steps: [...takeRole, ...afterPromotion, { name: 'swap_lists', limitMs: 60_000, onFailure: 'note' }],
     takeBack: [],
   },
   /**

@@ -5,6 +5,7 @@
 import { at, cut, LONG_MS, type Plot } from './plot.ts';
 import { PLOTS_OF_ADMINS } from './plots-of-admins.ts';
 import { PLOTS_OF_CANDIDATES } from './plots-of-candidates.ts';
+import { PLOTS_OF_GOING_BACK } from './plots-of-going-back.ts';
 import { PLOTS_OF_ISOLATION } from './plots-of-isolation.ts';
 import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
 import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
@@ -282,6 +283,7 @@ export const PLOTS = {
   ...PLOTS_OF_ADMINS,
   ...PLOTS_OF_LIFECYCLE,
   ...PLOTS_OF_UPKEEP,
+  ...PLOTS_OF_GOING_BACK,
 } as const satisfies Readonly<Record<string, (random: Random) => Plot>>;
 
 export type PlotName = keyof typeof PLOTS;

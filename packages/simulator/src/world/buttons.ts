@@ -6,6 +6,7 @@ import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switc
 import type { Button } from '../schedule/fault.ts';
 import { addRows } from './add-rows.ts';
 import { ADMIN, ask, mainOf } from './admin.ts';
+import { goBackWhenOffered } from './go-back.ts';
 import type { Server, World } from './world.ts';
 
 const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, world: World) => Promise<unknown>>> = {
@@ -16,6 +17,7 @@ const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, worl
     return allowAsync(context, name, ADMIN);
   },
   rotate_secret: (context) => rotateSecret(context, ADMIN),
+  go_back: goBackWhenOffered,
   add_rows: (context, main, world) => addRows(world, main, context),
 };
 

@@ -1,0 +1,64 @@
+/** Plots in which an admin goes back to a diverged old main (docs/safety.md#going-back). */
+import { stepNames } from '@proxpanel/failover/operations/plans';
+import type { Fault, PlannedFault, TrapKind } from './fault.ts';
+import { at, cut, trap, type Plot } from './plot.ts';
+import type { Random } from './random.ts';
+
+const LOST_MS = 4_000;
+const BACK_MS = 31_000;
+export const GO_BACK_MS = BACK_MS + 7_000;
+
+/** Server 1 loses its power with a second of writes that nobody else has. Server 2 becomes main, and server 1 returns. */
+export function oldMainReturns(nodes: number): PlannedFault[] {
+  return [
+    ...[2, 3].slice(0, nodes - 1).map((node) => at(LOST_MS - 1_000, { kind: 'receives_slowly', node, forMs: 2_000 })),
+    at(LOST_MS, { kind: 'power_cut', node: 1, forMs: BACK_MS - LOST_MS }),
+    at(LOST_MS + 500, { kind: 'chosen', node: 2 }),
+  ];
+}
+
+/** The same, but server 1 is only cut off, and goes on writing as long as it may. */
+function splitBrain(hasArbiter: boolean): PlannedFault[] {
+  const cuts = [hasArbiter ? [0] : [], 2, 3].flat().map((other) => cut(LOST_MS, 1, other, BACK_MS - LOST_MS));
+  return [...cuts, at(LOST_MS + 500, { kind: 'chosen', node: 2 })];
+}
+
+function plotWith(random: Random, faults: readonly PlannedFault[], autoRejoin: 'off' | 'always' = 'off'): Plot {
+  const [hasArbiter, nodes] = [random.chance(0.5), random.chance(0.7) ? 2 : 3] as const;
+  const parting = random.chance(0.3) ? splitBrain(hasArbiter) : oldMainReturns(nodes);
+  return {
+    // A careful admin adds rows as soon as there is a list, and that forbids going back.
+    config: { hasArbiter, nodes, isNew: false, isAdminCareful: false },
+    settings: { auto_failover: hasArbiter, auto_rejoin: autoRejoin },
+    faults: [...parting, at(GO_BACK_MS, { kind: 'pressed', button: 'go_back' }), ...faults],
+    lengthMs: GO_BACK_MS + 16_000,
+  };
+}
+
+const KILLS: readonly TrapKind[] = ['panel_killed', 'power_cut', 'database_killed', 'panel_hung', 'disk_hangs'];
+
+/** A fault hits either server at any step, or at any call. */
+function goesBack(random: Random): Plot {
+  const node = random.between(1, 2);
+  const [then, forMs] = [random.pick(KILLS), random.between(50, 15_000)];
+  const step = random.pick(stepNames(node === 1 ? 'go_back_candidate' : 'go_back_main'));
+  const calls = random.between(1, 200);
+  const hit = random.chance(0.5)
+    ? trap(GO_BACK_MS - 1, node, step, then, forMs)
+    : at(GO_BACK_MS, { kind: 'at_call', node, calls, isSent: random.chance(0.5), then, forMs });
+  return plotWith(random, [hit]);
+}
+
+/** Another admin, or the old main itself, does the opposite at the same time. */
+function goesBackAgainstRejoin(random: Random): Plot {
+  const rival = random.pick<Fault>([
+    { kind: 'repaired', node: 1 },
+    { kind: 'pressed', button: 'add_rows' },
+  ]);
+  const faults = [at(GO_BACK_MS + random.between(-500, 1_000), rival)];
+  // After a restart, the old main does not know that main is going back.
+  if (random.chance(0.3)) faults.push(at(GO_BACK_MS + 200, { kind: 'panel_killed', node: 1, forMs: 50 }));
+  return plotWith(random, faults, random.chance(0.2) ? 'always' : 'off');
+}
+
+export const PLOTS_OF_GOING_BACK = { goesBack, goesBackAgainstRejoin } as const;
