@@ -76,6 +76,8 @@ test('a hold by the running panel carries the name of who typed it, and ends', a
   expect(hold).toMatchObject({ reason: 'new disks', actor: expect.stringContaining('(command line)') as string });
   await expect.poll(() => readNodeFile(main).membership?.hold?.reason, { timeout: 30_000 }).toBe('new disks');
   expect((await said(main, 'hold', '--end'))[1]).toContain('has ended');
+  expect((await said(main, 'hold', '--for', '2h'))[0]).toBe(0);
+  expect(await said(main, 'resume')).toEqual([0, expect.stringContaining('has ended')]);
 });
 
 test('wrong usage ends with 3, a refusal with 1, each with one sentence', async () => {

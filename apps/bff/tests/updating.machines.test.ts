@@ -188,7 +188,7 @@ test("Debian's updates at the same minute restart one server after the other, an
     },
   });
 
-  expect(await bash(main, commands.updateDebian)).toContain('The hold has ended');
+  expect(await bash(main, commands.updateDebian)).toContain('The pause has ended');
   expect(await sql(main, 'SELECT pg_is_in_recovery()')).toBe('t');
 });
 

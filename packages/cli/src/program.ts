@@ -12,6 +12,7 @@ import {
 import { runClaimMain, type ClaimOptions } from './cluster/claim-main.ts';
 import { runDemote, type DemoteOptions } from './cluster/demote.ts';
 import { runForwardWrites, type ForwardWritesOptions } from './cluster/forward-writes.ts';
+import { runResume } from './cluster/resume.ts';
 import { runHold, type HoldOptions } from './cluster/hold.ts';
 import { runJoin } from './cluster/join.ts';
 import { runLeave, type LeaveOptions } from './cluster/leave.ts';
@@ -115,13 +116,18 @@ program
 
 program
   .command('hold')
-  .description('suspend automatic failover on all servers for a while')
+  .description('pause automatic failover on all servers for a while')
   .option('--for <time>', 'such as 30m, 2h, 1d; at most 7 days')
-  .option('--reason <text>', 'why')
-  .option('--end', 'end the hold')
-  .option('--before-restart', "hold for a restart of main's PostgreSQL, for 15 minutes")
-  .option('--after-restart', 'wait until PostgreSQL is back, then end that hold')
+  .option('--reason <text>', 'why; optional')
+  .option('--end', 'end the pause')
+  .option('--before-restart', "pause for a restart of main's PostgreSQL, for 15 minutes")
+  .option('--after-restart', 'wait until PostgreSQL is back, then end that pause')
   .action((options: HoldOptions) => withPanel('hold', (panel) => runHold(panel, terminal, options)));
+
+program
+  .command('resume')
+  .description("end a pause of automatic failover: an admin's, or the hour after a failover")
+  .action(() => withPanel('resume', (panel) => runResume(panel, terminal)));
 
 program
   .command('claim-main')

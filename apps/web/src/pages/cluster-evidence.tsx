@@ -14,6 +14,7 @@ import { Notices } from '../features/cluster/overview/notices.tsx';
 import { Picture } from '../features/cluster/overview/picture.tsx';
 import { Readiness } from '../features/cluster/overview/readiness.tsx';
 import { Recent } from '../features/cluster/overview/recent.tsx';
+import { ScheduledSwitchover } from '../features/cluster/overview/scheduled-switchover.tsx';
 import { useShownFinding } from '../features/cluster/verdict/shown-verdict.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { useClusterView } from './cluster-view.ts';
@@ -43,6 +44,7 @@ export function ClusterEvidence() {
       </ErrorBoundary>
       <ErrorBoundary part={t`The list of notices`}>
         <Notices />
+        {isUrgent ? null : <ScheduledSwitchover />}
       </ErrorBoundary>
       <ErrorBoundary part={t`The last change`}>
         <Change />

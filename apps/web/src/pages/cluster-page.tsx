@@ -13,7 +13,6 @@ import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useSkeleton } from '../ui/skeleton.tsx';
 import { useUnfoldedOnPaper } from '../ui/use-printing.ts';
-import { useTabInView } from '../ui/use-tab-in-view.ts';
 import { useTitle } from '../ui/use-title.ts';
 import { ClusterPageSkeleton, ClusterSkeleton } from './cluster-skeleton.tsx';
 import { PrintedHead } from './printed-head.tsx';
@@ -81,10 +80,9 @@ function shownPages(status: ClusterStatus, pathname: string) {
 function Pages() {
   const { pathname } = useLocation();
   const shown = useStatus((status) => shownPages(status, pageBehind(pathname)));
-  const tabs = useTabInView(`${pathname} ${String(shown.length)}`);
   if (shown.length === 0) return <span />;
   return (
-    <nav ref={tabs} aria-label={t`Cluster`} className="flex min-w-0 overflow-x-auto sm:gap-1">
+    <nav aria-label={t`Cluster`} className="flex min-w-0 flex-wrap sm:gap-1">
       {shown.map(({ address, name }) => (
         <NavLink
           key={address}

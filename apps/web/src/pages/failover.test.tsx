@@ -189,5 +189,5 @@ test('the rehearsals: who rehearsed when, with what result, and a reminder after
   const card = within(await screen.findByRole('region', { name: 'Rehearsals' }));
   expect(await card.findByText(/more than 90 days old/)).toBeTruthy();
   const rows = (await card.findAllByRole('row')).slice(1).map(({ lastElementChild }) => lastElementChild?.textContent);
-  expect(rows).toEqual(['Writes would pause for 0.32 s', 'It would have been refused']);
+  expect(rows).toEqual(['Writes would pause for about 0.32 s', 'It would have been refused']);
 });

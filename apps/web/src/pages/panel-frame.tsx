@@ -21,7 +21,6 @@ import { canSeeAll, useMe, useSignOut } from '../api/session.ts';
 import { userRoleText } from '../api/user-role.ts';
 import { Brand } from '../features/panel/branding/brand.tsx';
 import { ServerSign } from '../features/cluster/verdict/server-sign.tsx';
-import { ReadOnlyBanner } from '../features/cluster/writes/read-only-banner.tsx';
 import { CLUSTER_TAB } from '../stores/cluster-address.ts';
 import { resetClusterPage } from '../stores/cluster-page.ts';
 import { Badge } from '../ui/badge.tsx';
@@ -29,7 +28,10 @@ import { Button } from '../ui/button.tsx';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { dateTimeText } from '../ui/format.ts';
 import { ServerClockContext } from '../ui/server-time.tsx';
+import { useKeptFocus } from '../ui/use-kept-focus.ts';
+import { useTick } from '../ui/use-now.ts';
 import { lazyPage } from './lazy-page.tsx';
+import { PanelBanners } from './panel-banners.tsx';
 
 const PanelExtras = lazyPage(async () => (await import('./panel-extras.tsx')).PanelExtras);
 
@@ -47,13 +49,13 @@ const ways = (): readonly { address: string; name: string; icon: LucideIcon; not
   { address: '/settings', name: t`Settings`, icon: Settings2 },
 ];
 
-/** The frame around every page: name, menu, signed-in user, and a banner if this server takes no changes. */
+/** The frame around every page: name, menu, signed-in user, and a banner if something is in the way. */
 export function PanelFrame() {
   const me = useMe({ poll: true }).data ?? null;
   const seesAll = canSeeAll(me);
-  // On the Cluster tab, the verdict says the same as the banner.
   const isClusterTab = useLocation().pathname.startsWith(CLUSTER_TAB);
   const readClock = useLastReply();
+  const content = useKeptFocus();
   return (
     <ServerClockContext value={readClock}>
       <div className="min-h-dvh md:grid md:grid-cols-[13.5rem_1fr] print:block">
@@ -66,8 +68,13 @@ export function PanelFrame() {
         <div className="border-line max-md:border-b md:border-e print:hidden">
           <Head me={me} isClusterTab={isClusterTab} />
         </div>
-        <main id="content" tabIndex={-1} className="mx-auto w-full max-w-6xl min-w-0 px-4 py-4 outline-none md:px-8">
-          {isClusterTab ? null : <ReadOnlyBanner seesAll={seesAll} />}
+        <main
+          ref={content}
+          id="content"
+          tabIndex={-1}
+          className="mx-auto w-full max-w-6xl min-w-0 px-4 py-4 outline-none md:px-8"
+        >
+          <PanelBanners seesAll={seesAll} />
           <Suspense fallback={<p className="text-muted">{t`Loading…`}</p>}>
             <Outlet />
           </Suspense>
@@ -138,11 +145,7 @@ function SignedIn({ me }: { me: MeReply }) {
   const signOut = useSignOut();
   return (
     <div className="flex flex-col gap-3">
-      {me.accounts_from_main_since === null ? null : (
-        <p className="px-2.5 text-sm text-muted">
-          {t`Since ${{ time: dateTimeText(me.accounts_from_main_since) }} the main server’s accounts and passwords count here.`}
-        </p>
-      )}
+      {me.accounts_from_main_since === null ? null : <AccountsNote since={me.accounts_from_main_since} />}
       <p className="px-2.5 text-sm">
         <bdi className="font-medium">{me.user.username}</bdi> <Badge>{userRoleText(me.user.role)}</Badge>
       </p>
@@ -160,5 +163,18 @@ function SignedIn({ me }: { me: MeReply }) {
         {t`Sign out`}
       </Button>
     </div>
+  );
+}
+
+const DAY_MS = 86_400_000;
+
+/** For a day after a join, explains why this server's earlier passwords have stopped working. */
+function AccountsNote({ since }: { since: string }) {
+  const isNews = useTick((nowMs) => nowMs - Date.parse(since) < DAY_MS);
+  if (!isNews) return null;
+  return (
+    <p className="px-2.5 text-sm text-muted">
+      {t`Since ${{ time: dateTimeText(since) }} the main server’s accounts and passwords count here.`}
+    </p>
   );
 }

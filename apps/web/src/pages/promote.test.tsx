@@ -217,7 +217,7 @@ test('a rehearsal can be asked for alone, and says how the last one went', async
   expect(screen.getByText('DC2 Secondary lags 40 s.')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Rehearse' }));
   const dialog = within(await screen.findByRole('dialog', { name: 'Rehearse a switchover' }));
-  expect(dialog.getByText(/^Last rehearsed/).textContent).toMatch(/by karim: writes would pause for 0\.32 s\.$/);
+  expect(dialog.getByText(/^Last rehearsed/).textContent).toMatch(/by karim: writes would pause for about 0\.32 s\.$/);
   seen.resolve(undefined);
   expect(await dialog.findByText('A switchover would be refused now.'), 'one click is enough').toBeTruthy();
   expect(dialog.queryByText(/^Last rehearsed/), 'the new result is not told twice').toBeNull();

@@ -23,6 +23,7 @@ function stuck(code: string, act: Verdict['act'], changes: Partial<ClusterStatus
   const blockers = [
     { code: 'hold', sentence: 'karim holds automatic failover: new disks' },
     { code: 'main_not_silent_long_enough', sentence: 'Main has been silent for 41 s.' },
+    { code: 'version_unknown', sentence: 'The version of main is unknown.' },
   ];
   const base = secondaryStatus();
   return secondaryStatus({
@@ -42,10 +43,10 @@ test('where a hold keeps a server from taking over, it can be ended, and nobody 
   expect(names).toEqual(['Promote to Main', 'Resume']);
   expect(state.getByRole('button', { name: 'Promote to Main' }).className).toContain('bg-ink');
   expect(screen.getByText('If it still serves customers, do not take over')).toBeTruthy();
-  // The verdict has said the first reason.
+  // The verdict has said the first reason, and main's card the second.
   const others = within(screen.getByRole('region', { name: 'Other reasons why it does not take over' }));
   expect(others.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
-    'Main has been silent for 41 s.',
+    'The version of main is unknown.',
   ]);
 });
 

@@ -139,8 +139,9 @@ test('every page tells that main is lost: chip, banner, title and icon, and a hi
   expect(chip.getAttribute('href')).toBe('/settings/cluster');
   // On a phone, the countdown needs the room of the place. Otherwise the name of the panel would break.
   expect(within(chip).getByText('DC2 Secondary').className).toContain('max-md:sr-only');
-  const banner = within(await screen.findByRole('region', { name: 'Read-only' }));
-  expect(banner.getByText(/^Nobody can write since \d\d:\d\d:\d\d\.$/)).toBeTruthy();
+  const banner = within(await screen.findByRole('region', { name: 'Incident' }));
+  expect(banner.getByText('Main lost:')).toBeTruthy();
+  expect(screen.queryByRole('region', { name: 'Read-only' })).toBeNull();
   expect(banner.getAllByRole('link').map((link) => link.textContent)).toEqual(['Open Cluster']);
   await waitFor(() => {
     expect(document.title).toMatch(/^\(1:1\d\) Main lost · Subscribers · North Net$/);

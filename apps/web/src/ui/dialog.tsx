@@ -108,6 +108,7 @@ export function returnFocus(opener: Element | null): void {
   // The page may have moved the focus already, for example to its next step. But if a dialog below this one has it as a whole, the
   // library put it there only because something in that dialog was removed. So the field in that dialog gets it back.
   if (focused !== document.body && focused?.contains(opener) !== true) return;
-  const there = opener instanceof HTMLElement && opener.isConnected ? opener : document.querySelector('main');
-  there?.focus();
+  if (opener instanceof HTMLElement) opener.focus();
+  // The opener may be gone, or disabled by the action that it has begun.
+  if (opener === document.body || document.activeElement !== opener) document.querySelector('main')?.focus();
 }

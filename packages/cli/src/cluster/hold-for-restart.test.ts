@@ -42,8 +42,8 @@ test('after a restart only its own hold ends, and only when main takes writes ag
   const unread = wellMain().nodes.map((node) => ({ ...node, wal: { ...node.wal, measured_at: null } }));
   expect(await after(down, held(RESTART, 14))).toEqual(['endHold']);
   expect(await after(held('disks', 14))).toEqual([]);
-  await expect(after(down)).rejects.toThrow('The hold stays.');
-  await expect(after(held(RESTART, 14, { nodes: unread }))).rejects.toThrow('The hold stays.');
+  await expect(after(down)).rejects.toThrow('The pause stays.');
+  await expect(after(held(RESTART, 14, { nodes: unread }))).rejects.toThrow('The pause stays.');
 });
 
 test('the hold for a restart takes no time and no reason', async () => {

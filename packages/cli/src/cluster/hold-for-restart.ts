@@ -35,7 +35,7 @@ export async function holdBeforeRestart({ api, clock }: OpenPanel, terminal: Ter
  */
 export async function endHoldAfterRestart(panel: OpenPanel, terminal: Terminal): Promise<void> {
   if (!panel.runs) {
-    throw new Fault('BLOCKED', 'The panel is stopped, and main takes no writes until it runs. The hold stays.');
+    throw new Fault('BLOCKED', 'The panel is stopped, and main takes no writes until it runs. The pause stays.');
   }
   const ask = askPatiently(panel.clock, () => panel.api.call('clusterStatus'));
   const isBack = async (): Promise<boolean> => {
@@ -44,12 +44,12 @@ export async function endHoldAfterRestart(panel: OpenPanel, terminal: Terminal):
   };
   terminal.say('Waiting for PostgreSQL.');
   if (!(await panel.pollUntil(isBack, { limitMs: BACK_WITHIN_MS, pauseMs: PAUSE_MS }))) {
-    throw new Fault('BLOCKED', 'PostgreSQL is not back after 10 minutes; the status says why. The hold stays.');
+    throw new Fault('BLOCKED', 'PostgreSQL is not back after 10 minutes; the status says why. The pause stays.');
   }
   const hold = holdInForce(await panel.api.call('clusterStatus'));
   if (hold?.reason === REASON) await panel.api.call('endHold');
   const isOthers = hold !== null && hold.reason !== REASON;
-  terminal.say(`PostgreSQL is back. ${isOthers ? `The hold stays: ${hold.reason}` : 'There is no hold any more.'}`);
+  terminal.say(`PostgreSQL is back. ${isOthers ? `The pause by ${hold.actor} stays.` : 'The pause has ended.'}`);
 }
 
 function isDatabaseBack({ server, database, writes, nodes }: ClusterStatus): boolean {

@@ -13,7 +13,7 @@ export interface HoldOptions {
 }
 
 /**
- * Sets or ends the hold. Faults: INVALID_REQUEST when the time or the reason is missing, and the fault of a panel that
+ * Sets or ends the hold. Faults: INVALID_REQUEST when the time is missing, and the fault of a panel that
  * refuses.
  */
 export async function runHold(panel: OpenPanel, terminal: Terminal, options: HoldOptions): Promise<void> {
@@ -27,13 +27,13 @@ export async function runHold(panel: OpenPanel, terminal: Terminal, options: Hol
   if (options.end === true) {
     const { hold } = await panel.api.call('endHold');
     terminal.say(
-      hold === null ? 'There was no hold.' : 'The hold has ended. The setting for automatic failover applies again.',
+      hold === null ? 'There was no pause.' : 'The pause has ended. The setting for automatic failover applies again.',
     );
     return;
   }
-  const { reason } = options;
-  if (options.for === undefined || reason === undefined) {
-    throw new Fault('INVALID_REQUEST', 'Say for how long and why: hold --for 2h --reason TEXT; or hold --end.');
+  const { reason = '' } = options;
+  if (options.for === undefined) {
+    throw new Fault('INVALID_REQUEST', 'Say for how long: hold --for 2h; or hold --end.');
   }
   const until = new Date(panel.clock.nowMs() + durationMs(options.for)).toISOString();
   const { hold } = await panel.api.call('hold', { body: { until, reason } });

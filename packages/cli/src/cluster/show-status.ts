@@ -131,7 +131,7 @@ function failoverLines({ failover, cluster, as_of: asOf }: ClusterStatus): strin
   for (const { sentence } of failover.blockers) lines.push(field('', `- ${sentence}`));
   const { hold } = failover;
   if (hold !== null && isInForce(hold, Date.parse(asOf))) {
-    lines.push(field('hold', `until ${hold.until} by ${hold.actor}: ${hold.reason}`));
+    lines.push(field('hold', `until ${hold.until} by ${hold.actor}${hold.reason === '' ? '' : `: ${hold.reason}`}`));
   }
   return lines;
 }

@@ -7,6 +7,7 @@ import { renewLease } from '../lease/hold-lease.ts';
 import { saveMainsEnd, restoreMainsEnd } from './save-mains-end.ts';
 import { arbitersEndOf, lastMainsPosition, mainsEndOf } from './note-mains-end.ts';
 import { observeReplication } from './observe-replication.ts';
+import { describeReplacedMain } from '../promotion/judge-promotion.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { aSecondaryInMemory, arbiterWith } from '../testing/secondary-in-memory.ts';
 
@@ -31,6 +32,37 @@ test('safety.md#position: a renewal that was seen counts from the look before it
   outside.arbiter = arbiterWith({ renewal: 3, lsn: 0x4000000n, lsnAgeMs: 5_000, databaseState: 'down' });
   await readArbiter(context, signal);
   expect(mainsEndOf(context)?.couldWriteMs).toBe(105_000);
+});
+
+test.each([
+  ['the same position', 0x4000000n],
+  ['a later position', 0x5000000n],
+])('an arbiter that returns after main has died, with %s, does not move the begin of the loss', async (_, lsn) => {
+  await using secondary = await aSecondaryInMemory();
+  const { context, outside, pass } = secondary;
+  outside.arbiter = arbiterWith({});
+  await readArbiter(context, signal);
+  const aliveAt = outside.wallMs;
+  pass(1_000);
+  outside.arbiter = arbiterWith({ renewal: 2, lsn: 0x4000000n, lsnAgeMs: 0 });
+  await readArbiter(context, signal);
+  pass(36_000);
+  outside.arbiter = arbiterWith({ renewal: 3, lsn, lsnAgeMs: 0 }, { main: null });
+  await readArbiter(context, signal);
+  const { lost_known_at: knownAt } = describeReplacedMain(context);
+  expect(Date.parse(knownAt ?? '')).toBe(aliveAt);
+});
+
+test('the time at which a position was saved is not the begin of the loss', async () => {
+  await using secondary = await aSecondaryInMemory();
+  const { context, outside, pass } = secondary;
+  outside.arbiter = arbiterWith({});
+  await readArbiter(context, signal);
+  pass(90_000);
+  await saveMainsEnd(context);
+  Object.assign(context, { memory: createClusterMemory() });
+  restoreMainsEnd(context);
+  expect(describeReplacedMain(context).lost_known_at).toBeNull();
 });
 
 test('safety.md#fresh: after a power cut the arbiter still tells how far main came', async () => {

@@ -8,6 +8,7 @@ import type { DatabaseState } from '@proxpanel/contracts/roles';
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import {
   beginReign,
+  markUndated,
   noteAtLeast,
   noteCouldWrite,
   noteLostWal,
@@ -112,12 +113,13 @@ export function noteMainsReport(context: Known, word: MainsWord): void {
   const askedMs = calledMs - word.lsnAgeMs;
   if (databaseState === 'writable' && word.isUndated !== true)
     recordWritable(contactWith(context, word.nodeId), askedMs);
+  const before = mainsEndOf(context);
   let end = endInReign(context, word, askedMs);
   if (end === null) return;
   if (lsn !== null) end = notePosition(end, lsn, askedMs, databaseState !== 'recovery');
   if (endAfterRestart !== null) end = noteLostWal(end, endAfterRestart, calledMs);
   if (databaseState === null || databaseState === 'writable') end = noteCouldWrite(end, calledMs);
-  context.memory.mainsEnd = end;
+  context.memory.mainsEnd = word.isUndated === true ? markUndated(end, before) : end;
 }
 
 /** Records how long ago main was promoted. Both times in its reply are from its own wall clock. */
@@ -199,7 +201,7 @@ export function noteArbitersEnd(context: Known, end: EndRecord | null, readMs: n
     ...end,
     forkLsn: null,
     calledMs: isNews && !isFirstLook ? last.readMs : readMs,
-    isUndated: isFirstLook,
+    isUndated: isFirstLook || !isNews,
     // A renewal that this server has seen before does not show that main can still write. So pass `recovery`: then this
     // report does not count as such a sign.
     databaseState: isNews ? end.databaseState : 'recovery',

@@ -4,7 +4,13 @@
  * write waits for the disk (fsync).
  */
 import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
-import { endToSave, noteAbsence, restoreEnd, unknownEnd } from '@proxpanel/failover/replication/end-of-wal';
+import {
+  endToSave,
+  markUndated,
+  noteAbsence,
+  restoreEnd,
+  unknownEnd,
+} from '@proxpanel/failover/replication/end-of-wal';
 import type { BootMs } from '../ports/clocks.ts';
 import type { ObservingContext } from './context.ts';
 import { configuredRole } from '../state/membership.ts';
@@ -70,7 +76,8 @@ export function restoreMainsEnd(context: ObservingContext): void {
   }
   const absence = { forMs: awayMs(context, kept), wasOrderly: kept.orderly, endedMs };
   const end = { reign: kept.reign, lsn: parseLsn(kept.lsn), behindMs: kept.behind_ms, unheardMs: kept.unheard_ms };
-  context.memory.mainsEnd = restoreEnd(end, absence);
+  // The record may have been saved long after main was last heard.
+  context.memory.mainsEnd = markUndated(restoreEnd(end, absence), null);
   const { arbiter } = kept;
   context.memory.arbiter.kept = arbiter === null ? null : { arbiterId: arbiter.arbiter_id, revision: arbiter.revision };
 }

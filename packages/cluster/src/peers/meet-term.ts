@@ -86,7 +86,9 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
     said_by: met.saidBy,
     name: membership.display_name,
   });
-  await recordEvent(context, { ...event, details, type: 'main_fenced', message });
+  // A main that took no writes has only returned.
+  const severity = tookWrites ? 'critical' : 'warning';
+  await recordEvent(context, { ...event, details, type: 'main_fenced', severity, message });
   return true;
 }
 

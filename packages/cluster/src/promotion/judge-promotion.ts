@@ -11,6 +11,7 @@ import {
   type LossFacts,
   type LossForecast,
 } from '@proxpanel/failover/replication/loss-forecast';
+import { knownAtMs } from '@proxpanel/failover/replication/end-of-wal';
 import type { ReplacedMain } from '@proxpanel/contracts/cluster/operations';
 import { nameOfNode } from '@proxpanel/failover/decision/observation';
 import {
@@ -25,7 +26,7 @@ import { warnOfTextOrder } from '../parity/watch-text-order.ts';
 import type { PromotionContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { lastMainsPosition } from '../observing/note-mains-end.ts';
+import { lastMainsPosition, mainsEndOf } from '../observing/note-mains-end.ts';
 import { replayFacts } from '../observing/replay-cure.ts';
 import { ownLag, receiverStreams } from '../observing/observe-replication.ts';
 import { standingForDecision } from '../observing/own-standing.ts';
@@ -100,6 +101,13 @@ function readMainContact(context: PromotionContext, view: CandidateView): MainCo
   return isRefused && (isDatabaseRefused || databaseAnswers) ? 'refuses' : 'silent';
 }
 
+/** Returns the date of main's last known position. If it came without one, main's last sign of writes counts. */
+function positionKnownAt(context: PromotionContext, { main_node_id: mainId }: Membership): string | null {
+  const end = mainsEndOf(context);
+  const knownMs = end === null ? null : (knownAtMs(end) ?? contactWith(context, mainId).writableMs ?? null);
+  return knownMs === null ? null : instant(context.clock.nowMs() - (bootMs(context) - knownMs));
+}
+
 function promotionFacts(
   context: PromotionContext,
   membership: Membership,
@@ -130,8 +138,7 @@ function promotionFacts(
     hasArbiter: context.arbiter.configured && memory.arbiter.view?.term !== null,
     lossForecast: forecastLoss({
       mainWriteLsn: end?.lsn ?? null,
-      // `askedMs` counts from the start of the machine. Convert it to a date for the admin.
-      mainKnownAt: instant(end?.askedMs == null ? null : nowMs - (bootMs(context) - end.askedMs)),
+      mainKnownAt: positionKnownAt(context, membership),
       mainHeardAt: instant(lastHeardAtMs(context, membership.main_node_id) ?? answeredAtMs),
       receivedLsn: memory.positions?.receiveLsn ?? null,
       replayedLsn: memory.positions?.replayLsn ?? null,

@@ -65,7 +65,7 @@ function eventsOfLostMain(context: PromotionContext, membership: Membership, cau
   if (lost === null || lost.node_id === membership.node_id) return [];
   const event = makeEvent(context, {
     type: 'node_offline',
-    severity: 'warning',
+    severity: 'critical',
     actor: 'system',
     nodeId: lost.node_id,
     message: say('The main server "{name}" was lost.', { name: lost.display_name }),

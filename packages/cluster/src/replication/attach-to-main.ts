@@ -267,7 +267,7 @@ async function tellReturn(context: ReplicationContext, before: Membership): Prom
     type: 'rejoin_completed',
     actor: 'system',
     nodeId: before.node_id,
-    message: say('"{name}" follows "{main}" again by itself: it held nothing that main does not have.', {
+    message: say('"{name}" follows "{main}" again by itself. Nothing was lost.', {
       name: before.display_name,
       main: mainPeer(before)?.display_name ?? 'main',
     }),

@@ -6,7 +6,7 @@ import type { Divergence, Promotion } from '@proxpanel/contracts/cluster/role-ch
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import type { FollowVerdict } from '@proxpanel/failover/replication/promotion-history';
 import { Fault } from '@proxpanel/contracts/fault';
-import { inFields, inTurn, say } from '@proxpanel/contracts/messages/say';
+import { inFields, say } from '@proxpanel/contracts/messages/say';
 import type { ReplicationContext } from './context.ts';
 import { idsOf, divergingPromotion } from '../observing/promotions.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -33,16 +33,18 @@ export async function recordDivergence(
   const { before, after } = await changeMembership(context, (now) => withDivergence(now, asked, divergence));
   if (before === after) return false;
   const { at, rows_since_fork: rows, reason_said: _, ...numbers } = divergence;
+  // Even an idle main leaves some WAL. Only the list, which comes later, can say that no row differs.
+  const hasRows = rows.some(({ rows: count }) => count > 0);
   await recordEvent(context, {
     type: 'node_diverged',
     actor: 'system',
-    // Even an idle main leaves some WAL. Only the list, which comes later, can say that no row differs.
-    severity: rows.some(({ rows: count }) => count > 0) ? 'critical' : 'warning',
+    severity: hasRows ? 'critical' : 'warning',
     nodeId: asked.node_id,
-    message: inTurn(
-      say('"{name}" does not follow main:', { name: asked.display_name }),
-      parting.verdict.reason,
-      say('It stays read-only and keeps its rows until it is repaired.'),
+    message: say(
+      hasRows
+        ? '"{name}" has rows that main lacks. It stays read-only until it rejoins.'
+        : '"{name}" must rejoin before it can follow main. It stays read-only until then.',
+      { name: asked.display_name },
     ),
     details: { ...numbers, rows_since_fork: rows.filter(({ rows: count }) => count > 0), seen_at: at },
   });

@@ -73,6 +73,14 @@ test('each server shows the steps of both, and asks no more once the other one h
   }
 });
 
+test('the pause in writes is told only with the steps of both servers, so that both tell the same', async () => {
+  const [main, candidate] = [partOf('switchover_main', 'completed'), partOf('switchover_candidate', 'completed')];
+  const gapOn = async (nodeId: 1 | 2, own: Operation, told: Operation | null) =>
+    (await readOperation(serverOf(nodeId, [own], () => told).context, id)).change?.writes_shut_ms;
+  expect([await gapOn(1, main, candidate), await gapOn(2, candidate, main)]).toEqual([0, 0]);
+  expect([await gapOn(1, main, null), await gapOn(2, candidate, null)]).toEqual([null, null]);
+});
+
 test('a candidate that had not begun its part when it was asked is asked again after the end', async () => {
   let candidate: Operation | null = null;
   const { context } = serverOf(1, [partOf('switchover_main', 'running')], () => candidate);

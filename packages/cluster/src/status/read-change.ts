@@ -91,7 +91,18 @@ async function showOperation(
   if (open.length > 0) await wait(context, Promise.all(open.map((each) => askOther(context, each))));
   const merged = mergedChange(context, operation);
   if (merged === null) return operation;
-  return { ...operation, change: shown(merged, before === null ? null : mergedChange(context, before)) };
+  const change = shown(merged, before === null ? null : mergedChange(context, before));
+  return { ...operation, change: isGapKnown(context, operation) ? change : { ...change, writes_shut_ms: null } };
+}
+
+/**
+ * Main knows when writes ended, and the candidate when they began again. One half alone would give each server another
+ * figure. In a hand-over, writes ended before either half began.
+ */
+function isGapKnown(context: StatusContext, operation: Operation): boolean {
+  if (operation.kind !== 'switchover') return false;
+  if (operation.state === 'rolled_back' && sideOf(operation) === 'main') return true;
+  return isOwnPart(context, operation) && context.memory.heardParts.get(operation.id)?.operation != null;
 }
 
 /** Returns the last completed change of the same kind. The page takes the expected duration of each step from it. */

@@ -5,6 +5,8 @@
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { Indicator } from '@proxpanel/contracts/health/status';
 import { readinessIndicators } from '@proxpanel/failover/health/indicators';
+import { say } from '@proxpanel/contracts/messages/say';
+import { contactWith, isSilent } from '../state/peer-contact.ts';
 import type { StatusContext } from './context.ts';
 
 export function readIndicators(context: StatusContext, nodes: readonly StatusNode[]): Indicator[] {
@@ -26,8 +28,28 @@ export function readIndicators(context: StatusContext, nodes: readonly StatusNod
         secondaryInRecovery: inRecovery(context, node),
         mainVersion: knownVersion(main),
         secondaryVersion: knownVersion(node),
-      }).map((indicator): Indicator => ({ ...indicator, node_id: node.id })),
+      }).map((indicator): Indicator => ({
+        ...indicator,
+        ...unheard(context, indicator, main, node),
+        node_id: node.id,
+      })),
     );
+}
+
+/** A heartbeat is called late only after a minute. But a server that answers no call and exchanges no WAL is not heard now. */
+function unheard(
+  context: StatusContext,
+  { name, ok }: Pick<Indicator, 'name' | 'ok'>,
+  main: StatusNode | undefined,
+  secondary: StatusNode,
+): Partial<Indicator> {
+  const other = main?.is_self === true ? secondary : secondary.is_self ? main : undefined;
+  if (ok !== true || other === undefined || secondary.wal.state === 'streaming') return {};
+  if (!isSilent(contactWith(context, other.id))) return {};
+  const silent = { ok: false, ...say('{name} does not answer.', { name: other.display_name }) };
+  if (name === 'main_heartbeat') return other.is_main ? silent : {};
+  if (name !== 'secondary_heartbeat') return {};
+  return other.is_main ? { ok: false, ...say('No heartbeat reaches {name}.', { name: other.display_name }) } : silent;
 }
 
 /** A server without a whole copy cannot take over at all. Its checks would only call faults what a join is like. */

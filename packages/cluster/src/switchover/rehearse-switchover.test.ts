@@ -55,7 +55,7 @@ const nothingFound = { refusals: [], warnings: [], hindrances };
 
 test.each([
   [null, /"Node 2"\.$/],
-  [2_500, /Writes would pause for 2\.50? s\.$/],
+  [2_500, /Writes would pause for about 2\.50? s\.$/],
 ])('a rehearsal predicts the last measured pause, or none (%s)', async (ms, message) => {
   await using two = await twoServersInMemory();
   expect(await rehearseSwitchover(two.main.context, 'rania', ms)).toMatchObject({ ok: true, estimated_gap_ms: ms });
@@ -74,12 +74,16 @@ test('a rehearsal says of each check whether it is fine, and its event how long 
   // The event itself takes 10 ms.
   const details = { ok: true, gap_ms: null, total_ms: outside.bootMs - fromMs - 10 };
   expect(two.copied.events).toMatchObject([{ type: 'rehearsed', severity: 'info', details }]);
-  expect(two.copied.events[0]?.message).toContain('a change of main to "Node 2"');
+  expect(two.copied.events[0]?.message).toContain('a switchover to "Node 2"');
 });
 
-test('a rehearsal tells every warning and every refusal', async () => {
+test('a rehearsal tells every warning and every refusal, and does not warn of what every switchover does', async () => {
   const found = (code: string) => ({ code, sentence: `It is ${code}.` });
-  const checkForShutdown = () => ({ ...nothingFound, refusals: [found('bad')], warnings: [found('odd')] });
+  const checkForShutdown = () => ({
+    ...nothingFound,
+    refusals: [found('bad')],
+    warnings: [found('odd'), found('STATISTICS_RESET')],
+  });
   await using two = await twoServersInMemory({ main: { checkForShutdown } });
   const { main, second } = two;
   Object.assign(second.context.own, { version: '1.4.0' });
@@ -87,7 +91,13 @@ test('a rehearsal tells every warning and every refusal', async () => {
   Object.assign(main.members.get(2)?.answers ?? {}, { prepare });
   const reply = await rehearseSwitchover(main.context, 'rania');
   expect(reply.ok).toBe(false);
-  const refused = ['settings: refused', 'settings: fine, with a warning', 'candidate: refused', 'candidate: refused'];
+  const refused = [
+    'settings: refused',
+    'settings: fine, with a warning',
+    'settings: fine',
+    'candidate: refused',
+    'candidate: refused',
+  ];
   expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'lag: fine, with a warning', ...refused]);
   expect(two.copied.events).toMatchObject([{ severity: 'warning', details: { ok: false, gap_ms: null } }]);
 });

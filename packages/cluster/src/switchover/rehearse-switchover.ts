@@ -36,7 +36,9 @@ export async function rehearseSwitchover(
   if (shutdown !== null) {
     add('settings', shutdown.refusals, say("Main's PostgreSQL can be shut and made a standby."));
     for (const warning of shutdown.warnings) {
-      checks.push({ name: 'settings', ok: true, warning: true, ...inFields('detail', warning) });
+      // Every switchover resets the statistics, and an admin can do nothing about it.
+      const isWarning = warning.code !== 'STATISTICS_RESET';
+      checks.push({ name: 'settings', ok: true, warning: isWarning, ...inFields('detail', warning) });
     }
   }
   if (candidateReasons !== null) add('candidate', candidateReasons, say('"{name}" says that it is ready.', { name }));
@@ -61,11 +63,11 @@ async function recordRehearsal(
   { ok, estimated_gap_ms: gapMs }: RehearseReply,
   { actor, name, tookMs }: { readonly actor: string; readonly name: string; readonly tookMs: number },
 ): Promise<void> {
-  const pause = gapMs === null ? null : say('Writes would pause for {pause_ms}.', { pause_ms: gapMs });
+  const pause = gapMs === null ? null : say('Writes would pause for about {pause_ms}.', { pause_ms: gapMs });
   const result = ok ? pause : say('It would have been refused.');
   const event = makeEvent(context, {
     type: 'rehearsed',
-    message: inTurn(say('{actor} rehearsed a change of main to "{name}".', { actor, name }), result),
+    message: inTurn(say('{actor} rehearsed a switchover to "{name}".', { actor, name }), result),
     actor,
     severity: ok ? 'info' : 'warning',
     details: { ok, gap_ms: gapMs, total_ms: Math.round(tookMs) },

@@ -6,6 +6,7 @@ import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operat
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { stepNames } from '@proxpanel/failover/operations/plans';
+import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { askToPrepare } from './ask-candidate.ts';
@@ -144,7 +145,12 @@ export async function switchOver(
     });
     await recordEvent(context, {
       type: 'promote_requested',
-      message: say('{actor} asked to make "{name}" the main server.', { actor, name: candidate.display_name }),
+      message: say(
+        request.reason === SCHEDULED_REASON
+          ? 'The switchover to "{name}" that {actor} scheduled is due.'
+          : '{actor} asked to make "{name}" the main server.',
+        { actor, name: candidate.display_name },
+      ),
       actor,
       nodeId: candidate.node_id,
       details: { operation_id: operation.id, reason: operation.reason, way: plan.way },

@@ -69,3 +69,6 @@ export const placementPatchSchema = z
 export type PlacementPatch = z.infer<typeof placementPatchSchema>;
 
 export const placementReplySchema = z.object({ placement: placementStatusSchema });
+
+/** The `reason` of a switchover that ran at its scheduled time. Its actor is the admin who scheduled it. */
+export const SCHEDULED_REASON = 'Scheduled switchover';

@@ -6,7 +6,7 @@ import { WITHOUT_ADMIN, UNLESS_EMERGENCY, when, type BlockRow, type CandidateVie
 import { absenceWaitMs, renewalIntervalMs } from '../decision/lease.ts';
 import { nameOfNode, type ArbiterFacts } from '../decision/observation.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { mainOf, silenceOf } from '../decision/silence.ts';
+import { isSilenceLonger, mainOf, silenceOf } from '../decision/silence.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
 
 /** For rows that block only automatic failover, for example because main still answers. */
@@ -53,7 +53,14 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
       const { silentMs, leftMs } = silenceOf(view, view.policy);
       if (leftMs === null || leftMs === 0) return [];
       const times = { silent_ms: silentMs, left_ms: leftMs };
-      return [say('Main has been silent for {silent_ms}; in {left_ms} it counts as lost.', times)];
+      return [
+        say(
+          isSilenceLonger(view)
+            ? 'Main has been silent for at least {silent_ms}; in {left_ms} it counts as lost.'
+            : 'Main has been silent for {silent_ms}; in {left_ms} it counts as lost.',
+          times,
+        ),
+      ];
     },
   },
   {

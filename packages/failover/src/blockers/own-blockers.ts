@@ -80,7 +80,7 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
   {
     code: 'diverged',
     blocks: UNLESS_EMERGENCY,
-    why: ({ self }) => when(self.standing === 'diverged', () => say('This server holds rows that main does not have.')),
+    why: ({ self }) => when(self.standing === 'diverged', () => say('This server must rejoin first.')),
   },
   {
     code: 'unproved',

@@ -212,9 +212,7 @@ function warnOfReplay({ replay }: PromotionFacts): readonly Reason<PromotionWarn
 
 function warnOfNode({ nodeStatus, standing }: PromotionFacts): readonly Reason<PromotionWarningCode>[] {
   if (standing === 'diverged') {
-    const why = say(
-      'This server holds rows that main does not have, and lacks what main wrote since they parted. It would go on with its own.',
-    );
+    const why = say('This server lacks what main wrote since they parted. It would go on with its own data.');
     return [{ code: 'node_diverged', ...why }];
   }
   if (standing === 'unproved') {

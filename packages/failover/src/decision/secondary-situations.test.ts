@@ -147,7 +147,7 @@ const ALONE: readonly Situation[] = [
     { peer: { apiSilent: false }, self: { standing: 'diverged', fenced: true } },
     [65],
     [],
-    'This server holds rows that main does not have, and waits for its repair.',
+    'This server has diverged from main, and must rejoin.',
   ],
   [
     'it was superseded',

@@ -1,5 +1,5 @@
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { silenceOf } from './silence.ts';
+import { isSilenceLonger, silenceOf } from './silence.ts';
 import { nothing, type Transition, type View } from './transition.ts';
 import { isSignOfLife } from '../blockers/find-blockers.ts';
 
@@ -96,7 +96,12 @@ export const SECONDARY_TRANSITIONS: readonly Transition[] = [
     sentence: (view) => {
       const { silentMs, leftMs } = silenceOf(view, view.policy);
       const times = { silent_ms: silentMs, left_ms: leftMs ?? 0 };
-      return say('Main has been silent for {silent_ms}; in {left_ms} this server takes over.', times);
+      return say(
+        isSilenceLonger(view)
+          ? 'Main has been silent for at least {silent_ms}; in {left_ms} this server takes over.'
+          : 'Main has been silent for {silent_ms}; in {left_ms} this server takes over.',
+        times,
+      );
     },
   },
   {
@@ -118,7 +123,7 @@ function standing({ self, blockers, peers, database }: View): Sentence {
   const { operation } = self;
   if (operation !== null) return say('An operation decides now: {operation}.', { operation });
   if (self.standing === 'diverged') {
-    return say('This server holds rows that main does not have, and waits for its repair.');
+    return say('This server has diverged from main, and must rejoin.');
   }
   if (self.fenced) return say('This server was superseded, and does not follow the new main yet.');
   const main = peers.find(({ nodeId }) => nodeId === self.mainNodeId);

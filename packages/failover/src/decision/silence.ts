@@ -33,6 +33,12 @@ export function silenceOf(observation: Observation, policy: Policy): Silence {
   return { silentMs, countedMs, leftMs: Math.max(failoverAfterMs - countedMs, reconnectMs, awaitedMs) };
 }
 
+/** Says whether main was not heard since this process started. Its silence is then longer than `silenceOf` measures. */
+export function isSilenceLonger(observation: Observation): boolean {
+  const main = mainOf(observation);
+  return (main?.heardMs ?? main?.databaseAnsweredMs ?? observation.isolation?.mainHeardElsewhereMs ?? null) === null;
+}
+
 export function mainOf({ self, peers }: Pick<Observation, 'self' | 'peers'>): PeerFacts | undefined {
   return peers.find(({ nodeId }) => nodeId === self.mainNodeId);
 }

@@ -47,6 +47,11 @@ export interface MainsEnd {
   readonly couldWriteMs: number | null;
   /** Set if this server was away and has received no LSN of main since then. Otherwise null. */
   readonly absence: Absence | null;
+  /**
+   * Set if `askedMs` is only the time at which a stored position was read: main may have died long before. `knownMs` is the
+   * time for people. It counts until `askedMs` changes. No decision uses it.
+   */
+  readonly undated?: { readonly askedMs: number | null; readonly knownMs: number | null };
 }
 
 /**
@@ -134,6 +139,17 @@ export function notePosition(end: MainsEnd, lsn: bigint, askedMs: number, takesW
   const sinceMs = end.absence !== null ? awaySinceMs(end.absence) : heardSinceMs(end, askedMs);
   const atMs = Math.max(last?.atMs ?? -Infinity, Math.min(askedMs, sinceMs));
   return { ...known, history: recordLsnSample(end.history, { lsn, atMs }) };
+}
+
+/** Returns the last moment at which main is known to have had no more WAL than its last known LSN. null: not known. */
+export function knownAtMs({ askedMs, undated }: MainsEnd): number | null {
+  return undated?.askedMs === askedMs ? undated.knownMs : askedMs;
+}
+
+/** Marks the last position as read from a record of unknown age. The time of `before` stays if the record adds no WAL. */
+export function markUndated(end: MainsEnd, before: MainsEnd | null): MainsEnd {
+  const isSame = before !== null && before.history.at(-1)?.lsn === end.history.at(-1)?.lsn;
+  return { ...end, undated: { askedMs: end.askedMs, knownMs: isSame ? knownAtMs(before) : null } };
 }
 
 /**

@@ -135,13 +135,13 @@ function refuseOwnPromotion(
   const sameTimeline = unknownToMain.find(({ timeline }) => unknownHere.some((other) => other.timeline === timeline));
   if (sameTimeline !== undefined) {
     const reason = say(
-      'This server and main were each promoted to timeline {timeline}, apart from each other; this one holds {bytes} that main does not have.',
+      'This server and main were each promoted to timeline {timeline}, apart from each other; this one holds {bytes} of WAL that main lacks.',
       { timeline: sameTimeline.timeline, bytes: bytesPastFork },
     );
     return { mayFollow: false, code: 'same_timeline_other_promotion', reason, bytesPastFork, repair: 'base_backup' };
   }
   const reason = say(
-    "This server was promoted once without main's knowledge, and holds {bytes} that main does not have.",
+    "This server was promoted once without main's knowledge, and holds {bytes} of WAL that main lacks.",
     { bytes: bytesPastFork },
   );
   return { mayFollow: false, code: 'own_promotion_unknown_to_main', reason, bytesPastFork, repair: 'rewind' };

@@ -19,7 +19,7 @@ const statusTones: Record<StatusNode['status'], Tone> = {
 export function statusBadgeOf({ status, clone, wal, is_self: isSelf }: StatusNode): { word: string; tone: Tone } {
   const tone = statusTones[status];
   if (status === 'joining') return { word: t`Has joined`, tone };
-  if (status === 'diverged') return { word: t`Data conflict`, tone };
+  if (status === 'diverged') return { word: t`Must rejoin`, tone };
   if (status === 'syncing' && clone !== null) return { word: t`Being copied`, tone };
   // The status `syncing` also means that no WAL arrives.
   if (status === 'syncing' && wal.state === 'none') return { word: t`Not streaming`, tone: 'neutral' };

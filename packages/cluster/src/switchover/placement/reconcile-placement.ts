@@ -1,6 +1,6 @@
 /** Main begins a return or a scheduled switchover when it is due, and reports one that failed (docs/placement.md). */
 import { isDeepStrictEqual } from 'node:util';
-import type { Placement } from '@proxpanel/contracts/cluster/placement';
+import { SCHEDULED_REASON, type Placement } from '@proxpanel/contracts/cluster/placement';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -112,7 +112,7 @@ async function attemptSwitchover(context: SwitchoverContext, { nodeId, placement
       return { ...now, scheduled: null, attempt };
     throw new Fault('BUSY', 'An admin has changed the placement, or paused automatic failover.');
   };
-  const reason = scheduled === null ? 'Return of the main role' : 'Scheduled switchover';
+  const reason = scheduled === null ? 'Return of the main role' : SCHEDULED_REASON;
   const body = { mode: 'switchover', node_id: nodeId, reason } as const;
   try {
     await switchOver(context, body, scheduled?.actor ?? PLACEMENT_ACTOR, () => savePlacement(context, withAttempt));

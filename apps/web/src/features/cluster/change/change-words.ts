@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { Change, ChangeStepName, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
 import { localTime, saidText, sentenceIn } from '../said.tsx';
 import { actorText } from '../words.ts';
 
@@ -33,6 +34,7 @@ export function begunText(operation: ShownOperation): string {
   const { actor: who, reason, reason_said: said, started_at: at, without_arbiter: isWithout } = operation;
   const actor = actorText(who);
   const time = localTime(at);
+  if (reason === SCHEDULED_REASON) return t`Began at ${time}, as scheduled by ${actor}`;
   const why = said === undefined ? withLocalTimes(reason ?? '') : saidText(sentenceIn(operation, 'reason'));
   if (isWithout) {
     return why === ''

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { event } from '../../../testing/event-fixtures.ts';
-import { daysOf, storiesOf } from './stories.ts';
+import { daysOf, severityOf, storiesOf } from './stories.ts';
 
 const details = { operation_id: 'one' };
 
@@ -13,6 +13,12 @@ test('the row of a change says how it ended, whichever of its events came last',
     { head: alone, events: [alone] },
     { head: ended, events: [asked, ended, follows] },
   ]);
+});
+
+test('the row of a failover is as severe as its worst event', () => {
+  const began = event(9_000, { type: 'failover_started', message: '', severity: 'critical', details });
+  const ended = event(5_000, { type: 'failover_completed', message: '', severity: 'warning', details });
+  expect(storiesOf([began, ended]).map(severityOf)).toEqual(['critical']);
 });
 
 test('days are named as a person names them, in the reader’s time zone', () => {

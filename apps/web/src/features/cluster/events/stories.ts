@@ -1,7 +1,7 @@
 /** Puts events together for the timeline: one row for each change of main, and a heading for each day. */
 import { t } from '@lingui/core/macro';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
-import type { EventType } from '@proxpanel/contracts/roles';
+import type { EventType, Severity } from '@proxpanel/contracts/roles';
 import { locale } from '../../../stores/language.ts';
 
 /** One row of the timeline. */
@@ -49,6 +49,13 @@ export function storiesOf(events: readonly ClusterEvent[]): Story[] {
     return { head: first, events: others.length === 0 ? [first] : sorted };
   });
   return stories.sort((a, b) => compareTime(b.head, a.head));
+}
+
+const worstFirst: readonly Severity[] = ['critical', 'warning'];
+
+/** A row is as severe as its worst event: the filter "Critical" finds that one, too. */
+export function severityOf({ events }: Story): Severity {
+  return worstFirst.find((level) => events.some(({ severity }) => severity === level)) ?? 'info';
 }
 
 export interface Day {

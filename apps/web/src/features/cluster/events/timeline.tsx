@@ -10,7 +10,7 @@ import { StoryDetails } from './event-details.tsx';
 import { EventTime } from './event-time.tsx';
 import { groupText } from './event-words.ts';
 import { SeverityMark } from './severity-mark.tsx';
-import { operationOf, type Day, type Story } from './stories.ts';
+import { severityOf, operationOf, type Day, type Story } from './stories.ts';
 
 const icons: Record<EventGroup, LucideIcon> = {
   change_of_main: ArrowLeftRight,
@@ -79,7 +79,7 @@ function Row({ story, names }: { story: Story; names: ReadonlyMap<number, string
           <EventTime at={head.at} />
         </span>
         <span className="mt-0.5 max-md:order-1">
-          <Icon aria-hidden="true" className={`size-4 ${colours[head.severity]}`} />
+          <Icon aria-hidden="true" className={`size-4 ${colours[severityOf(story)]}`} />
           <span className="sr-only">{groupText(group)}: </span>
         </span>
         <span className="min-w-0 break-words max-md:order-4 max-md:col-span-2 max-md:col-start-2">
@@ -89,7 +89,7 @@ function Row({ story, names }: { story: Story; names: ReadonlyMap<number, string
           ) : null}
         </span>
         <span className="flex flex-wrap items-center gap-x-2 text-sm text-muted max-md:order-5 max-md:col-start-2 md:max-w-90 md:justify-end">
-          <SeverityMark severity={head.severity} />
+          <SeverityMark severity={severityOf(story)} />
           <span className="break-words">{whereAndWho(head, place)}</span>
         </span>
         <ChevronDown

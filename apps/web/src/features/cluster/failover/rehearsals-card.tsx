@@ -77,6 +77,6 @@ function resultText({ details }: ClusterEvent): string {
   const { ok, gap_ms: gapMs } = details;
   if (ok !== true) return t`It would have been refused`;
   return typeof gapMs === 'number'
-    ? t`Writes would pause for ${{ pause: measuredText(gapMs) }}`
+    ? t`Writes would pause for about ${{ pause: measuredText(gapMs) }}`
     : t`Both servers were ready`;
 }

@@ -12,6 +12,7 @@ import { Banner } from '../../../ui/banner.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { RouterRemoval } from '../router-removal.tsx';
 import { saidText } from '../said.tsx';
+import { UnrescuedRows } from './unrescued-rows.tsx';
 import { WhatItKeeps } from './what-it-keeps.tsx';
 
 /** Asks for confirmation before a node is removed, and explains the effects (docs/joining.md#leaving). */
@@ -43,6 +44,7 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
       }}
       onClose={close}
     >
+      <UnrescuedRows node={node} />
       {isLast ? (
         <Banner tone="warn">
           <p>{t`No secondary will be left: if the main server fails, nothing takes over.`}</p>
@@ -63,7 +65,7 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
         <li>
           {t`Its logins are locked at once, its line in pg_hba.conf is taken away, and the cluster’s secret is replaced: you are shown the new one.`}
         </li>
-        <li>{t`Its page says that it was removed. To come back it has to join and clone again.`}</li>
+        <li>{t`Its page says that it was removed. To return, it must join and clone again.`}</li>
         <li>{t`When it learns of this, the RADIUS that the panel has set up there stops until an admin turns it on again.`}</li>
       </ul>
       <RouterRemoval line={routerLine} />

@@ -89,6 +89,7 @@ export function ServerFacts({ status }: { status: ClusterStatus }) {
 function RoleBadge({ status }: { status: ClusterStatus }) {
   const { role, effective_role: effective } = status.server;
   if (role === 'main' && effective === 'secondary') return <Badge tone="bad">{t`main, waiting, read-only`}</Badge>;
+  if (role === 'standalone' && effective === 'secondary') return <Badge tone="warn">{t`standalone, read-only`}</Badge>;
   return <Badge tone={effective === 'main' ? 'info' : 'neutral'}>{roleText(effective)}</Badge>;
 }
 

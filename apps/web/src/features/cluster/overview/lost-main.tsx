@@ -33,7 +33,7 @@ function BeforeYou({ status, verdict }: LostMainProps) {
     <Card title={t`How to check ${{ name: main.display_name }}`}>
       <p className="text-muted">
         {arbiter === null
-          ? t`A server cannot know whether the other one has failed, or only the link between them. You can check.`
+          ? t`A dead server and a cut link look the same from the other server.`
           : t`The arbiter only knows whether main renews its lease. You can look at main itself.`}
       </p>
       <ul className="mt-2 flex flex-col divide-y divide-line">
@@ -49,7 +49,7 @@ function BeforeYou({ status, verdict }: LostMainProps) {
         {verdict.act?.code === 'pause' ? null : (
           <Line sign={<TriangleAlert className="text-warn" />}>
             <p>{t`If it still serves customers, do not take over`}</p>
-            <p className="text-sm text-muted">{t`Two mains would each hold rows that the other lacks`}</p>
+            <p className="text-sm text-muted">{t`Two mains would each have rows that the other lacks`}</p>
           </Line>
         )}
       </ul>
@@ -62,9 +62,11 @@ function WhyItTakesOver({ status, verdict }: LostMainProps) {
   if (failover === null) return null;
   const { armed: isFree } = failover;
   // The verdict already says one of the reasons, with its command or its button.
-  const blockers = failover.blockers.filter(({ code }) => code !== verdict.params['blocker']);
+  const untold = failover.blockers.filter(({ code }) => code !== verdict.params['blocker']);
+  // Main's card counts its silence by the second. This sentence is as old as the last poll, and would disagree.
+  const blockers = untold.filter(({ code }) => code !== 'main_not_silent_long_enough');
   if (!isFree && blockers.length === 0) return null;
-  const isOneTold = blockers.length < failover.blockers.length;
+  const isOneTold = untold.length < failover.blockers.length;
   return (
     <Card
       title={

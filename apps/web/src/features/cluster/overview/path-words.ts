@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
-import type { ClusterPath, PathEnd } from '@proxpanel/contracts/health/paths';
+import type { ClusterPath } from '@proxpanel/contracts/health/paths';
 import { SLOW_ANSWER_MS } from '@proxpanel/contracts/health/slow-answer';
 import { agoText, bytesText } from '../../../ui/format.ts';
 
@@ -51,8 +51,10 @@ const works = (): Works => ({
 });
 
 /** Returns what the server at one end of the path says about it. Only its card says how long a server has been silent. */
-export function endText(kind: ClusterPath['kind'], side: 'main' | 'secondary', end: PathEnd, nowMs: number): string {
+export function endText(path: ClusterPath, side: 'main' | 'secondary', nowMs: number): string {
+  const { kind, state, [side]: end } = path;
   if (end.works === null) return t`unknown`;
+  if (kind === 'api' && state === 'dead') return t`hears nothing`;
   if (kind === 'api') return end.heard_at === null ? t`never heard` : t`heard ${{ ago: agoText(end.heard_at, nowMs) }}`;
   return works()[kind][side][end.works ? 0 : 1];
 }

@@ -122,7 +122,7 @@ function End({ side, name, ...props }: PathProps & { side: 'main' | 'secondary';
   const textAt = (nowMs: number): string => {
     const reply = readReply();
     const path = reply === null ? undefined : pathIn(reply.status, props);
-    return path === undefined ? '' : endText(props.kind, side, path[side], nowMs);
+    return path === undefined ? '' : endText(path, side, nowMs);
   };
   return (
     <span>

@@ -16,7 +16,7 @@ import { StatusBadge, statusBadgeOf, VersionBadge } from '../node-badges.tsx';
 import { RemoveButton } from '../remove-button.tsx';
 import { PromoteButton } from '../promote-buttons.tsx';
 import { subscribersText } from '../words.ts';
-import { doingOf, isSilent } from './node-words.ts';
+import { doingOf, isSilent, wasReplaced } from './node-words.ts';
 import { promotePlace } from './promote-place.ts';
 import { Lag, LastSeen, Radius } from './server-lines.tsx';
 
@@ -64,13 +64,6 @@ function cardOf(status: ClusterStatus, nodeId: number) {
 }
 
 type ShownServer = NonNullable<ReturnType<typeof cardOf>>;
-
-/** Says whether the server was main when it was last seen, and has been replaced since. */
-function wasReplaced({ id, last_seen_at: seenAt }: StatusNode, { operation }: ClusterStatus): boolean {
-  const isLost = operation?.kind === 'automatic_failover' || operation?.kind === 'emergency_promotion';
-  if (!isLost || operation.from_node_id !== id || seenAt === null) return false;
-  return Date.parse(seenAt) <= Date.parse(operation.started_at);
-}
 
 /** Says what this server does in the present change of main. null: nothing. */
 function turnOf(node: StatusNode, status: ClusterStatus): string | null {

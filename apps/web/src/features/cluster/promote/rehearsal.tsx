@@ -117,7 +117,7 @@ function LastRehearsal({ rehearsal }: Pick<ClusterStatus, 'rehearsal'>) {
         </Trans>
       ) : ok ? (
         <Trans>
-          Last rehearsed <Ago at={at} /> by {by}: writes would pause for {pause}.
+          Last rehearsed <Ago at={at} /> by {by}: writes would pause for about {pause}.
         </Trans>
       ) : (
         <Trans>

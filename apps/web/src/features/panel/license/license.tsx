@@ -37,7 +37,7 @@ function Versions({ status, others }: { status: ClusterStatus; others: readonly 
       <ul aria-label={t`Versions`} className="flex flex-col divide-y divide-line">
         <VersionLine
           name={own.display_name ?? t`This server`}
-          note={t`this server, ${{ role: roleText(own.effective_role) }}`}
+          note={t`this server, ${{ role: roleText(own.role === 'standalone' ? own.role : own.effective_role) }}`}
           version={own.version}
           equal
         />
