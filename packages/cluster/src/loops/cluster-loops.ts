@@ -24,6 +24,7 @@ import { attachToMain } from '../replication/attach-to-main.ts';
 import { isComingBack } from '../replication/come-back.ts';
 import { releaseSlotsOfAbsent } from '../replication/release-slots.ts';
 import { recordFigures } from '../status/figures.ts';
+import { updateMissingRows } from '../status/missing-rows.ts';
 import { refreshHealthFacts, saveVerdict } from '../status/status-verdict.ts';
 import { flushJournal } from '../state/record-event.ts';
 import { sendHeartbeat } from '../heartbeat/send-heartbeat.ts';
@@ -112,6 +113,11 @@ export function createClusterLoops(context: ClusterContext): Service[] {
       name: 'health-facts',
       intervalMs: () => Math.min(5_000, context.nodeFile.get().membership?.settings.heartbeat_interval_ms ?? 5_000),
       tick: () => refreshHealthFacts(context),
+    }),
+    createTicker(context, {
+      name: 'missing rows',
+      intervalMs: () => JUDGE_INTERVAL_MS,
+      tick: () => ignoringFaults(context, () => updateMissingRows(context)),
     }),
     createTicker(context, {
       name: 'verdict',

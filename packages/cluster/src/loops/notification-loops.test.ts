@@ -1,33 +1,23 @@
-/** Runs the notification loops of two servers on one simulated clock. */
-import { randomUUID } from 'node:crypto';
+/** What a standard webhook gets, and how messages are delivered. */
 import { expect, test } from 'vitest';
-import type { Ledger } from '@proxpanel/contracts/cluster/notification-ledger';
-import { channelSchema } from '@proxpanel/contracts/cluster/notifications';
-import { Fault } from '@proxpanel/contracts/fault';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
-import { createNotificationsMemory, type NotificationPorts } from '../notifications/context.ts';
-import { ownNotificationReport } from '../notifications/exchange-reports.ts';
 import { listDeliveries } from '../notifications/ledger.ts';
 import type { SendResult } from '../ports/notifier-ports.ts';
-import { movingClock } from '../testing/moving-clock.ts';
-import { recordingLog } from '../testing/node-file.ts';
-import { BOOT_MS, NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
-import { createNotificationLoops } from './notification-loops.ts';
-import { startServices } from './service.ts';
+import { MINUTE, notifyingPair, UP, WEBHOOK } from '../testing/notifying-pair.ts';
+import { NOW_MS } from '../testing/seen-cluster.ts';
 
-const MINUTE = 60_000;
-const CLUSTER_ID = randomUUID();
 const AT = new Date(NOW_MS).toISOString();
-const CHANNEL = channelSchema.parse({ id: randomUUID(), updated_at: AT, name: 'NOC', kind: 'telegram', chat_id: '1' });
 const cause = { code: 'down', sentence: 'Down.' };
 const DOWN: SendResult = { outcome: 'retry', cause, afterMs: null };
-const UP: SendResult = { outcome: 'delivered' };
+const aPair = () => notifyingPair([WEBHOOK]);
 
 const condition = (code: Condition['code'], changes: Partial<Condition> = {}) =>
   ({
     code,
     sentence: code,
     consequence: '',
+    params: {},
+    level: 'at_risk',
     severity: 'warning',
     node_id: null,
     subject: null,
@@ -37,69 +27,6 @@ const condition = (code: Condition['code'], changes: Partial<Condition> = {}) =>
 const DISK = condition('disk_full');
 const critical = (code: Condition['code'], changes: Partial<Condition> = {}) =>
   condition(code, { severity: 'critical', node_id: 1, ...changes });
-
-function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: string[]) {
-  const { context, membership } = seenByMain([{}], { node_id: nodeId, cluster_id: CLUSTER_ID });
-  Object.assign(context, { clock, log: recordingLog(), random: { uuid: randomUUID } });
-  Object.assign(context.own, { address: '127.0.0.1', apiUrl: 'http://127.0.0.1' });
-  const file = {
-    found: [] as readonly Ledger[],
-    save: (ledgers: readonly Ledger[]) => Promise.resolve(void (file.found = ledgers)),
-  };
-  const outside = { result: UP, answers: true };
-  const ports: NotificationPorts = {
-    file,
-    loadRenderer: () => Promise.resolve(({ sentence }) => sentence),
-    notifier: {
-      settings: () => ({ channels: [CHANNEL], heartbeat: null }),
-      pingHeartbeat: () => Promise.resolve(UP),
-      send(_id, { title }) {
-        if (outside.result === UP) sent.push(`${String(nodeId)} ${title}`);
-        return Promise.resolve(outside.result);
-      },
-    },
-  };
-  let running = startServices([], context.log);
-  return {
-    context,
-    membership,
-    file,
-    outside,
-    see: (...conditions: Condition[]) => Object.assign(context.memory, { conditions }),
-    start() {
-      Object.assign(context.memory, createNotificationsMemory());
-      Object.assign(context, {
-        own: { ...context.own, startId: randomUUID(), startedMs: clock.bootSeconds() * 1_000 },
-      });
-      outside.answers = true;
-      running = startServices(createNotificationLoops(context, ports), context.log);
-    },
-    stop() {
-      outside.answers = false;
-      return running.stop();
-    },
-  };
-}
-
-async function aPair() {
-  const clock = movingClock({ bootId: 'boot', bootMs: BOOT_MS, wallMs: NOW_MS });
-  const sent: string[] = [];
-  const [one, two] = [aServer(1, clock, sent), aServer(2, clock, sent)];
-  for (const server of [one, two]) {
-    const { context, outside } = server === one ? two : one;
-    const call = (name: string) => {
-      if (!outside.answers) return Promise.reject(new Fault('STARTING', 'No answer.'));
-      const body = name === 'notificationReport' ? ownNotificationReport(context) : context.memory.outbox.ledger;
-      return Promise.resolve({ body });
-    };
-    Object.assign(server.context, { peers: { call } });
-    server.start();
-  }
-  const sentIn = (ms: number) => clock.runFor(ms).then(() => sent.splice(0));
-  const bothSee = (...conditions: Condition[]) => [one, two].map((server) => server.see(...conditions));
-  await sentIn(MINUTE);
-  return { one, two, sentIn, bothSee };
-}
 
 test('one server sends the beginning and the end, also of what only the other one sees', async () => {
   const { two, sentIn } = await aPair();
@@ -132,7 +59,7 @@ test('a lost main is told at once, again if the takeover is blocked, and ends on
     expect(await sentIn(2_000)).toEqual([`2 Critical: ${code}`]);
   }
   two.see(condition('took_over'), condition('failover_unseen'));
-  expect(await sentIn(MINUTE)).toEqual(['2 Resolved: The cluster has a main server again.']);
+  expect(await sentIn(MINUTE)).toEqual(['2 Update: took_over']);
 });
 
 test('the other server finishes the work of a dead sender, which repeats nothing when it returns', async () => {
@@ -208,7 +135,7 @@ test.each(['main_lost_counting', 'main_lost_by_hand', 'database_down', 'commits_
       ends.push((await sentIn(MINUTE)).length);
     }
     expect(ends).toEqual([1, 1, 0, 0, 0]);
-    expect(await sentIn(15 * MINUTE)).toEqual([expect.stringContaining('Resolved')]);
+    expect(await sentIn(15 * MINUTE)).toEqual([expect.stringMatching(/Resolved|Update/)]);
   },
 );
 

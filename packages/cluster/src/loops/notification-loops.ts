@@ -1,6 +1,7 @@
 /** The loops that send notifications. Nothing else waits for them. */
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { Fault } from '@proxpanel/contracts/fault';
+import { announceDepartures } from '../notifications/announce-departures.ts';
 import { announcePromotions } from '../notifications/announce-promotions.ts';
 import type { NotificationPorts, NotificationsContext } from '../notifications/context.ts';
 import { createCourier, reviewOutbox } from '../notifications/deliver-messages.ts';
@@ -56,6 +57,7 @@ function createSendLoop(context: NotificationsContext, ports: NotificationPorts)
     const channels = enabledChannels(ports);
     scopeLedger(context, channels.length > 0);
     observeConditions(context);
+    announceDepartures(context, channels);
     reviewOutbox(context, channels);
     if (!channels.some(isDue)) return save();
     // Ask before each message, because another member may have sent it.

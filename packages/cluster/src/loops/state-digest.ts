@@ -28,6 +28,8 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.blocks?.automatic.map(({ code }) => code),
     status.sees?.redis,
     status.isolation,
+    [status.headline?.code, status.headline?.level, status.headline?.node_id, status.headline?.subject],
+    status.missing_rows,
     // A removed server notices only that main refuses its probes. The heartbeat that follows tells it why.
     status.sees?.members.map(({ node_id: id, wal }) => [wal, memory.probes.get(id)?.lastFailedAtMs === null]),
     status.receiver_error !== undefined,

@@ -5,13 +5,20 @@ import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
 import { saidSchema } from '@proxpanel/contracts/primitives';
+import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/own-blockers';
+import { afterFailover, afterSwitchover, isOpen } from '@proxpanel/failover/notifications/incident';
 import { MAX_MESSAGE_AGE_MS } from '@proxpanel/failover/notifications/outbox';
 import { ownPromotions } from '../observing/promotions.ts';
 import type { NotificationsContext } from './context.ts';
-import { changeLedger, enqueue } from './ledger.ts';
+import { changeLedger, enqueue, isQueued, scopeOf } from './ledger.ts';
 
 const MAX_EVENTS = 10;
-const detailsSchema = z.object({ term: z.int().catch(0), said: saidSchema.optional().catch(undefined) });
+const detailsSchema = z.object({
+  term: z.int().catch(0),
+  reason: z.string().catch(''),
+  goes_back: z.boolean().catch(false),
+  said: saidSchema.optional().catch(undefined),
+});
 
 /** @throws the database's Fault. */
 export async function announcePromotions(context: NotificationsContext, channels: readonly Channel[]): Promise<void> {
@@ -24,27 +31,83 @@ export async function announcePromotions(context: NotificationsContext, channels
   // The history also has the events of earlier clusters, whose terms may be higher.
   const known = new Set<unknown>(ownPromotions(context).map((each) => each.promotion_id));
   let newest = announced;
-  for (const event of pages.flatMap(({ events }) => events)) {
+  for (const event of pages
+    .flatMap(({ events }) => events)
+    .toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at))) {
     const details = detailsSchema.parse(event.details);
     if (details.term <= announced || !known.has(event.details['promotion_id'])) continue;
     newest = Math.max(newest, details.term);
-    const message = messageOf(event, details);
-    if (context.clock.nowMs() - message.at_ms < MAX_MESSAGE_AGE_MS) enqueue(context, channels, message);
+    const isRecent = context.clock.nowMs() - Date.parse(event.at) < MAX_MESSAGE_AGE_MS;
+    if (isRecent && !isQueued(context, event.id)) announce(context, channels, event, details);
   }
   changeLedger(context, { term: newest });
 }
 
-function messageOf(event: ClusterEvent, { term, said }: z.infer<typeof detailsSchema>): Message {
-  const [title, loss] = headlineAndRest({ sentence: event.message, said });
+type Details = z.infer<typeof detailsSchema>;
+
+function announce(
+  context: NotificationsContext,
+  channels: readonly Channel[],
+  event: ClusterEvent,
+  details: Details,
+): void {
+  const { term } = details;
+  const { incident: before } = context.memory.outbox.ledger;
   const isPlanned = event.type === 'switchover_completed';
-  return {
+  const { incident, tells } = isPlanned
+    ? afterSwitchover(before, term)
+    : { incident: afterFailover(before, term, { nowMs: Date.parse(event.at), scope: scopeOf(context) }), tells: true };
+  changeLedger(context, { incident });
+  const message: Message = {
     id: event.id,
     type: isPlanned ? 'switchover.completed' : 'failover.completed',
     at_ms: Date.parse(event.at),
-    title: say(isPlanned ? 'Switchover: {title}' : 'Failover: {title}', { title }),
-    text: isPlanned
-      ? say('{actor} started it. No data was lost.', { actor: event.actor })
-      : inTurn(loss, say('Check the old main, finish the open tasks, and resume automatic failover if it is paused.')),
-    data: { node_id: event.node_id, term, severity: event.severity },
+    ...(isPlanned ? saySwitchover(event, details) : sayFailover(context, event, details)),
+    data: {
+      node_id: event.node_id,
+      term,
+      severity: event.severity,
+      incident_id: isOpen(incident) ? incident.id : null,
+    },
+  };
+  enqueue(context, channels, message, tells ? 'all' : 'programs');
+}
+
+type Words = Pick<Message, 'title' | 'text'>;
+
+function saySwitchover({ message, actor }: ClusterEvent, { said, reason, goes_back: goesBack }: Details): Words {
+  const [title] = headlineAndRest({ sentence: message, said });
+  const who =
+    reason === 'Scheduled switchover'
+      ? say('{actor} had scheduled it.', { actor })
+      : actor === 'system'
+        ? say('It is the preferred main.')
+        : say('{actor} started it.', { actor });
+  const loss = goesBack ? say("The other server's own rows are kept in a list.") : say('Nothing was lost.');
+  return { title: say('Switchover: {title}', { title }), text: inTurn(who, loss) };
+}
+
+function sayFailover(
+  { nodeFile, arbiter, clock }: NotificationsContext,
+  { message }: ClusterEvent,
+  { said }: Details,
+): Words {
+  const [title, loss] = headlineAndRest({ sentence: message, said });
+  const last = nodeFile.get().membership?.last_failover ?? null;
+  const until = last === null || last.acknowledged ? 0 : Date.parse(last.at) + FLAP_WINDOW_MS;
+  return {
+    title: say('Failover: {title}', { title }),
+    text: inTurn(
+      arbiter.configured
+        ? null
+        : say('Make sure that the old main is off: if only the link is cut, it still takes writes.'),
+      say('Check DNS and the routers; the page lists the tasks.'),
+      loss,
+      until > clock.nowMs()
+        ? say('Automatic failover is paused until {at}, or until you press Resume.', {
+            at: new Date(until).toISOString(),
+          })
+        : null,
+    ),
   };
 }

@@ -1,3 +1,4 @@
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { Ledger, NotificationReport, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
@@ -11,7 +12,7 @@ export interface NotificationsMemory {
   /** Attempts by outcome since the panel's start, and the pending entries. */
   readonly deliveryCounts: { delivered: number; retry: number; final: number; queued: number };
   failingChannels: ComponentFacts['failingChannels'];
-  sightings: { readonly view: View; readonly since: ReadonlyMap<string, number> };
+  sightings: { readonly view: View; readonly since: ReadonlyMap<string, number>; readonly uptimeMs: number };
   /** By node id, of the members that answered the last call. */
   readonly notificationReports: Map<number, NotificationReport>;
 }
@@ -21,13 +22,14 @@ export function createNotificationsMemory(): NotificationsMemory {
     outbox: { ledger: { cluster_id: null, term: null, alarms: [], entries: [] }, revision: 0 },
     deliveryCounts: { delivered: 0, retry: 0, final: 0, queued: 0 },
     failingChannels: [],
-    sightings: { view: { due: [], present: [], is_complete: false }, since: new Map() },
+    sightings: { view: { due: [], present: [], is_complete: false, situation: null }, since: new Map(), uptimeMs: 0 },
     notificationReports: new Map(),
   };
 }
 
 export interface NotificationsContext extends PeersContext {
-  readonly memory: PeersContext['memory'] & NotificationsMemory & { readonly conditions: readonly Condition[] };
+  readonly memory: PeersContext['memory'] &
+    NotificationsMemory & { readonly conditions: readonly Condition[]; readonly newestChecklist: Checklist | null };
 }
 
 export interface NotificationPorts {

@@ -2,6 +2,7 @@
 import type { NotificationReport } from '@proxpanel/contracts/cluster/notification-ledger';
 import { Fault } from '@proxpanel/contracts/fault';
 import { mergeAlarms } from '@proxpanel/failover/notifications/alarms';
+import { mergeIncidents } from '@proxpanel/failover/notifications/incident';
 import { otherPeers, targetOf } from '../state/membership.ts';
 import type { NotificationsContext } from './context.ts';
 import { changeLedger, identityOf, putEntries } from './ledger.ts';
@@ -36,7 +37,10 @@ export async function exchangeReports(context: NotificationsContext, signal: Abo
         if (report.body.revision !== reports.get(peer.node_id)?.revision) {
           const { body } = await context.peers.call('notificationLedger', target, undefined, within(LEDGER_LIMIT_MS));
           if (body.cluster_id === membership.cluster_id) {
-            changeLedger(context, { alarms: mergeAlarms(outbox.ledger.alarms, body.alarms) });
+            changeLedger(context, {
+              alarms: mergeAlarms(outbox.ledger.alarms, body.alarms),
+              incident: mergeIncidents(outbox.ledger.incident, body.incident),
+            });
             putEntries(context, body.entries);
           }
         }

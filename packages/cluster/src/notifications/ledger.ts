@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Entry, Ledger, Message } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, Delivery } from '@proxpanel/contracts/cluster/notifications';
+import type { Audience } from '@proxpanel/failover/notifications/messages';
 import { mergeEntries } from '@proxpanel/failover/notifications/outbox';
 import type { NotificationsContext } from './context.ts';
 
@@ -28,13 +29,38 @@ export function scopeLedger(context: NotificationsContext, hasChannels: boolean)
   const { ledger } = context.memory.outbox;
   const clusterId = hasChannels ? (membership?.cluster_id ?? null) : null;
   if (ledger.cluster_id === clusterId && hasChannels === (ledger.term !== null)) return;
-  changeLedger(context, { cluster_id: clusterId, term: hasChannels ? (membership?.term ?? 0) : null, alarms: [] });
+  changeLedger(context, {
+    cluster_id: clusterId,
+    term: hasChannels ? (membership?.term ?? 0) : null,
+    alarms: [],
+    incident: undefined,
+    members: undefined,
+  });
   context.memory.notificationReports.clear();
 }
 
-export function enqueue(context: NotificationsContext, channels: readonly Channel[], message: Message): void {
-  if (context.memory.outbox.ledger.entries.some((entry) => entry.message.id === message.id)) return;
-  const entries = channels.map(({ id, name }): Entry => ({
+/** Begins the id of an incident. It has the term, because the count of incidents begins anew when all channels were off. */
+export function scopeOf({ nodeFile }: NotificationsContext): string {
+  const { membership } = nodeFile.get();
+  return `${membership?.cluster_id.slice(0, 8) ?? 'standalone'}-${String(membership?.term ?? 0)}`;
+}
+
+export function isQueued({ memory }: NotificationsContext, messageId: string): boolean {
+  return memory.outbox.ledger.entries.some(({ message }) => message.id === messageId);
+}
+
+function audienceOf(channel: Channel): Audience {
+  return channel.kind === 'webhook' && channel.format === 'standard' ? 'programs' : 'people';
+}
+
+export function enqueue(
+  context: NotificationsContext,
+  channels: readonly Channel[],
+  message: Message,
+  audience: Audience = 'all',
+): void {
+  const addressed = channels.filter((channel) => audience === 'all' || audienceOf(channel) === audience);
+  const entries = addressed.map(({ id, name }): Entry => ({
     message,
     channel_id: id,
     channel_name: name,

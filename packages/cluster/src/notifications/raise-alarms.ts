@@ -1,22 +1,30 @@
 /** Feeds the conditions to the alarm decisions, and queues their messages. */
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { decideAlarms } from '@proxpanel/failover/notifications/alarms';
+import { planMessages } from '@proxpanel/failover/notifications/messages';
+import { situationOf } from '@proxpanel/failover/notifications/situation';
 import { viewConditions } from '@proxpanel/failover/notifications/sightings';
 import { otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationsContext } from './context.ts';
-import { changeLedger, enqueue, identityOf } from './ledger.ts';
+import { changeLedger, enqueue, identityOf, scopeOf } from './ledger.ts';
 
 export function observeConditions(context: NotificationsContext): void {
   const { memory, nodeFile, clock, own } = context;
-  memory.sightings = viewConditions(memory.conditions, memory.sightings.since, {
-    uptimeMs: bootMs(context) - own.startedMs,
-    isHeld: isInForce(nodeFile.get().membership?.hold ?? null, clock.nowMs()),
-  });
+  const { membership } = nodeFile.get();
+  const { sightings: before, conditions } = memory;
+  const uptimeMs = bootMs(context) - own.startedMs;
+  const isHeld = isInForce(membership?.hold ?? null, clock.nowMs());
+  const { view, since } = viewConditions(conditions, before.since, { uptimeMs, isHeld });
+  const last = { situation: before.view.situation ?? null, agoMs: uptimeMs - before.uptimeMs };
+  memory.sightings = {
+    view: { ...view, situation: situationOf(conditions, membership?.term ?? 0, last) },
+    since,
+    uptimeMs,
+  };
 }
 
-export function planAlarms(context: NotificationsContext): ReturnType<typeof decideAlarms> {
+export function planAlarms(context: NotificationsContext): ReturnType<typeof planMessages> {
   const { sightings, notificationReports: reports, outbox, probes } = context.memory;
   const { membership } = context.nodeFile.get();
   const self = identityOf(context);
@@ -26,7 +34,9 @@ export function planAlarms(context: NotificationsContext): ReturnType<typeof dec
     const report = reports.get(nodeId);
     return report === undefined ? [] : [{ ...report, nodeId, name }];
   });
-  return decideAlarms(outbox.ledger.alarms, {
+  return planMessages(outbox.ledger, {
+    scope: scopeOf(context),
+    losslessFailoverMs: losslessFailoverMs(context),
     nowMs: context.clock.nowMs(),
     views: [{ ...sightings.view, ...self }, ...views],
     memberIds: [self.nodeId, ...peerIds],
@@ -35,8 +45,15 @@ export function planAlarms(context: NotificationsContext): ReturnType<typeof dec
   });
 }
 
+function losslessFailoverMs({ memory: { newestChecklist: list } }: NotificationsContext): number | null {
+  if (list === null) return null;
+  const { proved_lost_bytes: bytes, missing_rows: rows, writing_at: at } = list.takeover;
+  return bytes === 0 || (rows !== undefined && Object.keys(rows).length === 0) ? Date.parse(at) : null;
+}
+
 export function raiseAlarms(context: NotificationsContext, channels: readonly Channel[]): void {
-  const { alarms, messages } = planAlarms(context);
-  changeLedger(context, { alarms });
-  for (const message of messages) enqueue(context, channels, { ...message, id: context.random.uuid() });
+  const { messages, ...state } = planAlarms(context);
+  changeLedger(context, state);
+  for (const { audience, ...message } of messages)
+    enqueue(context, channels, { ...message, id: context.random.uuid() }, audience);
 }

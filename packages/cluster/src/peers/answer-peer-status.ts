@@ -61,6 +61,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     reboot_pending: context.memory.placement.isRebootPending,
     isolation: isolationReport(context, membership),
     ...ownReplication(context.memory),
+    ...context.memory.sharedVerdict,
     parity: context.memory.parity,
     at: new Date(context.clock.nowMs()).toISOString(),
   };

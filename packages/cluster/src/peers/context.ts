@@ -1,4 +1,5 @@
 /** What the code in `peers/` uses, and what it keeps in memory. */
+import type { SharedVerdict } from '@proxpanel/contracts/health/shared-verdict';
 import type { BootMs } from '../ports/clocks.ts';
 import type { LeaseContext } from '../lease/context.ts';
 import type { ParityContext } from '../parity/context.ts';
@@ -39,6 +40,8 @@ export interface PeersMemory {
   wasStoppedInOrder: boolean;
   /** A member has said that its state has changed, and was not asked since. */
   hasPeerChanged: boolean;
+  /** What `status/` has found for the other members' headlines. */
+  readonly sharedVerdict: SharedVerdict;
   /** The term and main that `isSettling` saw last, and since when replication with each node id settles. */
   readonly settling: { reign: string | null; readonly sinceMs: Map<number, BootMs> };
 }
@@ -54,6 +57,7 @@ export function createPeersMemory(): PeersMemory {
     startsAfterCrash: [],
     wasStoppedInOrder: false,
     hasPeerChanged: false,
+    sharedVerdict: {},
     settling: { reign: null, sinceMs: new Map() },
   };
 }

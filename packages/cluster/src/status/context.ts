@@ -55,6 +55,13 @@ export interface StatusMemory {
      * last write succeeded, or there was none.
      */
     notSavedMs: BootMs | null;
+    /** When the headline last said that all is well, and when it last told of urgent or lasting trouble (wall clock, ms). */
+    calmMs: WallMs;
+    troubledMs: WallMs;
+    /** On main: when WAL last flowed to each node id (boot clock, ms). */
+    readonly streamedMs: Map<number, BootMs>;
+    /** On main: when the missing rows of a long list were last counted (boot clock, ms). */
+    countedMs: BootMs;
   };
   /** The figures of the last hour (docs/api.md#metrics). */
   readonly figures: {
@@ -75,7 +82,15 @@ export function createStatusMemory(): StatusMemory {
     failedHooks: [],
     pendingRestart: [],
     conditions: [],
-    verdict: { seen: new Map(), staleSinceMs: null, notSavedMs: null },
+    verdict: {
+      seen: new Map(),
+      staleSinceMs: null,
+      notSavedMs: null,
+      calmMs: 0,
+      troubledMs: 0,
+      streamedMs: new Map(),
+      countedMs: -Infinity,
+    },
     figures: { points: [], end: null },
   };
 }

@@ -54,7 +54,7 @@ test('the countdown of the decision is the countdown of the verdict', async () =
     code: 'main_lost_counting',
     level: 'act_now',
     params: { silent_ms: 41_000, takes_over_at: `${takesOverAt}Z` },
-    sentence: `Node 1 is silent. DC1 Primary takes over by itself at ${takesOverAt}Z.`,
+    sentence: `Is Node 1 still serving customers? It is silent, and DC1 Primary takes over by itself at ${takesOverAt}Z.`,
   });
 });
 

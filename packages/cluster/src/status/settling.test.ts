@@ -33,11 +33,14 @@ test.each(['switchover', 'clone'] as const)('a probe from before a %s is no faul
   expect([main.code(), main.paths()]).toEqual(['not_armed', ['ok', 'one_way', 'one_way']]);
 });
 
-test('once both ends agree, the next fault shows at once', () => {
+test('once both ends agree, the next fault shows with the next probe', () => {
   const main = afterChange();
   main.answer(ATTACHED);
   expect(main.code()).toBe('protected');
   main.context.memory.positions = mainsPositions({ senders: [] });
+  // Until it has answered again, it may be cut off, and about to take over.
+  expect(main.code()).toBe('starting');
+  contactWith(main.context, 2).heardMs = BOOT_MS + 1;
   expect(main.code()).toBe('no_wal');
 });
 

@@ -16,7 +16,7 @@ function noticesOf(changes: Partial<Membership> = {}) {
 
 test('a main that is read-only after a restart says that it takes writes again by itself', () => {
   expect(noticesOf()).toEqual([
-    { code: 'main_waiting', sentence: expect.stringContaining('it waits until it is certain') },
+    { code: 'main_waiting', sentence: expect.stringContaining('until it knows that it is still main') },
   ]);
 });
 

@@ -18,13 +18,9 @@ import { withVerdict } from '../state/saved-facts.ts';
 import type { StatusContext } from './context.ts';
 import { readComponentFacts, readEvidence, type Evidence } from './component-facts.ts';
 import { restartCommand } from './pending-restart.ts';
+import { GRACE_MS, identityOf, showVerdict } from './shown-verdict.ts';
 import { readVerdictFacts } from './verdict-facts.ts';
 
-/**
- * If a finding disappears for less than this time, it counts as uninterrupted: a short lag does not end "Protected for 34
- * days".
- */
-const GRACE_MS = 30_000;
 /**
  * When a headline has lasted this long, the panel writes it to node.json. So its duration survives a restart of the panel.
  */
@@ -37,18 +33,19 @@ export function readHealth(context: StatusContext): Health {
   const evidence = readEvidence(context);
   const facts = readFacts(context, evidence);
   const conditions = evaluate(context, facts);
-  const verdict = verdictOf(conditions);
+  const own = verdictOf(conditions);
   return {
     ...evidence,
     conditions,
-    verdict,
-    answers: answerQuestions(facts, verdict),
+    verdict: showVerdict(context, own, conditions),
+    answers: answerQuestions(facts, own),
     notices: conditions.flatMap(noticeOf),
   };
 }
 
 export function readVerdict(context: StatusContext): Verdict {
-  return verdictOf(evaluate(context, readFacts(context, readEvidence(context))));
+  const conditions = evaluate(context, readFacts(context, readEvidence(context)));
+  return showVerdict(context, verdictOf(conditions), conditions);
 }
 
 /** Reads the facts that no other loop keeps in memory. */
@@ -88,14 +85,13 @@ function noticeOf(condition: Condition, _index: number, all: readonly Condition[
 function evaluate(context: StatusContext, facts: VerdictFacts): Condition[] {
   const nowMs = context.clock.nowMs();
   const { seen } = context.memory.verdict;
-  const keyOf = (...identity: unknown[]): string => JSON.stringify(identity);
   const firstMs = (code: string, nodeId: number | null, subject: string | null): number =>
-    seen.get(keyOf(code, nodeId, subject))?.firstMs ?? keptMs(context, code) ?? nowMs;
+    seen.get(identityOf(code, nodeId, subject))?.firstMs ?? keptMs(context, code) ?? nowMs;
   const conditions = evaluateConditions(facts, (...identity) => new Date(firstMs(...identity)).toISOString());
   for (const { code, node_id: nodeId, subject, suppressed_by: cause } of conditions) {
     // The time under a suppression does not count: a delayed warning must not fire the moment that a clone ends.
     if (cause === null)
-      seen.set(keyOf(code, nodeId, subject), { firstMs: firstMs(code, nodeId, subject), lastMs: nowMs });
+      seen.set(identityOf(code, nodeId, subject), { firstMs: firstMs(code, nodeId, subject), lastMs: nowMs });
   }
   for (const [key, { lastMs }] of seen) if (nowMs - lastMs > GRACE_MS) seen.delete(key);
   context.memory.conditions = conditions;
@@ -118,7 +114,7 @@ export async function saveVerdict(context: StatusContext): Promise<void> {
   const kept = context.nodeFile.get().membership?.verdict;
   const boot = context.clock.bootId();
   if (since === null || context.clock.nowMs() - Date.parse(since) < LASTING_MS) return;
-  if (kept?.code === code && kept.boot_id === boot) return;
+  if (kept?.code === code && kept.boot_id === boot && Date.parse(since) - Date.parse(kept.since) < GRACE_MS) return;
   const { verdict: memory } = context.memory;
   if (memory.notSavedMs !== null && bootMs(context) - memory.notSavedMs < AGAIN_AFTER_MS) return;
   // Set the time first, and remove it after the write: a write that fails throws.

@@ -54,6 +54,9 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
     hasWitnesses: (memory.probes.get(peer.node_id)?.reply?.isolation?.witnesses.length ?? 0) > 0,
     standing: standingOfPeer(context, peer),
     comesBack: !isLost && streams !== true && memory.heartbeats.get(peer.node_id)?.comesBack === true,
+    missing: memory.sharedVerdict.missing_rows?.find(({ node_id: nodeId }) => nodeId === peer.node_id),
+    wasMain: memory.probes.get(peer.node_id)?.reply?.role === 'main',
+    isInDoubt: isInDoubt(context, peer.node_id, streams) && answers,
     isCatchingUp: sender?.state === 'catchup',
     lagSeconds: lag.seconds,
     lagBytes: lag.bytes,
@@ -67,6 +70,18 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
     diskFullInMs: isSlotReleased ? null : fullInMs(context, peer.node_id),
     isSlotReleased,
   };
+}
+
+/** The end of its WAL stream starts a probe, which has answered or failed within this time. */
+const DOUBT_MS = 6_000;
+
+function isInDoubt(context: StatusContext, nodeId: number, streams: boolean | null): boolean {
+  const { streamedMs } = context.memory.verdict;
+  if (streams === true) streamedMs.set(nodeId, bootMs(context));
+  const lastMs = streamedMs.get(nodeId) ?? -Infinity;
+  return (
+    streams === false && bootMs(context) - lastMs < DOUBT_MS && (contactWith(context, nodeId).heardMs ?? 0) <= lastMs
+  );
 }
 
 /**

@@ -3,7 +3,7 @@
  * decided, and the reasons against a failover. Reads only what is in memory and in node.json.
  */
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { isFlapping } from '@proxpanel/failover/blockers/own-blockers';
+import { FLAP_WINDOW_MS, isFlapping } from '@proxpanel/failover/blockers/own-blockers';
 import { silenceOf } from '@proxpanel/failover/decision/silence';
 import type {
   ArbiterVerdictFacts,
@@ -35,7 +35,7 @@ import { takeOverOutlook } from './take-over-outlook.ts';
 import { readCutLink } from './status-isolation.ts';
 import { takesWrites } from './status-nodes.ts';
 import { inFuture, nameOf, readCopies } from './verdict-copies.ts';
-import { listOf } from '../replication/lost-rows/keep-lost-rows.ts';
+import { ownMissingRows } from './missing-rows.ts';
 import { isComingBack } from '../replication/come-back.ts';
 
 /** @param restart set if changed settings wait for a restart of PostgreSQL. Contains the command for this restart. */
@@ -147,13 +147,12 @@ function standingFacts(context: StatusContext, membership: Membership, isRepaire
     fence === null;
   // While this server is repaired, only the progress matters.
   if (isRepaired || isComingBack(context)) return withoutFaults;
-  const lost = divergence === null ? undefined : listOf(context, membership.node_id, divergence);
-  const hasSameRows = lost?.tables.length === 0 && lost.gaps.length === 0;
+  const missing = ownMissingRows(context, membership);
   return {
     divergence:
       divergence === null
         ? null
-        : { at: divergence.at, bytes: divergence.bytes_past_fork, waits: context.memory.comesBack, hasSameRows },
+        : { at: divergence.at, bytes: divergence.bytes_past_fork, waits: context.memory.comesBack, missing },
     fence:
       fence === null ? null : { at: fence.at, kind: fenceKind(context, membership, fence), reason: reasonOf(fence) },
     unproved: unproved === null || fence !== null ? null : { at: unproved.since, reason: reasonOf(unproved) },
@@ -272,16 +271,18 @@ function takeOverFacts(context: StatusContext, membership: Membership): TakeOver
   const manual = otherPeers(membership).find(
     ({ node_id: id }) => id !== membership.main_node_id && membership.placement?.manual_only_node_ids.includes(id),
   );
+  const isHeld = hold !== null && isInForce(hold, nowMs);
+  const isUnseen =
+    last !== null && isFlapping({ wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged }, nowMs);
+  const resumesMs = Math.max(isHeld ? Date.parse(hold.until) : 0, isUnseen ? Date.parse(last.at) + FLAP_WINDOW_MS : 0);
   return {
     blockers,
     manualSyncStandby: settings.durability === 'sync' ? manual?.display_name : undefined,
     afterMs: context.arbiter.configured ? leaseTtlMs : failoverAfterMs,
     isOn: settings.auto_failover,
-    hold:
-      hold === null || !isInForce(hold, nowMs)
-        ? null
-        : { actor: hold.actor, reason: hold.reason, leftMs: Date.parse(hold.until) - nowMs },
-    isFlapping: last !== null && isFlapping({ wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged }, nowMs),
+    hold: isHeld ? { actor: hold.actor, reason: hold.reason, leftMs: Date.parse(hold.until) - nowMs } : null,
+    isFlapping: isUnseen,
+    resumesAt: resumesMs === 0 ? undefined : `${new Date(resumesMs).toISOString().slice(0, 19)}Z`,
   };
 }
 

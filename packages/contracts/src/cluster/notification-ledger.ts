@@ -1,5 +1,6 @@
 /** What members store and exchange about notifications. Codes are plain strings, because a newer member may know more. */
 import { z } from 'zod';
+import { ranks, verdictLevels } from '../health/verdict-levels.ts';
 import { reasonSchema, sentenceSchema } from '../primitives.ts';
 import { severitySchema } from '../roles.ts';
 
@@ -30,8 +31,38 @@ const alarmSchema = z.object({
   witnesses: nodeIdsSchema,
   /** The critical codes that have had their message. That of an outage counts only while the outage lasts. */
   announced: z.array(z.string()).readonly(),
+  /** Missing: an older panel has raised or copied it. */
+  incident_id: z.string().optional(),
 });
 export type Alarm = z.infer<typeof alarmSchema>;
+
+const rankSchema = z.enum(ranks).catch('paperwork');
+
+/** Who takes writes and who could take over, as one server sees it. */
+const situationSchema = sightingSchema.extend({
+  state: z.enum(['trouble', 'changing', 'paused', 'calm']),
+  rank: rankSchema,
+  level: z.enum(verdictLevels),
+  term: z.int(),
+  /** The same as long as people need no new message. */
+  stage: z.string(),
+  lasted_ms: z.number(),
+});
+export type Situation = z.infer<typeof situationSchema>;
+
+/** The newest incident about writes and failover. It lasts until the cluster is protected again. */
+const incidentSchema = z.object({
+  id: z.string(),
+  /** Counts the incidents, so that both sides of a split find the same id. */
+  serial: z.int(),
+  version: z.int(),
+  began_ms: z.number(),
+  ended_ms: z.number().nullable(),
+  flaps: z.int(),
+  /** What the last message to people has said. null: there was none yet. */
+  told: z.object({ stage: z.string(), rank: rankSchema, term: z.int() }).nullable(),
+});
+export type Incident = z.infer<typeof incidentSchema>;
 
 const entrySchema = z.object({
   message: z.object({
@@ -61,6 +92,10 @@ export const ledgerSchema = z.object({
   term: z.int().nullable(),
   alarms: z.array(alarmSchema),
   entries: z.array(entrySchema),
+  /** Missing, like the next: there is none, or an older panel has written this. */
+  incident: incidentSchema.optional(),
+  /** The other members when this server last looked, so that main notices a departure. */
+  members: z.array(z.object({ node_id: z.int(), name: z.string() })).optional(),
 });
 export type Ledger = z.infer<typeof ledgerSchema>;
 
@@ -71,6 +106,10 @@ export const notificationReportSchema = z.object({
   present: z.array(z.string()).readonly(),
   /** False: a condition may be absent only because its facts are unknown. */
   is_complete: z.boolean(),
+  /** The incidents with a condition that is not due yet. Missing, like the next: an older panel. */
+  pending: z.array(z.string()).readonly().optional(),
+  /** null: too little is known. */
+  situation: situationSchema.nullable().optional().catch(undefined),
   /** The members whose reports this server gets. */
   hears: nodeIdsSchema,
   /** Changes with the ledger. */

@@ -27,6 +27,7 @@ import { installationSchema } from '../messages/host-commands.ts';
 import { ownReplicationSchema, recoverySettingSchema } from './own-replication.ts';
 import { parityFactsSchema, textOrderSchema } from '../health/parity.ts';
 import { whatIsSeenSchema } from '../health/paths.ts';
+import { sharedVerdictSchema } from '../health/shared-verdict.ts';
 import { rotationIdSchema } from './signed-calls.ts';
 import { isolationReportSchema } from './isolation.ts';
 import { placementSchema } from './placement.ts';
@@ -288,6 +289,7 @@ export const peerStatusReplySchema = z.object({
   /** Missing: it makes no isolation checks, or is an older panel. */
   isolation: isolationReportSchema.optional().catch(undefined),
   ...ownReplicationSchema.shape,
+  ...sharedVerdictSchema.shape,
   /** null: not measured yet, or an older version. */
   parity: parityFactsSchema.nullable().default(null),
   at: timestampSchema,

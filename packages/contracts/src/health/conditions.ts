@@ -88,6 +88,7 @@ export const conditionCodeSchema = z.enum([
   'resuming',
   'rotation_blocked',
   'rotation_waiting',
+  'rows_missing',
   'script_waits',
   'setting_lowered',
   'slot_keeps_wal',

@@ -44,13 +44,14 @@ const exitCodes: Readonly<Record<VerdictLevel, 0 | 1 | 2>> = {
   act_now: 2,
 };
 
-/** Returns the finding of a verdict that is worst for a monitor, with its exit code (docs/command-line.md#status). */
-export function worstOf<Finding extends { readonly level: VerdictLevel }>(
+/** Returns the worst of this server's own findings, with its exit code (docs/command-line.md#status). */
+export function worstOf<Finding extends { readonly level: VerdictLevel; readonly seen_by?: number | undefined }>(
   verdict: Finding & { readonly also: readonly Finding[] },
 ): { readonly finding: Finding; readonly exitCode: 0 | 1 | 2 } {
+  const [own = verdict] = [verdict, ...verdict.also].filter(({ seen_by: other }) => other === undefined);
   const finding = verdict.also.reduce<Finding>(
     (worst, other) => (exitCodes[other.level] > exitCodes[worst.level] ? other : worst),
-    verdict,
+    own,
   );
   return { finding, exitCode: exitCodes[finding.level] };
 }

@@ -1,6 +1,6 @@
 /** The verdict: how the cluster is, what this means, and what to do next (docs/verdict.md). */
 import { z } from 'zod';
-import { timestampSchema, saidSchema, sentenceSchema } from '../primitives.ts';
+import { nodeIdSchema, timestampSchema, saidSchema, sentenceSchema } from '../primitives.ts';
 import { ranks, verdictLevels } from './verdict-levels.ts';
 
 /** The next thing that a person can do. The page has one button or link for each. */
@@ -29,6 +29,8 @@ export const findingSchema = sentenceSchema.extend({
   level: z.enum(verdictLevels),
   /** Missing: an older panel. */
   rank: z.enum(ranks).optional(),
+  /** The node id of the server that has found it. Missing: this server. */
+  seen_by: nodeIdSchema.optional(),
   /** Since when this finding has applied, as far as this server knows. */
   since: timestampSchema.nullable(),
   /** The facts, for programs. Their names end with the unit. None of them is a sentence. */

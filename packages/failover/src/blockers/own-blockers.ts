@@ -11,7 +11,7 @@ import { say, type Sentence } from '@proxpanel/contracts/messages/say';
  * After an automatic failover, this server refuses another one for this time (docs/safety.md#becoming-main). If an admin
  * acknowledges the first failover, the refusal ends at once.
  */
-const FLAP_WINDOW_MS = 3_600_000;
+export const FLAP_WINDOW_MS = 3_600_000;
 
 export const ROWS_OF_SELF: readonly BlockRow[] = [
   {

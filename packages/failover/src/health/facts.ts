@@ -1,4 +1,5 @@
 import type { DatabaseState, Role } from '@proxpanel/contracts/roles';
+import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
 import type { ComponentFacts } from './component-facts.ts';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
@@ -80,8 +81,8 @@ export interface StandingFacts {
     readonly at: string;
     readonly bytes: number | null;
     readonly waits: Phrase | null;
-    /** The comparison is complete, and found no row. */
-    readonly hasSameRows?: boolean;
+    /** Missing: there is no complete list. */
+    readonly missing?: MissingRows | undefined;
   } | null;
   readonly fence: { readonly at: string; readonly kind: FenceKind; readonly reason: Phrase } | null;
   readonly unproved: { readonly at: string; readonly reason: Phrase } | null;
@@ -174,6 +175,12 @@ export interface CopyFacts {
   readonly standing: 'following' | 'fenced' | 'diverged';
   /** It has diverged, and repairs itself now. */
   readonly comesBack: boolean;
+  /** On main: its rows that wait for an admin. Missing: no complete list waits. */
+  readonly missing?: MissingRows | undefined;
+  /** It was main when it was last heard, so it does not take over. */
+  readonly wasMain?: boolean | undefined;
+  /** Its WAL has just stopped, and it was not asked since. So it may be cut off. */
+  readonly isInDoubt?: boolean | undefined;
   /** WAL arrives at this copy. null: not known now. */
   readonly streams: boolean | null;
   /** WAL arrives, and the copy is still reading what it had missed. */
@@ -219,6 +226,8 @@ export interface TakeOverFacts {
   readonly hold: { readonly actor: string; readonly reason: string; readonly leftMs: number } | null;
   /** The last automatic failover was less than an hour ago, and nobody has acknowledged it. */
   readonly isFlapping: boolean;
+  /** When the last of the two pauses ends. Missing: failover is not paused. */
+  readonly resumesAt?: string | undefined;
   /** The name of a secondary that only an admin may promote, if `sync` lets it acknowledge writes. It can block the others. */
   readonly manualSyncStandby?: string | undefined;
 }

@@ -17,6 +17,14 @@ test.each([{ divergence: { at: AT, bytes: 1, waits: null } }, { promotedOutside:
   },
 );
 
+test('open tasks do not hide that the link is cut', () => {
+  const copies = [copyFacts({ streams: false, answers: false, silentMs: 5_000 })];
+  expect(codesOf(mainFacts({ checklist: checklistFacts(), copies }))[0]).toBe('main_alone_cut_off');
+  expect(codesOf(mainFacts({ checklist: checklistFacts(), copies: [copyFacts({ streams: null })] }))[0]).toBe(
+    'starting',
+  );
+});
+
 test('a missing spare comes before the pause, and the pause before the open tasks', () => {
   const after = { ...paused, checklist: checklistFacts() };
   const diverged = [copyFacts({ standing: 'diverged', streams: false })];

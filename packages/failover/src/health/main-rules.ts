@@ -119,20 +119,37 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     node: 'main',
     level: 'act_now',
     topic: 'main',
-    act: null,
+    // With an arbiter, a main that still runs has shut its writes.
+    act: ({ arbiter }) => (arbiter === null ? 'pause' : null),
     when: (facts) => {
-      const { loss, self, main } = facts;
+      const { loss, self, main, arbiter } = facts;
       if (loss?.takesOverAt == null || isRunning(facts)) return null;
-      return { self, main, silent_ms: loss.silentMs, takes_over_at: loss.takesOverAt, forecast: inTurn(loss.forecast) };
+      return {
+        self,
+        main,
+        silent_ms: loss.silentMs,
+        takes_over_at: loss.takesOverAt,
+        may_write: Number(arbiter === null),
+        forecast: inTurn(loss.forecast),
+      };
     },
     since: heardAt,
-    words: (params) => [
-      say('{main} is silent. {self} takes over by itself at {takes_over_at}.', params),
-      inTurn(
-        say('You need not do anything. When {main} runs again, it follows {self}, or its page says why not.', params),
-        params.forecast,
-      ),
-    ],
+    words: (params) =>
+      params.may_write === 1
+        ? [
+            say(
+              'Is {main} still serving customers? It is silent, and {self} takes over by itself at {takes_over_at}.',
+              params,
+            ),
+            inTurn(
+              say('If it is, pause failover now, or both will take writes. If it is off, just wait.'),
+              params.forecast,
+            ),
+          ]
+        : [
+            say('{main} is silent. {self} takes over by itself at {takes_over_at}.', params),
+            inTurn(say('You need not do anything.'), params.forecast),
+          ],
   }),
   row({
     code: 'main_lost_blocked',
@@ -246,12 +263,17 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     act: 'look_at_server',
     when: (facts) => (waitsForChecklist(facts) || facts.cutLink != null ? null : cutOff(facts)),
     words: (params) => [
-      say('{self} hears no other server.', params),
+      say(
+        params.is_past === 1
+          ? '{other} is silent, and may have taken over at about {takes_over_at}.'
+          : '{other} is silent, and may take over at about {takes_over_at}.',
+        params,
+      ),
       inTurn(
         say(
           params.is_past === 1
-            ? 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} took over at {takes_over_at}, and a hold that is set here does not reach it.'
-            : 'If {other} is dead, nothing is wrong here. If only the link is cut, {other} takes over at {takes_over_at}, and a hold that is set here does not reach it.',
+            ? 'If it is off, {self} just has no spare. If only the link is cut, both may take writes: shut them on one.'
+            : "If it is off, {self} just has no spare. If only the link is cut, pause failover on {other}'s page: a pause on {self} does not reach it.",
           params,
         ),
         params.has_witnesses === 1
@@ -276,7 +298,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       return { main, decision: role === 'main' ? inTurn(decision) : null };
     },
     words: (params) => [
-      say('{main} is main and read-only since its restart: it waits until it is certain that it still is.', params),
+      say('{main} is read-only since its restart, until it knows that it is still main.', params),
       inTurn(say('Nobody can save until then.'), params.decision),
     ],
   }),
@@ -361,11 +383,18 @@ function obstacles({ blockers }: MainLossFacts): MainLossFacts['blockers'] {
  */
 function cutOff({ role, mainsDatabase, arbiter, self, copies, takeOver, lateAfterMs, checklist }: VerdictFacts) {
   if (role !== 'main' || mainsDatabase !== 'writable' || arbiter !== null) return null;
-  if (!takeOver.isOn || takeOver.hold !== null) return null;
-  // Leave out the old main after a failover: it was lost, so it is silent and does not take over. The checklist names it.
-  const members = copies.filter(({ joining, nodeId }) => joining === null && nodeId !== checklist?.awaitedNodeId);
+  if (!takeOver.isOn || takeOver.hold !== null || takeOver.isFlapping) return null;
+  // Leave out the old main after a failover: it was lost, so it is silent and does not take over.
+  const members = copies.filter(
+    ({ joining, nodeId, wasMain, standing, isManualOnly }) =>
+      joining === null &&
+      nodeId !== checklist?.awaitedNodeId &&
+      wasMain !== true &&
+      standing !== 'diverged' &&
+      isManualOnly !== true,
+  );
   const [last] = members.toSorted((one, other) => one.silentMs - other.silentMs);
-  if (last === undefined || last.silentMs < lateAfterMs) return null;
+  if (last === undefined || last.answers || (last.streams !== false && last.silentMs < lateAfterMs)) return null;
   return {
     self,
     other: last.name,

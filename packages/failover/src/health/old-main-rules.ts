@@ -1,10 +1,12 @@
 /** Rows of the verdict about a server that another main has left behind. `main-rules.ts` says where they stand in the table. */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StandingFacts } from './facts.ts';
+import { sayDivergence, totalOf } from './missing-rows.ts';
 import { row } from './rule.ts';
 
 export const ROW_OF_DIVERGENCE = row({
   code: 'diverged_here',
+  stage: 'rows_differ',
   rank: 'no_spare',
   urgentRank: 'missing_data',
   incident: 'availability',
@@ -21,7 +23,8 @@ export const ROW_OF_DIVERGENCE = row({
       self,
       main,
       bytes: divergence.bytes,
-      rows_differ: Number(divergence.hasSameRows !== true),
+      rows_differ: Number(divergence.missing === undefined || totalOf(divergence.missing) > 0),
+      finding: sayDivergence(divergence.missing, { other: self, main }),
       command: copies[0]?.scriptCommand ?? null,
       waits: inTurn(divergence.waits),
       main_removed: Number(isMainRemoved),
@@ -29,16 +32,13 @@ export const ROW_OF_DIVERGENCE = row({
   },
   isUrgent: ({ rows_differ: rowsDiffer, main_removed: mainRemoved }) => rowsDiffer === 1 || mainRemoved === 1,
   since: ({ standing: { divergence } }) => divergence?.at ?? null,
-  words: ({ self, main, rows_differ: rowsDiffer, waits, main_removed: mainRemoved }) => {
+  words: ({ self, finding, rows_differ: rowsDiffer, waits, main_removed: mainRemoved }) => {
     if (mainRemoved === 1) {
       const [what, cure] = sayOfRemovedMain(self);
       return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), cure)];
     }
-    if (rowsDiffer === 0) return [say('{self} must rejoin {main}. No row differs.', { self, main })];
-    return [
-      say('{self} has data that {main} does not have.', { self, main }),
-      inTurn(say('It stays read-only, and nothing is thrown away.'), waits),
-    ];
+    const kept = say('{other} is read-only, and nothing is thrown away.', { other: self });
+    return [finding, rowsDiffer === 0 ? say('Nobody can take over until then.') : inTurn(kept, waits)];
   },
 });
 

@@ -3,7 +3,7 @@ import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contract
 import { sayLastBackup, sayLastRestore } from './backup-rules.ts';
 import type { VerdictFacts } from './facts.ts';
 import { isTakeoverInDoubt } from './readiness-rules.ts';
-import { goodCopy } from './secondary-rules.ts';
+import { goodCopy, pauseOf } from './secondary-rules.ts';
 import { row, type VerdictRow } from './rule.ts';
 
 /** Whether another row names this blocker. Only a secondary may miss the arbiter, and then no row on main does. */
@@ -53,7 +53,7 @@ type Protection = NonNullable<ReturnType<typeof outlookOf>>;
 function sayLastRehearsal({ rehearsal }: VerdictFacts): Sentence | null {
   if (rehearsal === null) return null;
   const { agoMs, gapMs, ok } = rehearsal;
-  if (!ok) return say('Last rehearsed {ago_ms} ago: a change would have been refused.', { ago_ms: agoMs });
+  if (!ok) return say('Last rehearsed {ago_ms} ago: a switchover would have been refused.', { ago_ms: agoMs });
   return gapMs === null
     ? say('Last rehearsed {ago_ms} ago.', { ago_ms: agoMs })
     : say('Last rehearsed {ago_ms} ago: writes would pause for {pause_ms}.', { ago_ms: agoMs, pause_ms: gapMs });
@@ -122,7 +122,7 @@ export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
       const { isStarting, copies, takeOver, main } = facts;
       const blocker = takeOver.blockers.find(({ code }) => !hasOwnRow(code, facts));
       const [copy] = copies;
-      if (isStarting || copy === undefined || blocker === undefined) return null;
+      if (isStarting || copy === undefined || blocker === undefined || copy.isInDoubt === true) return null;
       return { main, node_id: copy.nodeId, blocker: blocker.code, reason: inTurn(blocker) };
     },
     words: (params) => [say('If {main} is lost now, nobody takes over by itself.', params), params.reason],
@@ -149,12 +149,15 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
     level: 'by_hand',
     topic: 'failover',
     act: 'end_hold',
-    when: ({ takeOver: { hold }, copies, main }) => {
-      if (hold === null || copies.length === 0) return null;
-      return { main, actor: hold.actor, reason: hold.reason, left_ms: hold.leftMs };
+    when: (facts) => {
+      const { hold } = facts.takeOver;
+      if (hold === null || facts.copies.length === 0) return null;
+      return { ...pauseOf(facts), actor: hold.actor, reason: hold.reason, left_ms: hold.leftMs };
     },
     words: (params) => [
-      say('{actor} paused automatic failover for another {left_ms}: “{reason}”.', params),
+      params.reason === ''
+        ? say('{actor} paused automatic failover for another {left_ms}.', params)
+        : say('{actor} paused automatic failover for another {left_ms}: “{reason}”.', params),
       say('If {main} is lost meanwhile, you decide.', params),
     ],
   }),
@@ -170,7 +173,7 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
       // A diverged server cannot be promoted.
       const others = copies.filter(({ standing }) => standing !== 'diverged').map(({ name }) => name);
       if (takeOver.isOn || others.length === 0) return null;
-      return { main, others, backup: sayLastBackup(facts) };
+      return { main, others, other: goodCopy(facts)?.name ?? null, backup: sayLastBackup(facts) };
     },
     words: (params) => [
       say('If {main} is lost now, writes stop until somebody makes {others} main.', params),

@@ -8,6 +8,7 @@ import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { sayStart } from './start-database.ts';
 import type { CopyFacts, VerdictFacts } from './facts.ts';
 import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
+import { sayDivergence, sayRows, totalOf } from './missing-rows.ts';
 import { row, type VerdictRow } from './rule.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
 
@@ -23,7 +24,7 @@ function troubleOf(copy: CopyFacts, { offlineAfterMs }: VerdictFacts): Trouble |
   if (copy.joining !== null || copy.comesBack) return 'joining';
   if (copy.standing === 'diverged') return 'diverged';
   if (copy.silentMs >= offlineAfterMs) return 'silent';
-  if (copy.streams === false && copy.answers) return 'no_wal';
+  if (copy.streams === false && copy.answers && copy.isInDoubt !== true) return 'no_wal';
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (copy.lagSeconds !== null && copy.lagSeconds > LAG_LIMIT_SECONDS) return 'behind';
   return copy.streams !== true || copy.lagSeconds === null ? 'unknown' : null;
@@ -51,6 +52,11 @@ export function awayForAll(facts: VerdictFacts, trouble: 'diverged' | 'silent'):
   return facts.role === 'main' && all ? onlyCopyThatIs(facts, trouble) : undefined;
 }
 
+/** The params of a pause. `other`: the server that could take over after it. */
+export function pauseOf(facts: VerdictFacts): { main: string; other: string | null; resumes_at: string | null } {
+  return { main: facts.main, other: goodCopy(facts)?.name ?? null, resumes_at: facts.takeOver.resumesAt ?? null };
+}
+
 /** Returns 1 if no secondary would take over by itself, otherwise 0. */
 function isByHand({ takeOver }: VerdictFacts): 0 | 1 {
   return takeOver.blockers.length === 0 ? 0 : 1;
@@ -59,6 +65,7 @@ function isByHand({ takeOver }: VerdictFacts): 0 | 1 {
 const away: readonly VerdictRow[] = [
   row({
     code: 'no_candidate_diverged',
+    stage: 'rows_differ',
     rank: 'no_spare',
     urgentRank: 'missing_data',
     incident: 'availability',
@@ -69,15 +76,57 @@ const away: readonly VerdictRow[] = [
     act: 'compare',
     when: (facts) => {
       const copy = awayForAll(facts, 'diverged');
-      return copy === undefined ? null : { main: facts.main, other: copy.name, node_id: copy.nodeId };
+      if (copy === undefined) return null;
+      const { name: other, nodeId, missing } = copy;
+      const finding = sayDivergence(missing, { other, main: facts.main });
+      return {
+        main: facts.main,
+        other,
+        node_id: nodeId,
+        missing_rows: missing === undefined ? null : totalOf(missing),
+        finding,
+      };
+    },
+    isUrgent: ({ missing_rows: count }) => (count ?? 0) > 0,
+    words: (params) => {
+      if (params.missing_rows === null)
+        return [
+          say('Nobody can take over until {other} rejoins.', params),
+          say('Open Repair to compare the data and rejoin it.'),
+        ];
+      return [
+        params.finding,
+        params.missing_rows === 0
+          ? say('Nobody can take over until then.')
+          : say('Open Repair to add them to {main}. Nobody can take over until {other} rejoins.', params),
+      ];
+    },
+  }),
+  row({
+    code: 'rows_missing',
+    rank: 'missing_data',
+    incident: 'availability',
+    ignoresPause: true,
+    level: 'at_risk',
+    topic: 'rest',
+    act: 'compare',
+    when: ({ copies, main, durability }) => {
+      // With `sync`, no client was told that these rows are saved.
+      const copy = copies.find(
+        ({ missing, standing }) => standing === 'following' && missing !== undefined && totalOf(missing) > 0,
+      );
+      if (copy?.missing === undefined || durability === 'sync') return null;
+      const finding = say('Missing on {main} since the failover: {rows}.', { main, rows: sayRows(copy.missing) });
+      return { main, other: copy.name, node_id: copy.nodeId, missing_rows: totalOf(copy.missing), finding };
     },
     words: (params) => [
-      say('Nobody can take over until {other} rejoins.', params),
-      say('Open Repair to compare the data and rejoin it.'),
+      params.finding,
+      say("{other}'s rows were saved before it rejoined. Open Repair to add them, or to give them up.", params),
     ],
   }),
   row({
     code: 'nobody_can_take_over',
+    stage: 'spare_away',
     rank: 'no_spare',
     incident: 'availability',
     alertKey: 'secondary_lost',
@@ -125,7 +174,7 @@ const away: readonly VerdictRow[] = [
       if (good === undefined || copy === undefined) return null;
       return { other: copy.name, node_id: copy.nodeId, good: good.name };
     },
-    words: (params) => [say('{other} is no copy now. {good} still is.', params)],
+    words: (params) => [say('{other} cannot take over now. {good} still can.', params)],
   }),
 ];
 
@@ -318,10 +367,7 @@ interface Progress {
 
 function sayProgress({ main, other, percent: exact, left_ms: leftMs, comes_back: comesBack }: Progress): Sentence {
   if (comesBack === 1) {
-    return inTurn(
-      say('{other} comes back by itself, and will follow {main} again.', { main, other }),
-      say('The rows that only {other} has are kept in a list first.', { other }),
-    );
+    return say('{other} is rejoining {main} by itself.', { main, other });
   }
   if (exact === null) return say("Copying {main}'s database to {other}.", { main, other });
   const values = { main, other, percent: exact.toFixed(0) };

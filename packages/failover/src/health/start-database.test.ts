@@ -4,7 +4,9 @@ import { sayCureOfDatabase } from './start-database.ts';
 
 test('a dead PostgreSQL without a secondary can only be started', () => {
   expect(sayCureOfDatabase(1, null).sentence).toBe('Start it again; its log says why it ended.');
-  expect(sayCureOfDatabase(1, 'Tripoli').sentence).toMatch(/open Tripoli and promote it there\.$/);
+  expect(sayCureOfDatabase(1, 'Tripoli').sentence).toMatch(
+    /Tripoli has not taken over, promote Tripoli on its page\.$/,
+  );
   expect(sayCureOfDatabase(0, 'Tripoli').sentence).toMatch(/promote Tripoli here\.$/);
 });
 

@@ -11,6 +11,8 @@ export function sayStart({ startCommand: command }: VerdictFacts): Sentence {
 export function sayCureOfDatabase(isHere: number, other: string | null): Sentence {
   if (other === null) return say('Start it again; its log says why it ended.');
   return isHere === 1
-    ? say('Start it again. If it does not start, open {other} and promote it there.', { other })
+    ? say('Start it again. If it does not start and {other} has not taken over, promote {other} on its page.', {
+        other,
+      })
     : say('Start it there. If it does not start, promote {other} here.', { other });
 }

@@ -4,7 +4,7 @@
  */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { OperationFacts, VerdictFacts } from './facts.ts';
-import { awayForAll, goodCopy } from './secondary-rules.ts';
+import { awayForAll, goodCopy, pauseOf } from './secondary-rules.ts';
 import { row, type VerdictRow } from './rule.ts';
 
 /** A new main makes its checklist within this time. */
@@ -60,7 +60,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
           ? say('Writes go on.')
           : say('Writes wait, and so far have waited {waited_ms}.', { waited_ms: waitedMs }),
       ),
-      say('If a step fails now, all is taken back and {main} stays main. Closing this page changes nothing.', { main }),
+      say('If a step fails now, {main} stays main. Closing this page changes nothing.', { main }),
     ],
   }),
   row({
@@ -78,8 +78,8 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     since: startedAt,
     words: ({ candidate }) => [
       candidate === null
-        ? say('Another server is becoming main and will: the point of no return has passed.')
-        : say('{candidate} is becoming main and will: the point of no return has passed.', { candidate }),
+        ? say('Another server is becoming main: the point of no return has passed.')
+        : say('{candidate} is becoming main: the point of no return has passed.', { candidate }),
       say('A step that fails is tried again.'),
     ],
   }),
@@ -122,7 +122,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     act: 'promote',
     when: (facts) => ended(facts, 'rolled_back'),
     since: startedAt,
-    words: ({ outcome }) => [say('The last change of main was taken back.'), outcome],
+    words: ({ outcome }) => [say('The last switchover was rolled back.'), outcome],
   }),
   row({
     code: 'change_failed',
@@ -140,10 +140,11 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     },
     isUrgent: ({ is_written: isWritten }) => isWritten === 0,
     since: startedAt,
-    words: ({ outcome }) => [say('The last change of main failed.'), outcome],
+    words: ({ outcome }) => [say('The last role change failed.'), outcome],
   }),
   row({
     code: 'took_over',
+    stage: 'spare_away',
     rank: 'no_spare',
     incident: 'availability',
     alertAfterMs: Infinity,
@@ -165,13 +166,14 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
         left,
         total,
         old_main_may_write: mayWrite,
+        is_awaited: Number(awaitedNodeId !== null),
         is_alone: Number(facts.copies.length === 0),
         needs_repair: Number(awaitedNodeId === null && awayForAll(facts, 'diverged') !== undefined),
         is_copied: awaitedNodeId === null && goodCopy(facts) !== undefined ? 1 : 0,
       };
     },
-    // If a copy follows again, the open lines endanger no data. A missing or diverged secondary matters more.
-    isNote: (params) => params.is_copied === 1 || params.is_alone === 1 || params.needs_repair === 1,
+    // Once the old main was heard, the failover is history, and the present leads.
+    isNote: (params) => params.is_awaited === 0 || params.is_alone === 1,
     since: ({ checklist }) => checklist?.at ?? null,
     words: (params) => [
       inTurn(sayTakeover(params), say(params.left === 1 ? '{left} task open.' : '{left} tasks open.', params)),
@@ -186,10 +188,11 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'failover',
     act: 'acknowledge_failover',
-    when: ({ takeOver, copies }) => (takeOver.isFlapping && copies.length > 0 ? {} : null),
-    words: () => [
+    when: (facts) =>
+      facts.takeOver.isFlapping && facts.takeOver.isOn && facts.copies.length > 0 ? pauseOf(facts) : null,
+    words: ({ resumes_at: at }) => [
       say('Automatic failover is paused after the last failover.'),
-      say('Resume it, or it resumes one hour after that failover.'),
+      at === null ? null : say('Resume it, or it resumes by itself at {at}.', { at }),
     ],
   }),
 ];
@@ -209,8 +212,8 @@ function sayTakeover({ to, from, at, without_writes_ms: withoutMs }: Takeover): 
   }
   const values = { to, at, without_writes_ms: withoutMs };
   return from === null
-    ? say('{to} took over from the old main at {at}; any outage lasted at most {without_writes_ms}.', values)
-    : say('{to} took over from {from} at {at}; any outage lasted at most {without_writes_ms}.', { ...values, from });
+    ? say('{to} took over from the old main at {at}; any outage lasted about {without_writes_ms}.', values)
+    : say('{to} took over from {from} at {at}; any outage lasted about {without_writes_ms}.', { ...values, from });
 }
 
 function sayOldMainMayWrite({ from }: Takeover): Sentence {

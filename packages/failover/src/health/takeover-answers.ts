@@ -41,8 +41,8 @@ const inDoubt: Telling = (finding) => ({
 });
 
 const changing: Telling = (finding) => ({
-  withoutWrites: [say('Until the change of main ends'), finding],
-  whoDecides: [say('The servers'), say('They finish the change of main that runs now.')],
+  withoutWrites: [say('Until the role change ends'), finding],
+  whoDecides: [say('The servers'), say('They finish the role change that runs now.')],
 });
 
 /** Key: the code of a finding of the verdict. If the verdict has such a finding, these answers replace the usual ones. */
@@ -73,7 +73,7 @@ const NOW: Readonly<Record<string, Telling>> = {
       say('Until {at}', { at: String(at) }),
       say('{self} takes over then, unless {main} is heard before.', { self, main }),
     ],
-    whoDecides: [say('{other}, by itself', { other: self }), say('You can promote it earlier, or hold it.')],
+    whoDecides: [say('{other}, by itself', { other: self }), say('You can promote it earlier, or pause failover.')],
   }),
   main_lost_arbiter: (finding, { self }) => ({
     withoutWrites: [say('Until the lease of main ends'), finding],
@@ -140,7 +140,7 @@ function takeOverOf({ facts, findings }: Judged): Both & Pick<Reply, 'code' | 'p
     code: 'by_itself',
     params,
     withoutWrites: [say('About {after_ms}', { after_ms: takeOver.afterMs }), why],
-    whoDecides: [say('{other}, by itself', { other }), say('You can promote it earlier, or hold automatic failover.')],
+    whoDecides: [say('{other}, by itself', { other }), say('You can promote it earlier, or pause failover.')],
   };
 }
 

@@ -17,6 +17,8 @@ export interface Traits {
   readonly ignoresPause?: true;
   /** Replaces the code in the alert's key, so that the stages of one loss are one alert. */
   readonly alertKey?: 'main_lost' | 'secondary_lost';
+  /** Conditions with the same value tell people the same, so one needs no message after the other. Default: the code. */
+  readonly stage?: 'spare_away' | 'rows_differ';
   /** Replaces the usual delay of its alert. Infinity: the failover's own message has said it. */
   readonly alertAfterMs?: number;
   /** Even if critical, it stops nothing yet, and is announced only once: it may waver around a limit, and outlasts a restart. */

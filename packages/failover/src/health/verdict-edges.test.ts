@@ -99,10 +99,22 @@ describe('main hears no secondary', () => {
     operationFacts({ kind: 'automatic_failover', state: 'completed', endedAgoMs });
 
   test.each<Case>([
-    ['for as long as counts as late', alone({ silentMs: 60_000 }), { code: cutOff, ...means('S2 takes over at') }],
-    ['for a moment less', alone({ silentMs: 59_999 }), { code: 'starting' }],
-    ['until it takes over', alone({ silentMs: 150_000 }), { code: cutOff, ...means('S2 takes over at') }],
-    ['for longer than that', alone({ silentMs: 150_001 }), { code: cutOff, ...means('S2 took over at') }],
+    [
+      'as soon as its WAL and its probe fail',
+      alone({ silentMs: 4_000 }),
+      { code: cutOff, ...says('may take over at') },
+    ],
+    ['but knows nothing of its WAL yet', alone({ silentMs: 59_999, streams: null }), { code: 'starting' }],
+    ['for as long as counts as late', alone({ silentMs: 60_000, streams: null }), { code: cutOff }],
+    [
+      'but failover is paused after the last one',
+      alone({}, { takeOver: { ...takeOver, isFlapping: true } }),
+      { code: 'nobody_can_take_over' },
+    ],
+    ['but that one cannot take over', alone({ isManualOnly: true }), { code: 'nobody_can_take_over' }],
+    ['but that one is the old main', alone({ wasMain: true }), { code: 'nobody_can_take_over' }],
+    ['until it takes over', alone({ silentMs: 150_000 }), { code: cutOff, ...says('may take over at') }],
+    ['for longer than that', alone({ silentMs: 150_001 }), { code: cutOff, ...says('may have taken over at') }],
     ['but it was still joining', alone({ joining: 'script' }), { code: 'script_waits' }],
     ['but another one was heard', mainFacts(copies(away, {})), { code: 'copy_away' }],
     ['but an arbiter decides', alone({}, { arbiter }), { code: 'nobody_can_take_over' }],
@@ -175,12 +187,12 @@ describe('a change of main', () => {
     [
       'it has passed the point of no return',
       mainFacts({ operation: operationFacts({ granted: true }) }),
-      says('Tripoli DC2 is becoming main and will'),
+      says('Tripoli DC2 is becoming main: the point'),
     ],
     [
       'nobody knows who becomes main',
       mainFacts({ operation: operationFacts({ granted: true, candidate: null }) }),
-      says('Another server is becoming main and will'),
+      says('Another server is becoming main: the point'),
     ],
     [
       'a new main knows no forecast any more',
@@ -191,7 +203,7 @@ describe('a change of main', () => {
       'the old main has no name',
       mainFacts({ checklist: checklistFacts(unnamed) }),
       {
-        ...says(`from the old main at ${AT}; any outage lasted at most 2 min 2 s.`),
+        ...says(`from the old main at ${AT}; any outage lasted about 2 min 2 s.`),
         ...means('the link to the old main'),
       },
     ],
@@ -208,7 +220,7 @@ describe('a change of main', () => {
     [
       'the old main was heard again, but is no copy yet',
       mainFacts({ checklist: checklistFacts(), ...copies({ streams: null }) }),
-      { code: 'took_over', level: 'at_risk', consequence: '', params: { old_main_may_write: 0, is_copied: 0 } },
+      { code: 'starting' },
     ],
   ])('%s', (_, facts, expected) => {
     expect(judge(facts)).toMatchObject(expected);

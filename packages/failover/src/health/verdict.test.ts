@@ -33,8 +33,7 @@ test('an old main that comes back by itself needs nobody', () => {
   expect(judge(mainFacts({ copies }))).toMatchObject({
     code: 'cloning',
     level: 'changing',
-    sentence:
-      'Tripoli DC2 comes back by itself, and will follow Beirut DC1 again. The rows that only Tripoli DC2 has are kept in a list first.',
+    sentence: 'Tripoli DC2 is rejoining Beirut DC1 by itself.',
   });
 });
 
@@ -66,7 +65,7 @@ test('two other servers are named in the plural, and none promises anything if t
 });
 
 test('a copy about which something is unknown never makes the verdict "protected"', () => {
-  for (const unknown of [{ streams: null }, { lagSeconds: null }, { answers: false, streams: false }]) {
+  for (const unknown of [{ streams: null }, { lagSeconds: null }, { streams: false, isInDoubt: true }]) {
     expect(judge(mainFacts({ copies: [copyFacts(unknown)] })).level, JSON.stringify(unknown)).toBe('no_news');
   }
 });
@@ -161,14 +160,6 @@ test('main warns if only the secondary misses the arbiter', () => {
 test('once the old main is removed, the missing secondary leads, not the past failover', () => {
   const facts = mainFacts({ checklist: checklistFacts(), copies: [], takeOver: { ...takeOver, isFlapping: true } });
   expect([judge(facts).code, ...alsoOf(facts)]).toEqual(['main_without_second', 'took_over']);
-});
-
-test('an old main in which no row differs is no emergency', () => {
-  const divergence = { at: AT, bytes: 152, waits: null, hasSameRows: true };
-  expect(judge(secondaryFacts({ standing: { ...mainFacts().standing, divergence } }))).toMatchObject({
-    level: 'at_risk',
-    sentence: 'Tripoli DC2 must rejoin Beirut DC1. No row differs.',
-  });
 });
 
 test('after a split brain, main leads to the repair and does not suggest promoting the diverged server', () => {

@@ -1,7 +1,8 @@
 /** Decides when an alarm begins and ends, from the views of all servers that answer (docs/notifications.md#messages). */
-import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import type { Alarm, Message, Sighting, View } from '@proxpanel/contracts/cluster/notification-ledger';
-import { isOutage } from './sightings.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Alarm, Sighting, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import { FLAP_WINDOW_MS, flapsAfter, isFlapping, sayFlapping } from './flapping.ts';
+import { groupOf, isOutage } from './sightings.ts';
 
 export interface AlarmFacts {
   readonly nowMs: number;
@@ -10,26 +11,29 @@ export interface AlarmFacts {
   readonly silentIds: readonly number[];
 }
 
+/** An alarm has begun, has become critical, or has ended. */
+export interface AlarmChange {
+  readonly type: 'condition.began' | 'condition.ended';
+  readonly alarm: Alarm;
+  readonly title: Sentence;
+  readonly text: Sentence;
+}
+
 interface Step {
   readonly alarm: Alarm;
-  readonly message?: Omit<Message, 'id'>;
+  readonly change?: Omit<AlarmChange, 'alarm'>;
 }
 
 const END_AFTER_MS = 10_000;
-const FLAP_WINDOW_MS = 900_000;
-const MIN_FLAPS = 2;
 const MAX_ENDED_ALARMS = 200;
 
-export function decideAlarms(
-  before: readonly Alarm[],
-  facts: AlarmFacts,
-): { alarms: Alarm[]; messages: Omit<Message, 'id'>[] } {
+export function decideAlarms(before: readonly Alarm[], facts: AlarmFacts): { alarms: Alarm[]; changes: AlarmChange[] } {
   const alarms = new Map(before.map((alarm) => [alarm.sighting.key, alarm]));
-  const messages: Omit<Message, 'id'>[] = [];
+  const changes: AlarmChange[] = [];
   const apply = (step: Step | null): void => {
     if (step === null) return;
     alarms.set(step.alarm.sighting.key, { ...step.alarm, version: step.alarm.version + 1 });
-    if (step.message !== undefined) messages.push(step.message);
+    if (step.change !== undefined) changes.push({ ...step.change, alarm: step.alarm });
   };
   for (const { due, name } of facts.views) {
     for (const sighting of due) apply(begin(alarms.get(sighting.key), sighting, name, facts.nowMs));
@@ -37,7 +41,7 @@ export function decideAlarms(
   for (const step of [rearm, follow]) {
     for (const alarm of alarms.values()) if (alarm.ended_ms === null) apply(step(alarm, facts));
   }
-  return { alarms: mergeAlarms([...alarms.values()], []), messages };
+  return { alarms: mergeAlarms([...alarms.values()], []), changes };
 }
 
 function begin(known: Alarm | undefined, sighting: Sighting, name: string, nowMs: number): Step | null {
@@ -45,18 +49,13 @@ function begin(known: Alarm | undefined, sighting: Sighting, name: string, nowMs
   const isWorse = sighting.severity === 'critical' && !open.announced.includes(sighting.code);
   if (open === known && !isWorse) return null;
   const alarm = { ...open, sighting, announced: isWorse ? [...open.announced, sighting.code] : [] };
-  const flapping = say('This comes and goes. It counts as resolved after {quiet_ms} without it.', {
-    quiet_ms: FLAP_WINDOW_MS,
-  });
-  const { title } = sighting;
-  const message = {
-    type: 'condition.began',
-    at_ms: nowMs,
-    title: say(isWorse ? 'Critical: {title}' : 'Warning: {title}', { title }),
-    text: inTurn(sighting.text, alarm.flaps >= MIN_FLAPS ? flapping : null, say('Reported by {name}.', { name })),
-    data: dataOf(sighting),
-  };
-  return { alarm, message };
+  const title = sayAlert({ title: sighting.title, severity: isWorse ? 'critical' : 'warning' });
+  const text = inTurn(sighting.text, sayFlapping(alarm), say('Reported by {name}.', { name }));
+  return { alarm, change: { type: 'condition.began', title, text } };
+}
+
+export function sayAlert({ title, severity }: Pick<Sighting, 'title' | 'severity'>): Sentence {
+  return say(severity === 'critical' ? 'Critical: {title}' : 'Warning: {title}', { title });
 }
 
 function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Alarm {
@@ -66,7 +65,7 @@ function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Al
     began_ms: nowMs,
     absent_since_ms: null,
     ended_ms: null,
-    flaps: known?.ended_ms != null && nowMs - known.ended_ms < FLAP_WINDOW_MS ? known.flaps + 1 : 0,
+    flaps: flapsAfter(known, nowMs),
     witnesses: [],
     announced: [],
   };
@@ -89,15 +88,12 @@ function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
     return isSame ? null : { alarm: { ...alarm, witnesses, absent_since_ms: null } };
   }
   if (absentMs === null || absentMs > nowMs) return { alarm: { ...alarm, absent_since_ms: nowMs } };
-  if (nowMs - absentMs < (alarm.flaps >= MIN_FLAPS ? FLAP_WINDOW_MS : END_AFTER_MS)) return null;
-  const message = {
-    type: 'condition.ended',
-    at_ms: nowMs,
-    title: say('Resolved: {title}', { title: endTitleOf(sighting) }),
-    text: say('It ended {lasted_ms} after the first message.', { lasted_ms: Math.max(0, absentMs - alarm.began_ms) }),
-    data: dataOf(sighting),
-  };
-  return { alarm: { ...alarm, ended_ms: absentMs }, message };
+  if (nowMs - absentMs < (isFlapping(alarm) ? FLAP_WINDOW_MS : END_AFTER_MS)) return null;
+  const title = say('Resolved: {title}', { title: endTitleOf(sighting) });
+  const text = say('It ended {lasted_ms} after the first message.', {
+    lasted_ms: Math.max(0, absentMs - alarm.began_ms),
+  });
+  return { alarm: { ...alarm, ended_ms: absentMs }, change: { type: 'condition.ended', title, text } };
 }
 
 /** After a takeover, the first title would suggest that the old main is back. */
@@ -109,6 +105,9 @@ function isAbsenceKnown(alarm: Alarm, facts: AlarmFacts): boolean {
   const { key, node_id: nodeId } = alarm.sighting;
   // A takeover ends the loss of main, although the old main stays silent.
   if (key !== 'main_lost' && facts.silentIds.some((id) => id === nodeId)) return false;
+  // It may be turning into another condition. An incident about writes has its own end.
+  const group = groupOf(alarm.sighting);
+  if (group !== 'availability' && facts.views.some(({ pending }) => pending?.includes(group))) return false;
   return viewsOfObservers(alarm, facts).some((view) => view.is_complete);
 }
 
@@ -116,10 +115,6 @@ function isAbsenceKnown(alarm: Alarm, facts: AlarmFacts): boolean {
 function viewsOfObservers({ witnesses }: Alarm, { views, memberIds }: AlarmFacts): AlarmFacts['views'] {
   const members = witnesses.filter((id) => memberIds.includes(id));
   return views.filter((view) => members.length === 0 || members.includes(view.nodeId));
-}
-
-function dataOf({ key, code, node_id: nodeId, subject, severity }: Sighting): Message['data'] {
-  return { key, code, node_id: nodeId, subject, severity };
 }
 
 /** Ended alarms are kept, so that a returning server does not open them again. */

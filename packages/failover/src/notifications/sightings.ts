@@ -15,6 +15,13 @@ export function isOutage(code: string): boolean {
   return traitsOf(code).isRisk !== true;
 }
 
+/** Returns what a condition shares with those into which it can turn. */
+export function groupOf(sighting: Pick<Sighting, 'key' | 'code' | 'node_id'>): string {
+  const { incident } = traitsOf(sighting.code);
+  if (incident === undefined) return sighting.key;
+  return incident === 'availability' ? incident : [incident, sighting.node_id].join(':');
+}
+
 function keyOf({ code, node_id: nodeId, subject }: Condition): string {
   const { alertKey = code } = traitsOf(code);
   return alertKey === 'main_lost' ? alertKey : [alertKey, nodeId, subject].join(':');
@@ -29,7 +36,7 @@ function isAlarm({ code, severity, suppressed_by: cause }: Condition, isHeld: bo
   return severity === 'critical' || !isHeld || traitsOf(code).ignoresPause === true;
 }
 
-function sightingOf(condition: Condition): Sighting {
+export function sightingOf(condition: Condition): Sighting {
   const { code, node_id: nodeId, subject, severity } = condition;
   // The command stays on the page, because it can contain a token.
   const text = consequenceOf(condition);
@@ -44,10 +51,14 @@ export function viewConditions(
 ): { view: View; since: Map<string, number> } {
   const alarms = conditions.filter((condition) => isAlarm(condition, isHeld));
   const sinceMs = (condition: Condition): number => before.get(keyOf(condition)) ?? uptimeMs;
+  const isDue = (condition: Condition): boolean =>
+    alarms.includes(condition) && uptimeMs - sinceMs(condition) >= delayMsOf(condition);
+  const pending = conditions.filter((condition) => isAlarm(condition, false) && !isDue(condition));
   return {
     since: new Map(alarms.map((alarm) => [keyOf(alarm), sinceMs(alarm)])),
     view: {
-      due: alarms.filter((alarm) => uptimeMs - sinceMs(alarm) >= delayMsOf(alarm)).map(sightingOf),
+      due: alarms.filter(isDue).map(sightingOf),
+      pending: pending.map((condition) => groupOf({ ...condition, key: keyOf(condition) })),
       present: conditions.map(keyOf),
       is_complete: uptimeMs >= WARM_UP_MS && !conditions.some(({ code }) => traitsOf(code).hidesFacts),
     },

@@ -12,7 +12,7 @@ interface Promised {
 export const PROMISED: readonly Promised[] = [
   { said: /takes over in about ([\d.]+ \w+(?: \d+ s)?)/, question: 'without_writes', answer: 'About $1' },
   { said: /lost now, ([\w ]+) takes over in about/, question: 'who_decides', answer: '$1, by itself' },
-  { said: /\. ([\w ]+) takes over by itself at/, question: 'who_decides', answer: '$1, by itself' },
+  { said: /(?:\.|, and) ([\w ]+) takes over by itself at/, question: 'who_decides', answer: '$1, by itself' },
   {
     said: /nobody takes over by itself|does not take over|[Nn]obody can take over/,
     question: 'who_decides',

@@ -59,7 +59,8 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
   main_lost_counting: {
     facts: secondaryFacts({ loss: lossFacts({ takesOverAt: AT }) }),
     level: 'act_now',
-    says: /^Beirut DC1 is silent.*by itself at .*You need not do anything/,
+    act: 'pause',
+    says: /^Is Beirut DC1 still serving customers\?.*by itself at .*pause failover now/,
   },
   main_lost_blocked: {
     facts: secondaryFacts({ loss: lossFacts({ blockers: [held, stale] }) }),
@@ -96,13 +97,13 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     facts: mainFacts(copy(away)),
     level: 'at_risk',
     act: 'look_at_server',
-    says: /^Beirut DC1 hears no other server.*Tripoli DC2 took over at/,
+    says: /^Tripoli DC2 is silent, and may have taken over at.*both may take writes/,
   },
   main_waiting: {
     facts: mainFacts({ databaseState: 'recovery', mainsDatabase: 'recovery', decision: 'It asks the others.' }),
     level: 'act_now',
     act: 'claim_main',
-    says: /^Beirut DC1 is main and read-only.*It asks the others\.$/,
+    says: /^Beirut DC1 is read-only since its restart.*It asks the others\.$/,
   },
   fenced: {
     facts: secondaryFacts(fence('superseded')),
@@ -124,7 +125,7 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     facts: mainFacts({ databaseState: 'down', mainsDatabase: 'down', startCommand: 'systemctl restart postgresql' }),
     level: 'act_now',
     act: 'copy_command',
-    says: /does not run: nobody can save.*open Tripoli DC2 and promote it there/,
+    says: /does not run: nobody can save.*promote Tripoli DC2 on its page/,
   },
 };
 
@@ -153,19 +154,19 @@ const OF_CHANGES: Readonly<Record<string, Case>> = {
     facts: mainFacts({ operation: operationFacts({ state: 'rolled_back', ...ended }) }),
     level: 'at_risk',
     act: 'promote',
-    says: /was taken back\. Nobody could write for 25 s/,
+    says: /was rolled back\. Nobody could write for 25 s/,
   },
   change_failed: {
     facts: mainFacts({ operation: operationFacts({ state: 'failed', ...ended }) }),
     level: 'at_risk',
     act: 'promote',
-    says: /^The last change of main failed/,
+    says: /^The last role change failed/,
   },
   took_over: {
     facts: mainFacts({ checklist: checklistFacts({ awaitedNodeId: 2 }), ...copy(away) }),
     level: 'at_risk',
     act: 'go_on_with_list',
-    says: /^Tripoli DC2 took over from Beirut DC1 at .*; any outage lasted at most 2 min 2 s\. 5 tasks open\./,
+    says: /^Tripoli DC2 took over from Beirut DC1 at .*; any outage lasted about 2 min 2 s\. 5 tasks open\./,
   },
   failover_unseen: {
     facts: mainFacts(takeOver({ isFlapping: true, blockers: [because('flapping', 'There was one.')] })),
@@ -192,7 +193,7 @@ const OF_COPIES: Readonly<Record<string, Case>> = {
     facts: mainFacts({ copies: [copyFacts(away), copyFacts({ nodeId: 3, name: 'Sidon' })] }),
     level: 'at_risk',
     act: 'look_at_server',
-    says: /^Tripoli DC2 is no copy now\. Sidon still is/,
+    says: /^Tripoli DC2 cannot take over now\. Sidon still can/,
   },
   no_wal: {
     facts: mainFacts({ ...copy({ streams: false, lagSeconds: null }), ...takeOver({ blockers: [stale] }) }),

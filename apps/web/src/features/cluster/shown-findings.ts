@@ -26,5 +26,5 @@ export function canBeHeld({ failover }: Pick<ClusterStatus, 'failover'>): boolea
 
 /** Says whether an admin has shut the writes of this main. Only an admin opens them again. */
 export function isShutByAdmin({ verdict }: Pick<ClusterStatus, 'verdict'>): boolean {
-  return verdict.code === 'demoted_by_admin';
+  return verdict.code === 'demoted_by_admin' && verdict.seen_by === undefined;
 }

@@ -1,0 +1,221 @@
+/** What people get in an incident. The conditions come from the real table. */
+import { randomUUID } from 'node:crypto';
+import { expect, test } from 'vitest';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
+import { evaluateConditions } from '@proxpanel/failover/health/conditions';
+import type { CopyFacts, VerdictFacts } from '@proxpanel/failover/health/facts';
+import {
+  AT,
+  checklistFacts,
+  copyFacts,
+  lossFacts,
+  mainFacts,
+  secondaryFacts,
+} from '@proxpanel/failover/testing/test-verdict-facts';
+import { MINUTE, notifyingPair, TELEGRAM, WEBHOOK } from '../testing/notifying-pair.ts';
+
+const NAMES = ['', 'Beirut', 'Tripoli'];
+const { takeOver, standing } = mainFacts();
+const PAUSED = {
+  takeOver: { ...takeOver, isFlapping: true, resumesAt: AT, blockers: [{ code: 'flapping', sentence: 'No.' }] },
+};
+const AWAY = { answers: false, streams: false, silentMs: 20_000 };
+
+async function aCluster() {
+  const pair = await notifyingPair([TELEGRAM, WEBHOOK]);
+  const servers = [pair.one, pair.two];
+  const events: Awaited<ReturnType<typeof pair.messagesIn>> = [];
+  /** Server `self` sees these facts, while it takes `main` for main. */
+  const see = (self: number, main: number, facts: Partial<VerdictFacts> = {}, copy: Partial<CopyFacts> = {}) => {
+    const copies = [copyFacts({ nodeId: 3 - main, name: NAMES[3 - main] ?? '', ...copy })];
+    const names = { self: NAMES[self] ?? '', main: NAMES[main] ?? '', nodeIds: { self, main }, copies };
+    const all = (self === main ? mainFacts : secondaryFacts)({ ...names, ...facts });
+    servers[self - 1]?.see(...evaluateConditions(all, () => null));
+  };
+  const bothSee = (main: number, facts: Partial<VerdictFacts> = {}, copy: Partial<CopyFacts> = {}) => {
+    for (const self of [1, 2]) see(self, main, facts, copy);
+  };
+  const diverge = (main: number, subscribers: number) => {
+    const missing = { node_id: 3 - main, fork_lsn: '0/1', subscribers, payments: 0, changes: 0, others: 0 };
+    see(main, main, PAUSED, { standing: 'diverged', streams: false, missing });
+    see(3 - main, main, {
+      ...PAUSED,
+      standing: { ...standing, divergence: { at: AT, bytes: 1, waits: null, missing } },
+    });
+  };
+  const promote = (main: number, type: ClusterEvent['type']) => {
+    const server = servers[main - 1] ?? pair.one;
+    const term = Math.max(...servers.map(({ membership }) => membership.term)) + 1;
+    const details = { term, promotion_id: randomUUID() };
+    const at = new Date(pair.clock.nowMs()).toISOString();
+    server.events.push({
+      id: randomUUID(),
+      type,
+      at,
+      message: `${NAMES[main] ?? ''} is main.`,
+      details,
+    } as unknown as ClusterEvent);
+    Object.assign(server.membership, { term, promotions: [details] });
+  };
+  const setLink = (works: boolean) => {
+    const term = Math.max(...servers.map(({ membership }) => membership.term));
+    for (const { outside, membership } of servers) {
+      outside.answers = works;
+      if (works) Object.assign(membership, { term });
+    }
+  };
+  const told = async (ms: number) => {
+    const messages = await pair.messagesIn(ms);
+    events.push(...messages.filter(({ channelId }) => channelId === WEBHOOK.id));
+    return messages.filter(({ channelId }) => channelId === TELEGRAM.id);
+  };
+  const titles = async (ms: number) => (await told(ms)).map(({ title }) => title);
+  bothSee(1);
+  return { ...pair, see, bothSee, diverge, promote, setLink, told, titles, events };
+}
+
+const LOST = { loss: lossFacts({ takesOverAt: AT }) };
+const TOOK_OVER = { ...PAUSED, checklist: checklistFacts({ awaitedNodeId: 1 }) };
+const QUESTION = expect.stringMatching(/^Critical: Is Beirut still serving customers\?/);
+
+test('a failover and a harmless return are four messages, and the last two tell of the pause and its end', async () => {
+  const { one, see, bothSee, promote, setLink, told, titles, events } = await aCluster();
+  await one.stop();
+  see(2, 1, LOST);
+  expect(await titles(2 * MINUTE)).toEqual([QUESTION]);
+  promote(2, 'failover_completed');
+  see(2, 2, TOOK_OVER, AWAY);
+  expect(await titles(5 * MINUTE)).toEqual(['Failover: Tripoli is main.']);
+  see(2, 2, PAUSED, { ...AWAY, silentMs: 10 * MINUTE });
+  expect(await titles(5 * MINUTE)).toEqual([]);
+  one.start();
+  setLink(true);
+  bothSee(2, PAUSED, { comesBack: true, streams: false });
+  expect(await titles(5 * MINUTE)).toEqual([]);
+  bothSee(2, PAUSED);
+  expect(await told(30 * MINUTE)).toMatchObject([
+    { title: 'The spare is back: Beirut follows Tripoli.', text: expect.stringContaining(`paused until ${AT}`) },
+  ]);
+  bothSee(2);
+  expect(await titles(30 * MINUTE)).toEqual(['Protected again: Beirut follows Tripoli.']);
+
+  const keysOf = (type: string) => events.filter((event) => event.type === type).map(({ data }) => data['key']);
+  expect(keysOf('condition.began')).toEqual(['main_lost', 'secondary_lost:1:']);
+  expect(keysOf('condition.ended')).toEqual(keysOf('condition.began'));
+  expect(events.filter(({ title }) => title.startsWith('Resolved'))).toEqual([]);
+  expect([...new Set(events.map(({ data }) => data['incident_id']))]).toEqual([expect.any(String)]);
+});
+
+test.each([
+  ['stays', 2],
+  ['goes back', 1],
+])('a split brain after which the new main %s is six messages of one incident', async (_, main) => {
+  const { see, bothSee, diverge, promote, setLink, titles, events } = await aCluster();
+  setLink(false);
+  see(1, 1, {}, AWAY);
+  see(2, 1, LOST);
+  expect(await titles(2 * MINUTE)).toEqual([
+    QUESTION,
+    expect.stringMatching(/^Warning: Tripoli is silent, and may take over/),
+  ]);
+  promote(2, 'failover_completed');
+  see(2, 2, TOOK_OVER, AWAY);
+  expect(await titles(2 * MINUTE)).toEqual(['Failover: Tripoli is main.']);
+  setLink(true);
+  diverge(2, 3);
+  expect(await titles(10 * MINUTE)).toEqual(['Critical: 3 subscribers exist only on Beirut.']);
+  if (main === 1) {
+    promote(1, 'switchover_completed');
+    setLink(true);
+    diverge(1, 1);
+    expect(await titles(30_000)).toEqual([]);
+  }
+  diverge(main, 0);
+  expect(await titles(20_000)).toEqual([]);
+  bothSee(main, PAUSED);
+  expect(await titles(MINUTE)).toEqual([expect.stringMatching(/^The spare is back/)]);
+  bothSee(main);
+  expect(await titles(30 * MINUTE)).toEqual([expect.stringMatching(/^Protected again/)]);
+  expect(new Set(events.map(({ data }) => data['incident_id'])).size).toBe(1);
+});
+
+test('a repair that is left half done is told', async () => {
+  const { diverge, titles } = await aCluster();
+  diverge(1, 3);
+  await titles(MINUTE);
+  diverge(1, 0);
+  expect(await titles(10 * MINUTE)).toEqual(['Update: Tripoli must rejoin Beirut. Nothing was lost.']);
+});
+
+test('"Protected again" waits until every server that answers says so', async () => {
+  const { see, titles } = await aCluster();
+  see(1, 1, {}, AWAY);
+  await titles(MINUTE);
+  see(1, 1);
+  see(2, 1, { isStarting: true });
+  expect(await titles(5 * MINUTE)).toEqual([]);
+  see(2, 1);
+  expect(await titles(MINUTE)).toEqual(['Protected again: Tripoli follows Beirut.']);
+});
+
+test('each outage is told, also while the good news of a flapping one waits', async () => {
+  const { see, titles } = await aCluster();
+  const ends: number[] = [];
+  for (let round = 0; round < 5; round += 1) {
+    see(2, 1, LOST);
+    expect(await titles(MINUTE)).toEqual([QUESTION]);
+    see(2, 1);
+    ends.push((await titles(MINUTE)).length);
+  }
+  expect(ends).toEqual([1, 1, 0, 0, 0]);
+  expect(await titles(15 * MINUTE)).toEqual(['Protected again: Tripoli follows Beirut.']);
+});
+
+test('a warning that gets worse is told again, and not as resolved', async () => {
+  const { bothSee, see, titles } = await aCluster();
+  bothSee(1, {}, { lagSeconds: 9 });
+  expect(await titles(2 * MINUTE)).toEqual([expect.stringMatching(/^Warning: Tripoli is behind/)]);
+  bothSee(1, {}, { streams: false });
+  expect(await titles(2 * MINUTE)).toEqual([expect.stringMatching(/^Warning: Tripoli receives nothing/)]);
+  see(1, 1, { mainsDatabase: 'down' });
+  expect(await titles(15_000)).toEqual([expect.stringMatching(/^Critical: Beirut's PostgreSQL does not run/)]);
+});
+
+test('a fault of a component that turns into another has one "Resolved"', async () => {
+  const { two, titles, events } = await aCluster();
+  const radius = (code: Condition['code']) =>
+    ({
+      code,
+      sentence: code,
+      consequence: '',
+      severity: 'warning',
+      node_id: 2,
+      subject: null,
+      suppressed_by: null,
+    }) as Condition;
+  for (const code of ['radius_off', 'radius_outdated'] as const) {
+    two.see(radius(code));
+    expect(await titles(2 * MINUTE)).toEqual([`Warning: ${code}`]);
+  }
+  two.see();
+  expect(await titles(MINUTE)).toEqual(['Resolved: radius_outdated']);
+  expect(events.map(({ type, data }) => `${type} ${String(data['code'])}`)).toEqual([
+    ...['condition.began radius_off', 'condition.began radius_outdated'],
+    ...['condition.ended radius_off', 'condition.ended radius_outdated'],
+  ]);
+  expect(new Set(events.map(({ data }) => data['incident_id'])).size).toBe(1);
+});
+
+test('the removal of a lost secondary is the last message of its incident', async () => {
+  const { one, two, see, told, titles } = await aCluster();
+  await two.stop();
+  see(1, 1, {}, AWAY);
+  await titles(MINUTE);
+  Object.assign(one.membership, { peers: one.membership.peers.slice(0, 1) });
+  see(1, 1, { copies: [] });
+  expect(await told(30 * MINUTE)).toMatchObject([
+    { title: 'Node 2 is no longer in the cluster.', text: expect.stringContaining('nobody can take over') },
+  ]);
+  expect(one.context.memory.outbox.ledger.incident?.ended_ms).toEqual(expect.any(Number));
+});

@@ -1,0 +1,27 @@
+/** Sentences about the rows that only an old main has. Both servers use them, so that they say the same. */
+import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+
+export function totalOf({ subscribers, payments, changes, others }: MissingRows): number {
+  return subscribers + payments + changes + others;
+}
+
+/** "3 subscribers and 1 payment" */
+export function sayRows({ subscribers, payments, changes, others }: MissingRows): Sentence[] {
+  const isOnlyOthers = subscribers + payments + changes === 0;
+  return [
+    subscribers > 0 && (subscribers === 1 ? say('1 subscriber') : say('{count} subscribers', { count: subscribers })),
+    payments > 0 && (payments === 1 ? say('1 payment') : say('{count} payments', { count: payments })),
+    changes > 0 && (changes === 1 ? say('1 change') : say('{count} changes', { count: changes })),
+    others > 0 && isOnlyOthers && (others === 1 ? say('1 row') : say('{count} rows', { count: others })),
+    others > 0 && !isOnlyOthers && (others === 1 ? say('1 other row') : say('{count} other rows', { count: others })),
+  ].filter((part) => part !== false);
+}
+
+/** @param missing undefined: there is no complete list. */
+export function sayDivergence(missing: MissingRows | undefined, names: { other: string; main: string }): Sentence {
+  if (missing === undefined) return say('{other} has data that {main} does not have.', names);
+  if (totalOf(missing) === 0) return say('{other} must rejoin {main}. Nothing was lost.', names);
+  const values = { ...names, rows: sayRows(missing) };
+  return say(totalOf(missing) === 1 ? '{rows} exists only on {other}.' : '{rows} exist only on {other}.', values);
+}

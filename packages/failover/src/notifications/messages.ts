@@ -1,0 +1,121 @@
+/** Makes the messages of one moment: events for programs, and few messages for people (docs/notifications.md#messages). */
+import type { Alarm, Incident, Ledger, Message, Situation } from '@proxpanel/contracts/cluster/notification-ledger';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { compareRanks } from '../health/harm.ts';
+import { decideAlarms, sayAlert, type AlarmChange, type AlarmFacts } from './alarms.ts';
+import { sayFlapping } from './flapping.ts';
+import { decideIncident } from './incident.ts';
+import { groupOf, isOutage } from './sightings.ts';
+import { commonSituation } from './situation.ts';
+
+/** `programs` are standard webhooks. `people` are all other channels. */
+export type Audience = 'people' | 'programs' | 'all';
+export type PlannedMessage = Omit<Message, 'id'> & { readonly audience: Audience };
+
+export interface MessageFacts extends AlarmFacts {
+  /** Begins the id of a new incident. The same on all members. */
+  readonly scope: string;
+  /** When the last failover was made, if the old main has proved to have no row that main lacks. */
+  readonly losslessFailoverMs: number | null;
+}
+
+type Plan = Pick<Ledger, 'alarms' | 'incident'> & { readonly messages: PlannedMessage[] };
+
+const isAboutWrites = ({ sighting }: Pick<Alarm, 'sighting'>): boolean => groupOf(sighting) === 'availability';
+
+export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts: MessageFacts): Plan {
+  const { nowMs, scope, views } = facts;
+  const { changes, ...decided } = decideAlarms(ledger.alarms, facts);
+  const situation = commonSituation(views);
+  const due = views.flatMap((view) => view.due);
+  const isOwn = ({ key, code }: Alarm['sighting']): boolean => key === situation?.key && code === situation.code;
+  const { incident, tells } = decideIncident(ledger.incident, {
+    ...{ nowMs, scope, situation },
+    hasAlert: due.some((sighting) => isAboutWrites({ sighting })),
+    isDue: due.some(isOwn),
+    isNewOutage: changes.some(
+      ({ type, alarm: { sighting } }) =>
+        type === 'condition.began' && isOwn(sighting) && sighting.severity === 'critical' && isOutage(sighting.code),
+    ),
+  });
+  const idOf = (alarm: Alarm): string => alarm.incident_id ?? newIdOf(alarm, decided.alarms, incident);
+  const alarms = decided.alarms.map((alarm) =>
+    alarm.ended_ms === null ? { ...alarm, incident_id: idOf(alarm) } : alarm,
+  );
+  const messages = changes.map((change): PlannedMessage => {
+    const { key, code, node_id: nodeId, subject, severity } = change.alarm.sighting;
+    const data = { key, code, node_id: nodeId, subject, severity, incident_id: idOf(change.alarm) };
+    const words = isAboutWrites(change.alarm) ? eventAboutWrites(change, situation) : eventOfComponent(change, alarms);
+    return { type: change.type, at_ms: nowMs, data, ...words };
+  });
+  if (tells && incident !== undefined && situation !== null) {
+    const words = tell(
+      situation,
+      { ...incident, told: ledger.incident?.id === incident.id ? ledger.incident.told : null },
+      facts,
+    );
+    const text = inTurn(words.text, say('Reported by {name}.', situation.by));
+    messages.push({
+      audience: 'people',
+      type: 'incident.changed',
+      at_ms: nowMs,
+      title: words.title,
+      text,
+      data: { incident_id: incident.id },
+    });
+  }
+  return { alarms, incident, messages };
+}
+
+/** An alarm of a component joins the incident of its oldest open relative. */
+function newIdOf(alarm: Alarm, alarms: readonly Alarm[], incident: Incident | undefined): string {
+  if (isAboutWrites(alarm) && incident !== undefined) return incident.id;
+  const [first = alarm] = relativesOf(alarm, alarms).filter(({ began_ms: beganMs }) => beganMs <= alarm.began_ms);
+  return first.incident_id ?? `${groupOf(first.sighting)}-${String(Math.floor(first.began_ms))}`;
+}
+
+/** Returns the other open alarms into which this one can turn, the oldest first. */
+function relativesOf({ sighting }: Alarm, alarms: readonly Alarm[]): Alarm[] {
+  return alarms.filter(
+    (other) =>
+      other.ended_ms === null && other.sighting.key !== sighting.key && groupOf(other.sighting) === groupOf(sighting),
+  );
+}
+
+type Words = Pick<PlannedMessage, 'audience' | 'title' | 'text'>;
+
+/** An end says "Resolved" only if the cluster is well. Otherwise it says what holds now. */
+function eventAboutWrites({ type, title, text, alarm }: AlarmChange, situation: Situation | null): Words {
+  if (type === 'condition.began' || situation?.level === 'protected') return { audience: 'programs', title, text };
+  const now = situation?.title ?? say('The state is changing.');
+  return { audience: 'programs', ...turnedInto(now, alarm) };
+}
+
+function eventOfComponent({ type, title, text, alarm }: AlarmChange, alarms: readonly Alarm[]): Words {
+  const newest = relativesOf(alarm, alarms).at(-1);
+  if (type === 'condition.began' || newest === undefined) return { audience: 'all', title, text };
+  if (newest.began_ms > alarm.began_ms) return { audience: 'programs', ...turnedInto(newest.sighting.title, alarm) };
+  return { audience: 'all', title, text: inTurn(text, say('Still open: {title}', newest.sighting)) };
+}
+
+function turnedInto(title: Sentence, { sighting }: Alarm): Omit<Words, 'audience'> {
+  return { title: say('Update: {title}', { title }), text: say('The earlier alert said: {title}', sighting) };
+}
+
+/** @param incident with what was told before. */
+function tell(situation: Situation, incident: Incident, { losslessFailoverMs }: MessageFacts): Omit<Words, 'audience'> {
+  const { state, level, title, text } = situation;
+  const { told } = incident;
+  const isBetter = told !== null && compareRanks(situation, told) > 0;
+  if (state === 'paused' || level === 'protected') {
+    const isLossless = (losslessFailoverMs ?? 0) >= incident.began_ms && told?.rank !== 'paused';
+    return { title, text: inTurn(isLossless ? say('Nothing was lost.') : null, text) };
+  }
+  if (state === 'trouble' && (!isBetter || level === 'act_now'))
+    return { title: sayAlert(situation), text: inTurn(text, sayFlapping(incident)) };
+  const isWritable = isBetter && told.rank === 'no_writer';
+  return {
+    title: say('Update: {title}', { title }),
+    text: inTurn(isWritable ? say('The outage is over.') : null, text),
+  };
+}
