@@ -83,7 +83,7 @@ export function ClusterRecoveryPage() {
       {isGoingBack || difference === 'split' ? null : (
         <ResumeStep title={step(5, t`Resume automatic failover`)} status={status} isNext={!differs} />
       )}
-      {promotionId === null ? null : <Checklist promotionId={promotionId} hasSteps={isSide} />}
+      {promotionId === null ? null : <Checklist promotionId={promotionId} />}
       <LostRows except={hasRows ? old?.list?.id : undefined} />
     </ClusterContent>
   );
@@ -108,12 +108,12 @@ function NoSteps({ status, differs }: { status: ClusterStatus; differs: boolean 
   return isKnown ? <p className="text-muted">{t`No server needs a rejoin.`}</p> : null;
 }
 
-function Checklist({ promotionId, hasSteps }: { promotionId: string; hasSteps: boolean }) {
+function Checklist({ promotionId }: { promotionId: string }) {
   const list = useChecklist(promotionId);
   if (list.data === undefined) return <NotLoaded {...notLoaded(list)} />;
   return (
     <>
-      <AfterList list={list.data} hasSteps={hasSteps} />
+      <AfterList list={list.data} />
       <TakeoverFacts takeover={list.data.takeover} />
     </>
   );

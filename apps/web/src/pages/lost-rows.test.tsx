@@ -53,7 +53,9 @@ test('Rejoin waits until the admin has the rows, or does not need them', async (
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  const tick = await screen.findByRole('checkbox', { name: 'Rejoin although DC2 Secondary lacks rows: 2 subscribers' });
+  const tick = await screen.findByRole('checkbox', {
+    name: 'Rejoin although DC2 Secondary lacks rows: 1 subscriber; changes to 1 subscriber',
+  });
   const rejoin = screen.getByRole('button', { name: 'Rejoin' });
   expect(rejoin).toHaveProperty('disabled', true);
   await user.click(tick);
@@ -151,8 +153,8 @@ test('main’s rows are listed without a click, say what they cover, and are onl
   partingIs({ lists: [lostRowList()], promoted: [{ node_id: 2, at: '2024-06-06T03:14:06.000Z' }] }, [ofOther]);
   const user = openPanel('/settings/cluster/repair');
   const card = within(await screen.findByRole('region', { name: 'Rows that only “DC2 Secondary” has' }));
-  expect(side('DC1 Primary')).toContain('2 subscribers');
-  expect(side('DC2 Secondary')).toMatch(/At least 2 subscribersBecame main.*2024/);
+  expect(side('DC1 Primary')).toContain('1 subscriber; changes to 1 subscriber');
+  expect(side('DC2 Secondary')).toMatch(/At least 1 subscriber; changes to 1 subscriberBecame main.*2024/);
   expect(card.getByText(/^Changes after/)).toBeTruthy();
   expect(card.getByText('It covers only the beginning.')).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Show Rows of Subscribers' }));
@@ -166,7 +168,7 @@ test('after a split, the admin sees the rows of both servers before the choice',
   partingIs({}, [lostRowList({ bytes: 1_000, tables: [] }), ofOther]);
   openPanel('/settings/cluster/repair');
   await screen.findByText('Recommended: keep DC2 Secondary. It has more business changes.');
-  expect(side('DC2 Secondary')).toMatch(/At least 2 subscribers.* or later$/);
+  expect(side('DC2 Secondary')).toMatch(/At least 1 subscriber.* or later$/);
   expect(side('DC1 Primary')).toContain('Nothing');
 });
 
@@ -203,7 +205,7 @@ test('Add all calls main until a long list is done, and shows the sum', async ()
     ),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Preview' }));
+  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
   await screen.findByText('Adds at least 2 subscribers.');
   await user.click(screen.getByRole('button', { name: 'Add all' }));
   await screen.findByText('Added: 4 subscribers');

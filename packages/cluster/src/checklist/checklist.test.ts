@@ -272,6 +272,19 @@ test('the old main’s rows are a task only while main lacks them, and logs neve
   expect(await seen()).toEqual([undefined, {}]);
 });
 
+test('the images are a task only if they have differed', async () => {
+  const { context, lines } = aNewMain();
+  const reply = { parity: { uploads: 'a' } } as PeerStatusReply;
+  context.memory.probes.set(1, { lastGoodAtMs: 0, lastFailedAtMs: NOW_MS, lastFailure: null, reply });
+  const seen = [];
+  for (const uploads of ['a', 'b', 'a']) {
+    Object.assign(context.memory, { parity: { uploads } });
+    await updateChecklist(context);
+    seen.push(lines()['uploads']);
+  }
+  expect(seen).toEqual([undefined, 'open, differs', 'done, same']);
+});
+
 test('a router is ticked off by a record that is newer than the first look, while no other server is heard', async () => {
   const { context, world, lines } = aNewMain();
   const router = { id: 3, name: 'Tower 3', command: '/radius set', newestAt: ago(60_000) };

@@ -22,7 +22,9 @@ export function withFound(list: Checklist, found: readonly FoundLine[], now: Mom
   const kept = new Map(list.lines.map((line) => [line.key, line]));
   const keys = new Set(found.map(({ key }) => key));
   const others = list.lines.filter(({ key, kind, state }) => !keys.has(key) && !(MAY_GO.has(kind) && state === 'open'));
-  const lines = [...found.map((line) => merged(line, kept.get(line.key), now)), ...others];
+  // Images that have never differed are no task.
+  const tasks = found.filter(({ key, kind, isDone }) => kind !== 'uploads' || !isDone || kept.has(key));
+  const lines = [...tasks.map((line) => merged(line, kept.get(line.key), now)), ...others];
   return withLines(list, lines, now);
 }
 

@@ -37,8 +37,8 @@ test('rows that only the old main had are for a person, until somebody has looke
       .filter(({ kind }) => kind === 'kept_rows')
       .map(({ sentence, isDone, isByHand }) => [sentence, isDone, isByHand]);
   expect(judgeRows(0)).toEqual([]);
-  expect(judgeRows(1)).toEqual([['The new main lacks one row of Beirut DC1. You can add it below.', false, true]]);
-  expect(judgeRows(12)).toEqual([['The new main lacks 12 rows of Beirut DC1. You can add them below.', false, true]]);
+  expect(judgeRows(1)).toEqual([['The new main lacks one row of Beirut DC1.', false, true]]);
+  expect(judgeRows(12)).toEqual([['The new main lacks 12 rows of Beirut DC1.', false, true]]);
 });
 
 test('everything that a server can know ends by itself, the rest is for a person', () => {

@@ -165,9 +165,7 @@ function evaluateOldMain({ name, state, heardAt }: OldMainFacts): FoundLine {
 /** Only a person knows whether these rows are needed. */
 function evaluateKeptRows({ name, keptRows: rows }: OldMainFacts): FoundLine {
   const found = say(
-    rows === 1
-      ? 'The new main lacks one row of {name}. You can add it below.'
-      : 'The new main lacks {rows} rows of {name}. You can add them below.',
+    rows === 1 ? 'The new main lacks one row of {name}.' : 'The new main lacks {rows} rows of {name}.',
     { name, rows },
   );
   return line(found, { kind: 'kept_rows', name, code: 'listed', params: { rows }, isDone: false, isByHand: true });

@@ -1,6 +1,7 @@
 /** Names and counts rows in the provider's words. */
 import { plural, t } from '@lingui/core/macro';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import { listText } from './words.ts';
 
 /** Names what the rows of a table are. */
@@ -31,7 +32,7 @@ export function thingsIn(table: string): string {
 /** The most important table comes first. */
 const counted: ReadonlyMap<string, (count: number) => string> = new Map([
   ['subscribers', (count: number) => plural(count, { one: '# subscriber', other: '# subscribers' })],
-  ['invoices', (count: number) => plural(count, { one: '# invoice', other: '# invoices' })],
+  ['invoices', (count: number) => plural(count, { one: '# payment', other: '# payments' })],
   ['services', (count: number) => plural(count, { one: '# service', other: '# services' })],
   ['nas_devices', (count: number) => plural(count, { one: '# router', other: '# routers' })],
   [
@@ -41,12 +42,19 @@ const counted: ReadonlyMap<string, (count: number) => string> = new Map([
   ['radacct', (count: number) => plural(count, { one: '# session', other: '# sessions' })],
 ]);
 
-/** "12 subscribers, 3 invoices, 20 other rows". null: there is no row. */
-export function countsText(rows: Readonly<Record<string, number>>): string | null {
+/** "12 subscribers, 3 payments, 20 other rows". null: there is no row. */
+export function countsText(rows: RowCounts): string | null {
   const parts = [...counted].flatMap(([table, text]) => ((rows[table] ?? 0) > 0 ? [text(rows[table] ?? 0)] : []));
   const count = Object.entries(rows).reduce((sum, [table, more]) => sum + (counted.has(table) ? 0 : more), 0);
   if (count > 0) parts.push(plural(count, { one: '# other row', other: '# other rows' }));
   return parts.length === 0 ? null : listText(parts);
+}
+
+/** "3 subscribers, 1 payment; changes to 1 subscriber". null: there is no row. */
+export function changesText(created: RowCounts, changed: RowCounts = {}): string | null {
+  const [rows, changes] = [countsText(created), countsText(changed)];
+  if (changes === null) return rows;
+  return rows === null ? t`changes to ${changes}` : t`${rows}; changes to ${changes}`;
 }
 
 /** Returns the tables of a list with subscribers and invoices at the top. */

@@ -11,17 +11,11 @@ import { Card, CARD_LINK_CLASS } from '../../../ui/card.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { AfterLine } from './after-line.tsx';
 
-interface AfterListProps {
-  list: Checklist;
-  /** The steps above show the old main and its rows, so the list leaves them out. */
-  hasSteps: boolean;
-}
-
 /** If there are this many routers or more, they get their own card. A provider may have hundreds. */
 const MANY_ROUTERS = 4;
 
 /** The checklist after a failover. A line keeps its place when its state changes. */
-export function AfterList({ list, hasSteps }: AfterListProps) {
+export function AfterList({ list }: { list: Checklist }) {
   if (list.is_obsolete === true) {
     return (
       <p className="text-muted">{t`The main server has changed since this failover, so its tasks no longer apply.`}</p>
@@ -30,8 +24,7 @@ export function AfterList({ list, hasSteps }: AfterListProps) {
   if (list.lines.length === 0) return <p className="text-muted">{t`Checking the tasks…`}</p>;
   const routers = list.lines.filter(({ kind }) => kind === 'router');
   const isSplit = routers.length >= MANY_ROUTERS;
-  const elsewhere = [...(isSplit ? ['router'] : []), ...(hasSteps ? ['old_main', 'kept_rows'] : [])];
-  const lines = list.lines.filter(({ kind }) => !elsewhere.includes(kind));
+  const lines = isSplit ? list.lines.filter(({ kind }) => kind !== 'router') : list.lines;
   return (
     <>
       <LineCard title={t`Tasks for ${{ name: list.takeover.to_name }}`} lines={lines} list={list} />

@@ -67,7 +67,7 @@ function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
 function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
   if (isNothingLost(takeover)) return { value: t`Nothing`, note: t`confirmed by the old main` };
   const rows = countsText(takeover.missing_rows ?? {});
-  if (rows !== null) return { value: rows, note: t`kept in a list` };
+  if (rows !== null) return { value: rows, note: t`unless you add them` };
   return { value: bytesText(takeover.proved_lost_bytes ?? takeover.lost_bytes), note: lossNote(takeover) };
 }
 

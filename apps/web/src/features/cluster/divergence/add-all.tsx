@@ -9,7 +9,7 @@ import { Button } from '../../../ui/button.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { countText } from '../../../ui/format.ts';
 import { Said } from '../said.tsx';
-import { countsText, thingsIn } from '../table-words.ts';
+import { changesText, thingsIn } from '../table-words.ts';
 
 /**
  * Adds the business rows of a list to main, below a preview.
@@ -23,13 +23,13 @@ export function AddAll({ list, isStep }: { list: LostRowList; isStep: boolean })
   const preview = useAddAllPreview(list.id, totalOf(missing), isAsked && isNeeded);
   const add = useAddAllRows(list.id);
   const plan = isNeeded ? preview.data : undefined;
-  const rows = plan === undefined ? null : resultText(plan);
+  const rows = plan === undefined ? null : changesText(plan.added, plan.changed);
   const isDone = plan?.next === null && rows === null;
   return (
     <>
       {add.data === undefined ? null : (
         <Banner role="status" tone={add.data.without_secret > 0 ? 'warn' : 'good'}>
-          <p className="font-medium">{t`Added: ${{ rows: resultText(add.data) ?? t`No rows` }}`}</p>
+          <p className="font-medium">{t`Added: ${{ rows: changesText(add.data.added, add.data.changed) ?? t`No rows` }}`}</p>
           <Remarks {...add.data} skipped_count={plan?.next == null ? 0 : add.data.skipped_count} />
         </Banner>
       )}
@@ -44,7 +44,7 @@ export function AddAll({ list, isStep }: { list: LostRowList; isStep: boolean })
               setAsked(true);
             }}
           >
-            {plan === undefined ? t`Preview` : t`Add all`}
+            {plan === undefined ? t`Add all…` : t`Add all`}
           </Button>
           {rows === null ? null : <p>{plan?.next === null ? t`Adds ${rows}.` : t`Adds at least ${rows}.`}</p>}
         </div>
@@ -53,13 +53,6 @@ export function AddAll({ list, isStep }: { list: LostRowList; isStep: boolean })
       <FormFault fault={shownFault(add.error ?? preview.error)} />
     </>
   );
-}
-
-/** "3 subscribers, 1 invoice; changes to 1 subscriber". null: there is no row. */
-function resultText({ added, changed = {} }: AddAllResult): string | null {
-  const [rows, changes] = [countsText(added), countsText(changed)];
-  if (changes === null) return rows;
-  return rows === null ? t`changes to ${changes}` : t`${rows}; changes to ${changes}`;
 }
 
 function Remarks({ renumbered, without_secret: withoutSecret, skipped, skipped_count: count }: AddAllResult) {

@@ -5,6 +5,7 @@ import { useState } from 'react';
 import { useClaimMain, useGoBack } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useGoBackReasons } from '../../../api/lost-rows.ts';
+import { haveVersionsThatDiffer } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -31,7 +32,10 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
   };
   const [claim, goBack] = [useClaimMain(close), useGoBack(close)];
   const [typed, setTyped] = useState('');
-  const goBackReasons = useGoBackReasons(old?.list ?? null);
+  // An older main does not know the question.
+  const isMixed = haveVersionsThatDiffer(status);
+  const asked = useGoBackReasons(isMixed ? null : (old?.list ?? null));
+  const goBackReasons = isMixed ? [t`Going back needs the same version on all servers.`] : asked;
   const reasons = old === undefined ? blockedBy(status.actions.claim_main) : goBackReasons;
   const name = old?.node.display_name ?? status.server.display_name ?? '';
   const main = old === undefined ? undefined : sides.find((side) => side !== old)?.node.display_name;
@@ -45,7 +49,7 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
         <p className="max-w-prose text-muted">
           {main === undefined
             ? t`Nothing is deleted. Next, you add the other server’s rows and rejoin it.`
-            : t`${main} is main. To keep it, go on with the next step.`}
+            : t`${main} is main. To keep it, go on with the next step. After that, you cannot go back.`}
         </p>
         <div className="flex flex-wrap items-start gap-2">
           {(old === undefined ? sides : [old]).map((side) => {
