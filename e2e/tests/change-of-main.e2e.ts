@@ -21,8 +21,14 @@ test.beforeAll(async () => {
   await joinSecondary(testbed().server('main'), testbed().server('second'), configured.clusterSecret, SECOND);
 });
 
-test('"Pause automatic failover" takes an optional reason, stands on both pages, and is ended on either', async ({ browser }) => {
+test('"Pause automatic failover" takes an optional reason, stands on both pages, and is ended on either', async ({
+  browser,
+}) => {
   const main = await openClusterTab(browser, testbed().server('main'));
+  await main.setViewportSize({ width: 360, height: 740 });
+  const tabs = main.getByRole('navigation', { name: 'Cluster' });
+  await expect(tabs.getByRole('link', { name: 'Configure' })).toBeInViewport({ ratio: 1 });
+  await main.setViewportSize({ width: 1_280, height: 720 });
   await goToClusterPage(main, 'Protection');
   await card(main, 'Automatic failover').getByRole('button', { name: 'Pause failover…' }).click();
   const dialog = main.getByRole('dialog', { name: 'Pause automatic failover' });
@@ -61,6 +67,7 @@ test('a planned switchover from the secondary’s page: rehearsed, followed phas
   await drawer.getByLabel('Reason (optional)').fill('New memory for DC1');
   await drawer.getByRole('button', { name: 'Promote to Main' }).click();
   await expectWholeChange(page);
+  await expect(page.getByRole('main')).toBeFocused();
   // The old main shows the same steps, also those of the other server.
   await main.goto(new URL(new URL(page.url()).pathname, main.url()).href);
   await expectWholeChange(main);

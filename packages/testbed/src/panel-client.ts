@@ -184,7 +184,7 @@ function refreshTokenOf(reply: PanelReply): string | undefined {
  * reports work that has failed, and a test must see that.
  */
 function isBusyWithOperation({ status, body }: PanelReply): boolean {
-  return status === 409 && /This server is busy with|began a change of main/.test(JSON.stringify(body));
+  return status === 409 && /This server is busy with|began a role change/.test(JSON.stringify(body));
 }
 
 function describeReply(reply: PanelReply): string {

@@ -25,7 +25,7 @@ test('a running change shows the steps of both servers, and on which side of the
   statusIs(() => mainStatus({ poll_after_ms: 500, operation }));
   openPanel('/settings/cluster');
   await screen.findByRole('region', { name: 'Step 4 of 10: asking DC1 Primary for permission' });
-  expect(screen.getByText('the last step that can be taken back')).toBeTruthy();
+  expect(screen.getByText('the last step that can be rolled back')).toBeTruthy();
   const steps = await stepTexts();
   expect(steps).toHaveLength(10);
   expect(steps[1]).toBe('Shut DC1 Primary’s writes done0.09 s');
@@ -53,10 +53,10 @@ test('while main changes, each path says what is true at this step, and not what
   operation = switchover('receive');
   await screen.findByText('the last writes arrive');
   operation = switchover('grant');
-  await screen.findByText('waits for the change');
+  await screen.findByText('waits for the role change');
   expect(await pathTexts(both)).toEqual([
     'APIconnected',
-    'WALwaits for the change',
+    'WALwaits for the role change',
     'Redisreverses after the promotion',
   ]);
 });
@@ -127,7 +127,7 @@ test('how a change ended stays on the Overview until it is put away, and then ov
   statusIs(() => mainStatus({ operation }));
   const user = openPanel('/settings/cluster');
   const card = within(await screen.findByRole('region', { name: 'Planned switchover' }));
-  expect(card.getByText('taken back')).toBeTruthy();
+  expect(card.getByText('rolled back')).toBeTruthy();
   expect(card.getByText(operation.outcome ?? '')).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Dismiss' }));
   expect(screen.queryByText(operation.outcome ?? '')).toBeNull();

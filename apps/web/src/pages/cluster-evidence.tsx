@@ -39,7 +39,7 @@ export function ClusterEvidence() {
   const isUrgent = withoutFigures.has(level);
   return (
     <>
-      <ErrorBoundary part={t`The picture`}>
+      <ErrorBoundary part={t`The diagram`}>
         <Picture />
       </ErrorBoundary>
       <ErrorBoundary part={t`The list of notices`}>

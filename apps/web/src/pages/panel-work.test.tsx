@@ -181,12 +181,12 @@ test('a file that is no picture is refused before it is sent, and by the server 
   const user = openPanel('/settings/branding');
   const card = within(await screen.findByRole('region', { name: 'Logo' }));
   expect(card.getByText('PNG, JPEG or WebP, at most 5.2 MB.')).toBeTruthy();
-  const choice = card.getByLabelText('Choose a picture for logo');
+  const choice = card.getByLabelText('Choose an image for logo');
   const upload = card.getByRole('button', { name: 'Upload Logo' });
   expect(upload.getAttribute('aria-disabled')).toBe('true');
   Object.defineProperty(choice, 'accept', { value: '' });
   await user.upload(choice, new File(['<svg/>'], 'logo.svg', { type: 'image/svg+xml' }));
-  expect((await card.findByRole('alert')).textContent).toContain('This is no picture of these kinds.');
+  expect((await card.findByRole('alert')).textContent).toContain('This image format is not supported.');
   await user.upload(choice, new File(['not a picture'], 'logo.png', { type: 'image/png' }));
   expect(await card.findByRole('img', { name: 'Preview of logo.png' })).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Upload Logo' }));

@@ -162,7 +162,7 @@ test('if another secondary has more, the drawer says so and leads to it, and the
 
 test('if another admin was faster, the page shows that change, with who began it', async () => {
   statusIs(() => mainStatus({ promote: planned }));
-  const sentence = 'rania began a change of main 4 s ago.';
+  const sentence = 'rania began a role change 4 s ago.';
   promoteReplies(() => refusal(409, 'BUSY', sentence, { operation_id: id }));
   server.use(http.get('/api/cluster/operations/:id', () => HttpResponse.json(switchover('grant'))));
   const { user, promote } = await openDrawer();

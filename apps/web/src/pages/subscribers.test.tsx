@@ -23,6 +23,15 @@ beforeEach(() => {
   );
 });
 
+test.each([
+  ['/subscribers', 'No subscribers yet.'],
+  ['/subscribers?search=amina', 'Nobody matches.'],
+])('an empty list at %s says "%s"', async (address, text) => {
+  server.use(http.get('/api/subscribers', () => HttpResponse.json(subscriberPage([]))));
+  openPanel(address);
+  expect(await screen.findByText(text)).toBeTruthy();
+});
+
 test('what a form lacks is said beside its field, and nothing is sent', async () => {
   const user = openPanel('/subscribers');
   await user.click(await screen.findByRole('button', { name: 'Add subscriber' }));

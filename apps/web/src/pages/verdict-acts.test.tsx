@@ -244,5 +244,5 @@ test('the large figure of a running change says what it counts', async () => {
   const running = verdict({ code: 'switching', level: 'changing', act: null });
   statusIs(() => mainStatus({ verdict: running, operation: switchover('grant') }));
   openPanel('/settings/cluster');
-  expect((await stateOfCluster()).getByText('since the change began; last time 2.9 s in all')).toBeTruthy();
+  expect((await stateOfCluster()).getByText('so far; last time 2.9 s in all')).toBeTruthy();
 });

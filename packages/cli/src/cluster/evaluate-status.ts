@@ -54,8 +54,8 @@ function nextStep(facts: StatusFacts, writable: boolean): string {
   const { restart_panel: start } = server.commands;
   if (operation?.state === 'running') {
     return panelRuns
-      ? `Wait: a change of main (${operation.kind}) runs; ask again.`
-      : `A change of main (${operation.kind}) was cut off. The panel goes on with it if you start it: ${start}`;
+      ? `Wait: a role change (${operation.kind}) runs; ask again.`
+      : `A role change (${operation.kind}) was cut off. The panel goes on with it if you start it: ${start}`;
   }
   if (status.divergence !== null && actions.rejoin.allowed && writable)
     return `Have this server repaired: ${panelCommand(server.commands, 'rejoin')}`;

@@ -35,7 +35,7 @@ function evaluateControl({ control, runScripts }: HostFacts): Finding {
     return fault('control', 'The panel does not know how to stop and start PostgreSQL, so no join can run here.', fix);
   }
   if (runScripts || control === 'supervised') return ok('control', `The panel controls PostgreSQL by ${control}.`);
-  const sentence = 'The panel may not stop and start PostgreSQL. So a planned change takes longer.';
+  const sentence = 'The panel may not stop and start PostgreSQL. So a switchover takes longer.';
   return warning('control', sentence, 'Set RUN_SCRIPTS=true, and restart the panel.');
 }
 

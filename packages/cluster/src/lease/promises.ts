@@ -90,7 +90,7 @@ function whyNot(
   if (isPromotedOutside(context)) return 'This database takes writes.';
   const { handover } = membership;
   if (handover?.side === 'candidate' && handover.state !== 'discarded') {
-    return 'A planned change of main runs.';
+    return 'A switchover is running.';
   }
   return isPromoting(context) ? 'A promotion of this server runs.' : null;
 }

@@ -52,7 +52,7 @@ async function finish(context: MembershipContext, asked: Membership, tls: 'on' |
       await rows.patchConfig({ settings });
       const message =
         tls === 'on'
-          ? say('Every server now receives the changes of main by TLS. Main refuses connections without it.')
+          ? say('Replication now uses TLS. Main refuses connections without it.')
           : say('TLS between the servers is off.');
       await rows.appendEvents([makeEvent(context, { type: 'settings_changed', message, actor: 'system', rule: 85 })]);
     });

@@ -99,7 +99,7 @@ function checkIfTried(own: number, allowed: number | null): ConnectionCheck {
   // An admin cannot allow an older version. It lacks commands that the generated scripts use.
   const isNewer = own > newest;
   if (isNewer && own === allowed) {
-    return warned('postgres_version', detail, say('ALLOW_POSTGRES allows it. Try a planned change of main soon.'));
+    return warned('postgres_version', detail, say('ALLOW_POSTGRES allows it. Try a switchover soon.'));
   }
   const fix = say(
     isNewer
@@ -169,7 +169,7 @@ export async function checkRedisPort(knock: Promise<{ roundTripMs: number }>, wh
 export function checkDiskRoom(freeBytes: number | null, mainsBytes: number): ConnectionCheck {
   const wanted = Math.ceil(mainsBytes * DISK_HEADROOM);
   if (freeBytes === null) {
-    const fix = say('Check by hand that the disk of PostgreSQL has room for main’s database beside the old one.');
+    const fix = say('Check that PostgreSQL’s disk has space for main’s database beside the old one.');
     return warned(
       'disk_room',
       say("The free space cannot be read from here; main's database takes {mains_bytes}.", { mains_bytes: mainsBytes }),

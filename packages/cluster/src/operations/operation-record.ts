@@ -18,7 +18,7 @@ export function requireNoOperation({ clock, lock, memory }: OperationsContext): 
   // lock too.
   if (operation?.state !== 'running' || lock.running() === null) return;
   const ago = durationInWords(Math.max(0, clock.nowMs() - Date.parse(operation.started_at)));
-  throw new Fault('BUSY', `${operation.actor} began a change of main ${ago} ago.`, { operationId: operation.id });
+  throw new Fault('BUSY', `${operation.actor} began a role change ${ago} ago.`, { operationId: operation.id });
 }
 
 /**

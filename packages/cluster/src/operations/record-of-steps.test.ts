@@ -107,7 +107,7 @@ test('while an operation runs, the next one is told who began it; one whose end 
   requireNoOperation(context);
   const { id } = await start();
   await clock.runFor(2_000);
-  const busy = { code: 'BUSY', message: 'admin began a change of main 2 s ago.', details: { operationId: id } };
+  const busy = { code: 'BUSY', message: 'admin began a role change 2 s ago.', details: { operationId: id } };
   expect(() => requireNoOperation(context)).toThrow(expect.objectContaining(busy) as Error);
   Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) });
   await clock.runFor(60_000);

@@ -178,7 +178,7 @@ async function fail<Context extends OperationsContext>(
   const reason = sentenceOf(error);
   context.log.warn(
     { operation_id: operation.id, step: step.name, reason: reason.sentence },
-    'a step of a change of main failed',
+    'a step of a role change failed',
   );
   const next = whatFollows(error, step, operation);
   if (next === 'note') return setPhase(context, operation, step.name, 'skipped', reason);

@@ -81,7 +81,7 @@ async function pullFrom(context: ParityContext, main: MainToPullFrom, signal: Ab
   } catch (error) {
     if (signal.aborted) return;
     if (!(error instanceof Fault)) throw error;
-    const fault = say('The pictures of main could not be fetched: {fault}', { fault: messageOf(error) });
+    const fault = say('Main’s images could not be fetched: {fault}', { fault: messageOf(error) });
     const isNews = inTurn(standingFaults.get(FAULT_NAME) ?? null).sentence !== fault.sentence;
     if (isNews) context.log.warn({ code: error.code }, fault.sentence);
     standingFaults.set(FAULT_NAME, fault);

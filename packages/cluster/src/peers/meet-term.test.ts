@@ -290,3 +290,11 @@ test('the return of a read-only old main is no alarm', async () => {
   await handleTerm(main.context, { term: 2, mainNodeId: 2, saidBy: '"Node 2"', speakerIsMain: true });
   expect(main.file.get().journal).toMatchObject([{ type: 'main_fenced', severity: 'info', actor: 'system' }]);
 });
+
+test('the return of an old main whose database has not started yet is not critical', async () => {
+  await using main = await aMain();
+  Object.assign(main.context.database, { view: () => ({ state: 'down' }) });
+  Object.assign(main.context.replication, { fence: () => Promise.resolve() });
+  await handleTerm(main.context, { term: 2, mainNodeId: 2, saidBy: '"Node 2"', speakerIsMain: true });
+  expect(main.file.get().journal).toMatchObject([{ type: 'main_fenced', severity: 'warning' }]);
+});

@@ -86,8 +86,8 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
     said_by: met.saidBy,
     name: membership.display_name,
   });
-  // A main that took no writes has only returned.
-  const severity = tookWrites ? 'critical' : 'warning';
+  // A database that does not answer, as while its machine starts, has no writes to stop.
+  const severity = state === 'writable' ? 'critical' : 'warning';
   await recordEvent(context, { ...event, details, type: 'main_fenced', severity, message });
   return true;
 }

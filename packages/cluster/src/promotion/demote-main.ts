@@ -34,7 +34,7 @@ export async function demoteMain(
       const sentence = `Type the name of this server, "${membership.display_name}", to shut its writes.`;
       throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'confirm' });
     }
-    if (isOpenHandover(membership.handover)) throw new Fault('BUSY', 'A change of main is not settled yet.');
+    if (isOpenHandover(membership.handover)) throw new Fault('BUSY', 'A switchover is not settled yet.');
     const { reason: why = '' } = body;
     const reason = inTurn(
       why === ''

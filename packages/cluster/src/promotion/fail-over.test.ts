@@ -109,7 +109,7 @@ test('an admin’s promotion shuts main before all else, and its events name the
   const about = { node_id: 2, actor: 'rania', details: { operation_id: begun.id, reason: asked.reason } };
   const events = tables.events.toSorted((left, right) => left.at.localeCompare(right.at));
   expect(events).toMatchObject([
-    { type: 'node_offline', node_id: 1 },
+    { type: 'node_offline', node_id: 1, severity: 'critical' },
     { ...about, type: 'failover_started', severity: 'warning', at: begun.started_at },
     { ...about, type: 'promote_requested', severity: 'info', message: 'rania asked to promote "Tripoli".' },
     { ...about, type: 'failover_completed', severity: 'warning' },
@@ -126,7 +126,7 @@ test('an emergency promotion is asked for on the server that becomes main, and n
   await failOver(context, say('Main is lost.'), 62);
   const [running] = operations.values();
   await expect(promote()).rejects.toMatchObject({ code: 'BUSY', details: { operationId: running?.id } });
-  await expect(promote()).rejects.toThrow('automatic failover began a change of main');
+  await expect(promote()).rejects.toThrow('automatic failover began a role change');
   await clock.runFor(10_000);
   expect(operations.size).toBe(1);
   // The change has ended, but this server is main now.

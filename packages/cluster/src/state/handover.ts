@@ -37,7 +37,7 @@ function isOf<S extends Side>(handover: Handover | null, side: S, operationId: s
 export function requireHandover<S extends Side>(context: StateContext, side: S, operationId: string): HandoverOf<S> {
   const handover = handoverOf(context, side, operationId);
   if (handover !== null) return handover;
-  throw new Fault('GRANT_REFUSED', say('This change of main is no longer under way on this server.'));
+  throw new Fault('GRANT_REFUSED', say('This switchover is no longer running on this server.'));
 }
 
 /**
@@ -59,7 +59,7 @@ export function isGoingBack(context: StateContext): boolean {
 export async function beginHandover(context: StateContext, handover: Handover): Promise<void> {
   const { handover: before } = requireMembership(context.nodeFile.get());
   if (isOpenHandover(before) && before.operation_id !== handover.operation_id) {
-    throw new Fault('BUSY', say('An earlier change of main is not settled yet.'));
+    throw new Fault('BUSY', say('An earlier switchover is not settled yet.'));
   }
   await writerFor(
     context,

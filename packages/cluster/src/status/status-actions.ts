@@ -64,7 +64,7 @@ function readChangeActions(context: StatusContext, notBusy: Reason[]) {
   const hold = membership?.hold ?? null;
   const isOnHold = isInForce(hold, context.clock.nowMs());
   const last = membership?.last_failover ?? null;
-  const noHold = { code: 'no_hold', ...say('Automatic failover is not on hold.') };
+  const noHold = { code: 'no_hold', ...say('Automatic failover is not paused.') };
   const nothingNew = { code: 'nothing_to_acknowledge', ...say('There is no automatic failover to acknowledge.') };
   const alone = { code: 'no_secondary', ...say('There is no second server to change to.') };
   const mainAway = {

@@ -33,7 +33,7 @@ const change = { candidate_node_id: 2, term: 1, side: 'candidate' } as const;
 const until = { boot_id: 'this-boot', boot_ms: 110_000 };
 
 test.each([
-  ['it has given this change up', { ...change, operation_id: order.operation_id, state: 'discarded' }, /given .* up/],
+  ['it has given this change up', { ...change, operation_id: order.operation_id, state: 'discarded' }, /has cancelled/],
   [
     'an earlier change is open',
     { ...change, operation_id: 'a3f0c1de-0000-4000-8000-000000000008', state: 'asked', good_until: until },

@@ -119,8 +119,8 @@ export async function takeOver(
   const known = await context.operationFiles.read(body.operation_id);
   if (known !== null) return known.state === 'running' ? [] : [known.outcome ?? 'The candidate gave it up.'];
   const { handover, main_node_id: mainNodeId } = requireMembership(context.nodeFile.get());
-  if (handover?.operation_id === body.operation_id) return ['The candidate has given this change of main up.'];
-  if (isOpenHandover(handover)) return ['An earlier change of main is not settled on the candidate yet.'];
+  if (handover?.operation_id === body.operation_id) return ['The candidate has cancelled this switchover.'];
+  if (isOpenHandover(handover)) return ['An earlier switchover is not settled on the candidate yet.'];
   if (body.kind === 'automatic_failover') {
     if (await mainTakesWrites(context)) return ["Main's PostgreSQL takes writes."];
     await askMainHowFar(context);

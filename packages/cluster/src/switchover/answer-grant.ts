@@ -25,7 +25,7 @@ export async function answerGrant(
 ): Promise<GrantReply> {
   if (callerNodeId !== body.candidate_node_id) return refused('A server may ask for its own promotion alone.');
   recordContact(context, body.candidate_node_id);
-  let reason: string | null = 'This change of main is not under way here.';
+  let reason: string | null = 'This switchover is not running here.';
   await changeHandover(context, 'main', body.operation_id, (handover) => {
     reason = refusal(context, handover, body);
     if (reason !== null || handover.state === 'granted') return null;
@@ -44,12 +44,12 @@ function refused(reason: string): GrantReply {
 }
 
 function refusal(context: SwitchoverContext, handover: MainsHandover, body: GrantBody): string | null {
-  if (handover.candidate_node_id !== body.candidate_node_id) return 'This change of main has another candidate.';
+  if (handover.candidate_node_id !== body.candidate_node_id) return 'This switchover has another candidate.';
   if (handover.term !== body.term) return `This server is main of term ${String(handover.term)}.`;
   if (handover.state === 'granted') {
     return remainingGrantMs(context, handover) > GRANT_MARGIN_MS ? null : 'The grant has run out.';
   }
-  if (handover.state !== 'shutting') return 'This change of main was taken back.';
+  if (handover.state !== 'shutting') return 'This switchover was rolled back.';
   if (context.database.view().state === 'writable') return 'The database still takes writes.';
   if (handover.way === 'dead') return null;
   const { end } = context.memory.handover;

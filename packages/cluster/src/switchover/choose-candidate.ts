@@ -35,7 +35,7 @@ export function judgeSwitchover(context: SwitchoverContext, nodeId?: number): Sw
   const { membership } = context.nodeFile.get();
   // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') {
-    return refuse('not_main', say('A planned change is begun by the main server.'));
+    return refuse('not_main', say('A switchover starts on the main server.'));
   }
   const candidate = choose(context, membership, nodeId);
   if (candidate === null) {
@@ -80,8 +80,7 @@ export function ownReasons(context: SwitchoverContext, membership: Membership): 
       'operation_running',
       say('Another operation is running: {operation}. Wait until it ends.', { operation: busy }),
     );
-  else if (isOpenHandover(membership.handover))
-    add('handover_open', say('An earlier change of main is not settled yet.'));
+  else if (isOpenHandover(membership.handover)) add('handover_open', say('An earlier switchover is not settled yet.'));
   if (context.arbiter.configured && (context.memory.lease === null || context.memory.arbiter.silent)) {
     add('arbiter_away', say('The arbiter does not answer, and the lease cannot be handed over without it.'));
   }

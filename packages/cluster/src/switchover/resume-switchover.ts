@@ -71,7 +71,7 @@ export async function resumeMainsHalf(context: SwitchoverContext, operation: Ope
   }
   await startOperation(
     context,
-    say('taking a change of main back'),
+    say('the rollback of a switchover'),
     () => Promise.resolve(operation),
     (begun) => takeBack(context, run, begun, { step: 'restart', reason: interrupted }),
   );
@@ -130,7 +130,7 @@ export async function settleAbandonedHandover(context: SwitchoverContext): Promi
 async function goOn(context: SwitchoverContext, run: PlanRun<SwitchoverContext>, operation: Operation): Promise<void> {
   await startOperation(
     context,
-    say('a change of main'),
+    say('a switchover'),
     () => Promise.resolve(operation),
     (begun) => runPlan(context, run, begun),
   );

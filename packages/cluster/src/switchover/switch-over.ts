@@ -157,7 +157,7 @@ export async function switchOver(
     });
     return operation;
   };
-  return startOperation(context, say('a change of main'), begin, (operation) =>
+  return startOperation(context, say('a switchover'), begin, (operation) =>
     runPlan(context, switchoverRun(plan), operation),
   );
 }

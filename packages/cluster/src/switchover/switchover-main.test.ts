@@ -73,7 +73,7 @@ test.each([
   async (_, name, prepare) => {
     await using shut = await aShutMain(prepare);
     await expect(shut.run(name)).rejects.toMatchObject({ code: 'BLOCKED' });
-    expect(await shut.grant()).toMatchObject({ granted: false, reason: 'This change of main was taken back.' });
+    expect(await shut.grant()).toMatchObject({ granted: false, reason: 'This switchover was rolled back.' });
   },
 );
 

@@ -64,7 +64,7 @@ export async function tellFailure(
   { step, reason, pause }: FailedRun,
 ): Promise<void> {
   const what = say(
-    pause === null ? 'The change of main was given up before anything was shut.' : 'The change of main was taken back.',
+    pause === null ? 'The switchover was cancelled before writes paused.' : 'The switchover was rolled back.',
   );
   await recordEvent(context, {
     type: 'switchover_failed',
@@ -178,7 +178,7 @@ function isHandedOver({ nodeFile }: SwitchoverContext): boolean {
 }
 
 const grantedResult: StepResult = {
-  detail: say('Granted: from here on the change is carried through.'),
+  detail: say('Granted: it can no longer be rolled back.'),
   granted: true,
 };
 

@@ -160,10 +160,10 @@ export const settingsTable = {
     fallback: 'off',
     event: (value) =>
       value === 'off'
-        ? say('the return of an old main to by hand')
+        ? say('automatic rejoin to off')
         : value === 'on'
-          ? say('the return of an old main to by itself')
-          : say('the return of an old main to always by itself'),
+          ? say('automatic rejoin to on')
+          : say('automatic rejoin to always'),
   }),
   /** An old main that repairs itself keeps its whole old data directory if its disk has room, and not only the WAL. */
   keep_old_data: setting(z.boolean(), {

@@ -98,10 +98,10 @@ test('the first text of a phrase is its headline', () => {
 });
 
 test('a value may be a sentence itself, or a list with sentences', () => {
-  const operation = say('a change of main');
+  const operation = say('a switchover');
   const busy = say('This server is busy with {operation}.', { operation });
-  expect(busy.sentence).toBe('This server is busy with a change of main.');
-  expect(busy.said).toMatchObject([{ values: { operation: { said: [{ text: 'a change of main' }] } } }]);
+  expect(busy.sentence).toBe('This server is busy with a switchover.');
+  expect(busy.said).toMatchObject([{ values: { operation: { said: [{ text: 'a switchover' }] } } }]);
   expect(say('{names} wait.', { names: ['A', say('{count} more', { count: 2 })] }).sentence).toBe('A and 2 more wait.');
 });
 

@@ -83,7 +83,7 @@ describe('the arbiter', () => {
 describe('this server', () => {
   const flows = "Main's WAL still flows: its database lives.";
   const handover = (state: 'asked' | 'granted') => ({ side: 'candidate', state, goodUntilMs: NOW_MS + 1 }) as const;
-  const open = ['A planned change of main is not settled yet.', flows];
+  const open = ['A switchover is not settled yet.', flows];
 
   test.each<[string, Changes, readonly string[]]>([
     ['it has asked for a grant', { self: { handover: handover('asked') } }, open],

@@ -121,7 +121,7 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
     blocks: ALL_ASKERS,
     why: ({ self: { handover } }) =>
       when(handover !== null && (handover.state === 'asked' || handover.state === 'granted'), () =>
-        say('A planned change of main is not settled yet.'),
+        say('A switchover is not settled yet.'),
       ),
   },
 ];

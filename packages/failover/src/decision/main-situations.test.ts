@@ -82,7 +82,7 @@ const GOES_ON: readonly Situation[] = [
     { self: handover('shutting') },
     [24],
     [],
-    'An operation decides now: a change of main.',
+    'An operation decides now: a role change.',
   ],
   ['in a change of main, after the grant', { self: handover('granted'), database: inRecovery }, [24], []],
   ['after a change of main that was taken back', { self: handover('rolled_back') }, [39], []],

@@ -155,7 +155,7 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     actions: nothing,
     sentence: ({ self: { operation } }) =>
       operation === null
-        ? say('An operation decides now: a change of main.')
+        ? say('An operation decides now: a role change.')
         : say('An operation decides now: {operation}.', { operation }),
   },
   {

@@ -107,6 +107,13 @@ const ALONE: readonly Situation[] = [
     [],
     'Main has been silent for 100 s; in 20 s this server takes over.',
   ],
+  [
+    'main has been silent since before this panel started',
+    { self: { startedMs: NOW_MS - 37_000 }, peer: { heardMs: null, databaseAnsweredMs: null } },
+    [64],
+    [],
+    'Main has been silent for at least 37 s; in 83 s this server takes over.',
+  ],
   ['main was heard just now', { peer: { heardMs: NOW_MS } }, [65], [], 'Main is not heard, and not lost yet.'],
   ["only main's panel answers", { peer: { apiSilent: false } }, [65], [], isHeard],
   ["only main's PostgreSQL answers", { peer: { databaseSilent: false } }, [65], [], isHeard],

@@ -61,7 +61,7 @@ export const SECONDARY_TRANSITIONS: readonly Transition[] = [
     rule: 60,
     when: ({ self }) => self.handover?.side === 'candidate' && self.handover.state !== 'discarded',
     actions: nothing,
-    sentence: () => say('A planned change of main runs, and this server is its candidate.'),
+    sentence: () => say('A switchover to this server is running.'),
   },
   {
     rule: 61,

@@ -66,7 +66,7 @@ test('a main that was never heard has no time at which it was', () => {
 test('without knowledge of main the loss is unknown, not 0', () => {
   const forecast = forecastLoss({ ...facts, mainWriteLsn: null });
   expect(forecast).toMatchObject({ lossBytes: null, knownAt: null, waitBytes: 12_000 });
-  expect(forecast.sentence).toMatch(/^How much would be lost cannot be told: .* main had written\./);
+  expect(forecast.sentence).toMatch(/^The loss is unknown: .* main had written\./);
 });
 
 test('without knowledge of the own position the loss is unknown, not everything', () => {

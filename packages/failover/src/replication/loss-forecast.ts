@@ -125,13 +125,13 @@ function describeLoss(lossBytes: number | null, knownAt: string | null, mainIsKn
 function describeUnknownLoss(mainIsKnown: boolean): Told {
   if (mainIsKnown) {
     return {
-      before: say('How much would be lost cannot be told: this server does not know what it has received.'),
-      after: say('How much was lost cannot be told: this server does not know what it has received.'),
+      before: say('The loss is unknown: this server does not know what it has received.'),
+      after: say('The loss is unknown: this server does not know what it has received.'),
     };
   }
   return {
-    before: say('How much would be lost cannot be told: this server does not know how far main had written.'),
-    after: say('How much was lost cannot be told: this server does not know how far main had written.'),
+    before: say('The loss is unknown: this server does not know how far main had written.'),
+    after: say('The loss is unknown: this server does not know how far main had written.'),
   };
 }
 

@@ -78,7 +78,7 @@ const KEPT_IDLE = 2;
 /** Other idle connections end after this time, because a stop of PostgreSQL waits for each connection. */
 const IDLE_MS = 10_000;
 
-export const BEING_STOPPED_SENTENCE = 'PostgreSQL is being stopped for a planned change.';
+export const BEING_STOPPED_SENTENCE = 'PostgreSQL is being stopped for a switchover.';
 
 const keyOf = (target: Target): string =>
   JSON.stringify([target.host, target.port, target.database, target.user, target.password]);

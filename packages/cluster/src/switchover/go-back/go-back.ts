@@ -55,7 +55,7 @@ export async function goBack(
     });
     return operation;
   };
-  return startOperation(context, say('a change of main'), begin, (operation) =>
+  return startOperation(context, say('a switchover'), begin, (operation) =>
     runPlan(context, goBackRun(plan), operation),
   );
 }

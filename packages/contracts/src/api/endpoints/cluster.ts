@@ -127,7 +127,7 @@ export const clusterEndpoints = {
     ...people,
     method: 'DELETE',
     path: '/api/cluster/hold',
-    summary: 'End the hold',
+    summary: 'End the pause of automatic failover',
     reply: change.holdReplySchema,
   },
   claimMain: {

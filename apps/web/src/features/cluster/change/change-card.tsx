@@ -89,7 +89,7 @@ export function ChangeCard({ operation, nodes, isWhole = false, isTold = false, 
         </Card>
         <p className="flex items-start gap-2 px-1 text-sm text-muted">
           <Lock aria-hidden="true" className="mt-0.5 size-3.5 shrink-0" />
-          {t`Settings, Hold and Remove wait until this has ended. Closing this page does not stop it, and a second admin sees the same steps.`}
+          {t`Settings, Pause and Remove wait until this has ended. Closing this page does not stop it.`}
         </p>
       </>
     );

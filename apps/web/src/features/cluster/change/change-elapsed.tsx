@@ -15,9 +15,7 @@ export function ChangeElapsed({ operation: { change, started_at: began } }: { op
         read={(nowMs) => durationText(nowMs - fromMs)}
       />
       <span className="text-sm">
-        {usualMs === null
-          ? t`since the change began`
-          : t`since the change began; last time ${{ duration: measuredText(usualMs) }} in all`}
+        {usualMs === null ? t`so far` : t`so far; last time ${{ duration: measuredText(usualMs) }} in all`}
       </span>
     </p>
   );

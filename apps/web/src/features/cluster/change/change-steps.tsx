@@ -107,5 +107,5 @@ function whetherItCanBeTakenBack(operation: ShownOperation, index: number): stri
   const noReturn = pointOfNoReturn(operation);
   if (noReturn === null) return '';
   if (operation.change?.granted === true || index >= noReturn) return t`past the point of no return`;
-  return index === noReturn - 1 ? t`the last step that can be taken back` : t`it can still be taken back`;
+  return index === noReturn - 1 ? t`the last step that can be rolled back` : t`it can still be rolled back`;
 }

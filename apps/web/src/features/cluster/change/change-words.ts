@@ -24,7 +24,7 @@ export function operationStateText(state: Operation['state']): string {
     running: t`running`,
     completed: t`completed`,
     failed: t`failed`,
-    rolled_back: t`taken back`,
+    rolled_back: t`rolled back`,
   };
   return words[state];
 }

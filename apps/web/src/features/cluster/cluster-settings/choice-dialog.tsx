@@ -90,7 +90,7 @@ const oldDataChoices = (): Record<'keep_data' | 'keep_wal', Choice> => ({
     meaning: t`An old main that repairs itself keeps its whole old database beside the new one.`,
     effects: [
       t`Each copy is as large as the database, and stays until you delete it.`,
-      t`If the disk has too little room, only the WAL of its last writes is kept.`,
+      t`If the disk has too little space, only the WAL of its last writes is kept.`,
     ],
   },
   keep_wal: {

@@ -39,9 +39,7 @@ export function AllowAsyncDialog({ status }: { status: ClusterStatus }) {
       onClose={close}
     >
       <Banner tone="bad">
-        <p>
-          {t`From then on acknowledged writes may be lost: if this main server is lost before a secondary has caught up, what it acknowledged meanwhile is gone.`}
-        </p>
+        <p>{t`From then on acknowledged writes may be lost, if main is lost before a secondary has caught up.`}</p>
       </Banner>
       <NameField name={wanted} value={name} onChange={setName} />
     </ConfirmDialog>

@@ -17,7 +17,7 @@ export function ReportsCard({ status }: { status: ClusterStatus }) {
         </ActRow>
         <ActRow
           title={t`Maximum replay delay`}
-          help={t`Some changes on main need a whole table, for example TRUNCATE. If a report reads this table, the secondary waits for at most 30 s, and then ends the report. A promotion ends all reports at once.`}
+          help={t`A report that blocks a change such as TRUNCATE is ended after 30 s. A promotion ends all reports at once.`}
         >
           {t`30 s`}
         </ActRow>

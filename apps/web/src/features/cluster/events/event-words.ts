@@ -8,7 +8,7 @@ import { listText } from '../words.ts';
 
 export function groupText(group: EventGroup): string {
   const words: Record<EventGroup, string> = {
-    change_of_main: t`Change of main`,
+    change_of_main: t`Role change`,
     members: t`Members`,
     trouble: t`Trouble`,
     settings: t`Settings`,
@@ -51,8 +51,8 @@ export function typeText(type: EventType): string {
     node_diverged: t`Node diverged`,
     durability_degraded: t`Durability degraded`,
     durability_restored: t`Durability restored`,
-    hold_set: t`Hold set`,
-    hold_ended: t`Hold ended`,
+    hold_set: t`Failover paused`,
+    hold_ended: t`Failover resumed`,
     failover_acknowledged: t`Failover acknowledged`,
     checklist_changed: t`Checklist changed`,
     arbiter_lost: t`Arbiter lost`,
@@ -93,7 +93,7 @@ const hidden: ReadonlySet<string> = new Set(['operation_id', 'step', 'way']);
 
 const labels = (): Readonly<Record<string, string>> => ({
   without_writes_ms: t`Nobody could write for`,
-  bytes_past_fork: t`Written after the change`,
+  bytes_past_fork: t`WAL after the fork`,
   rows_since_fork: t`Rows that only it has`,
   fork_lsn: t`WAL position`,
   not_promised: t`Servers that did not promise`,

@@ -21,7 +21,7 @@ function NoArbiter() {
     <Card title={t`Arbiter`} anchor="arbiter" beside={<Badge>{t`none`}</Badge>}>
       <ActRow
         title={t`Split-brain prevention`}
-        help={t`A third machine can give the right to write to one server at a time. Then a main that is cut off stops writing, and a secondary takes over about 10 s after main is lost.`}
+        help={t`A third machine lets only one server write. A main that is cut off stops writing, and a failover takes about 10 s.`}
       >
         <p>{t`Needs an arbiter`}</p>
         <details>

@@ -18,7 +18,7 @@ const titles = (): Record<ConnectionCheckName, string> => ({
   clock: t`Clocks agree`,
   database_port: t`PostgreSQL port`,
   redis_port: t`Redis port`,
-  disk_room: t`Room on the disk`,
+  disk_room: t`Disk space`,
   database_limits: t`PostgreSQL settings`,
   postgres_control: t`Control of this PostgreSQL`,
 });

@@ -25,7 +25,7 @@ const offers = ({ cluster }: ClusterStatus) => [
   },
   {
     name: t`Rehearse a switchover`,
-    text: t`Checks everything that a change of main needs, and changes nothing.`,
+    text: t`Checks everything that a switchover needs, and changes nothing.`,
     to: `${CLUSTER_TAB}/rehearse`,
   },
   {

@@ -62,9 +62,7 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
             </Trans>
           </li>
         )}
-        <li>
-          {t`Its logins are locked at once, its line in pg_hba.conf is taken away, and the cluster’s secret is replaced: you are shown the new one.`}
-        </li>
+        <li>{t`It loses its logins and its line in pg_hba.conf. You get a new cluster secret.`}</li>
         <li>{t`Its page says that it was removed. To return, it must join and clone again.`}</li>
         <li>{t`When it learns of this, the RADIUS that the panel has set up there stops until an admin turns it on again.`}</li>
       </ul>

@@ -30,7 +30,8 @@ export function pathInChange(path: ClusterPath, operation: ShownOperation | null
     return { text: t`reverses after the promotion`, state: 'waiting' };
   }
   if (path.kind === 'wal' && !hasReached(change, 'grant')) return { text: t`the last writes arrive`, state: 'moving' };
-  if (path.kind === 'wal' && !hasReached(change, 'record')) return { text: t`waits for the change`, state: 'waiting' };
+  if (path.kind === 'wal' && !hasReached(change, 'record'))
+    return { text: t`waits for the role change`, state: 'waiting' };
   // The old main, or another secondary, follows the new main soon. When it does, the path works again.
   if (hasReached(change, 'follow') && path.state === 'ok') return null;
   return { text: t`waits until ${{ name: followerOf(operation, ends) }} follows`, state: 'waiting' };

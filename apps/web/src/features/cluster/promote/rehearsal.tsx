@@ -121,7 +121,7 @@ function LastRehearsal({ rehearsal }: Pick<ClusterStatus, 'rehearsal'>) {
         </Trans>
       ) : (
         <Trans>
-          Last rehearsed <Ago at={at} /> by {by}: a change would have been refused.
+          Last rehearsed <Ago at={at} /> by {by}: a switchover would have been refused.
         </Trans>
       )}
     </p>

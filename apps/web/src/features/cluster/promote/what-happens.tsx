@@ -21,12 +21,12 @@ export function WhatHappens({ status, gapMs }: WhatHappensProps) {
           pauseMs === null
             ? t`Nothing is lost; writes pause for a moment.`
             : t`Nothing is lost; writes pause for about ${pause}.`,
-          t`If a step fails before the point of no return, all is taken back. Later, ${from} can become main again in the same way.`,
+          t`If a step fails before the point of no return, it is rolled back. You can switch back to ${from} later.`,
         ]
       : [
           t`${to} becomes the main server and takes writes from now on. ${from} is shut if it still answers.`,
           t`What ${from} wrote and ${to} never received is missing from then on.`,
-          t`This cannot be taken back. When ${from} returns, it stays read-only and keeps its own rows.`,
+          t`This cannot be rolled back. When ${from} returns, it is read-only, and its own rows are kept.`,
         ];
   return (
     <ol aria-label={t`What happens`} className="flex list-decimal flex-col gap-1 ps-4.5 text-ink-2">

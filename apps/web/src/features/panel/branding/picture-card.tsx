@@ -35,7 +35,7 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
   const { reasons } = useWrites();
   const picture = usePicture(kind);
   const put = usePutUpload(() => {
-    toast.success(t`${title}: the new picture is shown from now on.`);
+    toast.success(t`${title}: the new image is shown from now on.`);
     setChosen(null);
   });
   return (
@@ -44,7 +44,7 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
         <p className="text-muted">{explanation}</p>
         <Present picture={picture} title={title} />
         <FileChoice
-          label={t`Choose a picture for ${{ name: title.toLowerCase() }}`}
+          label={t`Choose an image for ${{ name: title.toLowerCase() }}`}
           isShut={reasons.length > 0}
           onChoose={(next) => {
             put.reset();
@@ -57,7 +57,7 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
           <WriteButton
             kind="primary"
             busy={put.isPending}
-            reasons={chosen === null ? [...reasons, t`Choose a picture first.`] : reasons}
+            reasons={chosen === null ? [...reasons, t`Choose an image first.`] : reasons}
             onClick={() => {
               if (chosen !== null) put.mutate({ kind, file: chosen.file });
             }}
@@ -176,13 +176,13 @@ function FileChoice({ label, isShut, onChoose }: FileChoiceProps) {
 function RemovePicture({ kind, title, onClose }: { kind: UploadKind; title: string; onClose: () => void }) {
   const { reasons } = useWrites();
   const remove = useRemoveUpload(() => {
-    toast.success(t`${title}: the picture is removed.`);
+    toast.success(t`${title}: the image is removed.`);
     onClose();
   });
   return (
     <RemoveDialog
       what={title.toLowerCase()}
-      description={t`The panel then looks as it did without a picture.`}
+      description={t`The panel then shows no image there.`}
       busy={remove.isPending}
       reasons={reasons}
       fault={shownFault(remove.error)}

@@ -9,9 +9,9 @@ export const limitsText = (): string => t`PNG, JPEG or WebP, at most ${{ size: b
 /** Returns why the page does not upload the file. null: it may be uploaded. */
 export function refusalOf(file: Pick<File, 'type' | 'size'>): string | null {
   if (!IMAGE_TYPES.some((type) => type === file.type))
-    return t`This is no picture of these kinds. ${{ limits: limitsText() }}`;
+    return t`This image format is not supported. ${{ limits: limitsText() }}`;
   if (file.size > UPLOAD_LIMIT_BYTES)
-    return t`This picture has ${{ size: bytesText(file.size) }}. ${{ limits: limitsText() }}`;
+    return t`This image has ${{ size: bytesText(file.size) }}. ${{ limits: limitsText() }}`;
   return file.size === 0 ? t`This file is empty.` : null;
 }
 

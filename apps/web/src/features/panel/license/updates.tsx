@@ -92,7 +92,7 @@ function Install({ version, isAlone }: { version: string; isAlone: boolean }) {
       <p className="text-muted">
         {isAlone
           ? t`The panel is away for some seconds while it is updated.`
-          : t`The servers are updated one after the other. Before the main server is updated, another server becomes main. This stops changes for about a second.`}
+          : t`The servers are updated in turn, with a switchover before main’s update. Writes pause for about a second.`}
       </p>
       <ReasonedButton
         kind="primary"

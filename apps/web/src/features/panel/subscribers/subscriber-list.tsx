@@ -48,7 +48,7 @@ export function SubscriberList() {
         {list.data === undefined ? null : (
           <>
             <p className="text-sm text-muted" role="status">
-              {matchesText(list.data.matches)}
+              {matchesText(list.data.matches, view)}
             </p>
             {list.data.subscribers.length === 0 ? null : (
               <SubscriberTable view={view} rows={list.data.subscribers} onChange={change} onEdit={setEdited} />
@@ -95,8 +95,9 @@ function ListActions({ view, onAdd }: { view: ListView; onAdd: () => void }) {
   );
 }
 
-function matchesText({ count, more }: Matches): string {
-  if (count === 0) return t`Nobody matches.`;
+function matchesText({ count, more }: Matches, view: ListView): string {
+  const isFiltered = Object.values(filtersOf(view)).some((value) => value !== undefined && value !== '');
+  if (count === 0) return isFiltered ? t`Nobody matches.` : t`No subscribers yet.`;
   return more ? t`More than ${{ count: countText(count) }} match.` : t`${{ count: countText(count) }} found`;
 }
 
