@@ -3,6 +3,11 @@ import { describe, expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { stepNames } from '@proxpanel/failover/operations/plans';
+import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import type { MissingRows } from '@proxpanel/cluster/ports/lost-row-ports';
+import { endHold } from '@proxpanel/cluster/promotion/set-hold';
+import { judgeRejoin, rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
+import { checkGoBack } from '@proxpanel/cluster/switchover/go-back/check-go-back';
 import { checkWriters } from './invariants.ts';
 import { checkRowsAreKept } from './panel/lost-rows-ports.ts';
 import { takesWrites } from './postgres/traffic.ts';
@@ -22,13 +27,23 @@ function operationsOf({ disk }: Server): Operation[] {
   return [...disk.operations.values()].map((text) => JSON.parse(text) as Operation).filter((each) => each.goes_back);
 }
 
-/** Server 1 is the old main, and server 2 the present one. No admin helps after the click. */
-async function goBack(hasArbiter: boolean, more: readonly PlannedFault[], nodes: 2 | 3 = 2) {
+/** Runs until the admin chooses. Server 1 is the old main, and server 2 the present one. */
+async function diverge(hasArbiter: boolean, more: readonly PlannedFault[] = [], nodes: 2 | 3 = 2) {
   const settings = { auto_failover: hasArbiter, auto_rejoin: 'off' } as const;
   const config = { ...configOf({ nodes, hasArbiter, settings }), canStart: true, isNew: false };
-  const faults = [...oldMainReturns(nodes), at(GO_BACK_MS, { kind: 'pressed', button: 'go_back' }), ...more];
+  const faults = [...oldMainReturns(nodes), ...more];
   const world = await runFaults(1, { config, faults, peaceMs: GO_BACK_MS }, () => undefined);
   const [old, main] = world.servers as [Server, Server];
+  return { world, old, main };
+}
+
+async function goBack(hasArbiter: boolean, more: readonly PlannedFault[], nodes: 2 | 3 = 2) {
+  return press(await diverge(hasArbiter, more, nodes));
+}
+
+/** No admin helps after the click. */
+async function press({ world, old, main }: Awaited<ReturnType<typeof diverge>>) {
+  world.strike({ kind: 'pressed', button: 'go_back' });
   const hasEnded = (): boolean =>
     operationsOf(main).length > 0 &&
     [old, main].every((server) => server.panel !== null && operationsOf(server).every((o) => o.state !== 'running')) &&
@@ -99,4 +114,121 @@ describe.each([
     const { world, main } = await goBack(hasArbiter, [trap(GO_BACK_MS - 1, 1, 'reach_end', 'power_cut', 3_600_000)]);
     expect([writersOf(world), operationsOf(main)[0]?.state]).toEqual([[main.name], 'rolled_back']);
   });
+});
+
+function contextOf({ panel }: Server): ClusterContext {
+  if (panel === null) throw new Error('The panel does not run.');
+  return panel.context;
+}
+
+/** Lets the world go on while a panel works. */
+async function within<Result>(world: World, work: Promise<Result>): Promise<Result> {
+  await goOn(world, 5_000);
+  return work;
+}
+
+describe('main refuses, with the reason', () => {
+  const reasonsOf = async (world: World, main: Server): Promise<string[]> => {
+    const reasons = await within(world, checkGoBack(contextOf(main), main.disk.lostRowLists[0]?.id ?? '', 'admin'));
+    return reasons.map(({ code }) => code);
+  };
+
+  test.each([
+    ['member_silent', { kind: 'panel_killed', node: 1, forMs: 60_000 }],
+    ['member_silent', { kind: 'power_cut', node: 3, forMs: 60_000 }],
+    ['versions_differ', { kind: 'updated', node: 3, version: '1.0.0~1' }],
+    ['rows_added', { kind: 'pressed', button: 'add_rows' }],
+  ] as const)('%s after %j', async (code, fault) => {
+    const { world, main } = await diverge(false, [], 3);
+    expect(await reasonsOf(world, main)).toEqual([]);
+    world.strike(fault);
+    await goOn(world, 2_000);
+    expect(await reasonsOf(world, main)).toEqual([code]);
+  });
+
+  test('rejoin_begun, also while its script waits for the admin', async () => {
+    const { world, old, main } = await diverge(false);
+    await within(world, rejoinNode(contextOf(old), { without_list: false }));
+    expect(await reasonsOf(world, main)).toEqual(['rejoin_begun']);
+  });
+});
+
+/** Calls `change` when main reads its rows: 1 is the trial, and 2 the last list. */
+function atList(main: Server, number: 1 | 2, change: () => Promise<Partial<MissingRows>>): void {
+  const { lostRows } = contextOf(main);
+  const read = lostRows.read.bind(lostRows);
+  let count = 0;
+  lostRows.read = async (options) => {
+    count += 1;
+    const more = count === number ? await change() : {};
+    const found = await read(options);
+    return { ...found, missing: { ...found.missing, ...more } };
+  };
+}
+
+test.each([
+  [1, { structure: 1 }, 'failed', 'pending'],
+  [1, { vanished: 1 }, 'completed', 'completed'],
+  [2, { vanished: 1 }, 'rolled_back', 'completed'],
+] as const)('list %i with the gap %j: the operation has %s', async (number, gap, state, shut) => {
+  const sides = await diverge(false);
+  atList(sides.main, number, () => Promise.resolve(gap));
+  const { world, old, main } = await press(sides);
+  const [operation] = operationsOf(main);
+  expect([operation?.state, operation?.phases.find(({ name }) => name === 'shut_gate')?.state]).toEqual([state, shut]);
+  if (state === 'completed') return;
+  expect(operation?.outcome).toContain('not complete');
+  expectOneSide(world, main, old);
+  expect([isPaused(main), isPaused(old), judgeRejoin(contextOf(old))]).toEqual([false, false, []]);
+});
+
+test('no rejoin begins from the trial on', async () => {
+  const sides = await diverge(false);
+  let refusal: unknown = null;
+  atList(sides.main, 1, async () => {
+    refusal = await rejoinNode(contextOf(sides.old), { without_list: true }).catch((error: unknown) => error);
+    return {};
+  });
+  const { world, old, main } = await press(sides);
+  expect(refusal).toMatchObject({ code: 'BLOCKED', message: expect.stringContaining('main again') as string });
+  expectOneSide(world, old, main);
+});
+
+test("the old main may rejoin again although main's message of the failure was lost", async () => {
+  const sides = await diverge(false);
+  atList(sides.main, 1, () => {
+    sides.world.strike({ kind: 'cut', from: 1, to: 2, oneWay: false, forMs: 40_000 });
+    return Promise.resolve({});
+  });
+  const { world, old, main } = await press(sides);
+  expect([operationsOf(main)[0]?.state, judgeRejoin(contextOf(old))[0]?.code]).toEqual(['failed', 'going_back']);
+  await goOn(world, 20_000);
+  expect(judgeRejoin(contextOf(old))).toEqual([]);
+});
+
+test('main reopens if the old main dies after main has listed for minutes', async () => {
+  const sides = await diverge(false);
+  const { clock, ending } = contextOf(sides.main);
+  atList(sides.main, 2, async () => {
+    await clock.sleep(70_000, ending);
+    sides.world.strike({ kind: 'power_cut', node: 1, forMs: 3_600_000 });
+    return {};
+  });
+  const { world, main } = await press(sides);
+  expect([writersOf(world), operationsOf(main)[0]?.state]).toEqual([[main.name], 'rolled_back']);
+});
+
+test('main gives no grant after somebody has resumed automatic failover', async () => {
+  const sides = await diverge(false);
+  atList(sides.main, 2, () => endHold(contextOf(sides.main), 'admin').then(() => ({})));
+  const { world, old, main } = await press(sides);
+  expect(operationsOf(main)[0]?.outcome).toContain('resumed meanwhile');
+  expectOneSide(world, main, old);
+});
+
+test("an admin's short pause is extended, and a failure does not end it", async () => {
+  const sides = await diverge(false, [at(GO_BACK_MS - 1_000, { kind: 'hold', node: 2, forMs: 2_000 })]);
+  atList(sides.main, 2, () => Promise.resolve({ vanished: 1 }));
+  const { old, main } = await press(sides);
+  expect([isPaused(old), isPaused(main), membershipOf(main)?.hold?.reason]).toEqual([true, true, 'a trial']);
 });

@@ -1,5 +1,6 @@
 /** Slips in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
 import { cluster, failover, model, type Slip } from './slip.ts';
+import { SLIPS_OF_GOING_BACK } from './slips-of-going-back.ts';
 import { SLIPS_OF_HISTORIES } from './slips-of-histories.ts';
 import { SLIPS_OF_LIFECYCLE } from './slips-of-lifecycle.ts';
 import { SLIPS_OF_LOST_ROWS } from './slips-of-lost-rows.ts';
@@ -16,6 +17,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
   ...SLIPS_OF_LIFECYCLE,
   ...SLIPS_OF_UPKEEP,
   ...SLIPS_OF_LOST_ROWS,
+  ...SLIPS_OF_GOING_BACK,
   hand_out_waits: {
     what: 'safety.md#leavers: main stops handing out a new secret while its node.json hangs',
     plot: 'secretIsMissed',

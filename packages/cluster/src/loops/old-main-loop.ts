@@ -2,6 +2,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { comeBack } from '../replication/come-back.ts';
 import { swapLists } from '../replication/lost-rows/swap-lists.ts';
 import { isGoingBack } from '../state/handover.ts';
+import { endStaleReservation } from '../switchover/go-back/accept-go-back.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { createTicker, type Service } from './service.ts';
 
@@ -23,6 +24,7 @@ export function createOldMainLoop(context: ClusterContext): Service {
       hasFailed = false;
       try {
         if (context.lock.running() === null) await swapLists(context);
+        await endStaleReservation(context, signal);
         if (!isGoingBack(context)) await comeBack(context, signal);
       } catch (error) {
         if (signal.aborted) return;

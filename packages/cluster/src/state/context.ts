@@ -166,8 +166,8 @@ interface HandoverMemory {
    * The candidate undoes this if it is not promoted.
    */
   preparedId: string | null;
-  /** A diverged old main: main has begun to go back to it, so it begins no rejoin until this time. */
-  reserved: { readonly operationId: string; readonly untilMs: BootMs } | null;
+  /** A diverged old main: main has begun to go back to it, so it begins no rejoin. `askedMs`: when main last said so. */
+  reserved: { readonly operationId: string; readonly askedMs: BootMs } | null;
   /** The running attempt to swap the lists of rows after going back. */
   swapping: Promise<void> | null;
   /** Main: the operation for which it stopped writes, and when; null after a restart of this process. */

@@ -52,8 +52,7 @@ export function isOpenHandover(handover: Handover | null): handover is Handover 
 export function isGoingBack(context: StateContext): boolean {
   const { divergence = null, handover = null } = context.nodeFile.get().membership ?? {};
   if (divergence === null) return false;
-  const isReserved = (context.memory.handover.reserved?.untilMs ?? 0) > bootMs(context);
-  return isReserved || (isOpenHandover(handover) && handover.side === 'candidate');
+  return context.memory.handover.reserved !== null || (isOpenHandover(handover) && handover.side === 'candidate');
 }
 
 export async function beginHandover(context: StateContext, handover: Handover): Promise<void> {

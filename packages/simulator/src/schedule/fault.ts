@@ -110,7 +110,7 @@ export type Fault =
   /** An admin installs a new version on all servers. */
   | { readonly kind: 'update_installed' };
 
-export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows' | 'go_back';
+export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows' | 'go_back' | 'rejoin';
 
 /** A fault of one server. */
 export type ServerFault = Extract<Fault, { readonly node: number }>;

@@ -5,31 +5,32 @@ import { at, cut, trap, type Plot } from './plot.ts';
 import type { Random } from './random.ts';
 
 const LOST_MS = 4_000;
-const BACK_MS = 31_000;
+const BACK_MS = 18_000;
 export const GO_BACK_MS = BACK_MS + 7_000;
 
-/** Server 1 loses its power with a second of writes that nobody else has. Server 2 becomes main, and server 1 returns. */
+/** Server 1 dies with a second of writes that nobody else has. Server 2 becomes main, and server 1 returns. */
 export function oldMainReturns(nodes: number): PlannedFault[] {
   return [
     ...[2, 3].slice(0, nodes - 1).map((node) => at(LOST_MS - 1_000, { kind: 'receives_slowly', node, forMs: 2_000 })),
-    at(LOST_MS, { kind: 'power_cut', node: 1, forMs: BACK_MS - LOST_MS }),
+    at(LOST_MS, { kind: 'panel_killed', node: 1, forMs: BACK_MS - LOST_MS }),
+    at(LOST_MS, { kind: 'database_killed', node: 1, forMs: BACK_MS - LOST_MS }),
     at(LOST_MS + 500, { kind: 'chosen', node: 2 }),
   ];
 }
 
-/** The same, but server 1 is only cut off, and goes on writing as long as it may. */
+/** Server 1 is cut off, and goes on writing as long as it may. Another server takes over by itself. */
 function splitBrain(hasArbiter: boolean): PlannedFault[] {
-  const cuts = [hasArbiter ? [0] : [], 2, 3].flat().map((other) => cut(LOST_MS, 1, other, BACK_MS - LOST_MS));
-  return [...cuts, at(LOST_MS + 500, { kind: 'chosen', node: 2 })];
+  return [hasArbiter ? [0] : [], 2, 3].flat().map((other) => cut(LOST_MS, 1, other, BACK_MS - LOST_MS));
 }
 
 function plotWith(random: Random, faults: readonly PlannedFault[], autoRejoin: 'off' | 'always' = 'off'): Plot {
   const [hasArbiter, nodes] = [random.chance(0.5), random.chance(0.7) ? 2 : 3] as const;
-  const parting = random.chance(0.3) ? splitBrain(hasArbiter) : oldMainReturns(nodes);
+  const isSplit = random.chance(0.3);
+  const parting = isSplit ? splitBrain(hasArbiter) : oldMainReturns(nodes);
   return {
     // A careful admin adds rows as soon as there is a list, and that forbids going back.
     config: { hasArbiter, nodes, isNew: false, isAdminCareful: false },
-    settings: { auto_failover: hasArbiter, auto_rejoin: autoRejoin },
+    settings: { auto_failover: hasArbiter || isSplit, auto_rejoin: autoRejoin },
     faults: [...parting, at(GO_BACK_MS, { kind: 'pressed', button: 'go_back' }), ...faults],
     lengthMs: GO_BACK_MS + 16_000,
   };
@@ -51,13 +52,11 @@ function goesBack(random: Random): Plot {
 
 /** Another admin, or the old main itself, does the opposite at the same time. */
 function goesBackAgainstRejoin(random: Random): Plot {
-  const rival = random.pick<Fault>([
-    { kind: 'repaired', node: 1 },
-    { kind: 'pressed', button: 'add_rows' },
-  ]);
-  const faults = [at(GO_BACK_MS + random.between(-500, 1_000), rival)];
+  const rival: Fault = { kind: 'pressed', button: random.pick(['rejoin', 'add_rows'] as const) };
+  const faults = [at(GO_BACK_MS + random.between(-200, 600), rival)];
   // After a restart, the old main does not know that main is going back.
-  if (random.chance(0.3)) faults.push(at(GO_BACK_MS + 200, { kind: 'panel_killed', node: 1, forMs: 50 }));
+  if (random.chance(0.3))
+    faults.push(at(GO_BACK_MS + random.between(0, 300), { kind: 'panel_killed', node: 1, forMs: 50 }));
   return plotWith(random, faults, random.chance(0.2) ? 'always' : 'off');
 }
 

@@ -7,6 +7,7 @@ import type { Button } from '../schedule/fault.ts';
 import { addRows } from './add-rows.ts';
 import { ADMIN, ask, mainOf } from './admin.ts';
 import { goBackWhenOffered } from './go-back.ts';
+import { needsRepair, repair } from './repair.ts';
 import type { Server, World } from './world.ts';
 
 const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, world: World) => Promise<unknown>>> = {
@@ -18,6 +19,10 @@ const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, worl
   },
   rotate_secret: (context) => rotateSecret(context, ADMIN),
   go_back: goBackWhenOffered,
+  rejoin: (_context, _main, world) => {
+    for (const server of world.servers.filter(needsRepair)) repair(world, server);
+    return Promise.resolve();
+  },
   add_rows: (context, main, world) => addRows(world, main, context),
 };
 

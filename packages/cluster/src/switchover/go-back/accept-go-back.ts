@@ -14,19 +14,18 @@ import type { PlanRun, RunStep } from '../../operations/run-plan.ts';
 import { pullBeforeTakingOver } from '../../parity/pull-uploads.ts';
 import { sayWhyOutdated, whyListIsOutdated } from '../../replication/lost-rows/outdated-list.ts';
 import { swapLists } from '../../replication/lost-rows/swap-lists.ts';
-import { requireMembership } from '../../state/membership.ts';
+import { mainPeer, requireMembership, targetOf } from '../../state/membership.ts';
 import { bootMs } from '../../state/peer-contact.ts';
 import { isScriptUnderway, leavesDataIncomplete } from '../../state/script-progress.ts';
 import { judgeCandidate, requireOwnMain, takeOver } from '../accept-prepare.ts';
 import type { SwitchoverContext } from '../context.ts';
-import { prepareForPromotion } from '../prepare-for-promotion.ts';
+import { prepareForPromotion, undoPreparation } from '../prepare-for-promotion.ts';
 import { askGrant, candidateRun, type MainsWalEnd } from '../switchover-candidate.ts';
 import { refuse } from './check-go-back.ts';
 
 /** These are true of every diverged server. */
 const EXPECTED = ['diverged', 'not_streaming', 'lag'];
-/** If main falls silent, this server may rejoin again when all of main's steps have had their time. */
-const RESERVED_FOR_MS = PLANS.go_back_main.steps.reduce((sum, { limitMs }) => sum + limitMs, 0);
+const ASK_EVERY_MS = 3_000;
 
 /**
  * Answers main's request to get ready or to take over. A refusal is a reply with reasons.
@@ -51,11 +50,34 @@ export async function acceptGoBack(
   const blockers = await judgeCandidate(context, EXPECTED);
   const reasons = [...whyNotOwnData(context), ...blockers];
   if (reasons.length > 0 || body.stage === 'rehearse') return { reasons };
-  live.reserved = { operationId: body.operation_id, untilMs: bootMs(context) + RESERVED_FOR_MS };
+  live.reserved = { operationId: body.operation_id, askedMs: bootMs(context) };
   // With this, the status shows main's operation.
   live.preparedId = body.operation_id;
   await pullBeforeTakingOver(context);
   return { reasons };
+}
+
+/**
+ * Lets this server rejoin again if main's operation has ended, because main's message about that may be lost. Call it regularly.
+ * While main is silent, no rejoin is possible anyway.
+ */
+export async function endStaleReservation(context: SwitchoverContext, signal: AbortSignal): Promise<void> {
+  const live = context.memory.handover;
+  if (live.reserved === null || bootMs(context) - live.reserved.askedMs < ASK_EVERY_MS) return;
+  const { operationId: id } = live.reserved;
+  live.reserved = { operationId: id, askedMs: bootMs(context) };
+  const { membership } = context.nodeFile.get();
+  const main = membership === null ? null : mainPeer(membership);
+  try {
+    const options = { timeoutMs: ASK_EVERY_MS, signal, params: { id } };
+    const target = membership === null || main === null ? null : targetOf(membership, main);
+    const reply = target === null ? null : await context.peers.call('operationPart', target, undefined, options);
+    if (reply?.body.operation?.state !== 'running' && context.lock.running() === null)
+      await undoPreparation(context, id);
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    context.log.info({ reason: error.message }, 'main did not say whether it still goes back');
+  }
 }
 
 /** Returns why this server's data may not be the ones that were compared with main. */

@@ -1,0 +1,43 @@
+/** Slips in going back to a diverged old main (see slips.ts). */
+import { cluster, type Slip } from './slip.ts';
+
+const MAIN = 'switchover/go-back/go-back-main.ts';
+const OLD_MAIN = 'switchover/go-back/accept-go-back.ts';
+
+export const SLIPS_OF_GOING_BACK: Readonly<Record<string, Slip>> = {
+  back_with_gap: {
+    what: 'safety.md#going-back: main gives the grant although its list lacks rows',
+    plot: 'goesBack',
+    edits: [cluster(MAIN, '    requireComplete(list.gaps);\n', ''), cluster(OLD_MAIN, ' || list.gaps.length > 0', '')],
+  },
+  back_list_ends_early: {
+    what: "safety.md#going-back: main's last list ends where its WAL ended before it was shut",
+    plot: 'goesBack',
+    edits: [
+      cluster(
+        MAIN,
+        'await context.replication.endOfWal(signal)',
+        "parseLsn(context.comparedRowFiles.list()[0]?.last_lsn ?? '0/0')",
+      ),
+    ],
+  },
+  back_after_adding: {
+    what: 'safety.md#going-back: main goes back although rows were added to it',
+    plot: 'goesBackAgainstRejoin',
+    edits: [cluster('switchover/go-back/check-go-back.ts', 'list.fork_lsn === fork)', 'list.fork_lsn === "")')],
+  },
+  back_during_rejoin: {
+    what: 'safety.md#going-back: the old main rejoins while main goes back to it',
+    plot: 'goesBackAgainstRejoin',
+    edits: [
+      cluster('replication/rejoin-node.ts', 'if (isGoingBack(context))', 'if (false)'),
+      cluster(OLD_MAIN, '    refuse(whyNotOwnData(context));\n', ''),
+      cluster(OLD_MAIN, 'ownEnd !== parseLsn(divergence.own_last_lsn)', 'false'),
+    ],
+  },
+  back_list_too_early: {
+    what: "safety.md#going-back: main's list counts as lost rows before the old main is promoted",
+    plot: 'goesBack',
+    edits: [cluster('replication/lost-rows/swap-lists.ts', '({ id }) => promotionIds.includes(id)', '() => true')],
+  },
+};
