@@ -1,7 +1,9 @@
 /** Slips in how the rows of an old main are kept, and added to main (see slips.ts). */
-import { cluster, type Slip } from './slip.ts';
+import { cluster, failover, type Slip } from './slip.ts';
 
 const ADDING = 'replication/lost-rows/add-lost-row.ts';
+const MERGING = 'replication/lost-rows/merge-session.ts';
+const DECIDING = 'decision/auto-rejoin.ts';
 
 export const SLIPS_OF_LOST_ROWS: Readonly<Record<string, Slip>> = {
   list_with_gap: {
@@ -23,5 +25,38 @@ export const SLIPS_OF_LOST_ROWS: Readonly<Record<string, Slip>> = {
     what: "failover.md#add-a-row-to-main: a row replaces main's own change",
     plot: null,
     edits: [cluster(ADDING, '!row.is_changed_on_main && differing', 'differing')],
+  },
+  business_row_dropped: {
+    what: 'safety.md#rejoin: without an arbiter, a server with business rows rejoins by itself',
+    plot: 'oldMainReturns',
+    edits: [failover(DECIDING, '!hasArbiter && list?.isHarmless !== true', 'false')],
+  },
+  main_not_asked: {
+    what: 'safety.md#rejoin: without an arbiter, a server rejoins a main that takes no writes',
+    plot: 'newMainIsAway',
+    edits: [
+      failover(DECIDING, '!hasArbiter && !mainTakesWrites', 'false'),
+      cluster('replication/come-back.ts', '!context.arbiter.configured && ', 'false && '),
+    ],
+  },
+  rows_not_merged: {
+    what: 'safety.md#merging-radius-rows: a server rejoins before main has its RADIUS rows',
+    plot: 'oldMainReturns',
+    edits: [failover(DECIDING, "list.merge === 'due'", 'false')],
+  },
+  refusal_ignored: {
+    what: 'safety.md#merging-radius-rows: a server rejoins although main has refused a row',
+    plot: 'oldMainReturns',
+    edits: [failover(DECIDING, "list.merge === 'refused'", 'false')],
+  },
+  counter_lowered: {
+    what: "safety.md#merging-radius-rows: the old main's counter replaces a higher one",
+    plot: 'oldMainReturns',
+    edits: [cluster(MERGING, 'countOf(old, name) > countOf(main, name)', 'true')],
+  },
+  session_reopened: {
+    what: "safety.md#merging-radius-rows: the old main's open session replaces an ended one",
+    plot: 'oldMainReturns',
+    edits: [cluster(MERGING, ' || old[name] === null', ''), cluster(MERGING, 'hasStop(old) && !hasStop(main)', 'true')],
   },
 };

@@ -1,7 +1,7 @@
 /** The transaction in which main takes a row of an old main, and the checks of its result (docs/failover.md#add-a-row-to-main). */
 import type { AddedRowsPort, MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { AddedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { Addition, RowChange } from '../postgres/cluster-tables.ts';
 import { changesAfter, COLUMNS, placeOf, rowsAfter } from '../postgres/panel-rows.ts';
@@ -13,6 +13,8 @@ type Ask = <Answer>(answer: () => Answer) => Promise<Answer>;
 
 /** No client gets such a high id. */
 const FIRST_NEW_ID = 1_000_000;
+/** How often a rule of the database refuses a session. */
+const REFUSAL_RATE = 0.02;
 
 /** @param ask asks this server's PostgreSQL. */
 export function createAddedRowsPort(world: World, server: Server, ask: Ask): AddedRowsPort {
@@ -26,23 +28,25 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
     async change(listId, work) {
       const { begun, incarnation } = await ask(() => ({ begun: postgres.end, incarnation: postgres.incarnation }));
       const changes: RowChange[] = [];
-      let added: AddedRow | null = null;
+      const additions: Addition[] = [];
       const result = await work({
-        table: (name) => ask(() => tableOf(name, begun, ask, changes)),
+        table: (name) => ask(() => tableOf(world, name, begun, ask, changes)),
         added: (number) => ask(() => addedFrom(begun, listId).find((row) => row.number === number) ?? null),
-        record: (row) => ask(() => void (added = row)),
+        record: (added) => ask(() => void additions.push({ listId, added, change: changes.pop() ?? null })),
       });
       await ask(() => {
         const { tables } = postgres.end;
         // A real PostgreSQL lets the second of two such transactions wait. Here it fails.
         if (postgres.incarnation !== incarnation || tables.additions !== begun.tables.additions)
           throw new Fault('DATABASE_DOWN', 'The transaction was ended.');
-        if (added === null) return;
-        requireWritable(postgres);
-        const addition = { listId, added, change: changes[0] ?? null };
-        const wrong = whatIsWrong(server, begun, addition);
-        if (wrong !== null) world.violation ??= `${server.name} adds row ${String(added.number)} of a list: ${wrong}`;
-        postgres.write({ ...tables, additions: [...tables.additions, addition] });
+        if (additions.length > 0) requireWritable(postgres);
+        for (const addition of additions) {
+          const number = String(addition.added.number);
+          const wrong = whatIsWrong(world, server, begun, addition);
+          if (wrong !== null) world.violation ??= `${server.name} adds row ${number} of a list: ${wrong}`;
+          postgres.write({ ...tables, additions: [...postgres.end.tables.additions, addition] });
+          world.addedRows.add(`${listId} ${number}`);
+        }
       });
       return result;
     },
@@ -50,34 +54,68 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
 }
 
 /** Shows the rows as they were when the transaction began. Puts what it shall write into `changes`. */
-function tableOf(table: string, begun: WalRecord, ask: Ask, changes: RowChange[]): MainsTable | null {
+function tableOf(
+  { config, random }: World,
+  table: string,
+  begun: WalRecord,
+  ask: Ask,
+  changes: RowChange[],
+): MainsTable | null {
   const columns = COLUMNS[table];
   if (columns === undefined) return null;
-  const rows = rowsAfter(begun, 0);
-  const idOf = (key: RowValues): string => key['id'] ?? '';
+  const rows = rowsAfter(begun, 0, config.traffic);
+  let numbered = 0;
+  const sessionOf = (number: string): string =>
+    [...rows.values()].find(({ values }) => values?.['radacctid'] === number)?.id ?? '';
+  const idOf = (key: RowValues): string => key['id'] ?? key['acctuniqueid'] ?? sessionOf(key['radacctid'] ?? '');
   const find = (key: RowValues): RowValues | null => rows.get(placeOf({ table, id: idOf(key) }))?.values ?? null;
   const put = (key: RowValues, values: RowValues | null): Promise<void> =>
-    ask(() => void changes.push({ table, id: idOf(key), values }));
+    ask(() => {
+      const isRefused = table === 'radacct' && !config.isCalm && random.chance(REFUSAL_RATE);
+      if (isRefused) throw new Fault('NOT_AVAILABLE', 'A trigger refuses this row.');
+      changes.push({ table, id: idOf(key), values });
+    });
   return {
     columns,
     references: table === 'writes' ? [{ table, columns: [['parent_id', 'id']] }] : [],
     lock: (key) => ask(() => find(key)),
-    check: () => Promise.reject(new Error('The simulator adds rows one by one, without a preview.')),
-    nextNumber: () => ask(() => String(FIRST_NEW_ID + begun.number)),
-    insert: (values) => put(values, values),
+    check: () => Promise.reject(new Error('The simulator adds rows without a preview.')),
+    nextNumber: () => ask(() => String(FIRST_NEW_ID + begun.number + numbered++)),
+    insert: (values) =>
+      table === 'radacct' && find(values) !== null
+        ? Promise.reject(new Fault('DUPLICATE', 'Main has this session.'))
+        : put(values, values),
     update: (key, values) => put(key, { ...find(key), ...values }),
     remove: (key) => put(key, null),
   };
 }
 
+function whatIsLost(versions: readonly RowValues[], merged: RowValues): string | null {
+  const bytesOf = (row: RowValues): number => Number(row['acctoutputoctets']);
+  if (versions.some((each) => bytesOf(each) > bytesOf(merged))) return 'a counter is lower than before.';
+  const isReopened = merged['acctstoptime'] === null && versions.some((each) => each['acctstoptime'] !== null);
+  return isReopened ? 'an ended session is open.' : null;
+}
+
 /** Returns the promise that this addition breaks. null: none. */
-function whatIsWrong({ disk }: Server, begun: WalRecord, { listId, added, change }: Addition): string | null {
+function whatIsWrong(
+  { config }: World,
+  { disk }: Server,
+  begun: WalRecord,
+  { listId, added, change }: Addition,
+): string | null {
   const earlier = begun.tables.additions.filter((addition) => addition.listId === listId);
   if (earlier.some((addition) => addition.added.number === added.number)) return 'it was added before.';
   const list = disk.lostRowLists.find(({ id }) => id === listId);
-  if (change === null || list === undefined) return null;
-  const replaced = rowsAfter(begun, Number(parseLsn(list.fork_lsn))).get(placeOf(change));
   const listed = disk.lostRows.get(listId) ?? [];
+  const session = listed[added.number]?.table === 'radacct' ? listed[added.number]?.old : null;
+  if (session != null) {
+    const place = placeOf({ table: 'radacct', id: session['acctuniqueid'] ?? '' });
+    const before = rowsAfter(begun, 0, config.traffic).get(place)?.values ?? session;
+    return whatIsLost([session, before], change?.values ?? before);
+  }
+  if (change === null || list === undefined) return null;
+  const replaced = rowsAfter(begun, Number(parseLsn(list.fork_lsn)), config.traffic).get(placeOf(change));
   // A client on main may have tried to delete a row that did not exist. That changed nothing.
   const isNoChange = replaced?.values === null && listed[added.number]?.act === 'created';
   if (replaced !== undefined && !isNoChange) return `main's own change of "${placeOf(change)}" is lost.`;
@@ -86,5 +124,5 @@ function whatIsWrong({ disk }: Server, begun: WalRecord, { listId, added, change
   if (parent == null) return null;
   const isParent = ({ id, values }: RowChange): boolean =>
     id === change.values?.['parent_id'] && values?.['origin'] === parent['origin'];
-  return [...changesAfter(begun, 0)].some(isParent) ? null : 'it refers to a row of a stranger.';
+  return [...changesAfter(begun, 0, config.traffic)].some(isParent) ? null : 'it refers to a row of a stranger.';
 }

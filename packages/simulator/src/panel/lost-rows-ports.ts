@@ -2,7 +2,7 @@
 import type { LostRowFilesPort, MissingRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { FoundRow, LostRowList, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
-import { COLUMNS, originOf, placeOf, rowsAfter, type RowVersion } from '../postgres/panel-rows.ts';
+import { changesAfter, COLUMNS, originOf, placeOf, rowsAfter, type RowVersion } from '../postgres/panel-rows.ts';
 import { hasRecord, recordAt, type WalRecord } from '../postgres/wal.ts';
 import { membershipOf, nodeIdOf } from '../world/read-membership.ts';
 import { localCallMs, type Server, type World } from '../world/world.ts';
@@ -73,7 +73,9 @@ export function createLostRowsPorts(
   return {
     lostRows: {
       async read({ fork, end, take }) {
-        const rows = await ask(() => [...rowsAfter(recordAt(postgres.end, Number(end)), Number(fork)).values()]);
+        const rows = await ask(() => [
+          ...rowsAfter(recordAt(postgres.end, Number(end)), Number(fork), config.traffic).values(),
+        ]);
         const gap = !config.isCalm && random.chance(GAP_RATE) ? random.pick(GAPS) : null;
         // Here the number of a transaction is its LSN.
         await take((gap === null ? rows : rows.slice(0, -1)).map(asFound), Number(fork));
@@ -81,7 +83,7 @@ export function createLostRowsPorts(
       },
       compare: (rows, { nextXid }) =>
         ask(() => {
-          const own = rowsAfter(postgres.end, 0);
+          const own = rowsAfter(postgres.end, 0, config.traffic);
           return rows.map((row) => versionOf(row, own.get(row.place ?? ''), nextXid));
         }),
     },
@@ -93,11 +95,12 @@ export function createLostRowsPorts(
 
 function asFound(row: RowVersion): FoundRow {
   const { table, values: old } = row;
-  const act = old === null ? 'deleted' : table === 'writes' ? 'created' : 'changed';
+  const act = old === null ? 'deleted' : table === 'notes' ? 'changed' : 'created';
   return { table, act, at: null, by: null, old, place: placeOf(row), may_be_new: act === 'created' };
 }
 
-function versionOf({ act, old }: FoundRow, own: RowVersion | undefined, forkLsn: number): MainsVersion {
+function versionOf({ table, act, old }: FoundRow, own: RowVersion | undefined, forkLsn: number): MainsVersion {
+  if (table === 'radacct') return { act, main: own?.values ?? null, is_changed_on_main: own !== undefined };
   const isStranger = act === 'created' && own?.values?.['origin'] !== old?.['origin'];
   if (own === undefined || isStranger) return { act, main: null, is_changed_on_main: false };
   const isChanged = own.record.lsn > forkLsn;
@@ -114,7 +117,9 @@ export function checkRowsAreKept(world: World, server: Server): void {
   const kept = new Set(rows.filter(({ table }) => table === 'writes').map(({ old }) => old?.['origin']));
   for (let at: WalRecord | null = server.postgres.end; at !== null; at = at.before) {
     if (hasRecord(main.postgres.end, at)) return;
-    if (kept.has(originOf(at))) continue;
+    const [first] = changesAfter(at, at.before?.lsn ?? 0, world.config.traffic);
+    // `check-rejoin.ts` looks after the sessions.
+    if (first?.values?.['origin'] !== originOf(at) || kept.has(originOf(at))) continue;
     world.violation ??= `${server.name} is repaired, and its row at ${String(at.lsn)} is in no list.`;
   }
 }

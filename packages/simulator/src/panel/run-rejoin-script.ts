@@ -3,6 +3,7 @@ import { reportScriptPhase } from '@proxpanel/cluster/membership/report-script-p
 import { standbySourceOf } from '@proxpanel/cluster/state/membership';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
+import { checkAutomaticRejoin } from '../check-rejoin.ts';
 import { copyMain } from '../postgres/copy-main.ts';
 import type { Server, World } from '../world/world.ts';
 import { checkRowsAreKept } from './lost-rows-ports.ts';
@@ -17,6 +18,7 @@ export async function runRejoinScript(world: World, server: Server, process: Pan
   const isByItself = file?.join_script?.attempt !== undefined;
   // Nothing protects the rows of a person who promotes this server while its script runs. So the check comes first.
   if (isByItself) checkRowsAreKept(world, server);
+  if (isByItself && server.postgres.process === 'up') checkAutomaticRejoin(world, server);
   const copy = (): boolean => copyMain(world, server, source);
   await report(server, { phase: 'preflight', state: 'running', detail: '' });
   const isCopied = await process.ask(REPAIR_MS, copy);

@@ -9,6 +9,7 @@ import { PLOTS_OF_GOING_BACK } from './plots-of-going-back.ts';
 import { PLOTS_OF_ISOLATION } from './plots-of-isolation.ts';
 import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
 import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
+import { PLOTS_OF_REJOINS } from './plots-of-rejoins.ts';
 import { PLOTS_OF_UPKEEP } from './plots-of-upkeep.ts';
 import type { Random } from './random.ts';
 
@@ -266,6 +267,7 @@ export const PLOTS = {
   ...PLOTS_OF_PROMOTIONS,
   ...PLOTS_OF_CANDIDATES,
   ...PLOTS_OF_ISOLATION,
+  ...PLOTS_OF_REJOINS,
   panelHangs,
   arbiterAwayForMain,
   promiserRestarts,

@@ -59,6 +59,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     disturbedMs: 0,
     protectedRecord: null,
     restartWrites: new Set(),
+    addedRows: new Set(),
     forgivenRecord: null,
     choices: 0,
     placementRequests: { preferredNodeIds: new Set(), schedules: [], cancelledOn: new Set() },

@@ -7,6 +7,7 @@ import type { LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-row
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Random } from '../schedule/random.ts';
 import type { PanelProcess } from '../panel/panel-process.ts';
+import type { Traffic } from '../postgres/panel-rows.ts';
 import type { Postgres } from '../postgres/postgres.ts';
 import type { WalRecord } from '../postgres/wal.ts';
 import type { Etcd } from './etcd.ts';
@@ -38,6 +39,8 @@ export interface WorldConfig {
   readonly isolation?: { readonly hasOtherPath: boolean } | undefined;
   /** The panels also run the loops `exchange`, `verdict` and `figures` (start-panel.ts). */
   readonly exchangesState?: boolean;
+  /** What clients write (panel-rows.ts). Missing: business rows. */
+  readonly traffic?: Traffic;
   /** For scenarios that people read: nothing is lost or late by chance. */
   readonly isCalm: boolean;
 }
@@ -210,6 +213,8 @@ export interface World {
   forgivenRecord: WalRecord | null;
   /** What main wrote during a planned restart of its panel. */
   readonly restartWrites: Set<WalRecord>;
+  /** The rows that a main has ever committed from a list, as `LIST NUMBER`. */
+  readonly addedRows: Set<string>;
   /** The settings allow that acknowledged writes are lost. */
   isLossAllowed: boolean;
   /** How many choices of a main an admin has begun. Until the chosen one takes writes, the admin decides which writes are kept. */
