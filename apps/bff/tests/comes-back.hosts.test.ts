@@ -63,7 +63,7 @@ test('with async, an old main waits for an admin; with "always", it comes back a
       { describe: 'the event on main', until: (reply) => reply.events.length > 0 },
     );
     expect(events.events[0]?.message).toMatch(
-      /came back by itself in .* (One row that only it had is|\d+ rows that only it had are) in a list\.$/,
+      /rejoined by itself in .* (One row that only it had is|\d+ rows that only it had are) in a list\.$/,
     );
     const { dataDirectory } = old.server.postgres;
     const kept = await waitFor(() => readdir(dirname(dataDirectory)), {

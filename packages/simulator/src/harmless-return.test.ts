@@ -13,8 +13,9 @@ const settings = { failover_after_ms: 6_000, probe_interval_ms: 1_000, max_failo
 async function rejoinWithKill(hasArbiter: boolean, node: number, calls: number): Promise<boolean> {
   const base = configOf({ ...twoAlone, hasArbiter, settings });
   const config = { ...base, leaseTtlMs: 3_000, isNew: false, runsScripts: true, traffic: 'radius' as const };
-  const faults = [at(3, cut(1, 2, 1)), at(3.5, { kind: 'power_cut', node: 1, forMs: 11_000 })];
-  const world = await runFaults(5, { config, faults, peaceMs: 14_000 }, () => undefined);
+  const forMs = hasArbiter ? 11_000 : 24_000;
+  const faults = [at(3, cut(1, 2, 1)), at(3.5, { kind: 'power_cut', node: 1, forMs })];
+  const world = await runFaults(5, { config, faults, peaceMs: forMs }, () => undefined);
   const [old, main] = world.servers as [Server, Server];
   const hasDiverged = () => membershipOf(old)?.divergence != null;
   await world.time.runUntil(60_000, hasDiverged);
@@ -34,8 +35,9 @@ test.each([
   ['with', 'old', true, 1],
   ['with', 'new', true, 2],
 ])('%s an arbiter, and the %s main is killed', { timeout: 300_000 }, async (_, __, hasArbiter, node) => {
+  // Most calls of a panel with an arbiter are about the lease.
+  const stride = hasArbiter ? 3 : 1;
   let calls = 1;
-  while (await rejoinWithKill(hasArbiter, node, calls)) calls += 1;
-  console.log(calls);
+  while (await rejoinWithKill(hasArbiter, node, calls)) calls += stride;
   expect(calls).toBeGreaterThan(10);
 });

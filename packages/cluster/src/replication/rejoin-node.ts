@@ -3,6 +3,7 @@
  * admin starts the repair (POST /api/cluster/rejoin). Once it is certain that this server's data are a copy of main's, its
  * fence (the stop of its writes) and its "diverged" mark are removed.
  */
+import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
@@ -209,7 +210,12 @@ async function tellEnd(context: ReplicationContext, before: Membership): Promise
     message:
       tookMs === null
         ? say('"{name}" follows "{main}" again; what only it held is in its old data directory.', { name, main })
-        : sayReturn({ name, main, took_ms: tookMs, rows: list === undefined ? 0 : countOf(list) }),
+        : sayReturn({
+            name,
+            main,
+            took_ms: tookMs,
+            rows: list === undefined || summarizeList(list).isHarmless ? 0 : countOf(list),
+          }),
     details: {
       bytes_past_fork: divergence?.bytes_past_fork ?? null,
       fork_lsn: divergence?.fork_lsn ?? null,
@@ -219,11 +225,11 @@ async function tellEnd(context: ReplicationContext, before: Membership): Promise
 }
 
 function sayReturn(values: { name: string; main: string; took_ms: number; rows: number }): Sentence {
-  if (values.rows === 0) return say('"{name}" came back by itself in {took_ms}, and follows "{main}" again.', values);
+  if (values.rows === 0) return say('"{name}" rejoined by itself in {took_ms}, and follows "{main}" again.', values);
   return say(
     values.rows === 1
-      ? '"{name}" came back by itself in {took_ms}, and follows "{main}" again. One row that only it had is in a list.'
-      : '"{name}" came back by itself in {took_ms}, and follows "{main}" again. {rows} rows that only it had are in a list.',
+      ? '"{name}" rejoined by itself in {took_ms}, and follows "{main}" again. One row that only it had is in a list.'
+      : '"{name}" rejoined by itself in {took_ms}, and follows "{main}" again. {rows} rows that only it had are in a list.',
     values,
   );
 }

@@ -3,8 +3,8 @@ import { at, cut, type Plot } from './plot.ts';
 import type { Random } from './random.ts';
 
 const CUT_AT_MS = 3_000;
-/** Long enough for a failover without an arbiter. */
-const CUT_MS = 14_000;
+/** Without an arbiter, the secondary's WAL receiver must time out first. */
+const CUT_MS = 24_000;
 const HEALED_MS = CUT_AT_MS + CUT_MS;
 const LIMITLESS = {
   auto_failover: true,

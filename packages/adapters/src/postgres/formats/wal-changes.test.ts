@@ -158,3 +158,10 @@ test('it says what is not in the list', () => {
   ];
   expect(read(lines, 1)).toMatchObject({ elsewhere: 1, leftOut: 1, removedFiles: [16389, 16391] });
 });
+
+test('a transaction is settled only if it and all older ones have ended before the fork', () => {
+  const ends = [commit(1, '0/F10'), commit(3, '0/F20'), commit(2, '0/1100')];
+  expect(read([running('0/F00', 4), ...ends]).settledXid).toBe(2);
+  expect(read([running('0/F00', 4), commit(2, '0/F08'), ...ends.slice(0, 2)]).settledXid).toBe(4);
+  expect(read([...ends, running('0/1200', 4)]).settledXid).toBeNull();
+});
