@@ -29,7 +29,10 @@ export const SLIPS_OF_LOST_ROWS: Readonly<Record<string, Slip>> = {
   business_row_dropped: {
     what: 'safety.md#rejoin: without an arbiter, a server with business rows rejoins by itself',
     plot: 'oldMainReturns',
-    edits: [failover(DECIDING, '!hasArbiter && list?.isHarmless !== true', 'false')],
+    edits: [
+      failover(DECIDING, '!hasArbiter && list?.isHarmless !== true', 'false'),
+      failover(DECIDING, "=== 'always' && hasArbiter", "=== 'always'"),
+    ],
   },
   main_not_asked: {
     what: 'safety.md#rejoin: without an arbiter, a server rejoins a main that takes no writes',

@@ -3,10 +3,10 @@ import type { AddAllResult } from '@proxpanel/contracts/cluster/lost-rows';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
-import { answerPeerStatus } from '../peers/answer-peer-status.ts';
 import type { VerifiedPeer } from '../ports/peer-ports.ts';
 import { withMembership } from '../state/membership.ts';
 import { AT, anOldMain, divergence, foundRow, promotion } from '../testing/old-main-in-memory.ts';
+import { statusOfMain } from '../testing/secondary-in-memory.ts';
 import { comeBack } from './come-back.ts';
 import { acceptMerge } from './lost-rows/merge-list.ts';
 
@@ -19,20 +19,7 @@ async function withoutArbiter(tables: readonly string[] = []) {
   const { context, server, world } = old;
   server.outside.arbiter = null;
   world.found = tables.map((table) => ({ ...foundRow, table }));
-  const asMain = {
-    node_id: 1,
-    role: 'main',
-    effective_role: 'main',
-    database_state: 'writable',
-    gate_open: true,
-  } as const;
-  const reply = {
-    ...answerPeerStatus(context),
-    ...asMain,
-    standing: 'following' as const,
-    promotions: [promotion],
-    timeline: 2,
-  };
+  const reply = { ...statusOfMain, term: 2, promotions: [promotion], timeline: 2 };
   context.memory.probes.set(1, { lastGoodAtMs: 0, lastFailedAtMs: null, lastFailure: null, reply });
   const answers = server.members.get(1)?.answers ?? {};
   const says = (changes: Partial<PeerStatusReply>) => void (answers['peerStatus'] = () => ({ ...reply, ...changes }));

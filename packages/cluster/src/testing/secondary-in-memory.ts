@@ -13,7 +13,7 @@ import { testClock, testRandom } from './test-clock.ts';
 const AT = '2026-01-01T00:00:00.000Z';
 
 /** The status of node 1: main of term 1 on timeline 1, at LSN 0/3000000. */
-const statusOfMain = {
+export const statusOfMain = {
   server_id: 'a3f0c1de-0000-4000-8000-000000000001',
   node_id: 1,
   role: 'main',

@@ -14,7 +14,7 @@ type Ask = <Answer>(answer: () => Answer) => Promise<Answer>;
 /** No client gets such a high id. */
 const FIRST_NEW_ID = 1_000_000;
 /** How often a rule of the database refuses a session. */
-const REFUSAL_RATE = 0.02;
+const REFUSAL_RATE = 0.01;
 
 /** @param ask asks this server's PostgreSQL. */
 export function createAddedRowsPort(world: World, server: Server, ask: Ask): AddedRowsPort {

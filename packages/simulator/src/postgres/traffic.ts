@@ -12,6 +12,8 @@ import { isExcused, serverOf, type Server, type World, walTimeoutMs } from '../w
 export const WRITE_BYTES = 1024 * 1024;
 const ROUND_MS = 50;
 const CLIENTS_EVERY_ROUNDS = 2;
+/** RADIUS' rows are small, so an old main stays within the limits of an automatic rejoin. */
+const SESSION_BYTES = 1_000;
 
 /** Lets clients write and WAL flow, until the end of the world. Clients ask PostgreSQL itself, not the panel. */
 export function startTraffic(world: World): void {
@@ -24,7 +26,7 @@ export function startTraffic(world: World): void {
       watchWalDisk(world, server);
       if (!takesWrites(server)) continue;
       forgetSilentStandbys(world, server);
-      if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, WRITE_BYTES);
+      if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, writeBytesOf(world));
       if (isInPlannedRestart(world, server)) world.restartWrites.add(server.postgres.end);
       acknowledge(world, server);
     }
@@ -45,6 +47,10 @@ function forgetSilentStandbys({ config }: World, { machine, postgres: { standbys
 function isInPlannedRestart({ arbiter }: World, server: Server): boolean {
   const lease = arbiter?.view.main;
   return lease?.nodeId === nodeIdOf(server) && lease.grantedTtlMs > lease.ttlMs;
+}
+
+function writeBytesOf({ config }: World): number {
+  return (config.traffic ?? 'business') === 'business' ? WRITE_BYTES : SESSION_BYTES;
 }
 
 /** Returns whether a client could write here. A machine that is suspended or off answers nobody. */

@@ -15,7 +15,7 @@ const LIMITLESS = {
 /** Main is cut off and replaced. When it is back, either server may be hit at any call of the list, the merge or the rejoin. */
 function oldMainReturns(random: Random): Plot {
   const hasArbiter = random.chance(0.4);
-  const traffic = random.pick(['radius', 'radius', 'radius', 'mostly_radius', 'idle'] as const);
+  const traffic = random.pick(['radius', 'radius', 'radius', 'mostly_radius', 'mostly_radius', 'idle'] as const);
   const faults = [cut(CUT_AT_MS, 1, 2, CUT_MS)];
   if (hasArbiter) faults.push(cut(CUT_AT_MS, 1, 0, CUT_MS));
   if (random.chance(0.6)) {
