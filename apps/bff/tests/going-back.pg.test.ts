@@ -9,6 +9,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { cli } from './support/command-line.ts';
 import { expectRefusal, readNodeFile, subscribersOf } from './support/panel-status.ts';
 import { promoteWhenLost, waitForEnd, writableServers } from './support/promotions.ts';
 
@@ -90,9 +91,11 @@ test('the old main is main again, and the former main keeps its rows', async () 
   expect(readNodeFile(b.server).membership).toMatchObject({ term: 3, fence: { kind: 'superseded' } });
 });
 
-test('the admin may choose again, also a second time', async () => {
+test('the admin may choose again, also on the command line', async () => {
   await sell(a, 'later-on-a');
-  await goBack(a, b);
+  await offeredPath(b);
+  const { exitCode, stdout, stderr } = await cli(b.server, 'promote', '--go-back', '--confirm', 'b');
+  expect(exitCode, stdout + stderr).toBe(0);
   await sell(b, 'later-on-b');
   await goBack(b, a);
 });

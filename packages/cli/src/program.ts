@@ -100,6 +100,7 @@ program
   .description('on a secondary: make it main; on a main: hand over to the secondary, or go on where it waits read-only')
   .option('--emergency', 'main is lost: promote this secondary')
   .option('--switchover', 'planned, main alive, nothing lost')
+  .option('--go-back', 'after a split brain: make the diverged old main the main server again')
   .option('--without-arbiter', 'emergency: although the arbiter does not answer')
   .option('--confirm <name>', 'the name that would have to be typed')
   .option('--reason <text>', 'kept with the event')

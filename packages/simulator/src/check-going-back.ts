@@ -15,6 +15,7 @@ export function checkGoingBack(world: World, server: Server, { id, from_node_id:
   const fail = (what: string): void =>
     void (world.violation ??= `${main.name} goes back to ${server.name}, although ${what}.`);
   if (hasRecord(main.postgres.end, last)) fail('its own rows were removed by a rejoin');
+  if (server.panel?.context.memory.isScriptRunning === true) fail('its rejoin runs');
   if (server.disk.lostRowLists.some((list) => hasAddedRows(main, list, server))) fail('rows were added to main');
   if (!server.disk.comparedLists.some((list) => list.id === id)) fail('it has no list of main');
   const kept = new Set(server.disk.comparedRows.get(id)?.map(({ old }) => old?.['origin']));

@@ -137,12 +137,13 @@ describe('main refuses, with the reason', () => {
     ['member_silent', { kind: 'panel_killed', node: 1, forMs: 60_000 }],
     ['member_silent', { kind: 'power_cut', node: 3, forMs: 60_000 }],
     ['versions_differ', { kind: 'updated', node: 3, version: '1.0.0~1' }],
+    ['members_changed', { kind: 'removed', node: 3 }],
     ['rows_added', { kind: 'pressed', button: 'add_rows' }],
   ] as const)('%s after %j', async (code, fault) => {
     const { world, main } = await diverge(false, [], 3);
     expect(await reasonsOf(world, main)).toEqual([]);
     world.strike(fault);
-    await goOn(world, 2_000);
+    await goOn(world, 12_000);
     expect(await reasonsOf(world, main)).toEqual([code]);
   });
 

@@ -6,6 +6,7 @@ import type { PromoteBody } from '@proxpanel/contracts/cluster/operations';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Fault } from '@proxpanel/contracts/fault';
 import { followOperation, reportOutcome } from './follow-operation.ts';
+import { runGoBack } from './go-back.ts';
 import type { OpenPanel } from './panel.ts';
 import { resumeWaitingMain } from './resume-waiting-main.ts';
 import type { ClaimOptions } from './claim-main.ts';
@@ -14,6 +15,7 @@ import { confirmYes, typedName, type Terminal } from '../terminal.ts';
 export interface PromoteOptions extends ClaimOptions {
   readonly emergency?: boolean;
   readonly switchover?: boolean;
+  readonly goBack?: boolean;
   readonly withoutArbiter?: boolean;
   readonly yes?: boolean;
 }
@@ -24,6 +26,12 @@ export interface PromoteOptions extends ClaimOptions {
 export async function runPromote(panel: OpenPanel, terminal: Terminal, options: PromoteOptions): Promise<void> {
   if (options.emergency === true && options.switchover === true) {
     throw new Fault('INVALID_REQUEST', 'Say --emergency or --switchover, not both.');
+  }
+  if (options.goBack === true) {
+    if (options.emergency === true || options.switchover === true || options.withoutArbiter === true) {
+      throw new Fault('INVALID_REQUEST', '--go-back does not go with --emergency, --switchover or --without-arbiter.');
+    }
+    return runGoBack(panel, terminal, options);
   }
   const status = await panel.api.call('clusterStatus');
   const { role } = status.server;

@@ -10,7 +10,7 @@ import type { PromotionContext } from './context.ts';
 
 /** The parts of an operation that the rows and events of the promotion contain. */
 export type PromotionCause = Pick<Operation, 'id' | 'kind' | 'actor' | 'reason' | 'started_at'> &
-  Partial<Pick<Operation, 'phases' | 'replaces' | 'from_node_id'>>;
+  Partial<Pick<Operation, 'phases' | 'replaces' | 'from_node_id' | 'goes_back'>>;
 
 /**
  * Returns the events of a promotion. If main has promoted itself again, the cluster has the same main as before, so there is
@@ -31,6 +31,7 @@ export function eventsOf(
     timeline: promotion.timeline,
     fork_lsn: promotion.fork_lsn,
     reason: cause.reason,
+    ...(cause.goes_back === true ? { goes_back: true } : {}),
   };
   const base = { actor: cause.actor, nodeId, details } as const;
   if (wasMain) {

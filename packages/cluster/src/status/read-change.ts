@@ -77,7 +77,7 @@ export async function readOperation(context: StatusContext, id: string): Promise
 /** Returns how long writes paused in this server's last completed switchover, as its report shows it. null: not known. */
 export async function readLastGapMs(context: StatusContext): Promise<number | null> {
   const all = await context.operationFiles.list();
-  const last = all.find(({ kind, state }) => kind === 'switchover' && state === 'completed');
+  const last = all.find((each) => each.kind === 'switchover' && each.state === 'completed' && each.goes_back !== true);
   return last === undefined ? null : ((await readOperation(context, last.id)).change?.writes_shut_ms ?? null);
 }
 
@@ -106,9 +106,10 @@ function isGapKnown(context: StatusContext, operation: Operation): boolean {
 }
 
 /** Returns the last completed change of the same kind. The page takes the expected duration of each step from it. */
-async function changeBefore({ operationFiles }: StatusContext, { id, kind }: Operation): Promise<Operation | null> {
+async function changeBefore({ operationFiles }: StatusContext, operation: Operation): Promise<Operation | null> {
   const all = await operationFiles.list();
-  return all.find((other) => other.id !== id && other.kind === kind && other.state === 'completed') ?? null;
+  const alike = all.filter((other) => other.kind === operation.kind && other.goes_back === operation.goes_back);
+  return alike.find((other) => other.id !== operation.id && other.state === 'completed') ?? null;
 }
 
 /**

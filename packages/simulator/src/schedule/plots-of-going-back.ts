@@ -7,6 +7,8 @@ import type { Random } from './random.ts';
 const LOST_MS = 4_000;
 const BACK_MS = 18_000;
 export const GO_BACK_MS = BACK_MS + 7_000;
+/** Later in the plots, whose promotions may be slow. */
+const CHOICE_MS = 36_000;
 
 /** Server 1 dies with a second of writes that nobody else has. Server 2 becomes main, and server 1 returns. */
 export function oldMainReturns(nodes: number): PlannedFault[] {
@@ -31,8 +33,8 @@ function plotWith(random: Random, faults: readonly PlannedFault[], autoRejoin: '
     // A careful admin adds rows as soon as there is a list, and that forbids going back.
     config: { hasArbiter, nodes, isNew: false, isAdminCareful: false },
     settings: { auto_failover: hasArbiter || isSplit, auto_rejoin: autoRejoin },
-    faults: [...parting, at(GO_BACK_MS, { kind: 'pressed', button: 'go_back' }), ...faults],
-    lengthMs: GO_BACK_MS + 16_000,
+    faults: [...parting, at(CHOICE_MS, { kind: 'pressed', button: 'go_back' }), ...faults],
+    lengthMs: CHOICE_MS + 12_000,
   };
 }
 
@@ -45,18 +47,18 @@ function goesBack(random: Random): Plot {
   const step = random.pick(stepNames(node === 1 ? 'go_back_candidate' : 'go_back_main'));
   const calls = random.between(1, 200);
   const hit = random.chance(0.5)
-    ? trap(GO_BACK_MS - 1, node, step, then, forMs)
-    : at(GO_BACK_MS, { kind: 'at_call', node, calls, isSent: random.chance(0.5), then, forMs });
+    ? trap(CHOICE_MS - 1, node, step, then, forMs)
+    : at(CHOICE_MS, { kind: 'at_call', node, calls, isSent: random.chance(0.5), then, forMs });
   return plotWith(random, [hit]);
 }
 
 /** Another admin, or the old main itself, does the opposite at the same time. */
 function goesBackAgainstRejoin(random: Random): Plot {
   const rival: Fault = { kind: 'pressed', button: random.pick(['rejoin', 'add_rows'] as const) };
-  const faults = [at(GO_BACK_MS + random.between(-200, 600), rival)];
+  const faults = [at(CHOICE_MS + random.between(-100, 400), rival)];
   // After a restart, the old main does not know that main is going back.
   if (random.chance(0.3))
-    faults.push(at(GO_BACK_MS + random.between(0, 300), { kind: 'panel_killed', node: 1, forMs: 50 }));
+    faults.push(at(CHOICE_MS + random.between(0, 300), { kind: 'panel_killed', node: 1, forMs: 50 }));
   return plotWith(random, faults, random.chance(0.2) ? 'always' : 'off');
 }
 

@@ -49,6 +49,7 @@ export async function acceptGoBack(
   }
   const blockers = await judgeCandidate(context, EXPECTED);
   const reasons = [...whyNotOwnData(context), ...blockers];
+  if (reasons.length === 0) reasons.push(...(await whyOtherMembers(context)));
   if (reasons.length > 0 || body.stage === 'rehearse') return { reasons };
   live.reserved = { operationId: body.operation_id, askedMs: bootMs(context) };
   // With this, the status shows main's operation.
@@ -94,6 +95,14 @@ function whyNotOwnData(context: SwitchoverContext): Reason[] {
   if (isScriptRunning || isOpen || positions?.receiver != null) return [rejoinBegun];
   const outdated = whyListIsOutdated(context);
   return outdated === null ? [] : [{ code: 'not_diverged', ...sayWhyOutdated(outdated) }];
+}
+
+/** No list has the cluster's own tables and logins. This database would forget a new member, and let a removed one in again. */
+async function whyOtherMembers({ rows, nodeFile }: SwitchoverContext): Promise<Reason[]> {
+  const listed = (await rows.listNodes()).filter((node) => node.removed_at === null).map(({ id }) => id);
+  const { peers } = requireMembership(nodeFile.get());
+  if (listed.length === peers.length && peers.every(({ node_id: id }) => listed.includes(id))) return [];
+  return [{ code: 'members_changed', ...say('A server has joined or left the cluster since this one was main.') }];
 }
 
 const rejoinBegun: Reason = { code: 'rejoin_begun', ...say('Its rejoin has begun.') };
