@@ -198,7 +198,7 @@ test('Protection says how long a report on a secondary may run', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster/protection');
   const card = await screen.findByRole('region', { name: 'Long reports on a secondary' });
-  expect(card.textContent).toMatch(/two hours.*at most 30 s/);
+  expect(card.textContent).toMatch(/two hours.*after 30 s/);
 });
 
 test('a dialog that a button opened closes to the page of that button', async () => {

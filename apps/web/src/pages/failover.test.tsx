@@ -148,7 +148,7 @@ test('an arbiter that is away is shown as that; without one the page says what i
   statusIs(() => secondaryStatus({ poll_after_ms: 500, arbiter }));
   openPanel('/settings/cluster/protection');
   const card = await screen.findByRole('region', { name: 'Arbiter' });
-  expect(within(card).getByText(/a main that is cut off stops writing/)).toBeTruthy();
+  expect(within(card).getByText(/A main that is cut off stops writing/)).toBeTruthy();
   arbiter = arbiterAnswers({ state: 'away', lease_node_id: null, deadline_in_ms: null, guard_alive: null });
   expect(await screen.findByText('unreachable')).toBeTruthy();
   expect(within(screen.getByRole('region', { name: 'Arbiter' })).getByText('nobody')).toBeTruthy();

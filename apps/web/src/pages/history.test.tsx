@@ -29,7 +29,7 @@ const failover = /DC2 Secondary became the main server/;
 test('a failover is one row, which opens to its steps and its details', async () => {
   const user = openPanel(address);
   const row = await screen.findByRole('button', { name: failover });
-  expect(row.textContent).toContain('Warning');
+  expect(row.textContent).toContain('Critical');
   expect(screen.getAllByRole('button', { name: /DC2 Secondary (takes over|became)/ })).toHaveLength(1);
   expect(row.getAttribute('aria-expanded')).toBe('false');
   await user.click(row);
@@ -53,7 +53,7 @@ test('a failover is one row, which opens to its steps and its details', async ()
 test('filters stand in the address, are the server’s, and are in the exported file', async () => {
   const user = openPanel(`${address}?severity=nonsense&group=change_of_main`);
   await screen.findByRole('button', { name: failover });
-  expect(screen.queryByRole('button', { name: /karim holds/ })).toBeNull();
+  expect(screen.queryByRole('button', { name: /karim paused/ })).toBeNull();
   await user.selectOptions(screen.getByRole('combobox', { name: 'Server' }), 'DC1 Primary');
   await waitFor(() => {
     expect(screen.queryByRole('button', { name: failover })).toBeNull();
@@ -86,7 +86,7 @@ test('a search that finds nothing says so and leads back to everything', async (
 
 test('new events wait behind a button, so that nothing moves while somebody reads', async () => {
   const user = openPanel(`${address}?group=settings`);
-  await screen.findByRole('button', { name: /karim holds/ });
+  await screen.findByRole('button', { name: /karim paused/ });
   events = [
     event(0, { type: 'hold_ended', message: 'karim ended the hold on automatic failover.' }),
     event(0, { type: 'node_offline', message: '"DC2 Secondary" is silent.' }),
@@ -126,7 +126,7 @@ test('without its database a server shows what it noted itself, and offers no fi
   );
   openPanel(address);
   await screen.findByText(/PostgreSQL does not answer\. These are only the events/);
-  expect(screen.getByRole('button', { name: /karim holds/ })).toBeTruthy();
+  expect(screen.getByRole('button', { name: /karim paused/ })).toBeTruthy();
   expect(screen.queryByRole('button', { name: 'Export' })).toBeNull();
 });
 

@@ -217,7 +217,7 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
         code: 'change_taken_back',
         level: 'at_risk',
         since: agoIso(60_000),
-        sentence: 'The last change of main was taken back.',
+        sentence: 'The last switchover was rolled back.',
         consequence: 'DC2 Secondary did not ask for the grant in time. Nobody could write for 5 s.',
       }),
       operation: takenBack(),
