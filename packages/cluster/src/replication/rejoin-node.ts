@@ -4,11 +4,12 @@
  * fence (the stop of its writes) and its "diverged" mark are removed.
  */
 import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { ReplicationContext } from './context.ts';
 import { askMain } from './attach-to-main.ts';
@@ -210,12 +211,7 @@ async function tellEnd(context: ReplicationContext, before: Membership): Promise
     message:
       tookMs === null
         ? say('"{name}" follows "{main}" again; what only it held is in its old data directory.', { name, main })
-        : sayReturn({
-            name,
-            main,
-            took_ms: tookMs,
-            rows: list === undefined || summarizeList(list).isHarmless ? 0 : countOf(list),
-          }),
+        : sayReturn({ name, main, took_ms: tookMs }, list),
     details: {
       bytes_past_fork: divergence?.bytes_past_fork ?? null,
       fork_lsn: divergence?.fork_lsn ?? null,
@@ -224,8 +220,12 @@ async function tellEnd(context: ReplicationContext, before: Membership): Promise
   });
 }
 
-function sayReturn(values: { name: string; main: string; took_ms: number; rows: number }): Sentence {
-  if (values.rows === 0) return say('"{name}" rejoined by itself in {took_ms}, and follows "{main}" again.', values);
+function sayReturn(names: { name: string; main: string; took_ms: number }, list: LostRowList | undefined): Sentence {
+  const rejoined = say('"{name}" rejoined by itself in {took_ms}, and follows "{main}" again.', names);
+  if (list === undefined) return rejoined;
+  // Main has merged the rows of a harmless list.
+  if (summarizeList(list).isHarmless) return inTurn(rejoined, say('Nothing was lost.'));
+  const values = { ...names, rows: countOf(list) };
   return say(
     values.rows === 1
       ? '"{name}" rejoined by itself in {took_ms}, and follows "{main}" again. One row that only it had is in a list.'

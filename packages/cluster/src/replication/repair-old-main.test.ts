@@ -149,7 +149,7 @@ test('safety.md#rejoin: the repair counts as ended once WAL arrives from main, a
 });
 
 test.each([
-  [0, /rejoined by itself in 60 s, and follows "Node 1" again\.$/],
+  [0, /rejoined by itself in 60 s, and follows "Node 1" again\. Nothing was lost\.$/],
   [1, /One row that only it had is in a list\.$/],
   [2, /2 rows that only it had are in a list\.$/],
 ])('an old main that rejoined by itself says how many of its rows are in a list: %i', async (count, message) => {

@@ -17,7 +17,7 @@ const UNEDITED_SQL = `
  * first, or an edit in between would be missed. What cannot be proved counts as edited.
  */
 export async function findUnedited(
-  session: Session,
+  session: Pick<Session, 'query'>,
   rows: readonly RowValues[],
   xid: number,
 ): Promise<ReadonlySet<RowValues>> {
