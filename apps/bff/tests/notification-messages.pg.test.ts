@@ -4,6 +4,7 @@ import { deliveriesReplySchema, type Delivery } from '@proxpanel/contracts/clust
 import { startHttpReceiver, startSmtpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { membershipIn } from './support/leavers.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import {
   askToSwitch,
@@ -57,7 +58,7 @@ test('five good switchovers give five messages and no alarm', async () => {
   expect(smtp.mails).toHaveLength(5);
 }, 240_000);
 
-test('the loss of main and the takeover arrive, although the receiver was down and the panel was killed', async () => {
+test('the loss of main, the takeover and the removal arrive, although the receiver was down and the panel was killed', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   receiver.answerWith(503);
   await main.kill();
@@ -73,4 +74,12 @@ test('the loss of main and the takeover arrive, although the receiver was down a
   await waitFor(() => received().some(({ type }) => type === 'failover.completed'), { describe: 'the takeover' });
   expect(lost()[0]?.id).toBe(refused?.id);
   expect(refused?.body).toContain(`:${String(secondary.ports.bff)}/settings/cluster`);
+  const incidents = received().map(
+    ({ body }) => (JSON.parse(body) as { data: { incident_id: string } }).data.incident_id,
+  );
+  expect([...new Set(incidents)]).toEqual([expect.any(String)]);
+
+  const panel = panelOf(pair, secondary);
+  await panel.expectOk(panel.delete(`/api/cluster/nodes/${String(membershipIn(main).node_id)}`));
+  await waitFor(() => received().some(({ type }) => type === 'member.left'), { describe: 'the removal' });
 }, 180_000);

@@ -3,6 +3,7 @@ import type { Message } from '@proxpanel/contracts/cluster/notification-ledger';
 import { z } from 'zod';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
+import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
 import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
 import { saidSchema } from '@proxpanel/contracts/primitives';
 import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/own-blockers';
@@ -78,7 +79,7 @@ type Words = Pick<Message, 'title' | 'text'>;
 function saySwitchover({ message, actor }: ClusterEvent, { said, reason, goes_back: goesBack }: Details): Words {
   const [title] = headlineAndRest({ sentence: message, said });
   const who =
-    reason === 'Scheduled switchover'
+    reason === SCHEDULED_REASON
       ? say('{actor} had scheduled it.', { actor })
       : actor === 'system'
         ? say('It is the preferred main.')
