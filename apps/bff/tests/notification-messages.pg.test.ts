@@ -4,7 +4,7 @@ import { deliveriesReplySchema, type Delivery } from '@proxpanel/contracts/clust
 import { startHttpReceiver, startSmtpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { membershipIn } from './support/leavers.ts';
+import { readNodeFile } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import {
   askToSwitch,
@@ -80,6 +80,6 @@ test('the loss of main, the takeover and the removal arrive, although the receiv
   expect([...new Set(incidents)]).toEqual([expect.any(String)]);
 
   const panel = panelOf(pair, secondary);
-  await panel.expectOk(panel.delete(`/api/cluster/nodes/${String(membershipIn(main).node_id)}`));
+  await panel.expectOk(panel.delete(`/api/cluster/nodes/${String(readNodeFile(main).membership?.node_id)}`));
   await waitFor(() => received().some(({ type }) => type === 'member.left'), { describe: 'the removal' });
 }, 180_000);

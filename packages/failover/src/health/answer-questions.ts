@@ -42,8 +42,14 @@ function canDataBeLost(judged: Judged): Reply {
   if (has('starting')) {
     return reply('unknown', {}, say('Not known yet'), say('This server has not seen enough of the others.'));
   }
-  if (has('split_brain') || has('diverged_here')) {
-    const reason = say('{self} and {main} hold different rows. Both keep theirs until you choose.', { self, main });
+  const differing = findings.find(
+    ({ code, level, rank }) => code === 'split_brain' || (rank === 'missing_data' && level === 'act_now'),
+  );
+  if (differing !== undefined) {
+    const reason = say('{self} and {main} hold different rows. Both keep theirs until you choose.', {
+      self: String(differing.params['other'] ?? self),
+      main,
+    });
     return reply('you_choose', { self, main }, say('Only the rows that you give up'), reason);
   }
   if (loss !== null) {

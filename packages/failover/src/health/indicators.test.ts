@@ -60,7 +60,7 @@ test.each(OFF)('%s, and no other, is off with %j', (name, facts, ok) => {
 test.each<[IndicatorName, Partial<ReadinessFacts>, string]>([
   ['replication_lag', { replayLagSeconds: 0 }, 'The secondary has replayed all that main has written.'],
   ['replication_lag', { replayLagSeconds: 12 }, 'The secondary is 12 s behind.'],
-  ['slot_active', { slotActive: null }, 'Whether the replication slot is in use cannot be told now.'],
+  ['slot_active', { slotActive: null }, 'Replication slot: unknown.'],
   ['slot_active', { slotActive: false }, 'Nobody reads from the replication slot.'],
   ['in_recovery', { secondaryInRecovery: null }, "The secondary's database cannot be asked now."],
   ['in_recovery', { secondaryInRecovery: false }, "The secondary's database is not in recovery: it follows nobody."],
@@ -78,7 +78,7 @@ test('every sentence is one', () => {
 test.each<readonly [name: IndicatorName, facts: Partial<ReadinessFacts>, sentence: string]>([
   ['replication_lag', { replayLagSeconds: 0 }, 'The secondary has replayed all that main has written.'],
   ['replication_lag', { replayLagSeconds: 3 }, 'The secondary is 3 s behind.'],
-  ['slot_active', { slotActive: null }, 'Whether the replication slot is in use cannot be told now.'],
+  ['slot_active', { slotActive: null }, 'Replication slot: unknown.'],
   ['slot_active', { slotActive: false }, 'Nobody reads from the replication slot.'],
   ['in_recovery', { secondaryInRecovery: null }, "The secondary's database cannot be asked now."],
   ['versions_equal', { secondaryVersion: null }, 'The panel version of both servers is not known.'],

@@ -56,7 +56,7 @@ function secondaryHeartbeat(ageMs: number | null, lateAfterMs: number): Readines
 
 function lag(seconds: number | null): ReadinessIndicator {
   const name = 'replication_lag';
-  if (seconds === null) return { name, ok: null, ...say('How far the secondary is behind cannot be told now.') };
+  if (seconds === null) return { name, ok: null, ...say('Lag: unknown.') };
   const ok = seconds < LAG_LIMIT_SECONDS;
   if (seconds === 0) return { name, ok, ...say('The secondary has replayed all that main has written.') };
   return { name, ok, ...say('The secondary is {lag_ms} behind.', { lag_ms: seconds * 1000 }) };
@@ -64,7 +64,7 @@ function lag(seconds: number | null): ReadinessIndicator {
 
 function slot(active: boolean | null): ReadinessIndicator {
   const name = 'slot_active';
-  if (active === null) return { name, ok: null, ...say('Whether the replication slot is in use cannot be told now.') };
+  if (active === null) return { name, ok: null, ...say('Replication slot: unknown.') };
   return {
     name,
     ok: active,

@@ -227,7 +227,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
         params,
       ),
       say(
-        '{main} shuts its writes before that. If the lease does not end, {main} lives and only cannot be heard here.',
+        '{main} shuts its writes before that. If the lease does not end, {main} runs, and only {self} cannot hear it.',
         params,
       ),
     ],

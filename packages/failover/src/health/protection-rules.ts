@@ -56,7 +56,7 @@ function sayLastRehearsal({ rehearsal }: VerdictFacts): Sentence | null {
   if (!ok) return say('Last rehearsed {ago_ms} ago: a switchover would have been refused.', { ago_ms: agoMs });
   return gapMs === null
     ? say('Last rehearsed {ago_ms} ago.', { ago_ms: agoMs })
-    : say('Last rehearsed {ago_ms} ago: writes would pause for {pause_ms}.', { ago_ms: agoMs, pause_ms: gapMs });
+    : say('Last rehearsed {ago_ms} ago: writes would pause for about {pause_ms}.', { ago_ms: agoMs, pause_ms: gapMs });
 }
 
 function sayWhoTakesOver(code: Outlook, params: Protection): Sentence {

@@ -150,7 +150,7 @@ const away: readonly VerdictRow[] = [
       };
     },
     words: ({ main, other, silent_ms: silentMs, full_in_ms: fullInMs, slot_released: released }) => [
-      say('Nobody can take over: {other} has been silent for {silent_ms}.', { other, silent_ms: silentMs }),
+      say('Nobody can take over: {other} has been silent for at least {silent_ms}.', { other, silent_ms: silentMs }),
       inTurn(
         released === 1
           ? say('{main} goes on.', { main })

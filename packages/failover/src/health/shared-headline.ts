@@ -3,7 +3,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { SharedHeadline } from '@proxpanel/contracts/health/shared-verdict';
 import type { Finding, Verdict, VerdictAct } from '@proxpanel/contracts/health/verdict';
 import { inFields, inTurn, say } from '@proxpanel/contracts/messages/say';
-import { CONDITION_CODES } from './conditions.ts';
+import { CONDITION_CODES, traitsOf } from './conditions.ts';
 import { compareHarm, compareRanks } from './harm.ts';
 
 /** These buttons act on the server whose page is open. */
@@ -25,6 +25,7 @@ export function shareHeadline(
 ): SharedHeadline | null {
   const { code, level, rank, since, node_id: nodeId, subject, act, consequence, consequence_said: said } = condition;
   if (level === null || rank === 'none' || level === 'by_hand' || level === 'unprotected') return null;
+  if (traitsOf(code).isReport === true && level !== 'act_now') return null;
   const params = { ...condition.params, command: null };
   const isUnnamed = nodeId === self.nodeId && !condition.sentence.includes(self.name);
   const sentence = isUnnamed

@@ -7,7 +7,7 @@ test('a dead PostgreSQL without a secondary can only be started', () => {
   expect(sayCureOfDatabase(1, 'Tripoli').sentence).toMatch(
     /Tripoli has not taken over, promote Tripoli on its page\.$/,
   );
-  expect(sayCureOfDatabase(0, 'Tripoli').sentence).toMatch(/promote Tripoli here\.$/);
+  expect(sayCureOfDatabase(0, 'Tripoli').sentence).toMatch(/promote Tripoli\.$/);
 });
 
 test('a database that has not told its version counts as the one that comes with the panel', () => {

@@ -14,5 +14,5 @@ export function sayCureOfDatabase(isHere: number, other: string | null): Sentenc
     ? say('Start it again. If it does not start and {other} has not taken over, promote {other} on its page.', {
         other,
       })
-    : say('Start it there. If it does not start, promote {other} here.', { other });
+    : say('Start it there. If it does not start, promote {other}.', { other });
 }

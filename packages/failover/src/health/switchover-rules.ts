@@ -99,7 +99,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     words: (params) => [
       say('{self} is taking over as main.', params),
       // As soon as this server is main, it knows no forecast any more.
-      params.forecast ?? say('A report then says whether writes are missing here.'),
+      params.forecast ?? say('A report then says whether writes are missing.'),
     ],
   }),
   row({
@@ -116,6 +116,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'change_taken_back',
+    isReport: true,
     rank: 'paperwork',
     level: 'at_risk',
     topic: 'rest',
@@ -126,6 +127,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
   }),
   row({
     code: 'change_failed',
+    isReport: true,
     rank: 'paperwork',
     urgentRank: 'no_writer',
     suppressedBy: ['takeover_failing'],

@@ -11,6 +11,8 @@ export interface Traits {
    * includes the healthy states. The others are per server. Default: an incident of its own.
    */
   readonly incident?: 'availability' | 'backup' | 'kept_wal' | 'radius' | 'redis';
+  /** An admin dismisses it together with this server's operation. So other servers show it only if it is critical. */
+  readonly isReport?: true;
   /** Default: `cluster`. */
   readonly doctorTopic?: 'arbiter' | 'ports' | 'postgresql' | 'radius' | 'redis' | 'replication' | 'versions';
   /** A warning is sent also while failover is paused, because the maintenance of a server does not explain it. */

@@ -90,7 +90,7 @@ test('where the writes could not be stopped, the verdict says why, and promises 
 test('on a secondary, a main whose PostgreSQL is down is not cured by a command for this server', () => {
   const facts = { databaseState: 'recovery', mainsDatabase: 'down', startCommand: null } as const;
   const { act, consequence } = judge(secondaryFacts(facts));
-  expect([act, consequence]).toEqual([null, 'Start it there. If it does not start, promote Tripoli DC2 here.']);
+  expect([act, consequence]).toEqual([null, 'Start it there. If it does not start, promote Tripoli DC2.']);
 });
 
 test('while the PostgreSQL of main starts, nobody can save, and the verdict says so', () => {

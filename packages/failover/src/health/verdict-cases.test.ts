@@ -43,7 +43,7 @@ test.each([
 });
 
 test.each([
-  [{ ok: true, gapMs: 320 }, 'Last rehearsed 12 days ago: writes would pause for 0.32 s.'],
+  [{ ok: true, gapMs: 320 }, 'Last rehearsed 12 days ago: writes would pause for about 0.32 s.'],
   [{ ok: false, gapMs: 320 }, 'Last rehearsed 12 days ago: a switchover would have been refused.'],
 ])('a protected cluster says when a change was last rehearsed: %j', (result, sentence) => {
   const rehearsal = { agoMs: 12 * 86_400_000, ...result };
