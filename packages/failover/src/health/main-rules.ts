@@ -142,7 +142,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
               params,
             ),
             inTurn(
-              say('If it is, pause failover now, or both will take writes. If it is off, just wait.'),
+              say('If it still serves them, pause failover now, or both will take writes. If it is off, just wait.'),
               params.forecast,
             ),
           ]
