@@ -31,6 +31,7 @@ export const SLIPS_OF_GOING_BACK: Readonly<Record<string, Slip>> = {
     plot: 'goesBackAgainstRejoin',
     edits: [
       cluster('replication/rejoin-node.ts', 'if (isGoingBack(context))', 'if (false)'),
+      cluster(OLD_MAIN, "['diverged',", "['cloning', 'diverged',"),
       cluster(OLD_MAIN, '    refuse(whyNotOwnData(context));\n', ''),
       cluster(OLD_MAIN, 'ownEnd !== parseLsn(divergence.own_last_lsn)', 'false'),
     ],

@@ -55,10 +55,10 @@ function goesBack(random: Random): Plot {
 /** Another admin, or the old main itself, does the opposite at the same time. */
 function goesBackAgainstRejoin(random: Random): Plot {
   const rival: Fault = { kind: 'pressed', button: random.pick(['rejoin', 'add_rows'] as const) };
-  const faults = [at(CHOICE_MS + random.between(-100, 400), rival)];
+  const faults = [at(CHOICE_MS + random.between(0, 600), rival)];
   // After a restart, the old main does not know that main is going back.
   if (random.chance(0.3))
-    faults.push(at(CHOICE_MS + random.between(0, 300), { kind: 'panel_killed', node: 1, forMs: 50 }));
+    faults.push(at(CHOICE_MS + random.between(150, 500), { kind: 'panel_killed', node: 1, forMs: 50 }));
   return plotWith(random, faults, random.chance(0.2) ? 'always' : 'off');
 }
 
