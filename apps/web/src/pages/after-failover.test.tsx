@@ -50,7 +50,7 @@ test('what happened stands in one row, and each line says how it is known', asyn
   listIs();
   openPanel(address);
   const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
-  expect(facts.textContent).toContain('Nobody could write2 min 2 sat most');
+  expect(facts.textContent).toContain('Outage2 min 2 sabout');
   expect(facts.textContent).toContain('Lost184 kB');
   const writes = await lineOf('Accept writes');
   expect(writes.textContent).toMatch(/done.*The database took a write at/);

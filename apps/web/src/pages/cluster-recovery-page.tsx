@@ -110,6 +110,9 @@ function NoSteps({ status, differs }: { status: ClusterStatus; differs: boolean 
 
 function Checklist({ promotionId }: { promotionId: string }) {
   const list = useChecklist(promotionId);
+  const isAskedFor = useParams()['promotionId'] !== undefined;
+  // After going back, the failover that this page has shown is undone.
+  if (!isAskedFor && (list.isError || list.data?.is_obsolete === true)) return null;
   if (list.data === undefined) return <NotLoaded {...notLoaded(list)} />;
   return (
     <>

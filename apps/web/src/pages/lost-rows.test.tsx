@@ -23,7 +23,7 @@ test('main shows the rows that the old main had, also after its repair', async (
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  const counts = within(await screen.findByRole('region', { name: 'Rows by table (DC1 Primary)' }));
+  const counts = within(await screen.findByRole('region', { name: /^Rows by table \(DC1 Primary/ }));
   expect(
     counts
       .getAllByRole('cell')
@@ -35,7 +35,7 @@ test('main shows the rows that the old main had, also after its repair', async (
     '/api/cluster/lost-rows/44444444-4444-4444-8444-444444444444/rows.sql',
   );
   await user.click(screen.getByRole('button', { name: 'Show Rows of Subscribers' }));
-  const rows = within(await screen.findByRole('region', { name: 'Rows of Subscribers (DC1 Primary)' }));
+  const rows = within(await screen.findByRole('region', { name: /^Rows of Subscribers \(DC1 Primary/ }));
   expect(rows.getByText('Username: “ranya” → “rania”')).toBeTruthy();
   expect(rows.getByText('Main has changed this row too.')).toBeTruthy();
   expect(rows.getByText('Password: set')).toBeTruthy();
@@ -76,7 +76,7 @@ test('without a list, Rejoin makes it first, unless the admin wants none', async
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await screen.findByRole('region', { name: 'Rows that only “DC1 Primary” had' });
+  await screen.findByRole('region', { name: /^Rows that only “DC1 Primary” had/ });
   await user.click(screen.getByRole('button', { name: 'Rejoin' }));
   expect(await screen.findByText('The list could not be made.')).toBeTruthy();
   await user.click(screen.getByRole('checkbox', { name: 'Rejoin even without a list' }));

@@ -377,16 +377,23 @@ test('bad input gets one sentence and a code', async () => {
 });
 
 test.each([
-  ['a restart of the new main', [2], 2, false],
-  ['a switchover', [1], 1, true],
-  ['a switchover that the database does not have yet', [], 1, true],
-  ['a switchover and the way back', [1, 2], 2, true],
-])('the open list after %s', async (_name, promoted, mainNodeId, isObsolete) => {
+  ['a restart of the new main', [2], 2, 2, false],
+  ['a failover and going back', [2], 2, 4, true],
+  ['a switchover', [1], 1, 3, true],
+  ['a switchover that the database does not have yet', [], 1, 3, true],
+  ['a switchover and the way back', [1, 2], 2, 3, true],
+])('the open list after %s', async (_name, promoted, mainNodeId, term, isObsolete) => {
   const { context } = aNewMain();
   await updateChecklist(context);
   const promotions = (await context.rows.listPromotions()).flatMap((first) => [
     first,
-    ...promoted.map((nodeId, index) => ({ ...first, promotion_id: OPERATION, timeline: 3 + index, node_id: nodeId })),
+    ...promoted.map((nodeId, index) => ({
+      ...first,
+      promotion_id: OPERATION,
+      term,
+      timeline: 3 + index,
+      node_id: nodeId,
+    })),
   ]);
   context.rows.listPromotions = () => Promise.resolve(promotions);
   Object.assign(context.nodeFile.get().membership ?? {}, { main_node_id: mainNodeId });

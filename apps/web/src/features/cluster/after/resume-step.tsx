@@ -23,7 +23,6 @@ export function ResumeStep({ title, status, isNext }: { title: string; status: C
       <div className="flex flex-col items-start gap-3">
         <p className="max-w-prose text-muted">
           {t`Automatic failover is paused until ${{ time: localTime(untilMs, nowMs) }}.`}
-          {isHeld ? <bdi> {hold?.reason}</bdi> : null}
         </p>
         <ReasonedButton
           kind={isNext ? 'primary' : 'plain'}

@@ -47,9 +47,9 @@ function factsOf(takeover: Takeover): Fact[] {
     { label: t`Decided`, ...momentOf(decidedAt) },
     { label: t`Writing again`, ...momentOf(writingAt) },
     {
-      label: t`Nobody could write`,
+      label: t`Outage`,
       value: pauseMs === null ? unknownText() : durationText(pauseMs),
-      note: t`at most`,
+      note: t`about, if the old main was down`,
     },
     { label: t`Lost`, ...lossOf(takeover) },
     isByPerson(takeover)
@@ -67,7 +67,7 @@ function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
 function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
   if (isNothingLost(takeover)) return { value: t`Nothing`, note: t`confirmed by the old main` };
   const rows = countsText(takeover.missing_rows ?? {});
-  if (rows !== null) return { value: rows, note: t`unless you add them` };
+  if (rows !== null) return { value: rows, note: t`new or changed; you can add them` };
   return { value: bytesText(takeover.proved_lost_bytes ?? takeover.lost_bytes), note: lossNote(takeover) };
 }
 

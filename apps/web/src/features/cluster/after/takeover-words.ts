@@ -8,7 +8,7 @@ import { saidText, sentenceIn } from '../said.tsx';
 import { countsText } from '../table-words.ts';
 import { lineText } from '../words.ts';
 
-/** Returns for how long nobody could write, at most. null: it is not known when the old main wrote last. */
+/** Returns for how long nobody could write, about. null: it is not known when the old main wrote last. */
 export function withoutWritesMs({ heard_at: heardAt, writing_at: writingAt }: Takeover): number | null {
   return heardAt === null ? null : Math.max(0, Date.parse(writingAt) - Date.parse(heardAt));
 }
@@ -50,7 +50,7 @@ export function summaryOf({ takeover, lines }: Checklist): string {
   const reason = reasonText(takeover);
   return [
     t`${to} took over from ${old} and takes changes since ${{ time: dateTimeText(takeover.writing_at) }}.`,
-    pauseMs === null ? null : t`Nobody could save for up to ${{ duration: durationText(pauseMs) }}.`,
+    pauseMs === null ? null : t`Any outage lasted about ${{ duration: durationText(pauseMs) }}.`,
     lossText(takeover, old),
     isByPerson(takeover) ? t`${actor} decided it.` : t`It happened by itself (automatic failover).`,
     reason === '' ? null : t`Reason: ${reason}`,

@@ -81,7 +81,7 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
           description={
             main === undefined
               ? t`This server takes writes again at once, on your word that no other server is main.`
-              : t`${name} becomes main again, with its own rows. Writes pause during the switchover. Next, you add the rows that only ${main} has.`
+              : t`${name} becomes main again, with its own rows. Writes pause during the switchover. Next, you add the rows that only ${main} has. If you have changed DNS or routers, change them back.`
           }
           kind="danger"
           busy={claim.isPending || goBack.isPending}

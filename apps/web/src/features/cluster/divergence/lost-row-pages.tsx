@@ -61,7 +61,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
     <div className="flex flex-col gap-2">
       {added.isError ? <p className="text-sm text-muted">{t`Main does not say now which rows were added.`}</p> : null}
       <Table
-        label={`${t`Rows of ${{ table: thingsIn(table.name) }}`} (${list.node_name})`}
+        label={`${t`Rows of ${{ table: thingsIn(table.name) }}`} (${list.node_name}, ${dateTimeText(list.made_at)})`}
         columns={[...columnsFor(table, addedAs, canAdd ? mainsPart : othersPart), ...(canAdd ? [add] : [])]}
         rows={rows.data.rows}
         rowKey={({ number }) => number}

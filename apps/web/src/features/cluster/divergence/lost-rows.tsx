@@ -34,7 +34,7 @@ export function ListCard({ list, title }: { list: LostRowList; title?: string })
       title={
         title ??
         (isKept
-          ? t`Rows that only “${{ name: list.node_name }}” had`
+          ? t`Rows that only “${{ name: list.node_name }}” had on ${{ time: dateTimeText(list.made_at) }}`
           : t`Rows that only “${{ name: list.node_name }}” has`)
       }
       beside={isKept && isSettled ? <Badge tone="good">{t`Nothing is missing`}</Badge> : null}
@@ -54,7 +54,7 @@ export function ListCard({ list, title }: { list: LostRowList; title?: string })
         {list.tables.length === 0 ? null : (
           <>
             <Table
-              label={`${t`Rows by table`} (${list.node_name})`}
+              label={`${t`Rows by table`} (${list.node_name}, ${dateTimeText(list.made_at)})`}
               columns={columnsOf(shown, setShown)}
               rows={byImportance(list)}
               rowKey={({ name }) => name}
