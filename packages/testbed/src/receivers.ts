@@ -1,4 +1,4 @@
-/** Receivers of notifications, on loopback. */
+/** Receivers of notifications, by default on loopback. */
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
@@ -19,8 +19,10 @@ export interface HttpReceiver extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
+/** @param address for virtual hosts: the test's address on their bridge. */
 export async function startHttpReceiver(
   answer?: (request: ReceivedRequest) => [status: number, body: object],
+  address = '127.0.0.1',
 ): Promise<HttpReceiver> {
   const requests: ReceivedRequest[] = [];
   let usual = { status: 200, headers: {} };
@@ -34,10 +36,10 @@ export async function startHttpReceiver(
       response.writeHead(status, usual.headers).end(JSON.stringify(reply));
     });
   });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
+  await once(server.listen(0, address), 'listening');
   const stop = (): Promise<void> => new Promise((resolve) => server.close(() => resolve()).closeAllConnections());
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `http://${address}:${(server.address() as AddressInfo).port}`,
     requests,
     answerWith(status, headers = {}) {
       usual = { status, headers };

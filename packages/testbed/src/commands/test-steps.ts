@@ -97,6 +97,12 @@ export const steps = {
     needsRoot: true,
     run: vitest(['long'], OWN_NETWORK),
   },
+  incidents: {
+    title: 'a failover and two split brains at the default timers, in a browser',
+    needs: ['servers', 'browser', 'namespaces'],
+    needsRoot: true,
+    run: playwright('long', OWN_NETWORK),
+  },
   'latent-faults': {
     title: 'each fault is named, or the takeover succeeds',
     needs: ['servers', 'etcd', 'openssl', 'mounts', 'namespaces'],
