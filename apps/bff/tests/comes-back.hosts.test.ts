@@ -41,7 +41,7 @@ test('with async, an old main waits for an admin; with "always", it comes back a
     const [old, other] = await pairOf(cluster);
     await loseMainWithRow(cluster, old, other);
     const waits = ({ divergence, verdict }: ClusterStatus): boolean =>
-      divergence !== null && verdict.consequence.includes('its clients believe that the rows in its list are saved');
+      divergence !== null && verdict.code === 'diverged_here' && verdict.sentence.includes('only on');
     await waitForStatus(old.panel, 'the old main to wait', waits, 60_000);
     expect(await subscribersOf(old.server)).toContain(ROW);
 

@@ -80,13 +80,19 @@ const TOOK_OVER = { ...PAUSED, checklist: checklistFacts({ awaitedNodeId: 1 }) }
 const QUESTION = expect.stringMatching(/^Critical: Is Beirut still serving customers\?/);
 
 test('a failover and a harmless return are four messages, and the last two tell of the pause and its end', async () => {
-  const { one, see, bothSee, promote, setLink, told, titles, events } = await aCluster();
+  const { one, two, clock, see, bothSee, promote, setLink, told, titles, events } = await aCluster();
   await one.stop();
   see(2, 1, LOST);
   expect(await titles(2 * MINUTE)).toEqual([QUESTION]);
+  Object.assign(two.context, { lock: { running: () => 'a failover' } });
   promote(2, 'failover_completed');
   see(2, 2, TOOK_OVER, AWAY);
-  expect(await titles(5 * MINUTE)).toEqual(['Failover: Tripoli is main.']);
+  await titles(3_000);
+  Object.assign(two.membership, { last_failover: { at: new Date(clock.nowMs()).toISOString(), acknowledged: false } });
+  Object.assign(two.context, { lock: { running: () => null } });
+  expect(await told(5 * MINUTE)).toMatchObject([
+    { title: 'Failover: Tripoli is main.', text: expect.stringMatching(/old main is off.*paused until/) },
+  ]);
   see(2, 2, PAUSED, { ...AWAY, silentMs: 10 * MINUTE });
   expect(await titles(5 * MINUTE)).toEqual([]);
   one.start();

@@ -26,6 +26,8 @@ export async function announcePromotions(context: NotificationsContext, channels
   const { outbox } = context.memory;
   const { term: announced, cluster_id: clusterId } = outbox.ledger;
   if (announced === null || (context.nodeFile.get().membership?.term ?? 0) <= announced) return;
+  // The pause after a failover is recorded after its event, and the message tells of it.
+  if (context.lock.running() !== null) return;
   const types = ['failover_completed', 'switchover_completed'] as const;
   const pages = await Promise.all(types.map((type) => context.rows.listEvents({ type, limit: MAX_EVENTS })));
   if (outbox.ledger.cluster_id !== clusterId) return;

@@ -25,3 +25,12 @@ export function sayDivergence(missing: MissingRows | undefined, names: { other: 
   const values = { ...names, rows: sayRows(missing) };
   return say(totalOf(missing) === 1 ? '{rows} exists only on {other}.' : '{rows} exist only on {other}.', values);
 }
+
+export function sayRepair(missingCount: number, names: { other: string; main: string }): Sentence {
+  return missingCount === 0
+    ? say('Nobody can take over until then.')
+    : say(
+        '{other} is read-only, and keeps them. Add them to {main}, or go back to {other}. Nobody can take over until then.',
+        names,
+      );
+}

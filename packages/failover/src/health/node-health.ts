@@ -81,8 +81,7 @@ const ROWS: readonly Row[] = [
     rule: 2,
     status: 'diverged',
     when: (facts) => stands(facts, 'diverged'),
-    reason: () =>
-      say('The node holds rows that main does not have; it stays read-only until an admin has it repaired.'),
+    reason: () => say('The node has diverged from main, and stays read-only until it rejoins.'),
   },
   {
     rule: 3,

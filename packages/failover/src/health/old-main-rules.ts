@@ -1,7 +1,7 @@
 /** Rows of the verdict about a server that another main has left behind. `main-rules.ts` says where they stand in the table. */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StandingFacts } from './facts.ts';
-import { sayDivergence, totalOf } from './missing-rows.ts';
+import { sayDivergence, sayRepair, totalOf } from './missing-rows.ts';
 import { row } from './rule.ts';
 
 export const ROW_OF_DIVERGENCE = row({
@@ -24,6 +24,7 @@ export const ROW_OF_DIVERGENCE = row({
       main,
       bytes: divergence.bytes,
       rows_differ: Number(divergence.missing === undefined || totalOf(divergence.missing) > 0),
+      missing_rows: divergence.missing === undefined ? null : totalOf(divergence.missing),
       finding: sayDivergence(divergence.missing, { other: self, main }),
       command: copies[0]?.scriptCommand ?? null,
       waits: inTurn(divergence.waits),
@@ -32,13 +33,15 @@ export const ROW_OF_DIVERGENCE = row({
   },
   isUrgent: ({ rows_differ: rowsDiffer, main_removed: mainRemoved }) => rowsDiffer === 1 || mainRemoved === 1,
   since: ({ standing: { divergence } }) => divergence?.at ?? null,
-  words: ({ self, finding, rows_differ: rowsDiffer, waits, main_removed: mainRemoved }) => {
+  words: ({ self, main, finding, missing_rows: count, waits, main_removed: mainRemoved }) => {
     if (mainRemoved === 1) {
       const [what, cure] = sayOfRemovedMain(self);
       return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), cure)];
     }
     const kept = say('{other} is read-only, and nothing is thrown away.', { other: self });
-    return [finding, rowsDiffer === 0 ? say('Nobody can take over until then.') : inTurn(kept, waits)];
+    if (count === null) return [finding, inTurn(kept, waits)];
+    // If rows are missing, that is why it waits.
+    return [finding, inTurn(sayRepair(count, { other: self, main }), count === 0 ? waits : null)];
   },
 });
 

@@ -8,7 +8,7 @@ import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { sayStart } from './start-database.ts';
 import type { CopyFacts, VerdictFacts } from './facts.ts';
 import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
-import { sayDivergence, sayRows, totalOf } from './missing-rows.ts';
+import { sayDivergence, sayRepair, sayRows, totalOf } from './missing-rows.ts';
 import { row, type VerdictRow } from './rule.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
 
@@ -90,16 +90,8 @@ const away: readonly VerdictRow[] = [
     isUrgent: ({ missing_rows: count }) => (count ?? 0) > 0,
     words: (params) => {
       if (params.missing_rows === null)
-        return [
-          say('Nobody can take over until {other} rejoins.', params),
-          say('Open Repair to compare the data and rejoin it.'),
-        ];
-      return [
-        params.finding,
-        params.missing_rows === 0
-          ? say('Nobody can take over until then.')
-          : say('Open Repair to add them to {main}. Nobody can take over until {other} rejoins.', params),
-      ];
+        return [say('Nobody can take over until {other} rejoins.', params), say('Compare the data, and rejoin it.')];
+      return [params.finding, sayRepair(params.missing_rows, params)];
     },
   }),
   row({
@@ -121,7 +113,7 @@ const away: readonly VerdictRow[] = [
     },
     words: (params) => [
       params.finding,
-      say("{other}'s rows were saved before it rejoined. Open Repair to add them, or to give them up.", params),
+      say("{other}'s rows were saved before it rejoined. Add them, or give them up.", params),
     ],
   }),
   row({
@@ -306,7 +298,12 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
       const copy = facts.copies.find(({ joining, comesBack }) => joining === 'copying' || comesBack);
       if (copy === undefined) return null;
       const { name: other, percentCopied: percent, copyLeftMs, comesBack } = copy;
-      const progress = { percent, left_ms: copyLeftMs, comes_back: comesBack ? 1 : 0 };
+      const progress = {
+        percent,
+        left_ms: copyLeftMs,
+        comes_back: comesBack ? 1 : 0,
+        is_copying: Number(copy.joining === 'copying'),
+      };
       return { main: facts.main, other, node_id: copy.nodeId, ...progress, good: goodCopy(facts)?.name ?? null };
     },
     words: (params) => [
@@ -363,11 +360,16 @@ interface Progress {
   readonly left_ms: number | null;
   /** 1: an old main that has diverged repairs itself. */
   readonly comes_back: number;
+  readonly is_copying: number;
 }
 
-function sayProgress({ main, other, percent: exact, left_ms: leftMs, comes_back: comesBack }: Progress): Sentence {
-  if (comesBack === 1) {
-    return say('{other} is rejoining {main} by itself.', { main, other });
+function sayProgress(progress: Progress): Sentence {
+  const { main, other, percent: exact, left_ms: leftMs } = progress;
+  if (progress.comes_back === 1) {
+    // Until its rows are listed, nobody knows whether it may rejoin.
+    return progress.is_copying === 1
+      ? say('{other} is rejoining {main} by itself.', { main, other })
+      : say('{other} is back, and its data are being compared with those of {main}.', { main, other });
   }
   if (exact === null) return say("Copying {main}'s database to {other}.", { main, other });
   const values = { main, other, percent: exact.toFixed(0) };

@@ -33,8 +33,10 @@ test('an old main that comes back by itself needs nobody', () => {
   expect(judge(mainFacts({ copies }))).toMatchObject({
     code: 'cloning',
     level: 'changing',
-    sentence: 'Tripoli DC2 is rejoining Beirut DC1 by itself.',
+    sentence: 'Tripoli DC2 is back, and its data are being compared with those of Beirut DC1.',
   });
+  const copying = [copyFacts({ standing: 'diverged', streams: false, comesBack: true, joining: 'copying' })];
+  expect(judge(mainFacts({ copies: copying })).sentence).toBe('Tripoli DC2 is rejoining Beirut DC1 by itself.');
 });
 
 test('what is wrong beside the databases does not hide that a secondary takes over', () => {

@@ -31,7 +31,7 @@ test('nothing is known to be lost: it says up to when, and no age that grows whi
   const forecast = forecastLoss({ ...facts, receivedLsn: 5_000_000n, replayedLsn: 5_000_000n });
   expect(forecast).toMatchObject({ lossBytes: 0, waitBytes: 0 });
   expect(forecast.sentence).toBe(
-    `This server has everything that main had written up to ${KNOWN}. Main was last heard at ${HEARD}.`,
+    `The secondary has everything that main had written up to ${KNOWN}. Main was last heard at ${HEARD}.`,
   );
 });
 
@@ -85,7 +85,7 @@ test('a position that was not told is unknown', () => {
   const whenHeard = { ...facts, mainKnownAt: null };
   expect(forecastLoss(whenHeard).sentence).toMatch(/^1\.2 MB .* when it was last heard are missing here/);
   expect(forecastLoss({ ...whenHeard, receivedLsn: 5_000_000n }).sentence).toMatch(
-    /^This server has everything .* heard\./,
+    /^The secondary has everything .* heard\./,
   );
 });
 
@@ -110,4 +110,10 @@ test('unseen writes make no loss an unknown one, and a known loss a minimum', ()
   expect(forecast({}).lossBytes).toBe(1_200_000);
   expect(forecast({}).sentence).toMatch(/^1\.2 MB .* Anything written later is missing too\.$/);
   expect(forecast({ mainWriteLsn: null })).toEqual(forecastLoss({ ...facts, mainWriteLsn: null }));
+});
+
+test('main was not last heard before its last known write', () => {
+  const times = { mainKnownAt: '2026-01-01T00:00:32Z', mainHeardAt: '2026-01-01T00:00:22Z' };
+  const { sentence, report } = forecastLoss({ mainWriteLsn: 1n, receivedLsn: 1n, replayedLsn: 1n, ...times });
+  expect(`${sentence} ${report.sentence}`).not.toContain('00:00:22');
 });

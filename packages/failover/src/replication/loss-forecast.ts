@@ -39,8 +39,10 @@ export function forecastLoss({ receivedLsn, replayedLsn, ahead, doubt, ...main }
   const held = latest(receivedLsn, replayedLsn);
   // Equivalent mutant (ConditionalExpression 3): If nothing is held, nothing is replayed either.
   const waitBytes = held === null || replayedLsn === null ? null : lsnDistanceBytes(held, replayedLsn);
-  const { mainHeardAt } = main;
-  const heard = mainHeardAt === null ? null : say('Main was last heard at {heard_at}.', { heard_at: mainHeardAt });
+  const { mainHeardAt, mainKnownAt } = main;
+  // WAL that arrived after the last answer was a sign of life too.
+  const isLast = mainHeardAt !== null && !(Date.parse(mainKnownAt ?? '') > Date.parse(mainHeardAt));
+  const heard = isLast ? say('Main was last heard at {heard_at}.', { heard_at: mainHeardAt }) : null;
   const { lossBytes, knownAt, before, after } =
     ahead != null && held !== null && ahead.lsn > (main.mainWriteLsn ?? held)
       ? lossSeenElsewhere(ahead.name, lsnDistanceBytes(ahead.lsn, held))
@@ -112,8 +114,8 @@ function describeLoss(lossBytes: number | null, knownAt: string | null, mainIsKn
   const values = { bytes: lossBytes, known_at: knownAt };
   if (lossBytes === 0) {
     return {
-      before: say('This server has everything that main had written up to {known_at}.', values),
-      after: say('This server had everything that main had written up to {known_at}.', values),
+      before: say('The secondary has everything that main had written up to {known_at}.', values),
+      after: say('The new main had everything that the old one had written up to {known_at}.', values),
     };
   }
   return {
@@ -139,8 +141,8 @@ function describeUnknownLoss(mainIsKnown: boolean): Told {
 function describeLossWhenHeard(bytes: number): Told {
   if (bytes === 0) {
     return {
-      before: say('This server has everything that main had written when it was last heard.'),
-      after: say('This server had everything that main had written when it was last heard.'),
+      before: say('The secondary has everything that main had written when it was last heard.'),
+      after: say('The new main had everything that the old one had written when it was last heard.'),
     };
   }
   return {
