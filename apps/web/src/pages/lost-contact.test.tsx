@@ -30,7 +30,7 @@ async function typeUntilSessionEnds(): Promise<UserEvent> {
   let username: string | null = 'admin';
   statusIs(() => mainStatus({ poll_after_ms: 500 }));
   const user = openPanel('/settings/cluster/protection/hold');
-  await user.type(await screen.findByLabelText('Reason'), 'New disk');
+  await user.type(await screen.findByLabelText('Reason (optional)'), 'New disk');
   username = null;
   server.use(
     http.get('/api/cluster/status', () => (username === null ? ended() : undefined)),
@@ -56,8 +56,8 @@ test('when the session ends, the page waits below the sign-in, and goes on with 
     expect(screen.queryByRole('dialog', { name: 'Sign in again' })).toBeNull();
   });
   expect(shownAddress()).toBe('/settings/cluster/protection/hold');
-  expect(screen.getByLabelText('Reason')).toHaveProperty('value', 'New disk');
-  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Reason')));
+  expect(screen.getByLabelText('Reason (optional)')).toHaveProperty('value', 'New disk');
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Reason (optional)')));
 });
 
 test('a restart of the server does not close the sign-in, which would lose the typed password', async () => {
@@ -86,7 +86,7 @@ test('another person who signs in there does not see what was typed', async () =
   await user.type(drawer.getByLabelText('User name'), 'rania');
   await user.type(drawer.getByLabelText('Password'), 'right{Enter}');
   await waitFor(() => {
-    expect(screen.getByLabelText('Reason')).toHaveProperty('value', '');
+    expect(screen.getByLabelText('Reason (optional)')).toHaveProperty('value', '');
   });
   expect(screen.queryByRole('dialog', { name: 'Sign in again' })).toBeNull();
 });
@@ -97,7 +97,7 @@ test('who does not sign in again can leave the page, and nothing of it stays', a
   await waitFor(() => {
     expect(shownAddress()).toBe('/sign-in?from=%2Fsettings%2Fcluster%2Fprotection%2Fhold');
   });
-  expect(screen.queryByLabelText('Reason')).toBeNull();
+  expect(screen.queryByLabelText('Reason (optional)')).toBeNull();
 });
 
 test('without a network the page has no news at once, and says that it is the browser', async () => {
