@@ -40,11 +40,13 @@ beforeAll(async () => {
   await one.kill();
   await promoteWhenLost(b.panel);
   await sell(b, 'on-b');
+  await other.postgres.query(`UPDATE subscribers SET expires_at = '2040-01-01Z' WHERE username = 'before'`);
   await rm(join(one.postgres.dataDirectory, 'standby.signal'), { force: true });
   await one.postgres.start();
   await one.postgres.query(
     `INSERT INTO subscribers (username, password_sealed) SELECT 'on-a', password_sealed FROM subscribers`,
   );
+  await one.postgres.query(`UPDATE subscribers SET open_sessions = 1 WHERE username = 'before'`);
   await one.start();
 }, 300_000);
 
@@ -102,8 +104,13 @@ test('the admin may choose again, also on the command line', async () => {
 
 test('after Add all there is no way back, and after the rejoin both servers have every row', async () => {
   const path = await offeredPath(b);
-  const added = await a.panel.expectOk(a.panel.post<ReplyOf<'addAllRows'>>(`${path}/add-all`, {}));
-  expect(added).toMatchObject({ added: { subscribers: 2 }, without_secret: 0, skipped: [] });
+  const added = await a.panel.expectOk(a.panel.post<ReplyOf<'addAllRows'>>(`${path}/add-all`, { with_changes: true }));
+  expect(added).toMatchObject({
+    added: { subscribers: 2 },
+    changed: { subscribers: 1 },
+    without_secret: 0,
+    skipped: [],
+  });
   expectRefusal(await a.panel.post(`${path}/go-back`, { confirm: 'b' }), 'BLOCKED', 'were added to main already');
   await a.panel.expectOk(a.panel.post(`${path}/rejoin`, {}));
   await waitFor(() => readNodeFile(b.server).membership?.divergence === null, {
