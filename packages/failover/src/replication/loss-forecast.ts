@@ -40,8 +40,8 @@ export function forecastLoss({ receivedLsn, replayedLsn, ahead, doubt, ...main }
   // Equivalent mutant (ConditionalExpression 3): If nothing is held, nothing is replayed either.
   const waitBytes = held === null || replayedLsn === null ? null : lsnDistanceBytes(held, replayedLsn);
   const { mainHeardAt, mainKnownAt } = main;
-  // WAL that arrived after the last answer was a sign of life too.
-  const isLast = mainHeardAt !== null && !(Date.parse(mainKnownAt ?? '') > Date.parse(mainHeardAt));
+  // WAL that arrived after the last answer was a sign of life too. Both times have one form, so they compare as text.
+  const isLast = mainHeardAt !== null && mainHeardAt >= (mainKnownAt ?? '');
   const heard = isLast ? say('Main was last heard at {heard_at}.', { heard_at: mainHeardAt }) : null;
   const { lossBytes, knownAt, before, after } =
     ahead != null && held !== null && ahead.lsn > (main.mainWriteLsn ?? held)
