@@ -5,6 +5,7 @@ import { cloningStatus } from '../testing/join-fixtures.ts';
 import { agoIso, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
 import { divergedStatus, splitStatus } from '../testing/repair-fixtures.ts';
+import { mainStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
 
@@ -100,4 +101,14 @@ test('two mains of one term: this one may be kept here, the other one on its own
   await waitFor(() => {
     expect(bodies).toEqual([{ confirm: 'DC1 Primary' }]);
   });
+});
+
+test('the tab Recovery appears with the poll that brings a divergence', async () => {
+  let status = mainStatus({ poll_after_ms: 500 });
+  statusIs(() => status);
+  openPanel('/settings/cluster');
+  await screen.findByRole('link', { name: 'Configure' });
+  expect(screen.queryByRole('link', { name: 'Recovery' })).toBeNull();
+  status = divergedStatus();
+  expect(await screen.findByRole('link', { name: 'Recovery' })).toBeTruthy();
 });
