@@ -26,3 +26,10 @@ export function checksFor(nodeId: number | null, { nodes, indicators }: ClusterS
 export function joinAddress({ api_url: url }: ClusterStatus['server']): string {
   return new URL(url).host;
 }
+
+/** Says whether the server was main when it was last seen, and has been replaced since. */
+export function wasReplaced({ id, last_seen_at: seenAt }: StatusNode, { operation }: ClusterStatus): boolean {
+  const isLost = operation?.kind === 'automatic_failover' || operation?.kind === 'emergency_promotion';
+  if (!isLost || operation.from_node_id !== id || seenAt === null) return false;
+  return Date.parse(seenAt) <= Date.parse(operation.started_at);
+}

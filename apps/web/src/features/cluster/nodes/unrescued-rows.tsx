@@ -2,9 +2,9 @@ import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
+import { wasReplaced } from '../../../api/members.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
-import { wasReplaced } from '../overview/node-words.ts';
 
 /** Before a removal: warns that an old main may have the only copy of some rows. */
 export function UnrescuedRows({ node }: { node: StatusNode }) {

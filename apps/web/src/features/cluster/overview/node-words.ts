@@ -30,13 +30,6 @@ export function isJoining(node: StatusNode, { join }: Pick<ClusterStatus, 'join'
   return node.status === 'joining' || node.clone !== null || (node.is_self && join?.finished === false);
 }
 
-/** Says whether the server was main when it was last seen, and has been replaced since. */
-export function wasReplaced({ id, last_seen_at: seenAt }: StatusNode, { operation }: ClusterStatus): boolean {
-  const isLost = operation?.kind === 'automatic_failover' || operation?.kind === 'emergency_promotion';
-  if (!isLost || operation.from_node_id !== id || seenAt === null) return false;
-  return Date.parse(seenAt) <= Date.parse(operation.started_at);
-}
-
 /** The servers of the picture: main first. */
 export function shownServers(status: ClusterStatus): { main: StatusNode | null; secondaries: StatusNode[] } {
   const members = membersOf(status);

@@ -6,7 +6,7 @@ import { CircleHelp, Lock, MapPin, OctagonPause, Pencil, TriangleAlert, type Luc
 import { useId } from 'react';
 import { Link } from 'react-router';
 import { runningChange, useStatus } from '../../../api/cluster-status.ts';
-import { haveVersionsThatDiffer } from '../../../api/members.ts';
+import { haveVersionsThatDiffer, wasReplaced } from '../../../api/members.ts';
 import { serverAddress } from '../../../stores/cluster-address.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { durationText } from '../../../ui/format.ts';
@@ -16,7 +16,7 @@ import { StatusBadge, statusBadgeOf, VersionBadge } from '../node-badges.tsx';
 import { RemoveButton } from '../remove-button.tsx';
 import { PromoteButton } from '../promote-buttons.tsx';
 import { subscribersText } from '../words.ts';
-import { doingOf, isSilent, wasReplaced } from './node-words.ts';
+import { doingOf, isSilent } from './node-words.ts';
 import { promotePlace } from './promote-place.ts';
 import { Lag, LastSeen, Radius } from './server-lines.tsx';
 

@@ -10,7 +10,7 @@ import { CLUSTER_TAB, useOpenDialog, type ClusterDialog } from '../../../stores/
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
-import { PauseButton } from '../failover/pause-button.tsx';
+import { PauseButton } from './pause-button.tsx';
 import { commandOf, isShutByAdmin } from '../shown-findings.ts';
 import { pageOfFinding } from './page-of-finding.ts';
 
