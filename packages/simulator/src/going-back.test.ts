@@ -7,6 +7,7 @@ import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import type { MissingRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import { endHold } from '@proxpanel/cluster/promotion/set-hold';
 import { judgeRejoin, rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
+import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import { checkGoBack } from '@proxpanel/cluster/switchover/go-back/check-go-back';
 import { checkWriters } from './invariants.ts';
 import { checkRowsAreKept } from './panel/lost-rows-ports.ts';
@@ -217,6 +218,19 @@ test('main reopens if the old main dies after main has listed for minutes', asyn
   });
   const { world, main } = await press(sides);
   expect([writersOf(world), operationsOf(main)[0]?.state]).toEqual([[main.name], 'rolled_back']);
+});
+
+test.each([1, 2] as const)('during list %i, both servers say that main is changing', async (number) => {
+  const sides = await diverge(false);
+  const { clock, ending } = contextOf(sides.main);
+  let codes: string[] = [];
+  atList(sides.main, number, async () => {
+    await clock.sleep(7_000, ending);
+    codes = [sides.old, sides.main].map((server) => readVerdict(contextOf(server)).code);
+    return {};
+  });
+  await press(sides);
+  expect(codes).toEqual(['switching', 'switching']);
 });
 
 test('main gives no grant after somebody has resumed automatic failover', async () => {

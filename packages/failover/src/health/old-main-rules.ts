@@ -59,8 +59,10 @@ export const ROW_OF_FENCE = row({
     if (fenceFault !== null || mainTakesWrites === true) return null;
     return isMainRemoved ? 'leave' : 'promote';
   },
-  when: ({ standing, self, main, mainTakesWrites }) => {
+  when: ({ standing, self, main, mainTakesWrites, operation }) => {
     if (standing.fence?.kind !== 'superseded' && standing.isMainUnknown !== true) return null;
+    // In going back, main is shut on purpose. An admin who promoted this server would cut its list short.
+    if (operation?.kind === 'switchover' && operation.state === 'running' && standing.fenceFault === null) return null;
     const takesWrites = mainTakesWrites === null ? null : Number(mainTakesWrites);
     return {
       self,

@@ -44,7 +44,7 @@ export async function acceptGoBack(
     const run = oldMainsRun({ lastLsn: body.last_lsn, lastIsCheckpoint: false });
     const refusals = await takeOver(context, order, run, EXPECTED);
     // From here on, the lock and node.json keep a rejoin away.
-    live.reserved = null;
+    if (refusals.length === 0) live.reserved = null;
     return { reasons: refusals.map((sentence) => ({ code: 'candidate_not_ready', sentence })) };
   }
   const blockers = await judgeCandidate(context, EXPECTED);
