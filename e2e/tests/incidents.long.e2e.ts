@@ -46,6 +46,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   let told: RegExp[] = [];
   let first = 0;
   const forPeople = (): Message[] => inbox.messages.slice(first).filter(({ format }) => format === 'slack');
+  const texts = (): string[] => forPeople().map(({ text }) => text);
 
   /** Waits for both headlines and for the new messages, and then expects exactly the messages so far. */
   async function expectStory(title: string, sides: readonly [Side, Side], headlines: Headlines, news: RegExp[] = []) {
@@ -56,13 +57,14 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
           const wanted = headlines[index] ?? null;
           if (wanted !== null) await expect(headlineOf(page), name).toHaveText(wanted, { timeout: STEP_MS });
         }
-        if (!IS_SHORT)
-          await expect.poll(() => forPeople().length, { timeout: 90_000 }).toBeGreaterThanOrEqual(told.length);
+        // Not only their number: a message too many would let the test outrun the one that it waits for.
+        const awaited = IS_SHORT ? [] : news.map((text) => expect.stringMatching(text));
+        await expect.poll(texts, { timeout: 90_000 }).toEqual(expect.arrayContaining(awaited));
       } finally {
         await record(title, sides);
       }
       if (IS_SHORT) return;
-      expect.soft(forPeople().map(({ text }) => text)).toEqual(told.map((text) => expect.stringMatching(text)));
+      expect.soft(texts()).toEqual(told.map((text) => expect.stringMatching(text)));
     });
   }
 

@@ -129,6 +129,8 @@ test.each([
   see(2, 2, TOOK_OVER, AWAY);
   expect(await titles(2 * MINUTE)).toEqual(['Failover: Tripoli is main.']);
   setLink(true);
+  // The old main learns the new term a moment before its conditions change.
+  expect(await titles(7_000)).toEqual([]);
   diverge(2, 3);
   expect(await titles(10 * MINUTE)).toEqual(['Critical: 3 subscribers exist only on Beirut.']);
   if (main === 1) {

@@ -25,6 +25,9 @@ const SETTLE_MS: Readonly<Record<Situation['state'], number>> = {
   changing: 120_000,
 };
 
+/** An old main learns the new term a moment before its conditions change. Its old warning must not count as news of that term. */
+const NEW_TERM_MS = 10_000;
+
 export function isOpen(incident: Incident | undefined): incident is Incident & { ended_ms: null } {
   return incident?.ended_ms === null;
 }
@@ -60,7 +63,8 @@ function isNews(incident: Incident, situation: Situation, { isDue, isNewOutage }
   const { state, stage, term } = situation;
   if (told === null) return state === 'trouble' || situation.lasted_ms >= SETTLE_MS[state];
   if (term < told.term) return false;
-  if (isNewOutage || (isDue && compareRanks(situation, told) < 0)) return true;
+  const isCurrent = situation.level === 'act_now' || situation.lasted_ms >= NEW_TERM_MS;
+  if (isNewOutage || (isDue && isCurrent && compareRanks(situation, told) < 0)) return true;
   if (stage === told.stage && term === told.term) return false;
   // A rejoin or a clone after the loss of the spare ends with good news of its own.
   if (state === 'changing' && situation.rank === told.rank) return false;
