@@ -155,6 +155,11 @@ describe('main refuses, with the reason', () => {
   });
 });
 
+/** Makes a step slow. No real time passes. */
+function inSimulatedTime({ time }: World, takesMs: number): Promise<void> {
+  return new Promise((resolve) => void time.after(takesMs, resolve));
+}
+
 /** Calls `change` when main reads its rows: 1 is the trial, and 2 the last list. */
 function atList(main: Server, number: 1 | 2, change: () => Promise<Partial<MissingRows>>): void {
   const { lostRows } = contextOf(main);
@@ -210,9 +215,8 @@ test("the old main may rejoin again although main's message of the failure was l
 
 test('main reopens if the old main dies after main has listed for minutes', async () => {
   const sides = await diverge(false);
-  const { clock, ending } = contextOf(sides.main);
   atList(sides.main, 2, async () => {
-    await clock.sleep(70_000, ending);
+    await inSimulatedTime(sides.world, 70_000);
     sides.world.strike({ kind: 'power_cut', node: 1, forMs: 3_600_000 });
     return {};
   });
@@ -222,10 +226,9 @@ test('main reopens if the old main dies after main has listed for minutes', asyn
 
 test.each([1, 2] as const)('during list %i, both servers say that main is changing', async (number) => {
   const sides = await diverge(false);
-  const { clock, ending } = contextOf(sides.main);
   let codes: string[] = [];
   atList(sides.main, number, async () => {
-    await clock.sleep(7_000, ending);
+    await inSimulatedTime(sides.world, 7_000);
     codes = [sides.old, sides.main].map((server) => readVerdict(contextOf(server)).code);
     return {};
   });
