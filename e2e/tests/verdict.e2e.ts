@@ -116,7 +116,7 @@ test('main is dead: the verdict and both acts stand in the first screen, wide an
   ] as const) {
     await page.setViewportSize({ width, height });
     await page.reload();
-    for (const name of ['Promote to Main', 'Pause failover…']) {
+    for (const name of ['Promote to Main', 'Pause failover']) {
       expect(await bottomOf(verdict.getByRole('button', { name })), `${name} at ${String(width)}`).toBeLessThan(lowest);
     }
   }
