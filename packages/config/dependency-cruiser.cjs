@@ -74,7 +74,8 @@ const packageRules = [
   },
   {
     name: 'failover-runs-say-alone',
-    comment: 'Of the contracts, the core takes only types and the message helper; the schemas would bring zod with them.',
+    comment:
+      'Of the contracts, the core takes only types and the message helper; the schemas would bring zod with them.',
     severity: 'error',
     from: { path: FAILOVER, pathNot: TESTS },
     to: { path: CONTRACTS, pathNot: SAY, dependencyTypesNot: ['type-only'] },

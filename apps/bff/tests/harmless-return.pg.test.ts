@@ -175,7 +175,7 @@ test('with a business row it waits, and Add all repeats only the changes that ma
   ).toEqual(['gone']);
   await waitFor(() => old.bff.readLog(), {
     describe: 'its decision',
-    until: (log) => log.includes('it has rows that main lacks'),
+    until: (log) => log.includes('it had rows of its own'),
   });
   expect(readNodeFile(old).membership?.divergence).not.toBeNull();
 }, 240_000);

@@ -2,7 +2,6 @@
 import { evaluateVerdict } from '@proxpanel/failover/health/verdict';
 import { CASES } from '@proxpanel/failover/testing/verdict-cases';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import { screen, waitFor } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -53,7 +52,7 @@ async function englishOn(path: string, status: () => ClusterStatus): Promise<str
 function statusWith(code: string): ClusterStatus {
   const facts = CASES[code as keyof typeof CASES]?.facts;
   if (facts === undefined) throw new Error(`There is no case for ${code}.`);
-  const verdict = evaluateVerdict(facts, () => null) as Verdict;
+  const verdict = evaluateVerdict(facts, () => null);
   const status = { main: mainStatus, secondary: secondaryStatus, standalone: standaloneStatus }[facts.role];
   return status({ verdict });
 }

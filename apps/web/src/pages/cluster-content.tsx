@@ -20,7 +20,7 @@ export function ClusterContent({ head, children }: ClusterContentProps) {
   const { pathname } = useLocation();
   const noteFocus = useFocusBack(isStale);
   return (
-    <div className="flex flex-col gap-3">
+    <div className="flex flex-col gap-3 max-sm:gap-2">
       {/* A dialog covers the page. It comes first here, so that its error message is at the top of the page. */}
       <Suspense fallback={null}>
         <ErrorBoundary key={pathname} part={t`This dialog`}>
@@ -31,7 +31,7 @@ export function ClusterContent({ head, children }: ClusterContentProps) {
       <fieldset
         disabled={isStale}
         data-stale={isStale || undefined}
-        className="flex min-w-0 flex-col gap-3"
+        className="flex min-w-0 flex-col gap-3 max-sm:gap-2"
         onFocus={noteFocus}
       >
         {/* If this fails, the verdict above and its buttons still work. */}

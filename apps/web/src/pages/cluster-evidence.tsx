@@ -61,7 +61,7 @@ export function ClusterEvidence() {
         </ErrorBoundary>
       )}
       {isUrgent ? null : (
-        <div className="grid gap-3 md:grid-cols-2">
+        <div className="grid gap-3 max-sm:gap-2 md:grid-cols-2">
           <ErrorBoundary part={t`The list of checks`}>
             <Readiness />
           </ErrorBoundary>

@@ -38,7 +38,7 @@ function Shown({ server }: { server: string }) {
   return (
     <>
       <PrintedHead server={server} />
-      <div className="mb-3 flex min-h-8 items-center justify-between gap-4 print:hidden">
+      <div className="mb-3 flex min-h-8 items-center justify-between gap-4 max-sm:mb-1 print:hidden">
         <Pages />
         <Freshness />
       </div>

@@ -92,7 +92,7 @@ const ROWS: readonly Row[] = [
     code: 'held',
     state: 'waits',
     when: ({ isHeld }) => isHeld,
-    sentence: say('It does not rejoin while failover is paused.'),
+    sentence: say('It does not rejoin by itself while failover is paused.'),
   },
   {
     // Only this code means: a lawful main went on for a moment after its successor was promoted. In all other cases, somebody has
@@ -106,7 +106,7 @@ const ROWS: readonly Row[] = [
     code: 'too_much',
     state: 'waits',
     when: (facts) => facts.bytesPastFork === null || (!isAlways(facts) && isMoreThanLastMoments(facts)),
-    sentence: say('It waits for you: it wrote too much that main lacks.'),
+    sentence: say('It waits for you: it had too many writes of its own.'),
   },
   {
     code: 'failed',
@@ -130,13 +130,13 @@ const ROWS: readonly Row[] = [
     code: 'no_arbiter',
     state: 'waits',
     when: ({ hasArbiter, list }) => !hasArbiter && list?.isHarmless !== true,
-    sentence: say('It waits for you: it has rows that main lacks.'),
+    sentence: say('It waits for you: it had rows of its own.'),
   },
   {
     code: 'acknowledged',
     state: 'waits',
     when: (facts) => !isAlways(facts) && !facts.waitedForNewMain && facts.list?.isHarmless !== true,
-    sentence: say('It waits for you: it has acknowledged writes that main lacks.'),
+    sentence: say('It waits for you: it had acknowledged writes of its own.'),
   },
   {
     code: 'main_unsure',
