@@ -20,6 +20,7 @@ import {
   isRepairNeeded,
   lostNothing,
   repairPageOf,
+  recommendedOf,
   sidesOf,
 } from '../features/cluster/divergence/sides.ts';
 import { openListIn } from '../features/cluster/shown-findings.ts';
@@ -53,6 +54,8 @@ export function ClusterRecoveryPage() {
   const name = old?.node.display_name ?? '';
   const hasRows = hasSteps && !lostNothing(old?.list ?? null);
   const isRejoining = status.join?.finished === false;
+  // Adding a row rules out going back.
+  const isMainAdvised = goingBack?.state === 'completed' || recommendedOf(sides, old) !== old;
   const step = (number: number, title: string): string => (hasRows ? `${String(number)}. ${title}` : title);
   return (
     <ClusterContent head={<ClusterVerdict verdict={verdict} change={isGoingBack ? goingBack : null} />}>
@@ -65,7 +68,12 @@ export function ClusterRecoveryPage() {
           <BothSides key={name} title={step(1, t`What differs`)} status={status} parting={parting} sides={sides} />
           <ChooseMain title={step(2, t`Which server stays main?`)} status={status} sides={sides} old={old} />
           {old?.list == null ? null : (
-            <ListCard key={old.list.id} list={old.list} title={step(3, t`Add the missing rows to ${main}`)} />
+            <ListCard
+              key={old.list.id}
+              list={old.list}
+              title={step(3, t`Add the missing rows to ${main}`)}
+              isNext={isMainAdvised}
+            />
           )}
         </>
       ) : null}

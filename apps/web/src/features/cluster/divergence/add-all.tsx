@@ -16,7 +16,7 @@ import { changesText, thingsIn } from '../table-words.ts';
  *
  * @param isStep shows the preview at once. For the list of an earlier repair, main works only on request.
  */
-export function AddAll({ list, isStep }: { list: LostRowList; isStep: boolean }) {
+export function AddAll({ list, isStep, isNext }: { list: LostRowList; isStep: boolean; isNext: boolean }) {
   const [isAsked, setAsked] = useState(isStep);
   const missing = useMissingRows(list);
   const isNeeded = Object.keys(missing).some((table) => BUSINESS_TABLES.includes(table));
@@ -36,7 +36,7 @@ export function AddAll({ list, isStep }: { list: LostRowList; isStep: boolean })
       {!isNeeded || isDone ? null : (
         <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
           <Button
-            kind={isStep ? 'primary' : 'plain'}
+            kind={isNext ? 'primary' : 'plain'}
             busy={preview.isFetching || add.isPending}
             onClick={() => {
               if (plan !== undefined) add.mutate();

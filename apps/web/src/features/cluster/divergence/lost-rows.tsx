@@ -24,7 +24,7 @@ export function LostRows({ except }: { except: string | undefined }) {
 }
 
 /** The rows of a kept list may be added to main. The list of a comparison is only for reading. `title`: it is a step. */
-export function ListCard({ list, title }: { list: LostRowList; title?: string }) {
+export function ListCard({ list, title, isNext = false }: { list: LostRowList; title?: string; isNext?: boolean }) {
   const isKept = useIsKept(list);
   const isSettled = lacksNothing(list, useMissingRows(list));
   const [shown, setShown] = useState<string | null>(null);
@@ -41,7 +41,7 @@ export function ListCard({ list, title }: { list: LostRowList; title?: string })
       aside={list.tables.length === 0 ? null : <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />}
     >
       <div className="flex flex-col gap-3">
-        {isKept ? <AddAll list={list} isStep={title !== undefined} /> : null}
+        {isKept ? <AddAll list={list} isStep={title !== undefined} isNext={isNext} /> : null}
         {list.gaps.length === 0 ? null : (
           <ul className="list-disc ps-5">
             {list.gaps.map((gap) => (
