@@ -10,6 +10,8 @@ const PRIVATE_FUNCTIONS = [
   'panel_end_sessions_of_nas()',
   'panel_follow_router_login()',
   'panel_keep_postauth()',
+  'panel_note_edit()',
+  'panel_note_inserts()',
   'panel_part_sessions()',
   'panel_receive_record()',
   'panel_recount_sessions()',
