@@ -148,6 +148,13 @@ test.each([
   expect(new Set(events.map(({ data }) => data['incident_id'])).size).toBe(1);
 });
 
+test('a failover is told although its operation does not end', async () => {
+  const { two, promote, titles } = await aCluster();
+  Object.assign(two.context, { lock: { running: () => 'a failover' } });
+  promote(2, 'failover_completed');
+  expect(await titles(MINUTE)).toEqual(['Failover: Tripoli is main.']);
+});
+
 test('a repair that is left half done is told', async () => {
   const { diverge, titles } = await aCluster();
   diverge(1, 3);

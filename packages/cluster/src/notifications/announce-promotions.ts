@@ -14,6 +14,8 @@ import type { NotificationsContext } from './context.ts';
 import { changeLedger, enqueue, isQueued, scopeOf } from './ledger.ts';
 
 const MAX_EVENTS = 10;
+/** The pause after a failover is recorded after its event, and the message tells of it. A later step may hang, though. */
+const MAX_OPERATION_WAIT_MS = 10_000;
 const detailsSchema = z.object({
   term: z.int().catch(0),
   reason: z.string().catch(''),
@@ -26,8 +28,6 @@ export async function announcePromotions(context: NotificationsContext, channels
   const { outbox } = context.memory;
   const { term: announced, cluster_id: clusterId } = outbox.ledger;
   if (announced === null || (context.nodeFile.get().membership?.term ?? 0) <= announced) return;
-  // The pause after a failover is recorded after its event, and the message tells of it.
-  if (context.lock.running() !== null) return;
   const types = ['failover_completed', 'switchover_completed'] as const;
   const pages = await Promise.all(types.map((type) => context.rows.listEvents({ type, limit: MAX_EVENTS })));
   if (outbox.ledger.cluster_id !== clusterId) return;
@@ -39,9 +39,10 @@ export async function announcePromotions(context: NotificationsContext, channels
     .toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at))) {
     const details = detailsSchema.parse(event.details);
     if (details.term <= announced || !known.has(event.details['promotion_id'])) continue;
+    const ageMs = context.clock.nowMs() - Date.parse(event.at);
+    if (context.lock.running() !== null && Math.abs(ageMs) < MAX_OPERATION_WAIT_MS) break;
     newest = Math.max(newest, details.term);
-    const isRecent = context.clock.nowMs() - Date.parse(event.at) < MAX_MESSAGE_AGE_MS;
-    if (isRecent && !isQueued(context, event.id)) announce(context, channels, event, details);
+    if (ageMs < MAX_MESSAGE_AGE_MS && !isQueued(context, event.id)) announce(context, channels, event, details);
   }
   changeLedger(context, { term: newest });
 }

@@ -13,7 +13,7 @@ import type { StatusContext } from './context.ts';
 /** A count reads the whole list. So it is repeated after 1 s for this many rows, and later for more. */
 const ROWS_PER_SECOND = 1_000;
 
-/** Only the number of added rows is known, by table. New rows count as added first, as they come first in "Add all". */
+/** Only the number of added rows is known, by table. New rows count as added first, because changes conflict more often. */
 function missingRowsOf(list: LostRowList, added: RowCounts = {}): MissingRows {
   const rows = { node_id: list.node_id, fork_lsn: list.fork_lsn, subscribers: 0, payments: 0, changes: 0, others: 0 };
   const missing = countMissingRows(list, added);
