@@ -11,7 +11,6 @@ const radius = [table('radacct', 1, 2, 4), table('radpostauth', 8), table('nasre
 test('counts the rows of a list by kind', () => {
   const tables = [...radius, table('subscribers', 3, 1), table('invoices', 0), table('users', 0, 0, 1)];
   expect(summarizeList({ tables, gaps: [] })).toEqual({
-    business: { subscribers: { created: 3, changed: 1, deleted: 0 } },
     counts: { business: 4, radius: 27, sign_in: 0, ignored: 36, other: 1 },
     isHarmless: false,
   });

@@ -1,5 +1,5 @@
 /** Sorts the rows of a list by who has to look after them (docs/failover.md#automatic-rejoin). */
-import { BUSINESS_TABLES, type LostRow, type LostRowList } from './lost-rows.ts';
+import { BUSINESS_TABLES, rowActSchema, type LostRow, type LostRowList } from './lost-rows.ts';
 
 /** What FreeRADIUS writes, in the order in which it is merged: a router's restart ends the sessions before it. */
 const RADIUS_TABLES: readonly string[] = ['radacct', 'radpostauth', 'nasreload'];
@@ -29,8 +29,6 @@ export function isAddedWithAll(row: Pick<LostRow, 'table' | 'act' | 'is_changed_
 }
 
 export interface ListSummary {
-  /** Business rows by table. A table without rows has no entry. */
-  readonly business: Readonly<Record<string, Readonly<Record<LostRow['act'], number>>>>;
   readonly counts: Readonly<Record<RowKind, number>>;
   /** The list is complete, and no row of it needs an admin. */
   readonly isHarmless: boolean;
@@ -38,14 +36,8 @@ export interface ListSummary {
 
 export function summarizeList({ tables, gaps }: Pick<LostRowList, 'tables' | 'gaps'>): ListSummary {
   const counts = { business: 0, radius: 0, sign_in: 0, ignored: 0, other: 0 };
-  const business: Record<string, Record<LostRow['act'], number>> = {};
-  for (const { name, created, changed, deleted } of tables) {
-    const acts = { created, changed, deleted };
-    for (const act of ['created', 'changed', 'deleted'] as const) {
-      const kind = kindOfRow({ table: name, act });
-      counts[kind] += acts[act];
-      if (kind === 'business' && acts[act] > 0) business[name] = acts;
-    }
+  for (const table of tables) {
+    for (const act of rowActSchema.options) counts[kindOfRow({ table: table.name, act })] += table[act];
   }
-  return { business, counts, isHarmless: gaps.length === 0 && counts.business + counts.other === 0 };
+  return { counts, isHarmless: gaps.length === 0 && counts.business + counts.other === 0 };
 }
