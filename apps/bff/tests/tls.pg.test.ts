@@ -99,6 +99,18 @@ async function standbysOf(server: TestServer): Promise<string> {
   return rows.map(({ standby }) => standby).join();
 }
 
+/** Cuts the standby's connection, and waits for its next one. Main may list the old one as streaming for a moment. */
+async function reconnectStandby(): Promise<void> {
+  const readSenders = () =>
+    main.postgres.query<{ pid: number; state: string }>('SELECT pid, state FROM pg_stat_replication');
+  const oldPids = new Set((await readSenders()).map(({ pid }) => pid));
+  relay.cut();
+  await waitFor(readSenders, {
+    describe: 'the standby to stream on a new connection',
+    until: (senders) => senders.some(({ pid, state }) => state === 'streaming' && !oldPids.has(pid)),
+  });
+}
+
 /** Signs in to main with the replication login of the other server. Returns PostgreSQL's refusal, or `in`. */
 async function signIn(ssl: boolean): Promise<string> {
   const { replication } = membershipIn(readNodeFile(other));
@@ -140,8 +152,7 @@ test('a new cluster secret brings new certificates, and replication goes on with
       isCurrentCertificate(read(TLS_OWN_FILE), secret, membershipIn(readNodeFile(server)).node_id, Date.now());
     await waitFor(hasNew, { describe: `${server.name} to trust only the new certificates` });
   }
-  relay.cut();
-  await waitForStreaming(main, slotName);
+  await reconnectStandby();
   expect(await standbysOf(main)).toBe('node_2 TLS');
 });
 
