@@ -2,6 +2,8 @@
  * Tests two servers that have an arbiter from the first day: a join, main's death, and an arbiter that is away when it
  * matters.
  */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { EtcdServer } from '@proxpanel/testbed/etcd-server';
 import { joinServers } from '@proxpanel/testbed/join-servers';
@@ -91,7 +93,14 @@ test('safety.md#position: each renewal says how far main is, and is not held up 
   } finally {
     for (const member of family) signalProcess(member, 'SIGCONT');
   }
-  // On a slow machine the guard may have fenced main while PostgreSQL hung. Wait until main takes writes again.
+  // The guard's deadline may have passed while PostgreSQL hung. Then the guard fences main now, when the panel may still say
+  // that it takes writes. That is over once the deadline moves again; a write that was under way may move it once.
+  const deadlines = new Set<string>();
+  const deadlinePath = join(one.postgres.dataDirectory, 'proxpanel.deadline');
+  await waitFor(async () => deadlines.add(await readFile(deadlinePath, 'utf8')).size, {
+    describe: 'the deadline of the guard to move twice',
+    until: (count) => count >= 3,
+  });
   await writes(onePanel, 'main');
 }, 120_000);
 
