@@ -1,4 +1,5 @@
 /** Freezes a disk of main, at the default timers (docs/readiness.md#a-disk-that-hangs). */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runChecked } from '@proxpanel/testbed/command';
@@ -21,6 +22,10 @@ async function makeCluster(diskName: string, hasArbiter: boolean) {
     testbed.addServer('other', { environment }),
   ]);
   await joinServers(main, other, { main: 'Beirut', secondary: 'Tripoli' });
+  // The probe connects for its first write as main. It could not connect any more while the disk hangs.
+  await waitFor(() => existsSync(join(main.postgres.dataDirectory, 'pg_wal/proxpanel.probe')), {
+    describe: 'the first probe of the disks',
+  });
   return { disk, main, panels: await Promise.all([main.panel().signIn(), other.panel().signIn()]) };
 }
 
