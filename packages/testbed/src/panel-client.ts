@@ -184,7 +184,8 @@ function refreshTokenOf(reply: PanelReply): string | undefined {
  * reports work that has failed, and a test must see that.
  */
 function isBusyWithOperation({ status, body }: PanelReply): boolean {
-  return status === 409 && /This server is busy with|began a role change/.test(JSON.stringify(body));
+  // Older releases say "change of main".
+  return status === 409 && /This server is busy with|began a (role change|change of main)/.test(JSON.stringify(body));
 }
 
 function describeReply(reply: PanelReply): string {
