@@ -147,8 +147,10 @@ test.each([
   listIs(checklist({ takeover: { ...checklist().takeover, proved_lost_bytes: 56, missing_rows: rows } }));
   openPanel(address);
   const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
-  expect(facts.textContent).toContain(text);
-  expect(facts.textContent).not.toContain('56');
+  // Only this fact: the times beside it may have any digits.
+  const loss = within(facts).getByText('Lost').parentElement?.textContent;
+  expect(loss).toContain(text);
+  expect(loss).not.toContain('56');
 });
 
 test('the address of the repair shows the same tasks', async () => {
@@ -178,6 +180,13 @@ test('a list that is not there is said to be so', async () => {
   server.use(http.get(path, () => refusal(404, 'NOT_FOUND', 'There is no checklist of such a failover.')));
   openPanel(address);
   expect(await screen.findByText('There is no checklist of such a failover.')).toBeTruthy();
+});
+
+test('Recovery says why it cannot show the open list', async () => {
+  statusIs(() => tookOver());
+  server.use(http.get(path, () => refusal(503, 'DATABASE_DOWN', 'PostgreSQL did not answer in time.')));
+  openPanel('/settings/cluster/repair');
+  expect(await screen.findByText('PostgreSQL did not answer in time.')).toBeTruthy();
 });
 
 test('an obsolete list keeps its facts, and offers no task or router command', async () => {

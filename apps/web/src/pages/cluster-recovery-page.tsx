@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { useParams } from 'react-router';
 import { useChecklist } from '../api/checklist.ts';
 import { isRunning } from '../api/cluster-status.ts';
+import { ApiError } from '../api/errors.ts';
 import { useParting } from '../api/lost-rows.ts';
 import { membersOf } from '../api/members.ts';
 import { notLoaded } from '../api/not-loaded.ts';
@@ -120,7 +121,8 @@ function Checklist({ promotionId }: { promotionId: string }) {
   const list = useChecklist(promotionId);
   const isAskedFor = useParams()['promotionId'] !== undefined;
   // After going back, the failover that this page has shown is undone.
-  if (!isAskedFor && (list.isError || list.data?.is_obsolete === true)) return null;
+  const isGone = list.error instanceof ApiError && list.error.code === 'NOT_FOUND';
+  if (!isAskedFor && (isGone || list.data?.is_obsolete === true)) return null;
   if (list.data === undefined) return <NotLoaded {...notLoaded(list)} />;
   return (
     <>
