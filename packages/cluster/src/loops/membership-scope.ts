@@ -39,6 +39,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'diskSamples',
   'foreignOrders',
   'ownRadius',
+  'https',
 ];
 
 /** Settles like `call`, or rejects with `code` as soon as the membership begins or ends. */

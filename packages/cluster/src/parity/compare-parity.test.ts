@@ -71,6 +71,11 @@ test('a certificate with less than 21 days left is told with its days, on whiche
   expect(lineOf('certificate', side('A'), withTls(null))).toEqual(['unknown', '"B": its certificate cannot be read.']);
 });
 
+test('the certificate of `https on` counts too, although TLS_CERT_PATH is not set', () => {
+  const withListener = side('B', { facts: facts({ certificate_ends_at: inDays(3) }) });
+  expect(lineOf('certificate', side('A'), withListener)).toEqual(['differs', '"B": 3 days left.']);
+});
+
 test('clocks are compared with each other, whoever looks at them', () => {
   expect(lineOf('clock', side('A', { clockAheadMs: 5_000 }), side('B', { clockAheadMs: 5_500 }))[0]).toBe('same');
   expect(lineOf('clock', side('A'), side('B', { clockAheadMs: 2_500 }))).toEqual([

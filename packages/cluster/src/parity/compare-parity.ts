@@ -28,7 +28,7 @@ export async function measureParity(context: ParityContext): Promise<void> {
     uploads: await hashOfUploads(context),
     keyed_by: fingerprintOf(secret).slice(0, 12),
     environment: context.own.environmentProofs((text) => context.seal.prove(secret, text)),
-    certificate_ends_at: endsAt?.toISOString() ?? null,
+    certificate_ends_at: endsAt?.toISOString() ?? context.memory.https?.endsAt ?? null,
     postgres_version: context.database.view().versionText,
     text_order: textOrder,
   };
@@ -120,8 +120,9 @@ function judgeCertificates(main: ParitySide, other: ParitySide, nowMs: number, l
   const sentences: Sentence[] = [];
   let state: ParityLine['state'] = 'same';
   for (const { name, facts } of [main, other]) {
-    if (facts === null || facts.environment['TLS_CERT_PATH'] !== 'set') continue;
+    if (facts === null) continue;
     if (facts.certificate_ends_at === null) {
+      if (facts.environment['TLS_CERT_PATH'] !== 'set') continue;
       if (state === 'same') state = 'unknown';
       sentences.push(say('"{name}": its certificate cannot be read.', { name }));
       continue;

@@ -104,6 +104,19 @@ export interface StateMemory {
   isScriptRunning: boolean;
   /** Faults of the periodic checks, by name. The page shows each fault as a notice until its check succeeds again. */
   readonly standingFaults: Map<string, Phrase>;
+  /** The listener that `proxpanel-cluster https on` has added. null: it is off. */
+  https: HttpsListenerState | null;
+}
+
+export interface HttpsListenerState {
+  readonly port: number;
+  /** False: the port cannot be opened, and `problem` says why. */
+  readonly isListening: boolean;
+  readonly isSelfSigned: boolean;
+  /** When the certificate in use expires (ISO 8601). */
+  readonly endsAt: string;
+  /** Why the port cannot be opened, or why the certificate's files were not loaded. */
+  readonly problem: Sentence | null;
 }
 
 export function createStateMemory(): StateMemory {
@@ -119,6 +132,7 @@ export function createStateMemory(): StateMemory {
     placement: { isRebootPending: false, waiting: null, healthy: null, lastMove: null },
     isScriptRunning: false,
     standingFaults: new Map(),
+    https: null,
   };
 }
 
