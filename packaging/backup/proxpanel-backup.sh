@@ -10,7 +10,7 @@ ENV_FILE=/etc/proxpanel/panel.env
 # The time limit of each step that reads or writes the whole database.
 MAX_STEP_SECONDS=21600
 # here.sh is on-debian.sh or on-docker.sh.
-for part in here database archive verify make schedule restore; do
+for part in here database key archive verify make schedule restore; do
   # shellcheck source=/dev/null
   source "$LIBRARY/$part.sh"
 done
@@ -25,6 +25,7 @@ usage: proxpanel-backup on DIRECTORY          backs up now and every night; run 
 
   --keep COUNT     on: how many of this server's backups stay; 7 at first
   --no-timer       on: your own scheduler calls `run`
+  --key FILE       verify, restore: the file with the key of an encrypted backup
   --apart          restore: although the old cluster still answers
   --no-radius      restore: does not set up FreeRADIUS
 USAGE
@@ -38,8 +39,11 @@ fail() {
   exit 1
 }
 
-COMMAND=${1:-} OPERANDS=() KEEP='' TIMER=yes RESTORE_OPTIONS=() SETUP_OPTIONS=()
+COMMAND=${1:-} OPERANDS=() KEEP='' KEY_FILE='' TIMER=yes RESTORE_OPTIONS=() SETUP_OPTIONS=()
 if [[ " $* " =~ \ (--help|-h)\  ]]; then usage && exit; fi
+# Other messages repeat their argument.
+[[ ${*^^} != *AGE-SECRET-KEY-1* ]] ||
+  fail 'An argument is a secret key. --key takes the name of a file, and --encrypt-to the recipient, which begins with age1.'
 while shift && (($# > 0)); do
   case $COMMAND,$1 in
     on,--keep | on,--keep=*)
@@ -48,6 +52,10 @@ while shift && (($# > 0)); do
       KEEP=${BASH_REMATCH[1]}
       ;;
     on,--no-timer) TIMER=no ;;
+    verify,--key | verify,--key=* | restore,--key | restore,--key=*)
+      if [[ $1 == *=* ]]; then KEY_FILE=${1#*=}; else KEY_FILE=${2:-} && shift; fi
+      [[ -n $KEY_FILE ]] || fail '--key needs the name of a file.'
+      ;;
     restore,--apart) RESTORE_OPTIONS+=("$1") ;;
     restore,--no-radius) SETUP_OPTIONS+=("$1") ;;
     "$COMMAND",-*) fail "$COMMAND has no option $1; see --help." ;;
@@ -68,4 +76,5 @@ case $COMMAND,${#OPERANDS[@]} in
 esac
 ((EUID == 0)) || fail 'Run this as root.'
 trap 'fail "It was interrupted."' INT TERM HUP
+if [[ -n $KEY_FILE ]]; then read_keys "$KEY_FILE"; fi
 "$action" "${OPERANDS[@]}" </dev/null

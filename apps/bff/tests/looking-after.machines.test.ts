@@ -140,7 +140,7 @@ test('a truncated backup, a missing row and a newer format are each reported', a
   await expect(verify('truncate -s -20K copy')).rejects.toThrow('truncated or damaged: database.dump');
   await expect(verify(': >copy')).rejects.toThrow('is truncated, or no file of');
   await expect(edited(`'/subscribers"/s/1$/2/' rows.txt`)).rejects.toThrow(/differ .* in "public.subscribers"\./);
-  await expect(edited('1s/1/2/ manifest.txt')).rejects.toThrow('A newer panel wrote');
+  await expect(edited('1s/1/3/ manifest.txt')).rejects.toThrow('A newer panel wrote');
 });
 
 test('a wrong key is reported, and the last verified backup stays', async () => {

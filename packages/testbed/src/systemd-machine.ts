@@ -12,7 +12,7 @@ import { waitFor } from './wait-for.ts';
 import type { Workspace } from './workspace.ts';
 
 /** What a server of a customer has before the package is installed. */
-const PACKAGES = 'systemd,systemd-sysv,dbus,ca-certificates,curl,procps,iproute2,redis-server';
+const PACKAGES = 'age,systemd,systemd-sysv,dbus,ca-certificates,curl,procps,iproute2,redis-server';
 const RELEASES = {
   12: { suite: 'bookworm', postgres: 'postgresql-15' },
   13: { suite: 'trixie', postgres: 'postgresql-17' },
@@ -136,7 +136,7 @@ export async function bootMachine(
   debian: DebianRelease = 12,
 ): Promise<SystemdMachine> {
   const { suite, postgres } = RELEASES[debian];
-  const files = await makeDebianTree(`${suite}-1`, `${PACKAGES},${postgres}`, { suite });
+  const files = await makeDebianTree(`${suite}-2`, `${PACKAGES},${postgres}`, { suite });
   const directory = join(workspace.makeDirectory('machines'), host.name);
   await runChecked(['sh', '-c', MAKE_FILES, 'sh', files, directory, host.name]);
   const machine = new SystemdMachine(workspace, host, directory);

@@ -11,7 +11,10 @@ in_panel() { "$@"; }
 in_database() { "$@"; }
 proxpanel-cluster() { "$NODE" "$TREE/apps/bff/dist/cli.js" "$@"; }
 export -f proxpanel-cluster
-for part in database archive verify make restore; do source "$TREE/packaging/backup/$part.sh"; done`;
+for part in database key archive verify make restore; do
+  # An older release has fewer parts.
+  if [[ -e $TREE/packaging/backup/$part.sh ]]; then source "$TREE/packaging/backup/$part.sh"; fi
+done`;
 
 /** Runs `script` in `cwd`, with the functions of the sources in `tree`. */
 export function runBackupScript(

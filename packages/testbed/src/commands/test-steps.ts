@@ -39,13 +39,13 @@ export const steps = {
   check: { title: 'types, lint, format, imports, unused code, shell', needs: ['shellcheck'], run: check },
   unit: {
     title: 'pure code, web components, simulator',
-    needs: ['shellcheck', 'openssl'],
+    needs: ['shellcheck', 'openssl', 'age'],
     run: vitest(['unit', 'web']),
   },
   journey: { title: 'from two servers to a failover', needs: ['servers'], wants: ['browser'], run: journey },
   servers: {
     title: 'real PostgreSQL, Redis and etcd',
-    needs: ['servers', 'newestPostgres', 'etcd', 'openssl'],
+    needs: ['servers', 'newestPostgres', 'etcd', 'openssl', 'age'],
     run: vitest(['real']),
   },
   browser: { title: 'the page on real servers', needs: ['servers', 'browser'], run: playwright('browser') },

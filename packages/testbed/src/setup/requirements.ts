@@ -65,6 +65,7 @@ const curl = program('curl', 'curl', 'curl');
 /** In groups, as the commands need them. */
 export const requirements = {
   servers: [postgres(wantedPostgresVersions), redis, curl],
+  age: [program('age', 'age', 'age')],
   newestPostgres: [postgres(POSTGRES_VERSIONS.slice(-1))],
   debianPostgres: [files(`postgresql-${DEBIAN_VERSION}`, `/usr/lib/postgresql/${DEBIAN_VERSION}/bin/postgres`)],
   etcd: [program('etcd', 'etcd-server', 'etcd')],
