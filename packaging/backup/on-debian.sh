@@ -6,6 +6,9 @@ source /usr/lib/proxpanel/setup-here
 
 in_panel() { timeout --foreground 1800 "$@"; }
 
+# Root must not write where the panel could have put a link.
+as_panel() { in_panel runuser --user proxpanel -- "$@"; }
+
 in_database() { as_postgres env -i PATH="$PATH" LC_ALL="$LC_ALL" PGCLUSTER="$VERSION/$CLUSTER" timeout "$MAX_STEP_SECONDS" "$@"; }
 
 # Its account owns nothing else. systemd removes its files and processes, however it ends.

@@ -5,6 +5,8 @@ INSTALLED=/usr/local/lib/proxpanel-backup
 
 in_panel() { timeout --foreground 1800 docker exec --interactive proxpanel-api "$@"; }
 
+as_panel() { in_panel "$@"; }
+
 in_database() { timeout --foreground "$MAX_STEP_SECONDS" docker exec --interactive proxpanel-db "$@"; }
 
 # The container may just have been created. Its agent listens once the first start is complete.

@@ -65,7 +65,7 @@ done
 case $COMMAND,${#OPERANDS[@]} in
   on,1) action=turn_on ;;
   off,0) action=turn_off ;;
-  run,1) action=make_backup ;;
+  run,1) action=run_backup ;;
   verify,1) action=verify_backup ;;
   restore,2) action=restore_backup ;;
   *)

@@ -1,6 +1,23 @@
 # shellcheck shell=bash disable=SC2154 # a part of proxpanel-backup
 # Turns the nightly backup on and off.
 UNITS=/etc/systemd/system/proxpanel-backup
+# The panel sees an enabled timer by itself. This file tells it of the admin's own scheduler
+# (packages/adapters/src/host/backup-schedule.ts).
+SCHEDULE_FILE=/var/lib/proxpanel/backup-schedule
+
+note_schedule() { # timer|own|off
+  # shellcheck disable=SC2016 # the inner shell expands them
+  as_panel sh -c 'echo "$1" >"$0.new" && mv "$0.new" "$0"' $SCHEDULE_FILE "$1" ||
+    say 'The panel could not be told whether backups are scheduled here.' >&2
+}
+
+# A run by hand, beside the timer or after `off`, is no schedule. An older `on` has left no file.
+run_backup() { # directory
+  if ! as_panel grep -qsxE 'timer|off' $SCHEDULE_FILE && [[ ! -e $UNITS.timer ]] && is_prepared "$1"; then note_schedule own; fi
+  make_backup "$1"
+}
+
+is_prepared() { timeout 60 test -e "$1/$MARKER"; } # directory
 
 refuse_missing_mount() { # directory
   local path
@@ -67,6 +84,9 @@ turn_on() { # directory
   if [[ $TIMER == yes ]]; then
     start_timer "$directory"
     say "Nightly backups are on: soon after 04:00, into $directory. The newest $KEEP stay."
+    note_schedule timer
+  else
+    note_schedule own
   fi
   say 'Run this command on each server, so that backups continue after a failover.'
   if [[ -e /etc/cron.daily/proxpanel-backup ]]; then say 'You no longer need /etc/cron.daily/proxpanel-backup.'; fi
@@ -81,6 +101,7 @@ turn_off() {
     systemctl daemon-reload
     remove_program
   fi
+  note_schedule off
   say 'Nightly backups are off on this server. The files stay.'
   tell_panel backup-failed --clear || fail 'The panel still expects backups. Repeat this command when main answers.'
 }

@@ -32,6 +32,7 @@ if [ -e /etc/systemd/system/proxpanel-backup.timer ]; then
   systemctl disable --now --quiet proxpanel-backup.timer || true
   rm -f /etc/systemd/system/proxpanel-backup.timer /etc/systemd/system/proxpanel-backup.service
 fi
+rm -f /var/lib/proxpanel/backup-schedule
 deb-systemd-helper purge proxpanel-agent.socket proxpanel.service >/dev/null || true
 rm -rf /var/lib/proxpanel-scripts /var/cache/proxpanel
 answer=false

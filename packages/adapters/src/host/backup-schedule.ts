@@ -1,0 +1,29 @@
+/** Whether `proxpanel-backup` is scheduled on this server (docs/backup.md#every-night). Neither a join nor a restore copies it. */
+import { lstat, readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { MAX_BACKUP_AGE_MS, type BackupSchedule } from '@proxpanel/contracts/cluster/backup';
+
+/** Where systemd links the enabled timers, and where compose.yaml mounts that directory of the host. */
+const TIMER_DIRECTORIES = ['/etc/systemd/system/timers.target.wants', '/etc/proxpanel-timers'];
+
+/** Never throws: what cannot be read counts as no schedule. */
+export async function readBackupSchedule(
+  stateDir: string,
+  nowMs: number,
+  timerDirectories: readonly string[] = TIMER_DIRECTORIES,
+): Promise<BackupSchedule> {
+  // In the container the link leads nowhere, so it is not followed.
+  const timers = await Promise.allSettled(timerDirectories.map((path) => lstat(join(path, 'proxpanel-backup.timer'))));
+  if (timers.some(({ status }) => status === 'fulfilled')) return 'timer';
+  return (await hasOwnScheduler(join(stateDir, 'backup-schedule'), nowMs)) ? 'own' : 'none';
+}
+
+/** `on --no-timer` writes this file, and each `run` renews it, also on a secondary. So a scheduler that never calls does not count. */
+async function hasOwnScheduler(path: string, nowMs: number): Promise<boolean> {
+  try {
+    const [text, { mtimeMs }] = await Promise.all([readFile(path, 'utf8'), stat(path)]);
+    return text.trim() === 'own' && nowMs - mtimeMs <= MAX_BACKUP_AGE_MS;
+  } catch {
+    return false;
+  }
+}
