@@ -22,6 +22,7 @@ import { createDatabasePool, type DatabasePool } from '../connections/pool.ts';
 import { runStatements } from '../connections/run-statements.ts';
 import { RADIUS_SPELLINGS } from './radius-spellings.ts';
 import { RESELLER_MOVES } from './reseller-moves.ts';
+import { RETENTION } from './retention.ts';
 import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
 /** Time limit of the migration. It includes the wait for another process that migrates at the same time. */
@@ -327,5 +328,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0023_subscriber_edits': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...SUBSCRIBER_EDITS),
+  },
+  '0024_retention': {
+    up: (db) => runStatements(db, ...RETENTION),
   },
 };

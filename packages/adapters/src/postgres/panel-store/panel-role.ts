@@ -39,6 +39,7 @@ const PANEL_TABLES = [
   'radius_settings',
   'notification_targets',
   'idempotency_keys',
+  'retention_settings',
 ] as const;
 
 /** The views of the panel's tables that FreeRADIUS reads for authentication (`panel-migration.ts`). */
