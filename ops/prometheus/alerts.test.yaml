@@ -97,6 +97,44 @@ tests:
             exp_annotations: { summary: 'a became main in a failover.' }
       - { alertname: ProxPanelFailover, eval_time: 30m, exp_alerts: [] }
 
+  - name: ProxPanelFailover fires after a gap in the scrapes, and clears
+    interval: 1m
+    input_series:
+      - series: proxpanel_failovers_total{job="proxpanel", instance="a"}
+        values: 0x10 stale _x39 1x60
+      - series: proxpanel_failovers_total{job="proxpanel", instance="quiet"}
+        values: 1x10 stale _x39 1x60
+    alert_rule_test:
+      - alertname: ProxPanelFailover
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { job: 'proxpanel', instance: 'a', severity: 'warning' }
+            exp_annotations: { summary: 'a became main in a failover.' }
+      - { alertname: ProxPanelFailover, eval_time: 70m, exp_alerts: [] }
+
+  - name: ProxPanelFailover fires if the new main's panel has also restarted in the gap
+    interval: 1m
+    input_series:
+      - series: proxpanel_failovers_total{job="proxpanel", instance="a"}
+        values: 0x10 stale _x39 0x60
+      - series: proxpanel_failovers_total{job="proxpanel", instance="b"}
+        values: 0x10 stale _x39 0x60
+      - series: proxpanel_last_failover_timestamp_seconds{job="proxpanel", instance="a"}
+        values: _x51 1200x60
+      - series: proxpanel_last_failover_timestamp_seconds{job="proxpanel", instance="b"}
+        values: _x51 1200x60
+      - series: proxpanel_writable{job="proxpanel", instance="a"}
+        values: 0x10 stale _x39 1x60
+      - series: proxpanel_writable{job="proxpanel", instance="b"}
+        values: 1x10 stale _x39 0x60
+    alert_rule_test:
+      - alertname: ProxPanelFailover
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { job: 'proxpanel', instance: 'a', severity: 'warning' }
+            exp_annotations: { summary: 'a became main in a failover.' }
+      - { alertname: ProxPanelFailover, eval_time: 70m, exp_alerts: [] }
+
   - name: ProxPanelRequestErrors fires and clears
     interval: 1m
     input_series:

@@ -38,7 +38,18 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} reports {{ $labels.code }}. Its Cluster page says what to do.'
       - alert: ProxPanelFailover
-        expr: increase(proxpanel_failovers_total[15m]) > 0
+        # increase() needs two samples in its window. The other parts compare with the last sample before a gap in the scrapes.
+        # A restart of the panel resets the counter, but keeps the time of an automatic failover.
+        expr: |
+          increase(proxpanel_failovers_total[15m]) > 0
+          or proxpanel_failovers_total > last_over_time(proxpanel_failovers_total[7d] offset 15m)
+          or (
+            proxpanel_last_failover_timestamp_seconds > (
+              last_over_time(proxpanel_last_failover_timestamp_seconds[7d] offset 15m)
+              or 0 * last_over_time(proxpanel_failovers_total[7d] offset 15m)
+            )
+            and proxpanel_writable == 1
+          )
         labels:
           severity: warning
         annotations:
