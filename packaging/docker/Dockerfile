@@ -20,11 +20,13 @@ USER redis
 HEALTHCHECK --interval=30s --timeout=30s CMD ["/usr/lib/proxpanel/check-redis"]
 CMD ["/usr/lib/proxpanel/start-redis"]
 
+# After Debian 12, former names of time zones, such as Asia/Calcutta, are in tzdata-legacy.
 FROM base AS db
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends postgresql-common \
     && sed -i 's/^#*create_main_cluster.*/create_main_cluster = false/' /etc/postgresql-common/createcluster.conf \
     && apt-get install --yes --no-install-recommends curl postgresql-15 procps \
+    && apt-get satisfy --yes --no-install-recommends 'tzdata-legacy | tzdata-bookworm' \
     && rm -rf /var/lib/apt/lists/* /etc/postgresql \
     && ln -s /var/lib/postgresql/etc /etc/postgresql \
     && install --directory --owner=postgres --group=postgres --mode=0755 /var/lib/postgresql

@@ -14,8 +14,8 @@ import type { Workspace } from './workspace.ts';
 /** What a server of a customer has before the package is installed. */
 const PACKAGES = 'age,systemd,systemd-sysv,dbus,ca-certificates,curl,procps,iproute2,redis-server';
 const RELEASES = {
-  12: { suite: 'bookworm', postgres: 'postgresql-15' },
-  13: { suite: 'trixie', postgres: 'postgresql-17' },
+  12: { suite: 'bookworm', packages: 'postgresql-15' },
+  13: { suite: 'trixie', packages: 'postgresql-17,tzdata-legacy' },
 } as const;
 type DebianRelease = keyof typeof RELEASES;
 
@@ -135,8 +135,8 @@ export async function bootMachine(
   host: Host,
   debian: DebianRelease = 12,
 ): Promise<SystemdMachine> {
-  const { suite, postgres } = RELEASES[debian];
-  const files = await makeDebianTree(`${suite}-2`, `${PACKAGES},${postgres}`, { suite });
+  const { suite, packages } = RELEASES[debian];
+  const files = await makeDebianTree(`${suite}-2`, `${PACKAGES},${packages}`, { suite });
   const directory = join(workspace.makeDirectory('machines'), host.name);
   await runChecked(['sh', '-c', MAKE_FILES, 'sh', files, directory, host.name]);
   const machine = new SystemdMachine(workspace, host, directory);
