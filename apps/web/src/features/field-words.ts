@@ -44,6 +44,7 @@ const fields = (): Readonly<Record<string, string>> => ({
   time_zone: t`Time zone`,
   interim_interval_seconds: t`Interim interval (seconds)`,
   router_logins: t`Router logins`,
+  backup: t`Backup`,
   added: t`New`,
   updated: t`Changed`,
   role: t`Role`,

@@ -2,7 +2,7 @@
 import type { ImportQuestion, ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
 
 /** Control characters in a cell must not reach the terminal. */
-const printable = (line: string): string => line.replaceAll(/\p{Cc}/gu, ' ').trimEnd();
+export const printable = (line: string): string => line.replaceAll(/\p{Cc}/gu, ' ').trimEnd();
 
 export function reportLines(report: ImportReport): string[] {
   if (report.question !== null) return [...questionLines(report.question, true), 'Nothing was imported.'];
@@ -61,7 +61,9 @@ function resultLines({ outcome, counts, preview }: ImportReport): string[] {
   return lines;
 }
 
-function aligned(rows: readonly (readonly string[])[]): string[] {
-  const widthOf = (index: number): number => Math.max(...rows.map((row) => row[index]?.length ?? 0));
-  return rows.map((row) => `  ${row.map((cell, index) => cell.padEnd(widthOf(index))).join('  ')}`);
+export function aligned(rows: readonly (readonly string[])[]): string[] {
+  const widths: number[] = [];
+  for (const row of rows)
+    for (const [index, cell] of row.entries()) widths[index] = Math.max(widths[index] ?? 0, cell.length);
+  return rows.map((row) => `  ${row.map((cell, index) => cell.padEnd(widths[index] ?? 0)).join('  ')}`);
 }

@@ -130,7 +130,7 @@ function statementsOf(
  * Moves a sequence to a number, but never back. Other sessions take numbers meanwhile, so `setval` could move it back. It is used
  * only for a number that they cannot reach so soon.
  */
-const PASS_NUMBER_SQL = `
+export const PASS_NUMBER_SQL = `
   SELECT CASE WHEN missing > 100000 THEN setval(sequence, $3::bigint)
               ELSE cardinality(ARRAY(SELECT nextval(sequence) FROM generate_series(1, missing))) END
     FROM (SELECT pg_get_serial_sequence($1, $2)::regclass AS sequence) AS found,

@@ -7,6 +7,7 @@ const actions = (): Readonly<Record<string, string>> => ({
   create: t`Create`,
   change: t`Change`,
   remove: t`Remove`,
+  undelete: t`Undelete`,
   import: t`Import`,
   upload: t`Upload`,
 });
