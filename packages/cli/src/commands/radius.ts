@@ -1,5 +1,6 @@
 /** `proxpanel-cluster radius`: writes or refreshes this server's FreeRADIUS configuration (docs/radius-setup.md). */
 import { resolve } from 'node:path';
+import { clock } from '../clock.ts';
 import type { Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RadiusLayout } from '@proxpanel/adapters/radius/recognise-configuration';
@@ -86,6 +87,7 @@ async function writeAll(
         membership: record?.membership ?? (standingOf(nodeFile) === 'member' ? 'member' : 'none'),
         members_key: membersKey(nodeFile),
         problem: null,
+        started_ms: written.length === 0 ? record?.started_ms : clock.nowMs(),
       });
     }
     for (const name of conflicts) terminal.say(`Your edits of ${name} are now only in ${name}.edited.`);

@@ -1,4 +1,5 @@
 /** Brings an existing RADIUS installation in line with the cluster's members and with this version (docs/radius-setup.md). */
+import { clock } from '../clock.ts';
 import type { Terminal } from '../terminal.ts';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
@@ -46,14 +47,21 @@ export async function reconcileRadius(job: Reconciliation): Promise<void> {
   const problem = updates
     ? await update(job, service, generated, layout.spoolDirectory).catch(messageOf)
     : (record?.problem ?? null);
+  let startedMs = record?.started_ms;
   try {
-    if (action === 'on' || (isOn && !wasOn)) await service.turn?.(true);
+    if (action === 'on' || (isOn && !wasOn)) {
+      // A start that fails is a fault at once.
+      startedMs = undefined;
+      await service.turn?.(true);
+      startedMs = clock.nowMs();
+    }
   } finally {
     await saveRecord(environment.stateDir, layout, {
       is_on: await service.isOn(),
       membership: standing,
       members_key: membersKey(nodeFile),
       problem,
+      started_ms: startedMs,
     });
   }
   terminal.say(describeState(environment, service, isOn));

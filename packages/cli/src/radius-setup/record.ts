@@ -14,7 +14,7 @@ export async function readState(stateDir: string): Promise<{ nodeFile: NodeFile;
 export async function saveRecord(
   stateDir: string,
   layout: RadiusLayout,
-  state: Pick<RadiusRecord, 'is_on' | 'membership' | 'members_key' | 'problem'>,
+  state: Pick<RadiusRecord, 'is_on' | 'membership' | 'members_key' | 'problem' | 'started_ms'>,
 ): Promise<void> {
   const record: RadiusRecord = {
     format: 1,

@@ -11,14 +11,28 @@ import { readHeardRouters, readSpool } from './read-spool.ts';
 /** A router's third send comes this late, so it does not notice a shorter restart of PostgreSQL, as in a switchover. */
 const RECONNECT_MS = 2_200;
 
+/** After a start, FreeRADIUS has this time for its first answer. Until then, its silence is no fault. */
+const MAX_START_MS = 60_000;
+
 export interface InspectParts {
   readonly clock: ClockPort;
   readonly log: Logger;
   readonly stateDir: string;
 }
 
-export async function inspectRadius(
+interface Memory {
+  /** The `startedMs` of the last start after which FreeRADIUS has answered. */
+  answeredStartMs: number | null;
+}
+
+export function createRadiusInspector(parts: InspectParts): (signal: AbortSignal) => Promise<RadiusReport> {
+  const memory: Memory = { answeredStartMs: null };
+  return (signal) => inspectRadius(parts, memory, signal);
+}
+
+async function inspectRadius(
   { clock, log, stateDir }: InspectParts,
+  memory: Memory,
   signal: AbortSignal,
 ): Promise<RadiusReport> {
   const unlessFailed = <Result>(work: Promise<Result>): Promise<Result | undefined> =>
@@ -32,7 +46,7 @@ export async function inspectRadius(
   }
   const { spoolDirectory, authenticationPort, accountingPort, problem } = installation;
   return {
-    state: (await unlessFailed(readState(installation, clock, signal))) ?? 'unknown',
+    state: (await unlessFailed(readState(installation, memory, clock, signal))) ?? 'unknown',
     ports: { authentication: authenticationPort, accounting: accountingPort },
     spool: (await unlessFailed(readSpool(spoolDirectory, clock.nowMs()))) ?? null,
     heard_routers: (await unlessFailed(readHeardRouters(spoolDirectory))) ?? [],
@@ -42,6 +56,7 @@ export async function inspectRadius(
 
 async function readState(
   installation: RadiusInstallation,
+  memory: Memory,
   clock: ClockPort,
   signal: AbortSignal,
 ): Promise<RadiusState> {
@@ -51,6 +66,10 @@ async function readState(
     await clock.sleep(RECONNECT_MS, signal);
     result = await probeRadius(installation.authenticationPort, signal);
   }
+  const { startedMs } = installation;
+  if (result === 'answering') memory.answeredStartMs = startedMs;
+  const isRecent = startedMs !== null && Math.abs(clock.nowMs() - startedMs) < MAX_START_MS;
+  if (isRecent && memory.answeredStartMs !== startedMs) return 'unknown';
   // An earlier configuration ignores the probe, but may answer routers.
   if (result === 'silent' && installation.problem !== null) return 'unknown';
   return result === 'closed' ? 'silent' : result;

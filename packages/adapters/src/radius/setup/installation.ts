@@ -21,6 +21,8 @@ const recordSchema = z.object({
   /** The members that the configuration has, for comparison only. */
   members_key: z.string().optional(),
   problem: z.string().nullable(),
+  /** When FreeRADIUS was last configured or turned on, in ms since 1970. It needs a moment to answer then. */
+  started_ms: z.number().optional(),
 });
 export type RadiusRecord = z.infer<typeof recordSchema>;
 
@@ -34,6 +36,7 @@ export interface RadiusInstallation {
   readonly isOn: boolean;
   /** Why FreeRADIUS still has the configuration of an earlier version; null: it is current. */
   readonly problem: string | null;
+  readonly startedMs: number | null;
 }
 
 /**
@@ -53,6 +56,7 @@ export async function readRadiusInstallation(stateDir: string): Promise<RadiusIn
     accountingPort: record.accounting_port,
     isOn: record.is_on,
     problem: record.problem,
+    startedMs: record.started_ms ?? null,
   };
 }
 
