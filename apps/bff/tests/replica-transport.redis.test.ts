@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { membershipOf, newSecret, peerOf, recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
 import { startRedis } from '@proxpanel/testbed/redis-server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
 import { createClock } from '@proxpanel/adapters/host/clock';
 import { startHttpServer } from '../src/http/connections/server.ts';
@@ -127,4 +128,31 @@ test('a Redis that does not reach its panel follows main directly, and the page 
   }
   await mainRedis.command('SET', 'still', 'here');
   await settled(otherRedis, 'still', 'here');
+});
+
+test('a Redis that has reached its panel stays with TLS when it is silent for a while, as after a restart', async () => {
+  await using workspace = await openWorkspace();
+  const mainRedis = await startRedis({ workspace, name: 'main' });
+  const otherRedis = await startRedis({ workspace, name: 'secondary' });
+  await mainRedis.command('CONFIG', 'SET', 'repl-diskless-sync-delay', '0');
+  await using main = await openAdapter(mainRedis, {});
+  const { tunnel } = await tlsOf(2);
+  let silentMs = 0;
+  await using other = await openAdapter(otherRedis, secondary, { ...tunnel, silentForMs: () => silentMs });
+  const { readCertificate } = await tlsOf(1);
+  const members = { readCertificate, answerReplica: createReplicaAnswer(mainRedis.url()) };
+  const panel = await startHttpServer(() => undefined, { host: '127.0.0.1', port: 0, tls: null }, members);
+  const byTls = { ...main.source, panelUrl: `http://127.0.0.1:${String(panel.address.port)}` };
+  const isLinked = async () => (await other.adapter.look()).linkUp;
+  await main.adapter.ensureReplicationUsers();
+  await main.adapter.look();
+  await other.adapter.follow(byTls);
+  await waitFor(isLinked, { describe: 'the link' });
+  await other.adapter.follow(byTls);
+
+  await panel.stop(0);
+  await waitFor(isLinked, { describe: 'the link to end', until: (isUp) => isUp === false });
+  silentMs = 60_000;
+  await other.adapter.follow(byTls);
+  expect(await otherRedis.command('INFO', 'replication')).not.toContain(`master_port:${String(mainRedis.port)}`);
 });

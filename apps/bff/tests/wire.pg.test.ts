@@ -10,6 +10,7 @@ import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { membershipIn } from './support/leavers.ts';
 import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { runScript } from './support/scripts.ts';
 import { startWireTap, type WireTap } from './support/wire-tap.ts';
 
 /** More than the heartbeats of two intervals pass in one test. */
@@ -121,4 +122,32 @@ test('a stranger who answers in the place of main gets no session and nothing of
     describe: 'Redis to follow main again',
     until: (arrived) => arrived === 'after the stranger',
   });
+});
+
+test('with TLS, nobody hears a row, a value or a password in the join of another server', async () => {
+  const [mainApi] = taps as [WireTap];
+  const [row, value] = [`row-${randomUUID()}`, `value-${randomUUID()}`];
+  await mainPanel.expectOk(mainPanel.post('/api/subscribers', { username: row }));
+  await main.redis.command('SET', 'cloned', value);
+  const third = await testbed.addServer('third', { address: '127.0.0.1', environment: timers });
+  for (const tap of taps) tap.restart();
+  const { secret } = membershipIn(readNodeFile(main));
+  const panel = await third.panel().signIn();
+  const { script_path: script } = await panel.expectOk(
+    panel.post<{ script_path: string }>('/api/cluster/setup-secondary', {
+      main_address: mainApi.url,
+      cluster_secret: secret,
+      display_name: 'Third',
+    }),
+  );
+  expect(await runScript(third, script)).toMatchObject({ exitCode: 0 });
+  await waitFor(() => subscribersOf(third), { describe: 'the clone', until: (names) => names.includes(row) });
+  await waitFor(() => third.redis.command('GET', 'cloned'), {
+    describe: "Redis' first sync",
+    until: (arrived) => arrived === value,
+  });
+  const { replication, redis_replication: redis } = membershipIn(readNodeFile(third));
+  const text = taps.map((tap) => tap.text()).join('\n');
+  expect(text).toContain('POST /api/cluster/join');
+  expect([row, value, secret, replication.password, redis.password].filter((each) => text.includes(each))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
  * Calls the other panels by TLS while the setting `tls` is on (docs/security.md#tls). No change of main waits for TLS, and none
- * fails because of it: a signed call may go without it. A person's call never does.
+ * fails because of it: a signed call may go without it. A call with a session or with subscribers' rows never does.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';
 import { createSecureContext, type TLSSocket } from 'node:tls';
@@ -38,7 +38,7 @@ interface TlsCall {
   readonly url: URL;
   readonly sent: SentRequest;
   readonly timeoutMs: number;
-  /** Whether a person's session is in the call. Then it goes by TLS, or not at all. */
+  /** Whether a session or subscribers' rows are in the call. Then it goes by TLS, or not at all. */
   readonly isPersonal: boolean;
   readonly watch: (request: ClientRequest) => void;
   /** Sends the same request as if TLS was off. */
@@ -177,10 +177,13 @@ function watchHandshake(limitMs: number) {
 }
 
 function refuseToSend(url: URL, why: Sentence, cause: unknown): Fault {
-  const sentence = say('{url} cannot be called by TLS ({why}), and a session must not cross the network in clear.', {
-    url: url.origin,
-    why,
-  });
+  const sentence = say(
+    '{url} cannot be called by TLS ({why}), and sessions and rows must not cross the network in clear.',
+    {
+      url: url.origin,
+      why,
+    },
+  );
   return new Fault('MAIN_UNREACHABLE', sentence, { cause });
 }
 

@@ -37,6 +37,9 @@ const UNSIGNED_SENTENCES = {
   CLOCK_SKEW: (url: string) => say('The clocks of this server and of {url} differ by more than a minute.', { url }),
 } as const;
 
+/** These carry subscribers' rows. No failover waits for them. */
+const PERSONAL_CALLS: ReadonlySet<PeerEndpointName> = new Set(['takeLostRows', 'takeComparedRows', 'mergeLostRows']);
+
 interface Call {
   readonly name: PeerEndpointName;
   readonly target: PeerTarget;
@@ -155,7 +158,7 @@ async function exchangeOnce(parts: Parts, call: Call, timeoutMs: number, nonce: 
     timeoutMs,
     signal: call.signal,
     // A server that does not belong to the cluster yet has no certificate of it.
-    toMember: member === null ? undefined : 'signed',
+    toMember: member === null ? undefined : PERSONAL_CALLS.has(name) ? 'personal' : 'signed',
   });
   const signed = await isSignedReply(reply.header(REPLY_HEADER), { jti, secret: target.secret }, reply);
   return { reply, signed };

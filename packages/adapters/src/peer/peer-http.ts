@@ -41,7 +41,7 @@ export interface HttpRequest {
   readonly trustedCertificateOnly?: boolean;
   /**
    * The receiver is a member of this server's cluster, and gets the request by TLS if that is on. `signed`: may go without it if
-   * TLS fails. `personal`: holds a person's session, and never goes in clear while TLS is on.
+   * TLS fails. `personal`: holds a session or subscribers' rows, and never goes in clear while TLS is on.
    */
   readonly toMember?: 'signed' | 'personal' | undefined;
 }

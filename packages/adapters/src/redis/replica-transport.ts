@@ -19,6 +19,8 @@ interface Way {
   used: { readonly port: number; readonly source: Pick<RedisSource, 'host' | 'port'> } | null;
   /** Redis runs on another machine, or in a container with a network of its own. */
   isOutOfReach: boolean;
+  /** Redis has followed through the tunnel. So it is only silent because it has restarted, or loads its data. */
+  hasReached: boolean;
   /** Returns the same facts, with the other server's address in place of the tunnel's. */
   named(info: RedisInfo): RedisInfo;
 }
@@ -28,6 +30,7 @@ export function createWay(tunnel: RedisTunnel): Way {
     tunnel,
     used: null,
     isOutOfReach: false,
+    hasReached: false,
     named(info) {
       const isUsed = this.used !== null && info.source?.host === LOCAL && info.source.port === this.used.port;
       return isUsed && this.used !== null ? { ...info, source: this.used.source } : info;
@@ -61,7 +64,8 @@ export async function followByWay(
       throw new Fault('MAIN_UNREACHABLE', sentence, { cause: error });
     }
     const { linkUp } = await readInfo(parts.connection);
-    way.isOutOfReach = linkUp === false && way.tunnel.silentForMs() > SILENT_LIMIT_MS;
+    way.hasReached ||= linkUp === true;
+    way.isOutOfReach = !way.hasReached && linkUp === false && way.tunnel.silentForMs() > SILENT_LIMIT_MS;
     if (!way.isOutOfReach) return;
   }
   await directly();

@@ -15,6 +15,8 @@ import { startHttpServer } from './server.ts';
 import { makeCertificate } from '@proxpanel/adapters/testing/certificate';
 import { joinStreams } from '@proxpanel/adapters/join-streams';
 import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
+import { createPeerClient } from '@proxpanel/adapters/peer/peer-client';
+import { testRandom } from '@proxpanel/cluster/testing/test-clock';
 import { createPeerHttp, type HttpRequest } from '@proxpanel/adapters/peer/peer-http';
 
 const secret = newSecret();
@@ -33,7 +35,16 @@ async function aMember(nodeId: number, tls: ClusterSettings['tls'], changes: Par
     const reply = await http.request({ apiUrl, path: '/', method: 'GET', timeoutMs, toMember });
     return Buffer.from(reply.body).toString();
   };
-  return { file, panelTls, ask };
+  const onNextSecret = () => Promise.resolve();
+  const peers = createPeerClient({
+    http,
+    clock,
+    random: testRandom,
+    log: recordingLog(),
+    startId: 'start',
+    onNextSecret,
+  });
+  return { file, panelTls, ask, peers };
 }
 
 /** Says how the request has arrived. */
@@ -126,12 +137,23 @@ async function listen(server: ReturnType<typeof createTcpServer>): Promise<strin
   return `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
 }
 
+test.for(['takeLostRows', 'takeComparedRows', 'mergeLostRows'] as const)(
+  "%s carries subscribers' rows, so it is not sent without TLS",
+  async (name) => {
+    const { peers } = await aMember(2, 'on');
+    const { url } = await aStranger();
+    const target = { apiUrl: url, nodeId: 1, clusterId, secret, issuer: 'node:2' };
+    const body = { list_id: 'list', is_first: true, next_xid: 1, rows: [], list: null, after: 0 };
+    await expect(peers.call(name, target, body, { timeoutMs: 30_000 })).rejects.toThrow('must not cross the network');
+  },
+);
+
 test('a stranger with another certificate gets no session of a person, and signed calls go on', async () => {
   const on = await aMember(2, 'on');
   const { url, heard } = await aStranger();
   await expect(on.ask(url, 'personal')).rejects.toMatchObject({
     code: 'MAIN_UNREACHABLE',
-    message: expect.stringContaining('a session must not cross the network in clear'),
+    message: expect.stringContaining('sessions and rows must not cross the network in clear'),
   });
   expect(await on.ask(url)).toBe('clear');
   expect(on.panelTls.whyInClear(url)?.sentence).toBe('there is no certificate of this cluster');
