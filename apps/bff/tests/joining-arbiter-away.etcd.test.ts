@@ -1,12 +1,15 @@
 /** Tests that no join stops main's writes when a real etcd is away (docs/safety.md#newcomers). */
 import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
-import type { TestConnectionReply } from '@proxpanel/contracts/cluster/membership';
+import type { SetupSecondaryReply, TestConnectionReply } from '@proxpanel/contracts/cluster/membership';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { configureMain, waitForStreaming } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { cli } from './support/command-line.ts';
 import { expectRefusal, readNodeFile, waitForStatus } from './support/panel-status.ts';
+import { runScript } from './support/scripts.ts';
 import { startPanelWriters } from './support/writers.ts';
 
 /** Kills the joining panel while main's insert of its row waits for a lock. So main's reply reaches nobody. */
@@ -97,3 +100,37 @@ test(
     expect([...writer.answers.keys()]).toEqual(['201']);
   },
 );
+
+test("a server that joins without the arbiter's login is told so, and nobody calls failover armed", async () => {
+  const testbed = await createTestbed({ timers: 'long' });
+  onTestFinished(() => testbed.dispose());
+  const { environment, url } = await testbed.addArbiter();
+  const [main, other] = await Promise.all([testbed.addServer('main', { environment }), testbed.addServer('other')]);
+  const { clusterSecret } = await configureMain(main, main.name);
+  const [panel, othersPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
+  // As proxpanel-setup does. A main without members need not wait for anybody.
+  const settings = await panel.expectOk(panel.patch('/api/cluster/settings', { tls: 'on' }));
+  expect(settings).toMatchObject({ settings: { tls: 'on' } });
+  const reply = await othersPanel.expectOk(
+    othersPanel.post<SetupSecondaryReply>('/api/cluster/setup-secondary', {
+      main_address: main.url,
+      cluster_secret: clusterSecret,
+      display_name: other.name,
+    }),
+  );
+  expect(reply.missing_arbiter_host).toBe(new URL(url).hostname);
+  expect(await runScript(other, reply.script_path)).toMatchObject({ exitCode: 0 });
+  const isMissing = ({ failover }: ClusterStatus): boolean =>
+    failover?.blockers.some(({ code }) => code === 'arbiter_missing') === true;
+  await waitForStatus(panel, 'main to miss the login', (status) => {
+    expect(status.failover?.armed).toBe(false);
+    return isMissing(status);
+  });
+  await waitForStatus(await other.panel().signIn(), 'the secondary to miss it', isMissing);
+  expect((await cli(other, 'join', main.url)).stdout).toContain('until this server has its own login there');
+  expect((await cli(main, 'status')).stdout).toContain('proxpanel-setup --arbiter');
+  const { conditions } = await waitForStatus(panel, 'the variables to be compared', (status) =>
+    JSON.stringify(status.conditions).includes('ARBITER_URL'),
+  );
+  expect(JSON.stringify(conditions)).not.toContain('Copy the value');
+});

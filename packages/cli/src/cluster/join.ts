@@ -1,6 +1,7 @@
 /** `proxpanel-cluster join`: joins a main server and waits until this server follows it. */
 import { text } from 'node:stream/consumers';
 import { Fault } from '@proxpanel/contracts/fault';
+import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { recipeServers, routerRecipe } from '@proxpanel/contracts/radius/router-recipe';
 import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
 import { offerForwarding } from './forward-writes.ts';
@@ -20,12 +21,14 @@ const PAUSE_MS = 500;
  */
 export async function runJoin(panel: OpenPanel, terminal: Terminal, main: string): Promise<void> {
   const status = await panel.api.call('clusterStatus');
+  let arbiterHost: string | undefined;
   if (!followsMain(status) && status.join?.runs !== 'running') {
     if (terminal.interactive) terminal.say("Paste the cluster's secret. Then press Enter and Ctrl+D.");
     const secret = (await text(process.stdin)).trim();
     await panel.serveToOthers();
     panel.act();
     const reply = await panel.api.call('setupSecondary', { body: { main_address: main, cluster_secret: secret } });
+    arbiterHost = reply.missing_arbiter_host;
     const { join } = await panel.api.call('clusterStatus');
     if (join?.runs === 'by_hand') terminal.say(`Run this in another terminal, as root: ${reply.script_command}`);
   }
@@ -34,7 +37,25 @@ export async function runJoin(panel: OpenPanel, terminal: Terminal, main: string
   terminal.print(`\n${routerRecipe(recipeServers(joined))}\n`);
   terminal.say('To learn of a failure by Telegram, e-mail or webhook, open Settings > Cluster > Notifications.');
   offerForwarding(terminal, joined);
+  askForArbiterToken(terminal, joined, arbiterHost);
   terminal.say('This server follows main: streaming.');
+}
+
+/** `host` is unknown in a repeated join, which only waits. */
+function askForArbiterToken(terminal: Terminal, status: ClusterStatus, host: string | undefined): void {
+  if (host === undefined && status.failover?.blockers.some(({ code }) => code === 'arbiter_missing') !== true) return;
+  // The id is never given again, so the login of a replaced server can be deleted later.
+  const login = `node${String(status.nodes.find((node) => node.is_self)?.id)}`;
+  const { installed_by: installedBy } = status.server.commands;
+  terminal.say('Main uses an arbiter. There is no automatic failover until this server has its own login there.');
+  if (installedBy === 'hand') {
+    terminal.say('Create one, set the ARBITER_ variables, and restart the panel: docs/arbiter.md#your-own-etcd');
+    return;
+  }
+  terminal.say('On the arbiter, run this, which prints a token:');
+  terminal.say(`  bash proxpanel-arbiter ${quoted(host ?? 'ITS-ADDRESS')} ${login}`);
+  terminal.say('Then run this here, and paste the token:');
+  terminal.say(`  ${installedBy === 'docker' ? 'docker exec -it proxpanel-api ' : ''}proxpanel-setup --arbiter`);
 }
 
 /** Returns whether this server receives main's changes now. */

@@ -103,5 +103,6 @@ export async function answerPreflight(context: MembershipContext): Promise<Prefl
     tablespace_homes: [...tablespaceHomes],
     recovery_settings: recoverySettings,
     clone_needs: cloneNeeds,
+    arbiter_host: context.own.arbiterHosts[0],
   };
 }

@@ -44,7 +44,7 @@ export async function joinCluster(context: MembershipContext, body: SetupSeconda
       context.log.warn({ reason: messageOf(error) }, 'Redis does not follow main yet');
     });
     if (context.own.runScripts && body.run_script !== false) startScript(context, reply.script_path);
-    return reply;
+    return context.arbiter.configured ? reply : { ...reply, missing_arbiter_host: test.preflight.arbiter_host };
   });
 }
 

@@ -186,6 +186,7 @@ function peerFacts(context: ObservingContext, membership: Membership, peer: Peer
     databaseIsDown: reply?.database_state === 'down',
     hasBeenMain: reply !== null && hasBeenMain(reply),
     writesWithoutLease: reply?.writes_without_lease === true,
+    hasArbiter: reply?.has_arbiter === true,
     promotionIds: reply?.promotions.map((promotion) => promotion.promotion_id) ?? [],
     receivedLsn: reply?.receive_lsn == null ? null : parseLsn(reply.receive_lsn),
     receivedAskedMs: contact.receivedAskedMs,

@@ -53,6 +53,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     fork_lsn: membership.divergence?.fork_lsn ?? undefined,
     was_main: tellsThatItWasMain(membership),
     ...(isArbiterOverridden(membership) && roles.writesAllowed ? { writes_without_lease: true } : {}),
+    has_arbiter: context.arbiter.configured,
     blocks: blocksForOthers(context),
     sees: whatIsSeen(context, membership),
     installation: context.own.installation,

@@ -22,6 +22,13 @@ test('what the secondary says of itself is what main’s page says', () => {
   expect(blocker?.sentence).toBe(`"Node 2" says: ${HELD.sentence}`);
 });
 
+test('a secondary without the arbiter does not count, even before it knows that main has one', () => {
+  const main = seenByMain([{ has_arbiter: false }]);
+  expect(codes(main)).toEqual([]);
+  Object.assign(main.context.arbiter, { configured: true });
+  expect(codes(main)).toEqual(['arbiter_missing']);
+});
+
 test('too much missing WAL counts once it has been missing for 30 s', () => {
   const main = seenByMain([{ blocks: { ...WELL, automatic: [STALE] } }]);
   expect(codes(main)).toEqual([]);

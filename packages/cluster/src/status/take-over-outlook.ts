@@ -4,6 +4,7 @@
  */
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
+import { sayArbiterMissing } from '@proxpanel/failover/blockers/main-blockers';
 import { isFlapping } from '@proxpanel/failover/blockers/own-blockers';
 import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
 import { quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -76,6 +77,10 @@ function blockersSeenByMain(context: StatusContext, membership: Membership): rea
     }
     if (probe?.reply == null || probe.lastFailure !== null) {
       return [{ code: 'candidate_silent', ...say('The panel of "{name}" does not answer.', { name }) }];
+    }
+    // The secondary says this too, but only after it has asked main.
+    if (context.arbiter.configured && probe.reply.has_arbiter === false) {
+      return [{ code: 'arbiter_missing', ...sayArbiterMissing(name) }];
     }
     const { blocks, standing, receiver_streaming: streams, version } = probe.reply;
     if (standing !== 'following' || !streams) {

@@ -108,6 +108,8 @@ export const setupSecondaryReplySchema = z.object({
   slot_name: z.string(),
   script_path: z.string(),
   script_command: z.string(),
+  /** After a join: the host of main's arbiter, if this server still needs its login there. */
+  missing_arbiter_host: z.string().optional(),
 });
 export type SetupSecondaryReply = z.infer<typeof setupSecondaryReplySchema>;
 

@@ -81,6 +81,8 @@ export const preflightReplySchema = z.object({
   /** Older panels send neither of these. */
   recovery_settings: z.array(recoverySettingSchema).optional().catch(undefined),
   clone_needs: cloneNeedsSchema.optional(),
+  /** Missing: main has no arbiter, or an older panel. */
+  arbiter_host: hostShape.optional().catch(undefined),
 });
 export type PreflightReply = z.infer<typeof preflightReplySchema>;
 
@@ -266,6 +268,8 @@ export const peerStatusReplySchema = z.object({
   was_main: z.boolean().optional(),
   /** An admin has let this main write without the arbiter, and it has no lease yet. Missing: it is not so. */
   writes_without_lease: z.literal(true).optional(),
+  /** This panel has the variables of an arbiter. Missing: an older panel. */
+  has_arbiter: z.boolean().optional(),
   /** From a secondary: why it may not become main now, for each kind of change of main. Missing: an older panel. */
   blocks: z
     .object({

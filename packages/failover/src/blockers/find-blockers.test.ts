@@ -31,6 +31,7 @@ const ROWS: readonly [code: FailoverBlockerCode, blocks: string, changes: Change
   ['wal_flows', 'a', { database: { walFlows: true } }],
   ['version_unknown', 'ahs', { peer: { version: null } }],
   ['versions_differ', 'ahs', { peer: { version: '2.0.0' } }],
+  ['arbiter_missing', 'a', { arbiter: null, peer: { hasArbiter: true, heardMs: NOW_MS - 600_000 } }],
   ['arbiter_away', 'ahe', { arbiter: { silent: true } }],
   ['lease_held', 'a', { arbiter: { lease: { nodeId: 1, term: 5 } } }],
   ['arbiter_forgot', 'ah', { arbiter: { term: null } }],

@@ -5,7 +5,7 @@
 import { WITHOUT_ADMIN, UNLESS_EMERGENCY, when, type BlockRow, type CandidateView } from './rule.ts';
 import { absenceWaitMs, renewalIntervalMs } from '../decision/lease.ts';
 import { nameOfNode, type ArbiterFacts } from '../decision/observation.ts';
-import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { isSilenceLonger, mainOf, silenceOf } from '../decision/silence.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
 
@@ -83,6 +83,15 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
     },
   },
   {
+    code: 'arbiter_missing',
+    // This server cannot see main's lease, so main may still write.
+    blocks: ALONE,
+    why: (view) =>
+      when(view.arbiter === null && mainOf(view)?.hasArbiter === true, () =>
+        sayArbiterMissing(nameOfNode(view, view.self.nodeId)),
+      ),
+  },
+  {
     code: 'arbiter_away',
     // In an emergency, an admin may override this one (docs/safety.md#arbiter-away).
     blocks: ['automatic', 'hand_over', 'emergency'],
@@ -147,6 +156,14 @@ export const ROWS_OF_MAIN: readonly BlockRow[] = [
     ),
   },
 ];
+
+export function sayArbiterMissing(name: string): Sentence {
+  return inTurn(say('Main uses an arbiter, and "{name}" has no login there.', { name }), ARBITER_TOKEN_REMEDY);
+}
+
+export const ARBITER_TOKEN_REMEDY = say(
+  'Each server needs its own token: get it from proxpanel-arbiter on the arbiter, and give it to proxpanel-setup --arbiter on that server.',
+);
 
 /** Makes a row that blocks only in a cluster with an arbiter. */
 function withArbiter(why: (view: CandidateView, arbiter: ArbiterFacts) => readonly Sentence[]): BlockRow['why'] {

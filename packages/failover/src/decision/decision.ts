@@ -68,6 +68,7 @@ export type FailoverBlockerCode =
   | 'arbiter_away'
   | 'arbiter_forgot'
   | 'not_in_arbiter'
+  | 'arbiter_missing'
   | 'just_started'
   | 'promise_runs'
   | 'grant_open'

@@ -190,6 +190,8 @@ export interface PeerFacts {
   readonly hasBeenMain: boolean;
   /** An admin has let it write without a lease. So an arbiter that shows no lease says nothing about it. */
   readonly writesWithoutLease?: boolean;
+  /** Its last reply said that it uses an arbiter. */
+  readonly hasArbiter?: boolean;
   readonly promotionIds: readonly string[];
   readonly receivedLsn: bigint | null;
   /**

@@ -1,4 +1,5 @@
 /** Conditions of each server's configuration, and of the background tasks that maintain it. */
+import { ARBITER_TOKEN_REMEDY } from '../blockers/main-blockers.ts';
 import { nextToUpdate } from '../versions/next-update.ts';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { check, type Hit } from './check.ts';
@@ -65,7 +66,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
         lines
           .filter(({ state, name }) => state === 'differs' && name !== 'panel_version')
           .map((line): Hit => {
-            const remedy = PARITY_REMEDIES[line.name] ?? null;
+            const remedy = remedyOf(line);
             const message = inTurn(line.name === 'certificate' ? say('A TLS certificate needs renewal.') : null, line);
             // One slow probe looks like a wrong clock.
             const isDelayed = line.name === 'clock';
@@ -105,6 +106,12 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
       restart && { message: say('Restart PostgreSQL to apply: {names}.', { names }), command: restart.command },
   }),
 ];
+
+/** Each server has its own login at the arbiter, so those variables must not be copied. */
+function remedyOf({ name, sentence }: Sentence & { name: string }): Sentence | null {
+  if (name === 'environment' && sentence.includes('ARBITER_')) return ARBITER_TOKEN_REMEDY;
+  return PARITY_REMEDIES[name] ?? null;
+}
 
 function failedTasks(
   isIncluded: (name: string) => boolean,
