@@ -28,6 +28,7 @@ put 0644 system/postgresql-service.conf 'lib/systemd/system/postgresql@.service.
 put 0644 system/needrestart.conf etc/needrestart/conf.d/proxpanel.conf
 # No conffile: it must go when the package is removed. Otherwise apt could not install the package again.
 put 0644 system/apt-preferences etc/apt/preferences.d/proxpanel
+put 0755 system/pg_upgradecluster-hook.sh etc/postgresql-common/pg_upgradecluster.d/proxpanel
 put 0755 root-agent.sh usr/lib/proxpanel/root-agent
 put 0755 pg_ctlcluster.sh usr/lib/proxpanel/bin/pg_ctlcluster
 # Elsewhere, PostgreSQL starts the same guard (packages/adapters/src/postgres/fencing/guard.ts).

@@ -1,6 +1,7 @@
 # shellcheck shell=bash # setup-on-debian.sh reads this file
 # Takes back what the panel has changed in PostgreSQL with ALTER SYSTEM and in pg_hba.conf, for proxpanel-setup --undo.
 FORMER_SETTINGS=/etc/proxpanel/postgresql-before-proxpanel.sql
+TLS_SETTINGS='ssl|ssl_(cert|key|ca|crl)_file|ssl_crl_dir'
 
 # The lines of postgresql.auto.conf that the panel may write, each with a pattern for its values: another value is an admin's.
 # wal_level and raised limits stay, because PostgreSQL may not start with lower ones.
@@ -16,7 +17,7 @@ MANAGED_SETTINGS="WITH managed AS (
     ('wal_sender_timeout|wal_receiver_timeout', '[0-9]+'),
     ('primary_conninfo|primary_slot_name|recovery_target_timeline', '%'),
     ('synchronous_standby_names', ''),
-    ('ssl|ssl_(cert|key|ca|crl)_file|ssl_crl_dir', CASE WHEN current_setting('ssl_cert_file') = 'proxpanel-tls.pem' THEN '%' END)
+    ('$TLS_SETTINGS', CASE WHEN current_setting('ssl_cert_file') = 'proxpanel-tls.pem' THEN '%' END)
   ) AS written (names, pattern) ON name SIMILAR TO names
   WHERE sourcefile LIKE '%/postgresql.auto.conf')"
 
@@ -31,6 +32,9 @@ save_former_settings() {
 restore_former_settings() {
   local name names
   names=$(sql postgres <<<"$MANAGED_SETTINGS SELECT name FROM managed WHERE setting SIMILAR TO pattern")
+  # When a server leaves, its panel resets the settings of TLS, and with them the admin's own.
+  names+=" $(sql postgres <<<"$MANAGED_SETTINGS SELECT name FROM pg_settings
+    WHERE name SIMILAR TO '$TLS_SETTINGS' AND name NOT IN (SELECT name FROM managed)")"
   for name in $names; do
     grep -s "^ALTER SYSTEM SET $name = " "$FORMER_SETTINGS" || echo "ALTER SYSTEM RESET $name;"
   done | sql postgres

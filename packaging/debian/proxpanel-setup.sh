@@ -12,6 +12,8 @@ fi
 
 ENV_FILE=/etc/proxpanel/panel.env
 NO_RADIUS_FILE=/etc/proxpanel/no-radius
+# "on" or "off": what a first set-up has still to do about TLS. It outlasts an interruption.
+FIRST_TLS_FILE=/etc/proxpanel/first-setup-tls
 # What depends on the kind of the installation: packaging/debian/setup-on-debian.sh or packaging/docker/setup-in-container.sh.
 # shellcheck source=/dev/null
 source /usr/lib/proxpanel/setup-here
@@ -29,6 +31,7 @@ ADDRESS is the address at which the other server reaches this one. Repeat the fi
   --key-is-lost    goes on although the passwords in the database cannot be decrypted
   --no-radius      does not set up FreeRADIUS, now or when the command is repeated
   --radius         takes --no-radius back
+  --no-tls         the first set-up does not switch on TLS between the servers
 USAGE
 }
 
@@ -46,7 +49,7 @@ change() {
 }
 
 parse_arguments() {
-  ADDRESS='' MAIN='' DRY_RUN=no UNDO=no REPLACE_DATA=no KEY_IS_LOST=no RADIUS='' ARBITER=no
+  ADDRESS='' MAIN='' DRY_RUN=no UNDO=no REPLACE_DATA=no KEY_IS_LOST=no RADIUS='' ARBITER=no NO_TLS=no
   while (($# > 0)); do
     case $1 in
       --join)
@@ -61,6 +64,7 @@ parse_arguments() {
       --key-is-lost) KEY_IS_LOST=yes ;;
       --no-radius) RADIUS=no ;;
       --radius) RADIUS=yes ;;
+      --no-tls) NO_TLS=yes ;;
       --help | -h) usage && exit ;;
       -*) fail "There is no option $1; see --help." ;;
       *)
@@ -71,6 +75,7 @@ parse_arguments() {
     shift
   done
   require_account
+  [[ $NO_TLS == no || $MAIN$ARBITER$UNDO == nono ]] || fail "--no-tls is only for main's first set-up. The other servers follow main."
   if [[ $ARBITER == yes ]]; then
     [[ -z $MAIN$RADIUS && $UNDO == no ]] || fail '--arbiter is a step of its own; see --help.'
     return
@@ -283,6 +288,54 @@ become_main() {
   grep -v '^Secret: ' <<<"$output" || true
 }
 
+remember_tls() { # on or off
+  FIRST_TLS=$1
+  if [[ $DRY_RUN == yes ]]; then return; fi
+  echo "$1" >"$FIRST_TLS_FILE.new"
+  mv "$FIRST_TLS_FILE.new" "$FIRST_TLS_FILE"
+}
+
+forget_tls() {
+  FIRST_TLS=''
+  if [[ $DRY_RUN == no ]]; then rm -f "$FIRST_TLS_FILE"; fi
+}
+
+# Since an interrupted set-up, this server may have been restored, or have got a second server by its page.
+has_past() {
+  local read_it='const file = JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json"));
+    file.ended_membership != null || file.membership?.peers.length > 1'
+  [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) == true ]]
+}
+
+# Sets FIRST_TLS. Empty: TLS stays as it is.
+recall_tls() {
+  FIRST_TLS=$(cat "$FIRST_TLS_FILE" 2>/dev/null) || true
+  if [[ -n $FIRST_TLS ]] && has_past; then forget_tls; fi
+  if [[ $NO_TLS == no ]]; then return; fi
+  if [[ -n $FIRST_TLS || ! -e $ENV_FILE ]]; then
+    remember_tls off
+  else
+    say "--no-tls counts only in the first set-up. To switch TLS off: ${SETUP%setup}cluster tls off"
+  fi
+}
+
+# Call this when PostgreSQL runs, and before the panel has its variables. A join may fail, and the server then become main.
+choose_tls() {
+  if [[ -e $ENV_FILE || $FIRST_TLS == off ]]; then return; fi
+  if has_users || [[ $(count_own_subscribers) =~ ^[1-9] ]]; then forget_tls; else remember_tls on; fi
+}
+
+# Comes before the join token is shown, so that the first clone is encrypted. The cluster works without TLS.
+apply_tls() {
+  if [[ $FIRST_TLS == on ]]; then
+    change 'TLS between the servers' proxpanel-cluster tls on ||
+      say "TLS between the servers stays OFF. Correct the cause above, and run: ${SETUP%setup}cluster tls on"
+  elif [[ $FIRST_TLS == off && $(ask_status 'cluster?.settings.tls') == on ]]; then
+    change 'No TLS between the servers' proxpanel-cluster tls off
+  fi
+  forget_tls
+}
+
 # Prints the command and the secrets for the other server.
 show_line() {
   local secret read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).membership.secret'
@@ -298,6 +351,7 @@ join_main() {
     restore_key
     exit 1
   fi
+  forget_tls
   # The old database stays beside the new one, and nobody can read its passwords without its key.
   for own in "$ENV_FILE".joining-*; do
     if [[ -e $own ]]; then mv --backup=numbered "$own" "$ENV_FILE.before-join"; fi
@@ -348,12 +402,14 @@ find_postgres
 CONTROL=$(known POSTGRES_CONTROL)
 # After an upgrade, PostgreSQL has another version. If an admin has chosen another way to stop and start it, that way stays.
 if [[ -z $CONTROL || $CONTROL == pg_ctlcluster:* ]]; then CONTROL=pg_ctlcluster:$VERSION/$CLUSTER; fi
-if [[ $UNDO == yes ]]; then undo; exit; fi
+if [[ $UNDO == yes ]]; then undo; forget_tls; exit; fi
 if [[ -n $MAIN ]]; then protect_data; fi
 protect_address
 remember_radius_choice
+recall_tls
 configure_postgres
 make_login
+choose_tls
 configure_redis
 if [[ -z $MAIN ]]; then
   restore_key
@@ -372,4 +428,5 @@ case $(role) in
   secondary) say 'This server is a secondary already.' && exit ;;
   *) change 'A new cluster with this server as main' become_main ;;
 esac
+apply_tls
 if [[ $DRY_RUN == no ]]; then show_line; fi

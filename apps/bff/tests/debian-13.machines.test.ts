@@ -43,7 +43,7 @@ beforeAll(async () => {
     const files = join(workspace.makeDirectory('machines'), machine.host.name);
     await installPackages(files, ['--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils']);
     await machine.put(process.env['PROXPANEL_PACKAGE'] ?? '', 'root/proxpanel_1_amd64.deb');
-    await sql(machine, "ALTER SYSTEM SET wal_keep_size = '64MB'");
+    await sql(machine, "ALTER SYSTEM SET wal_keep_size = '64MB'; ALTER SYSTEM SET ssl = on");
   };
   await Promise.all([main, secondary].map(prepare));
   formerSettings = await settingsOf(main);
@@ -60,6 +60,19 @@ test('set-up corrects a wrong address until a second server has joined', async (
   expect(await bash(main, 'cat /etc/proxpanel/panel.env /var/lib/proxpanel/node.json')).not.toContain(WRONG_ADDRESS);
 });
 
+test('the first set-up has switched on TLS, and no set-up has raised an alarm about RADIUS', async () => {
+  expect(await bash(main, 'proxpanel-cluster tls')).toBe('TLS between the servers is on.');
+  expect(await sql(main, 'SELECT client_dn FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)')).toContain(
+    'ProxPanel',
+  );
+  expect(await bash(secondary, 'grep ^replicaof /etc/redis/redis.conf')).toContain('127.0.0.1');
+  for (const machine of [main, secondary]) {
+    const log = await bash(machine, 'journalctl -u proxpanel | grep "state of RADIUS"');
+    expect(log).toContain('answering');
+    expect(log).not.toMatch(/silent|no_database/);
+  }
+});
+
 test('after a switchover, both servers sign a subscriber in through RADIUS', async () => {
   const panel = await panelOf(main);
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret: SECRET }));
@@ -74,6 +87,13 @@ test('after a switchover, both servers sign a subscriber in through RADIUS', asy
     const reply = await bash(machine, `radtest anna anna-password 127.0.0.1 1 ${SECRET} 0 127.0.0.1`);
     expect(reply).toContain('Received Access-Accept');
   }
+  // The new main accepts only TLS from the other server's FreeRADIUS.
+  const start = 'Acct-Status-Type=Start, User-Name=anna, Acct-Session-Id=one, NAS-IP-Address=127.0.0.1';
+  await bash(main, `radclient 127.0.0.1 acct ${SECRET}`, start);
+  await waitFor(() => sql(secondary, '\\c proxpanel\nSELECT username FROM radacct'), {
+    describe: 'the session to reach the new main',
+    until: (names) => names === 'anna',
+  });
 });
 
 test("the removal restores PostgreSQL's settings and pg_hba.conf, and keeps an admin's later change", async () => {

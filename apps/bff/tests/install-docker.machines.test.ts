@@ -112,6 +112,8 @@ test('two commands on each server end with "streaming"; no secret is in a log or
   const line = lastLineOf(said);
   const joined = await follow(secondary, commands.installSecondary, `${line}\n`);
   expect(joined).toContain('This server follows main: streaming.');
+  expect(await sql(main, 'SELECT ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)')).toBe('t');
+  expect(await inPanel(main, 'proxpanel-cluster', 'tls')).toContain('is on.');
   await sql(main, 'CREATE TABLE written AS SELECT 7 AS row');
   await waitFor(() => sql(secondary, 'SELECT row FROM written'), { describe: 'the row', until: (row) => row === '7' });
   await panelOf(main).signIn();

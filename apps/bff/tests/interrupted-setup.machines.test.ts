@@ -22,7 +22,7 @@ const KILLER = String.raw`
 die_once() { # function, command
   case $1 in sql | say | as_* | has_* | can_* | needs_* | count_* | role) return 0 ;; esac
   case $2 in
-    as_* | sql* | mv* | rm* | 'say "Sign in'* | 'systemctl '[der]* | 'proxpanel-cluster '[jrs]*) ;;
+    as_* | sql* | mv* | rm* | 'say "Sign in'* | 'systemctl '[der]* | 'proxpanel-cluster '[jrs]* | "change 'TLS"*) ;;
     *) return 0 ;;
   esac
   local place="$1: ${'$'}{2%%$'\n'*}"
@@ -39,6 +39,8 @@ fi
 let workspace: Workspace;
 let main: SystemdMachine;
 let secondary: SystemdMachine;
+let plain: SystemdMachine;
+let broken: SystemdMachine;
 let password: string;
 let line: string;
 
@@ -46,6 +48,7 @@ beforeAll(async () => {
   workspace = await openWorkspace();
   const network = await openHostNetwork(workspace);
   [main, secondary] = await bootMachines(workspace, network, ['main', 'secondary']);
+  [plain, broken] = await bootMachines(workspace, network, ['plain', 'broken']);
   const install = async (machine: SystemdMachine) => {
     await machine.put(process.env['PROXPANEL_PACKAGE'] ?? '', 'root/proxpanel.deb');
     await bash(machine, 'apt-get install --yes ./proxpanel.deb; cat >killer', KILLER);
@@ -57,7 +60,7 @@ beforeAll(async () => {
     'freeradius-postgresql',
     'freeradius-utils',
   ]);
-  await Promise.all([main, secondary].map(install));
+  await Promise.all([main, secondary, plain, broken].map(install));
 });
 
 afterAll(() => workspace.dispose());
@@ -98,7 +101,29 @@ test('main: PostgreSQL, Redis and the panel run with their settings, and the pas
   password = [...said.matchAll(/as admin with the password (\w+)/g)].at(-1)?.[1] ?? '';
   await new PanelClient(`http://${main.host.managementAddress}`, password).signIn();
   expect(await bash(main, 'ps -o args= -C freeradius')).toContain('-d /etc/freeradius/proxpanel');
+  expect(await bash(main, 'proxpanel-cluster tls')).toBe('TLS between the servers is on.');
   line = lastLineOf(said);
+});
+
+test('a repeated set-up leaves TLS as it is', async () => {
+  expect(await bash(main, `proxpanel-setup ${main.host.address} --no-tls`)).toContain('only in the first set-up');
+  expect(await bash(main, 'proxpanel-cluster tls')).toContain('is on.');
+  await bash(main, `proxpanel-cluster tls off; proxpanel-setup ${main.host.address}`);
+  expect(await bash(main, 'proxpanel-cluster tls')).toContain('is off');
+  await bash(main, 'proxpanel-cluster tls on');
+});
+
+test('an interrupted --no-tls lasts; a PostgreSQL that cannot offer TLS does not stop the set-up', async () => {
+  const setUp = `proxpanel-setup ${plain.host.address} --no-radius`;
+  const interrupted = `setsid ${setUp} --no-tls & until test -e /etc/proxpanel/panel.env; do sleep 0.1; done; kill -KILL -- -$!`;
+  await bash(plain, `${interrupted}; ${setUp}`);
+  expect(await bash(plain, 'proxpanel-cluster tls')).toContain('is off');
+
+  await bash(broken, "pg_conftool 15 main set ssl off; pg_conftool 15 main set ssl_ciphers 'none-of-them'");
+  const said = await bash(broken, `proxpanel-setup ${broken.host.address} --no-radius 2>&1`);
+  expect(said).toContain('PostgreSQL does not offer TLS');
+  expect(lastLineOf(said)).toMatch(/^\w{64}-\w{64}$/);
+  expect(await bash(broken, 'proxpanel-cluster tls')).toContain('is off');
 });
 
 test('a new address: the panel runs with it', async () => {

@@ -15,7 +15,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { membershipIn } from './support/leavers.ts';
-import { readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
 import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 import { startTlsRelay, type TlsRelay } from '@proxpanel/adapters/postgres/testing/tls-relay';
@@ -132,6 +132,14 @@ async function signIn(ssl: boolean): Promise<string> {
     await client.end();
   }
 }
+
+test('a main that cannot offer TLS refuses to switch it on, and says why', async () => {
+  await main.postgres.query("ALTER SYSTEM SET ssl_ciphers = 'none-of-them'");
+  const panel = panelOf(main);
+  expectRefusal(await panel.patch('/api/cluster/settings', { tls: 'on' }), 'HOST_FAULT', 'does not offer TLS');
+  expect(membershipIn(readNodeFile(main)).settings.tls).toBe('off');
+  await main.postgres.query('ALTER SYSTEM RESET ssl_ciphers');
+});
 
 test('it is switched on while clients write, without a gap, and a connection without it is then refused', async () => {
   expect(await signIn(false)).toBe('in');

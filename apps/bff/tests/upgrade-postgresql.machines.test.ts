@@ -125,8 +125,10 @@ test('from PostgreSQL 15 to 17 and back, and to 17 again with the second server;
   ]);
   await sql(main, 'SELECT pg_reload_conf()');
 
+  expect(await follow(main, 'proxpanel-cluster tls')).toContain('is on.');
   await disband(main);
   await upgradeMain('first');
+  expect(await follow(main, 'proxpanel-cluster tls')).toContain('is off');
   const before = "SELECT count(*) FROM written WHERE id LIKE 'first%'";
   expect(Number(await sql(secondary, before))).toBeGreaterThan(0);
 
@@ -141,7 +143,7 @@ test('from PostgreSQL 15 to 17 and back, and to 17 again with the second server;
 
   await disband(main);
   const line = await upgradeMain('second');
-  await follow(main, commands.analyze);
+  await follow(main, `proxpanel-cluster tls on\n${commands.analyze}`);
   expect(await sql(main, "SELECT reltuples > 0 FROM pg_class WHERE relname = 'written'")).toBe('t');
 
   expect(await follow(secondary, commands.joinAgain, line)).toContain('This server follows main: streaming.');

@@ -31,7 +31,7 @@ import { clearStandbySource, setStandbySource } from './server/standby-source.ts
 import { readSynchronousState, setSynchronousNodes } from './server/synchronous.ts';
 import { findUnwritable, tablespaceHomes } from './server/tablespaces.ts';
 import { readTextOrder } from './server/collation.ts';
-import { keepTls, membersByTls } from './server/tls.ts';
+import { createKeepTls, membersByTls } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
 import { createPositionsReader } from './server/wal-positions.ts';
 import { readWalRetention } from './server/wal-retention.ts';
@@ -70,7 +70,7 @@ export function createReplication(
       await pool.query('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ANY ($1)', [users]);
     },
     writeHbaBlock: (lines) => writeHbaBlock(pool, lines),
-    keepTls: (identity) => keepTls(pool, identity, checksCertificate),
+    keepTls: createKeepTls(pool, checksCertificate),
     membersByTls: () => membersByTls(pool),
     createSlot: (name) => createSlot(pool, name),
     releaseSlot: (name) => releaseSlot(pool, name),

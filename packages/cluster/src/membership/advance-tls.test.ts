@@ -36,6 +36,15 @@ test('safety.md#access: TLS is on only when every member uses it: another one co
   expect(main.calls.indexOf('replication.writeHbaBlock')).toBeLessThan(main.calls.indexOf('rows.transaction'));
 });
 
+test('TLS is not required while main cannot offer it', async () => {
+  const { main, advance } = await aMainWith('starting', [2, 3]);
+  await using _ = main;
+  main.context.memory.standingFaults.set('tls', 'PostgreSQL does not offer TLS.');
+  expect(await advance()).toBe('starting');
+  main.context.memory.standingFaults.delete('tls');
+  expect(await advance()).toBe('on');
+});
+
 test('main offers TLS until no member uses it any more', async () => {
   const secured = [2];
   const { main, advance } = await aMainWith('ending', secured);

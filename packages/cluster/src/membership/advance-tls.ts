@@ -7,6 +7,7 @@
  * - `ending`: connections without TLS are accepted again, and each secondary changes back.
  */
 import { say } from '@proxpanel/contracts/messages/say';
+import { KEEP_TLS } from '@proxpanel/failover/decision/reconcile-tasks';
 import { trustedSecrets } from '../ports/cluster-secrets.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { TlsIdentity } from '../ports/shared/tls-ports.ts';
@@ -35,6 +36,8 @@ export async function advanceTls(context: MembershipContext, membership: Members
     memory.tlsAwaits = [];
     return;
   }
+  // A main without members would otherwise require TLS that it does not offer, and nobody could join.
+  if (tls === 'starting' && memory.standingFaults.has(KEEP_TLS.notice)) return;
   const secured = await replication.membersByTls();
   const awaited = otherPeers(membership).filter((peer) => secured.includes(peer.node_id) !== (tls === 'starting'));
   memory.tlsAwaits = awaited.map((peer) => peer.node_id);

@@ -7,6 +7,7 @@ import { contradictionIn, type ClusterSettings, type SettingsPatch } from '@prox
 import { settingNames, settingOf } from '@proxpanel/contracts/cluster/settings-table';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { tlsIdentityOf } from './advance-tls.ts';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import { canonicalAddress, memberAddresses } from '../observing/witness-addresses.ts';
@@ -14,13 +15,14 @@ import type { Membership } from '../ports/node-file.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { withSettings } from '../state/member-list.ts';
+import { otherPeers } from '../state/membership.ts';
 
 /**
  * Changes only the settings that `patch` contains.
  *
  * @returns all settings.
  * @throws Fault INVALID_REQUEST if two settings contradict each other, for example if a server were offline before it is
- * late.
+ * late. HOST_FAULT if TLS is to be switched on, and main's PostgreSQL cannot offer it.
  */
 export async function changeSettings(
   context: MembershipContext,
@@ -34,7 +36,7 @@ export async function changeSettings(
     const settings: ClusterSettings = {
       ...membership.settings,
       ...named,
-      tls: nextTls(membership.settings.tls, patch.tls),
+      tls: nextTls(membership, patch.tls),
     };
     const contradiction = contradictionIn(settings);
     if (contradiction !== null) {
@@ -42,6 +44,7 @@ export async function changeSettings(
     }
     if (patch.forward_writes === true || patch.tls === 'off') refuseForwardingInClear(settings, membership.peers);
     refuseMembersAsWitnesses(membership, patch.witness_addresses ?? []);
+    if (patch.tls === 'on') await context.replication.keepTls(tlsIdentityOf(withSettings(membership, settings)));
     await context.rows.transaction(async (rows) => {
       await rows.patchConfig({ settings });
       const message = say('{actor} changed {changes}.', { actor, changes: changesInWords(patch) });
@@ -67,8 +70,10 @@ function refuseMembersAsWitnesses(membership: Membership, witnesses: readonly st
 }
 
 /** Every member must follow first, so main begins with a step between `off` and `on` (`advance-tls.ts`). */
-function nextTls(now: ClusterSettings['tls'], wanted: SettingsPatch['tls']): ClusterSettings['tls'] {
-  if (wanted === 'on') return now === 'on' ? 'on' : 'starting';
+function nextTls(membership: Membership, wanted: SettingsPatch['tls']): ClusterSettings['tls'] {
+  const now = membership.settings.tls;
+  // Without other members there is nobody to wait for. A server that joins next must be cloned by TLS.
+  if (wanted === 'on') return now === 'on' || otherPeers(membership).length === 0 ? 'on' : 'starting';
   if (wanted === 'off') return now === 'off' ? 'off' : 'ending';
   return now;
 }

@@ -3,7 +3,7 @@
  * installation, because PostgreSQL itself writes the files into its data directory.
  */
 import pg from 'pg';
-import type { TlsIdentity } from '@proxpanel/cluster/ports/shared/tls-ports';
+import type { TlsIdentity, TlsPort } from '@proxpanel/cluster/ports/shared/tls-ports';
 import {
   authoritiesOf,
   holdsAuthorities,
@@ -41,6 +41,16 @@ interface TlsState {
   settings: Record<string, string>;
   /** Where PostgreSQL offers TLS. Null if the panel reaches it there anyway: in its local socket, PostgreSQL offers none. */
   port: number | null;
+}
+
+/** Returns `keepTls`, one call at a time: a regular check that began earlier must not undo an admin's change. */
+export function createKeepTls(pool: DatabasePool, checksCertificate: boolean): TlsPort['keepTls'] {
+  let last: Promise<unknown> = Promise.resolve();
+  return (identity) => {
+    const done = last.then(() => keepTls(pool, identity, checksCertificate));
+    last = Promise.allSettled([done]);
+    return done;
+  };
 }
 
 /**
