@@ -83,7 +83,9 @@ export function createPanelTls({ clock, nodeFile, log }: Parts): PanelTls {
 
   const send = async (call: TlsCall): Promise<IncomingMessage> => {
     const setting = readSetting();
-    const certificate = setting === 'off' ? null : await readCertificate();
+    // A personal call needs a certificate that it can check. A member's page may be self-signed, but it always shows the cluster's.
+    const isWanted = setting !== 'off' || (call.isPersonal && call.url.protocol === 'https:');
+    const certificate = isWanted ? await readCertificate() : null;
     if (certificate === null) return call.withoutIt();
     const agents = agentsFor(certificate);
     const { url, sent, isPersonal } = call;

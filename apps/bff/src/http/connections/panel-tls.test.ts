@@ -14,6 +14,7 @@ import { createClock } from '@proxpanel/adapters/host/clock';
 import { startHttpServer } from './server.ts';
 import { makeCertificate } from '@proxpanel/adapters/testing/certificate';
 import { joinStreams } from '@proxpanel/adapters/join-streams';
+import { createForwardToMain } from '@proxpanel/adapters/peer/forward-to-main';
 import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
 import { createPeerClient } from '@proxpanel/adapters/peer/peer-client';
 import { testRandom } from '@proxpanel/cluster/testing/test-clock';
@@ -44,7 +45,7 @@ async function aMember(nodeId: number, tls: ClusterSettings['tls'], changes: Par
     startId: 'start',
     onNextSecret,
   });
-  return { file, panelTls, ask, peers };
+  return { file, panelTls, http, ask, peers };
 }
 
 /** Says how the request has arrived. */
@@ -80,6 +81,15 @@ test('a panel with its own certificate shows members the one of the cluster, and
   // Its own certificate is not trusted here, so this call would fail with it.
   expect(await on.ask(url, 'personal')).toBe('TLS');
   await expect((await aMember(2, 'off')).ask(url)).resolves.toBe('TLS');
+});
+
+test("a person's call reaches a member with a self-signed page while TLS is off, but no other such server", async () => {
+  const url = await aPanel(await aMember(1, 'off'), await makeCertificate());
+  const request = { apiUrl: url, path: '/', method: 'GET', body: null, sessionToken: 'token', timeoutMs: 30_000 };
+  const forward = ({ http }: Awaited<ReturnType<typeof aMember>>) =>
+    createForwardToMain({ http })({ ...request, signal: new AbortController().signal });
+  expect(await forward(await aMember(2, 'off'))).toMatchObject({ body: 'TLS' });
+  await expect(forward(await aMember(2, 'off', { secret: newSecret() }))).rejects.toThrow('certificate');
 });
 
 test('the next heartbeat does not pay for a whole handshake', async () => {

@@ -30,12 +30,12 @@ curl_line() { # option, value
 
 curl_authorization() { curl_line header "Authorization: Bearer $1"; }
 
-# Options with which curl calls the panel of this server over the loopback: no proxy, and no check of the
-# certificate, because it does not name the loopback address.
+# Options with which curl calls the panel of this server, at the loopback or at HOST: no proxy, and no check of the
+# certificate, because it may be self-signed, and need not name that address.
 curl_basics() {
   curl_line noproxy '*'
   case $LOCAL_API in
-    https://127.0.0.1* | https://localhost* | https://\[::1\]*) printf 'insecure\n' ;;
+    https://*) printf 'insecure\n' ;;
   esac
   printf 'silent\nshow-error\n'
 }
