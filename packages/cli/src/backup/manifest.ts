@@ -11,11 +11,13 @@ const manifestSchema = z.object({
   format_version: z.literal(FORMAT_VERSION).default(FORMAT_VERSION),
   /** The locales of the panel's database. Empty: not known. */
   locales: z.array(z.string()).default([]),
+  /** The names of the server's hooks, which a backup does not contain. */
+  hooks: z.array(z.string()).default([]),
 });
 export type Manifest = z.infer<typeof manifestSchema>;
 
-export function formatManifest(locales: string[]): string {
-  const manifest: Manifest = { format_version: FORMAT_VERSION, locales };
+export function formatManifest(locales: string[], hooks: string[]): string {
+  const manifest: Manifest = { format_version: FORMAT_VERSION, locales, hooks };
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 

@@ -8,6 +8,7 @@ import { panelVariables, secretVariables, type Variables } from '../variables.ts
 import type { Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import { readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
+import { findHooks } from '@proxpanel/adapters/host/hooks/find-hooks';
 import { isFileError } from '@proxpanel/adapters/host/state/state-directory';
 import { isOurs, LIST_NAME } from '@proxpanel/adapters/host/upload-names';
 import { readLocales } from '@proxpanel/adapters/postgres/server/database-locales';
@@ -24,8 +25,13 @@ export async function runBackup(terminal: Terminal, path: string, envFile: strin
   const ownVariables = await settingsText(findEnvFile(envFile), variables);
   await withNewFile(path, async (file) => {
     switchToOwnerOf(stateDir);
+    const hooks = (await findHooks(environment.hooksDir)).filter(({ refusal }) => refusal === null);
+    const manifest = formatManifest(
+      await localesOf(environment, terminal),
+      hooks.map(({ name }) => name),
+    );
     const files = new Map<string, Uint8Array>([
-      [MANIFEST_NAME, Buffer.from(formatManifest(await localesOf(environment, terminal)))],
+      [MANIFEST_NAME, Buffer.from(manifest)],
       ['panel.env', Buffer.from(ownVariables)],
       ['node.json', await readFile(join(stateDir, 'node.json'))],
     ]);

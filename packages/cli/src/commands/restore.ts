@@ -69,6 +69,9 @@ export async function runRestore(terminal: Terminal, path: string, options: Rest
   // The panel may read this file itself, so its owner stays.
   await writeFileAtomically(envFile, merged, 0o600, own === '' ? null : await stat(envFile));
   terminal.say(`Restored: ${envFile}, the pictures, and the logins for a restored database.`);
+  const { hooks } = backup.manifest;
+  if (hooks.length > 0)
+    terminal.say(`A backup has no hooks. Put these into ${environment.hooksDir} again: ${hooks.join(', ')}`);
   // Without a package there is no proxpanel-setup.
   const next =
     commands.installed_by === 'hand' ? commands.restart_panel : `${commands.in_panel}proxpanel-setup ADDRESS`;
