@@ -347,7 +347,7 @@ show_line() {
 
 join_main() {
   local own
-  if ! proxpanel-cluster join "$MAIN" <<<"$SECRET"; then
+  if ! proxpanel-cluster join --no-setup-list "$MAIN" <<<"$SECRET"; then
     restore_key
     exit 1
   fi
@@ -375,7 +375,16 @@ read_secret() {
 # The cluster works without RADIUS, so a failure here must not hide the line for the other server.
 set_up_radius() {
   if [[ $RADIUS == no || (-z $RADIUS && -e $NO_RADIUS_FILE) ]]; then return; fi
-  configure_radius || say 'RADIUS is NOT ready on this server. Correct the cause above, and repeat this command without --join.'
+  if configure_radius; then
+    LIST_OPTIONS=(--await-radius)
+  else
+    say 'RADIUS is NOT ready on this server. Correct the cause above, and repeat this command without --join.'
+  fi
+}
+
+# The set-up has succeeded, also if the list cannot be read.
+show_list() {
+  if [[ $DRY_RUN == no ]]; then proxpanel-cluster setup-list "${LIST_OPTIONS[@]}" || true; fi
 }
 
 remember_radius_choice() {
@@ -394,7 +403,7 @@ if [[ $ARBITER == yes ]]; then
 fi
 # The panel would start on a part of the data, and the restore could not be repeated.
 [[ ! -e $ENV_FILE.restoring ]] || fail 'A restore has not finished, so data may be missing. Repeat: proxpanel-backup restore FILE ADDRESS'
-CHANGED=no ENCRYPTION_KEY=''
+CHANGED=no ENCRYPTION_KEY='' LIST_OPTIONS=()
 # Ask first: the checks below take some seconds.
 if [[ -n $MAIN && $DRY_RUN == no ]]; then read_secret; fi
 if [[ -n $MAIN ]]; then say "This server will copy $MAIN. First it checks its own data and settings."; fi
@@ -422,11 +431,13 @@ start_panel
 correct_address
 if [[ -n $MAIN ]]; then change "Copy the database of $MAIN and follow it" join_main; fi
 set_up_radius
-if [[ -n $MAIN ]]; then exit; fi
+if [[ -n $MAIN ]]; then show_list && exit; fi
 case $(role) in
   main) say 'This server is main already.' ;;
-  secondary) say 'This server is a secondary already.' && exit ;;
+  secondary) say 'This server is a secondary already.' && show_list && exit ;;
   *) change 'A new cluster with this server as main' become_main ;;
 esac
 apply_tls
+# Scripts take the join token from the last line.
+show_list
 if [[ $DRY_RUN == no ]]; then show_line; fi

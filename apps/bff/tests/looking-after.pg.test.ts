@@ -50,6 +50,15 @@ test('the doctor finds no fault on a healthy cluster, and looks at everything', 
   expect(findings.map(({ topic }) => topic)).toEqual(expect.arrayContaining([...topics, 'control', 'permissions']));
 });
 
+test('a server sees what the other one lacks, and a declined line holds on both', async () => {
+  const listOn = async (server: TestServer, ...words: string[]) => (await cli(server, 'setup-list', ...words)).stdout;
+  await writeFile(join(main.bff.environment['STATE_DIR'] ?? '', 'backup-schedule'), 'own\n');
+  await expect.poll(() => listOn(secondary), { timeout: 30_000 }).toMatch(/open +backups +None .* "secondary" is main/);
+  expect(await listOn(secondary, 'decline', 'Backups')).toMatch(/declined +backups/);
+  expect(await listOn(main)).toMatch(/declined +backups[^]*open +https[^]*→ on secondary: .* https on/);
+  expect((await cli(main, 'setup-list', 'decline', 'bakups')).stderr).toContain('Name one or more of these lines');
+});
+
 test('a support archive has none of the secrets of its server', async () => {
   const file = join(main.directory, 'support.tar.gz');
   const { stdout } = await cli(main, 'doctor', '--bundle', file);

@@ -14,12 +14,13 @@ import { runDemote, type DemoteOptions } from './cluster/demote.ts';
 import { runForwardWrites, type ForwardWritesOptions } from './cluster/forward-writes.ts';
 import { runResume } from './cluster/resume.ts';
 import { runHold, type HoldOptions } from './cluster/hold.ts';
-import { runJoin } from './cluster/join.ts';
+import { runJoin, type JoinOptions } from './cluster/join.ts';
 import { runLeave, type LeaveOptions } from './cluster/leave.ts';
 import { runPromote, type PromoteOptions } from './cluster/promote.ts';
 import { runRejoin, type RejoinOptions } from './cluster/rejoin.ts';
 import { runRename, type RenameOptions } from './cluster/rename.ts';
 import { runSetupMain } from './cluster/setup-main.ts';
+import { addSetupListCommand } from './cluster/setup-list.ts';
 import { runStatus } from './cluster/status.ts';
 import { runTls } from './cluster/tls.ts';
 import { createTerminal } from './terminal.ts';
@@ -171,7 +172,10 @@ program
   .command('join')
   .argument('<main>', "main's address")
   .description("copy main's database and follow it; the cluster's secret is read from standard input")
-  .action((main: string) => withPanel('join', (panel) => runJoin(panel, terminal, main)));
+  .option('--no-setup-list', 'do not print what is still to be set up')
+  .action((main: string, options: JoinOptions) =>
+    withPanel('join', (panel) => runJoin(panel, terminal, main, options)),
+  );
 
 program
   .command('leave')
@@ -305,6 +309,7 @@ addImportCommand(program).action(async (file: string, flags: ImportFlags) => {
   exitCode = await runImport(readCliEnvironment(givenEnvFile()), terminal, file, flags);
 });
 addPlacementCommands(program, withPanel, terminal);
+addSetupListCommand(program, withPanel, terminal);
 addTokenCommands(program, withPanel, () => readCliEnvironment(givenEnvFile()));
 
 const user = program.command('user').description('users of the panel');

@@ -13,6 +13,7 @@ import { addressOfMain } from '@proxpanel/cluster/state/membership';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { RadiusPort } from '@proxpanel/cluster/ports/radius-ports';
 import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
+import { logTestMessage } from '@proxpanel/cluster/notifications/ledger';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
 import { withCurrentMemberList, holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
 import { withCopyCheck } from '@proxpanel/cluster/peers/refuse-copies';
@@ -88,6 +89,7 @@ import { createReplicaAnswer } from '@proxpanel/adapters/redis/answer-replica';
 import { createRedisAdapter } from '@proxpanel/adapters/redis/redis-adapter';
 import { registerAboutRoutes } from '../routes/about-routes.ts';
 import { registerChangeOfMainRoutes } from '../routes/change-of-main-routes.ts';
+import { registerChannelRoutes } from '../routes/channel-routes.ts';
 import { registerChecklistRoutes } from '../routes/checklist-routes.ts';
 import { registerClusterPeopleRoutes } from '../routes/cluster-people-routes.ts';
 import { registerClusterScriptRoutes } from '../routes/cluster-script-routes.ts';
@@ -204,7 +206,13 @@ async function openAdapters(environment: Environment, log: Logger) {
     random,
     nodeFile,
     operationFiles,
-    host: createHost({ scriptDir, scriptRunner: environment.scriptRunner, agent: environment.postgresAgent, log }),
+    host: createHost({
+      scriptDir,
+      stateDir,
+      scriptRunner: environment.scriptRunner,
+      agent: environment.postgresAgent,
+      log,
+    }),
     database,
     rows: createClusterRows(connections.cluster),
     replication: createReplication(connections.cluster, clock, () => own.commands.psql, connections.checksCertificate),
@@ -286,6 +294,7 @@ function createRoutes(
     panel,
     panelsView(cluster, () => forwarding.route() !== 'off'),
   );
+  registerChannelRoutes(register, panel, (channel, message) => logTestMessage(cluster, channel, message));
   registerRouterRoutes(register, cluster, panel.devices);
   registerClusterPeopleRoutes(register, cluster, status);
   registerChecklistRoutes(register, cluster, status);

@@ -48,7 +48,6 @@ import { createCountCache } from '@proxpanel/adapters/redis/count-cache';
 import { createRevocationCache } from '@proxpanel/adapters/redis/panel-revocations';
 import { connectToRedis } from '@proxpanel/adapters/redis/redis-connection';
 import { registerAuthRoutes } from '../routes/auth-routes.ts';
-import { registerChannelRoutes } from '../routes/channel-routes.ts';
 import { registerImportRoutes } from '../routes/import-routes.ts';
 import { registerPeopleRoutes } from '../routes/people-routes.ts';
 import { registerRecordRoutes } from '../routes/record-routes.ts';
@@ -199,7 +198,6 @@ export function registerPanelRoutes(register: Register, panel: Panel, view: Clus
   registerSellingRoutes(register, { ...panel, ...view });
   registerRecordRoutes(register, { ...panel, ...view });
   registerUploadRoutes(register, panel);
-  registerChannelRoutes(register, panel);
 }
 
 /** `canAsk` returns true while the panel's database can answer queries. */

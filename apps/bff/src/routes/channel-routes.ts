@@ -1,6 +1,7 @@
 /** Routes for notification channels and the heartbeat URL (docs/notifications.md). */
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { NotifierPort } from '@proxpanel/cluster/ports/notifier-ports';
+import type { Message } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, ChannelBody, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -23,6 +24,7 @@ export interface ChannelDeps extends Pick<Ports, 'clock' | 'random'> {
 export function registerChannelRoutes(
   register: Register,
   { channels, notifier, loadRenderer, ownUrl, clock, random }: ChannelDeps,
+  logTestMessage: (channel: Channel, message: Message) => void,
 ): void {
   register('readNotifications', () => channels.read());
   register('createChannel', ({ body, user }) => channels.save(null, body, user.username));
@@ -41,20 +43,17 @@ export function registerChannelRoutes(
     return { ok: true };
   });
   register('testChannel', async ({ params, signal }) => {
-    const { id, name, language } = await find(params.id);
-    const render = await loadRenderer(language);
-    const message = {
-      id: random.uuid(),
-      type: 'test',
-      at: new Date(clock.nowMs()).toISOString(),
-      title: render(say('Test message from ProxPanel')),
-      text: render(say('The channel "{name}" works.', { name })),
-      link: `${ownUrl}/settings/cluster/notifications`,
-      data: {},
-    };
-    const result = await notifier.send(id, message, signal);
-    return result.outcome === 'delivered'
-      ? { delivered: true, cause: null }
-      : { delivered: false, cause: result.cause };
+    const channel = await find(params.id);
+    const render = await loadRenderer(channel.language);
+    const title = say('Test message from ProxPanel');
+    const text = say('The channel "{name}" works.', channel);
+    const atMs = clock.nowMs();
+    const message = { id: random.uuid(), type: 'test', data: {} };
+    const link = `${ownUrl}/settings/cluster/notifications`;
+    const outgoing = { ...message, at: new Date(atMs).toISOString(), title: render(title), text: render(text), link };
+    const result = await notifier.send(channel.id, outgoing, signal);
+    if (result.outcome !== 'delivered') return { delivered: false, cause: result.cause };
+    logTestMessage(channel, { ...message, at_ms: atMs, title, text });
+    return { delivered: true, cause: null };
   });
 }

@@ -15,6 +15,7 @@ import { Picture } from '../features/cluster/overview/picture.tsx';
 import { Readiness } from '../features/cluster/overview/readiness.tsx';
 import { Recent } from '../features/cluster/overview/recent.tsx';
 import { ScheduledSwitchover } from '../features/cluster/overview/scheduled-switchover.tsx';
+import { SetupCard } from '../features/cluster/overview/setup-card.tsx';
 import { useShownFinding } from '../features/cluster/verdict/shown-verdict.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { useClusterView } from './cluster-view.ts';
@@ -55,6 +56,11 @@ export function ClusterEvidence() {
         <Stalled />
       </ErrorBoundary>
       {code.startsWith('main_lost') ? <Lost /> : null}
+      {isUrgent ? null : (
+        <ErrorBoundary part={t`Set-up list`}>
+          <SetupCard shownFor="open" />
+        </ErrorBoundary>
+      )}
       {isUrgent && !fromFigures.has(code) ? null : (
         <ErrorBoundary part={t`The last hour`}>
           <Figures />

@@ -33,7 +33,7 @@ export const clusterRoutes = (
       {dialogs('rotate_secret')}
     </Route>
     <Route path="set-up/join" element={<SetUp way="join" />}>
-      {dialogs('leave')}
+      {dialogs('leave', 'settings')}
     </Route>
     <Route path="history" element={<History />} />
     <Route path="protection" element={<Protection />}>

@@ -10,6 +10,8 @@ serveInTests();
 /** Simulates a secondary that has just joined. Returns the bodies of all changes of settings. */
 function joinedWith(changes: Partial<ClusterSettings>): unknown[] {
   const status = joiningStatus({ finished: true }, 'recovery');
+  const commands = [{ node_id: 1, server: 'Beirut', command: 'proxpanel-cluster forward-writes on' }];
+  status.setup = [{ name: 'forwarding', state: 'open', sentence: 'Only main accepts writes.', commands }];
   const settings = { ...defaultClusterSettings, ...changes };
   const bodies: unknown[] = [];
   statusIs(() => ({ ...status, cluster: status.cluster === null ? null : { ...status.cluster, settings } }));
@@ -25,7 +27,7 @@ function joinedWith(changes: Partial<ClusterSettings>): unknown[] {
 test('the end of a join offers forwarding, together with TLS', async () => {
   const bodies = joinedWith({});
   const user = openPanel('/settings/cluster/set-up/join');
-  await user.click(await screen.findByRole('link', { name: /Switch on forwarding/ }));
+  await user.click(await screen.findByRole('button', { name: 'Switch it on… Write forwarding' }));
   await user.click(await screen.findByRole('button', { name: 'Switch on forwarding and TLS' }));
   await expect.poll(() => bodies).toEqual([{ forward_writes: true, tls: 'on' }]);
 });

@@ -11,7 +11,7 @@ test('the disk figure follows a small mount as it fills, as df says it', async (
   await mkdir(mount);
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=8m', 'tmpfs', mount]);
   try {
-    const host = createHost({ scriptDir: '/tmp', log: recordingLog() });
+    const host = createHost({ scriptDir: '/tmp', stateDir: '/tmp', log: recordingLog() });
     expect(await host.diskUsage(mount)).toEqual({ usedPercent: 0, freeBytes: 8 * 1024 * 1024 });
     await writeFile(join(mount, 'half'), Buffer.alloc(4 * 1024 * 1024));
     expect(await host.diskUsage(mount)).toEqual({ usedPercent: 50, freeBytes: 4 * 1024 * 1024 });

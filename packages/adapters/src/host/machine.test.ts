@@ -9,7 +9,7 @@ import { createClock } from './clock.ts';
 import { createHost } from './machine.ts';
 import { recordingLog, temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 
-const hostIn = (scriptDir: string, log = recordingLog()) => createHost({ scriptDir, log });
+const hostIn = (scriptDir: string, log = recordingLog()) => createHost({ scriptDir, stateDir: scriptDir, log });
 
 test('the CPU figure rises while CPU is burnt', async () => {
   const host = hostIn('/tmp');

@@ -1,5 +1,7 @@
 /** The machine under this server: its load, and the scripts that it runs. */
 import type { HostPort, LogPort } from '@proxpanel/cluster/ports/ports';
+import { readBackupSchedule } from './backup-schedule.ts';
+import { createClock } from './clock.ts';
 import { createCpuMeter, diskUsage, memoryPercent } from './machine-metrics.ts';
 import { readScript, runScript, writeScript } from './script-runner.ts';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -9,6 +11,7 @@ import { readFile } from 'node:fs/promises';
 
 export interface HostOptions {
   readonly scriptDir: string;
+  readonly stateDir: string;
   /** SCRIPT_RUNNER. Default: bash. */
   readonly scriptRunner?: string;
   /** POSTGRES_AGENT. Default: none. */
@@ -16,12 +19,14 @@ export interface HostOptions {
   readonly log: LogPort;
 }
 
-export function createHost({ scriptDir, scriptRunner = 'bash', agent = null, log }: HostOptions): HostPort {
+export function createHost({ scriptDir, stateDir, scriptRunner = 'bash', agent = null, log }: HostOptions): HostPort {
+  const { nowMs } = createClock();
   return {
     cpuPercent: createCpuMeter(),
     memoryPercent,
     diskUsage,
     certificateEndsAt,
+    hasBackupSchedule: async () => (await readBackupSchedule(stateDir, nowMs())) !== 'none',
     writeScript: (name, text) => writeScript(scriptDir, name, text),
     readScript,
     ...createVersions(agent),

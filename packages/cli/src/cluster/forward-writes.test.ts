@@ -2,7 +2,6 @@ import { defaultClusterSettings, type ClusterSettings } from '@proxpanel/contrac
 import { expect, test, vi } from 'vitest';
 import { wellSecondary } from '../testing/test-status.ts';
 import { runForwardWrites } from './forward-writes.ts';
-import { runJoin } from './join.ts';
 import type { OpenPanel } from './panel.ts';
 
 function secondaryWith(changes: Partial<ClusterSettings>, answer = '') {
@@ -40,10 +39,4 @@ test('without a state, it says that forwarding waits for TLS', async () => {
   const { panel, terminal } = secondaryWith({ forward_writes: true, tls: 'starting' });
   await runForwardWrites(panel, terminal, undefined, {});
   expect(terminal.say).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('when every server uses TLS'));
-});
-
-test.each([false, true])('a join offers forwarding only while it is off (on: %s)', async (isOn) => {
-  const { panel, terminal } = secondaryWith({ forward_writes: isOn });
-  await runJoin(panel, terminal, '10.0.0.1');
-  expect(terminal.say.mock.calls.join('\n').includes('forward-writes on')).toBe(!isOn);
 });

@@ -1,7 +1,5 @@
 /** `proxpanel-cluster forward-writes`: switches write forwarding on or off, or says what it is. */
 import { Fault } from '@proxpanel/contracts/fault';
-import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { confirmYes, type Terminal } from '../terminal.ts';
 import type { OpenPanel } from './panel.ts';
 import { runTls } from './tls.ts';
@@ -34,12 +32,4 @@ export async function runForwardWrites(
   if (!settings.forward_writes) terminal.say('Write forwarding is off: a secondary refuses writes.');
   else if (settings.tls !== 'starting') terminal.say('Write forwarding is on: every server accepts writes.');
   else terminal.say('Write forwarding begins when every server uses TLS.');
-}
-
-/** Prints the command instead of asking, because a join has used up standard input for the secret. */
-export function offerForwarding(terminal: Terminal, { cluster, server }: ClusterStatus): void {
-  if (cluster?.settings.forward_writes !== false) return;
-  terminal.say(
-    `To accept writes at this server's address too, run: ${panelCommand(server.commands, 'forward-writes on')}`,
-  );
 }

@@ -4,8 +4,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { recipeServers, routerRecipe } from '@proxpanel/contracts/radius/router-recipe';
 import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
-import { offerForwarding } from './forward-writes.ts';
 import { askPatiently } from './retry.ts';
+import { runSetupList } from './setup-list.ts';
 import type { OpenPanel } from './panel.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -13,13 +13,23 @@ import type { Terminal } from '../terminal.ts';
 const COPY_LIMIT_MS = 24 * 3_600_000;
 const PAUSE_MS = 500;
 
+export interface JoinOptions {
+  /** False: the caller prints it later. */
+  readonly setupList: boolean;
+}
+
 /**
  * Reads the cluster's secret from standard input, never from an argument: every user of the machine can read arguments. May
  * be repeated: if the copy already runs, it only waits.
  *
  * @throws Fault BLOCKED when the script failed, with its own sentence; and the refusals of the panel.
  */
-export async function runJoin(panel: OpenPanel, terminal: Terminal, main: string): Promise<void> {
+export async function runJoin(
+  panel: OpenPanel,
+  terminal: Terminal,
+  main: string,
+  { setupList }: JoinOptions,
+): Promise<void> {
   const status = await panel.api.call('clusterStatus');
   let arbiterHost: string | undefined;
   if (!followsMain(status) && status.join?.runs !== 'running') {
@@ -35,8 +45,7 @@ export async function runJoin(panel: OpenPanel, terminal: Terminal, main: string
   const joined = await waitForCopy(panel, terminal);
   terminal.say('When the page Routers shows that RADIUS answers on all servers, paste this into each MikroTik router:');
   terminal.print(`\n${routerRecipe(recipeServers(joined))}\n`);
-  terminal.say('To learn of a failure by Telegram, e-mail or webhook, open Settings > Cluster > Notifications.');
-  offerForwarding(terminal, joined);
+  if (setupList) await runSetupList(panel, terminal, {});
   askForArbiterToken(terminal, joined, arbiterHost);
   terminal.say('This server follows main: streaming.');
 }

@@ -1,3 +1,5 @@
+import type { SetupLine } from '@proxpanel/contracts/health/setup-list';
+
 /** One line of the doctor's report. The command line speaks English, so these sentences are not translated. */
 export interface Finding {
   /** What the line is about, in one or two words. */
@@ -6,6 +8,8 @@ export interface Finding {
   readonly sentence: string;
   /** What to do. null: nothing, or the sentence says it. */
   readonly fix: string | null;
+  /** Only for a line of the set-up list. `state` is then `ok`, because an open line is no warning. */
+  readonly setup?: SetupLine['state'];
 }
 
 export const ok = (topic: string, sentence: string): Finding => ({ topic, state: 'ok', sentence, fix: null });
@@ -25,16 +29,18 @@ export const fault = (topic: string, sentence: string, fix: string | null): Find
 });
 
 const words = { ok: 'ok', warning: 'WARNING', fault: 'FAULT' } as const;
+const setupWords = { open: 'OPEN', done: 'ok', declined: 'ok', unknown: 'unknown' } as const;
 
-/** Formats the report as text, with the faults first. */
+/** Formats the report as text, with the faults first and the set-up list last. */
 export function describeFindings(findings: readonly Finding[]): string {
   const order = { fault: 0, warning: 1, ok: 2 } as const;
+  const placeOf = ({ state, setup }: Finding): number => order[state] + (setup === undefined ? 0 : 1);
   const width = Math.max(...findings.map(({ topic }) => topic.length));
   return findings
-    .toSorted((one, other) => order[one.state] - order[other.state])
-    .flatMap(({ topic, state, sentence, fix }) => [
-      `${words[state].padEnd(8)}${topic.padEnd(width)}  ${sentence}`,
-      ...(fix === null ? [] : [`${' '.repeat(width + 10)}→ ${fix}`]),
+    .toSorted((one, other) => placeOf(one) - placeOf(other))
+    .flatMap(({ topic, state, sentence, fix, setup }) => [
+      `${(setup === undefined ? words[state] : setupWords[setup]).padEnd(8)}${topic.padEnd(width)}  ${sentence}`,
+      ...(fix?.split('\n') ?? []).map((step) => `${' '.repeat(width + 10)}→ ${step}`),
     ])
     .join('\n');
 }

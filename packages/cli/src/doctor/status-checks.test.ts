@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { conditionCodeSchema, type Condition } from '@proxpanel/contracts/health/conditions';
 import { wellMain } from '../testing/test-status.ts';
+import { describeFindings, exitCodeOf } from './finding.ts';
 import { evaluateStatus } from './status-checks.ts';
 
 function topicOf(code: Condition['code'], subject: string | null = null): string | undefined {
@@ -34,4 +35,14 @@ test.each([
   ['postgres_version', 'versions'],
 ])('a difference in %s has the topic %s', (subject, topic) => {
   expect(topicOf('parity_differs', subject)).toBe(topic);
+});
+
+test('an open line of the set-up list is printed last with its commands, and is no warning', () => {
+  const commands = ['A', 'B'].map((server, index) => ({ node_id: index + 1, server, command: 'backup' }));
+  const findings = evaluateStatus(
+    wellMain({ setup: [{ name: 'backups', state: 'open', sentence: 'None.', commands }] }),
+    true,
+  );
+  expect(describeFindings(findings)).toMatch(/\nOPEN +set-up +Backups: None\.\n +→ on A: backup\n +→ on B: backup$/);
+  expect(exitCodeOf(findings)).toBe(0);
 });

@@ -2,11 +2,13 @@
 import { alarmsOf, type Alarm } from '@proxpanel/contracts/health/alarms';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import { setupTitles } from '@proxpanel/contracts/health/setup-list';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Finding as VerdictFinding } from '@proxpanel/contracts/health/verdict';
 import { worstOf } from '@proxpanel/contracts/health/verdict-levels';
 import { bytesInWords } from '@proxpanel/contracts/messages/say';
 import { traitsOf } from '@proxpanel/failover/health/conditions';
+import { stepsOf } from '../cluster/setup-list.ts';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
 /** Key: the name of a parity line. */
@@ -35,6 +37,8 @@ export function evaluateStatus(status: ClusterStatus, panelRuns: boolean): Findi
     ...listServices(status),
     ...listLinks(status),
     ...listHints(status),
+    // A stopped panel has measured nothing.
+    ...(panelRuns ? listSetup(status) : []),
   ];
 }
 
@@ -61,6 +65,15 @@ function findingOf(
 function listHints(status: ClusterStatus): Finding[] {
   const hints = (status.conditions ?? []).filter(({ level, suppressed_by: cause }) => level === null && cause === null);
   return hints.map((hint) => findingOf(hint, status));
+}
+
+function listSetup(status: ClusterStatus): Finding[] {
+  return (status.setup ?? []).map((line) => {
+    const { name, state, sentence } = line;
+    const text = `${setupTitles[name].sentence}${state === 'declined' ? ' (declined)' : ''}: ${sentence}`;
+    const steps = stepsOf(line, status);
+    return { ...ok('set-up', text), fix: steps.length === 0 ? null : steps.join('\n'), setup: state };
+  });
 }
 
 /** Without a second server: whether one could reach this server. */

@@ -36,6 +36,7 @@ export function createHookLoop(context: ClusterContext, port: HookPort): Service
     nextScanMs = context.clock.steadyMs() + SCAN_MS;
     const { signal } = outdated;
     const hooks = await port.list();
+    context.memory.hookNames = hooks.map(({ name }) => name);
     if (transition !== null && transition.id !== state?.transition) {
       state = begin(transition, state, hooks);
       await port.save(state);

@@ -40,6 +40,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'foreignOrders',
   'ownRadius',
   'https',
+  'hookNames',
 ];
 
 /** Settles like `call`, or rejects with `code` as soon as the membership begins or ends. */

@@ -6,6 +6,7 @@ import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { contradictionIn, type ClusterSettings, type SettingsPatch } from '@proxpanel/contracts/cluster/settings';
 import { settingNames, settingOf } from '@proxpanel/contracts/cluster/settings-table';
 import { Fault } from '@proxpanel/contracts/fault';
+import { isSetupName } from '@proxpanel/contracts/health/setup-list';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { tlsIdentityOf } from './advance-tls.ts';
 import { requireWritableMain } from './answer-preflight.ts';
@@ -44,6 +45,7 @@ export async function changeSettings(
     }
     if (patch.forward_writes === true || patch.tls === 'off') refuseForwardingInClear(settings, membership.peers);
     refuseMembersAsWitnesses(membership, patch.witness_addresses ?? []);
+    refuseUnknownLines(membership.settings.setup_declined, patch.setup_declined ?? []);
     if (patch.tls === 'on') await context.replication.keepTls(tlsIdentityOf(withSettings(membership, settings)));
     await context.rows.transaction(async (rows) => {
       await rows.patchConfig({ settings });
@@ -67,6 +69,14 @@ function refuseMembersAsWitnesses(membership: Membership, witnesses: readonly st
   if (address === undefined) return;
   const why = say('{address} belongs to a server of this cluster, so it cannot be a witness.', { address });
   throw new Fault('INVALID_REQUEST', why, { field: 'witness_addresses' });
+}
+
+function refuseUnknownLines(before: readonly string[], declined: readonly string[]): void {
+  const name = declined.find((each) => !isSetupName(each) && !before.includes(each));
+  if (name === undefined) return;
+  throw new Fault('INVALID_REQUEST', say('The set-up list has no line "{name}".', { name }), {
+    field: 'setup_declined',
+  });
 }
 
 /** Every member must follow first, so main begins with a step between `off` and `on` (`advance-tls.ts`). */

@@ -3,6 +3,7 @@ import type { Ledger, NotificationReport, View } from '@proxpanel/contracts/clus
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
+import type { SetupFacts } from '@proxpanel/failover/health/setup-list';
 import type { PeersContext } from '../peers/context.ts';
 import type { NotifierPort } from '../ports/notifier-ports.ts';
 
@@ -12,6 +13,7 @@ export interface NotificationsMemory {
   /** Attempts by outcome since the panel's start, and the pending entries. */
   readonly deliveryCounts: { delivered: number; retry: number; final: number; queued: number };
   failingChannels: ComponentFacts['failingChannels'];
+  enabledChannels: SetupFacts['channels'];
   sightings: { readonly view: View; readonly since: ReadonlyMap<string, number>; readonly uptimeMs: number };
   /** By node id, of the members that answered the last call. */
   readonly notificationReports: Map<number, NotificationReport>;
@@ -22,6 +24,7 @@ export function createNotificationsMemory(): NotificationsMemory {
     outbox: { ledger: { cluster_id: null, term: null, alarms: [], entries: [] }, revision: 0 },
     deliveryCounts: { delivered: 0, retry: 0, final: 0, queued: 0 },
     failingChannels: [],
+    enabledChannels: null,
     sightings: { view: { due: [], present: [], is_complete: false, situation: null }, since: new Map(), uptimeMs: 0 },
     notificationReports: new Map(),
   };

@@ -2,7 +2,13 @@
 import type { Entry } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import { expireEntries, nextEntry, retryPauseMs, whyChannelFails } from '@proxpanel/failover/notifications/outbox';
+import {
+  expireEntries,
+  hasDelivered,
+  nextEntry,
+  retryPauseMs,
+  whyChannelFails,
+} from '@proxpanel/failover/notifications/outbox';
 import type { OutgoingMessage } from '../ports/notifier-ports.ts';
 import { ownEndpoints } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -90,6 +96,10 @@ export function reviewOutbox(context: NotificationsContext, channels: readonly C
     const cancelled = pending.filter(isOff).map((entry): Entry => ({ ...entry, state: 'failed', cause }));
     putEntries(context, [...expireEntries(pending, clock.nowMs()), ...cancelled]);
   }
+  memory.enabledChannels = channels.map(({ id, name, updated_at: updatedAt }) => ({
+    name,
+    hasDelivered: hasDelivered(memory.outbox.ledger.entries, id, Date.parse(updatedAt)),
+  }));
   memory.failingChannels = channels.flatMap(({ id, name, updated_at: updatedAt }) => {
     const cause = whyChannelFails(memory.outbox.ledger.entries, id, Date.parse(updatedAt));
     return cause === null ? [] : [{ id, name, cause }];

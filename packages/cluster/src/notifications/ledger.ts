@@ -60,7 +60,23 @@ export function enqueue(
   audience: Audience = 'all',
 ): void {
   const addressed = channels.filter((channel) => audience === 'all' || audienceOf(channel) === audience);
-  const entries = addressed.map(({ id, name }): Entry => ({
+  putEntries(
+    context,
+    addressed.map((channel) => newEntry(context, channel, message)),
+  );
+}
+
+/** Puts a delivered test message into the delivery log, where every member sees that the channel works. */
+export function logTestMessage(context: NotificationsContext, channel: Channel, message: Message): void {
+  // The test came after the channel's last change, also if that was stamped by a clock that is ahead.
+  const atMs = Math.max(context.clock.nowMs(), Date.parse(channel.updated_at));
+  putEntries(context, [
+    { ...newEntry(context, channel, message), state: 'delivered', attempts: 1, last_attempt_ms: atMs },
+  ]);
+}
+
+function newEntry(context: NotificationsContext, { id, name }: Channel, message: Message): Entry {
+  return {
     message,
     channel_id: id,
     channel_name: name,
@@ -70,8 +86,7 @@ export function enqueue(
     last_attempt_ms: null,
     cause: null,
     refused: [],
-  }));
-  putEntries(context, entries);
+  };
 }
 
 export function listDeliveries({ memory }: NotificationsContext): Delivery[] {

@@ -108,3 +108,12 @@ test('another C library is told with both versions, although PostgreSQL is the s
   const older = side('B', { facts: facts({ text_order: {} }) });
   expect(lineOf('postgres_version', side('A'), older)[0]).toBe('same');
 });
+
+test('backup schedules and hooks are compared, unless a panel is too old to say them', () => {
+  const first = side('A', { facts: facts({ has_backup_schedule: true, hooks: ['dns.sh'] }) });
+  const replacement = side('B', { facts: facts({ has_backup_schedule: false, hooks: [] }) });
+  expect(lineOf('backups', first, replacement)).toEqual(['differs', 'No backups are scheduled on "B".']);
+  expect(lineOf('hooks', first, replacement)).toEqual(['differs', '"B" lacks dns.sh.']);
+  expect([lineOf('backups', first, first)[0], lineOf('hooks', first, first)[0]]).toEqual(['same', 'same']);
+  expect(compareParity(first, side('B'), now)).toHaveLength(6);
+});

@@ -3,12 +3,14 @@
  * of the result is about one thing, for example the uploads. It says: the same, different, or not known now.
  */
 import { hash } from 'node:crypto';
-import type { ParityFacts, ParityLine } from '@proxpanel/contracts/health/parity';
+import { MAX_COMPARED_HOOKS, type ParityFacts, type ParityLine } from '@proxpanel/contracts/health/parity';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { sayOtherTextOrder } from '@proxpanel/failover/health/collation';
+import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
 import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ParityContext } from './context.ts';
+import { ownHttps } from '../state/own-https.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
 import { watchTextOrder } from './watch-text-order.ts';
 
@@ -31,6 +33,10 @@ export async function measureParity(context: ParityContext): Promise<void> {
     certificate_ends_at: endsAt?.toISOString() ?? context.memory.https?.endsAt ?? null,
     postgres_version: context.database.view().versionText,
     text_order: textOrder,
+    has_backup_schedule: await context.host.hasBackupSchedule(),
+    // An https URL without a certificate of the panel leads through a proxy.
+    has_https: ownHttps(context) !== 'none' || context.own.apiUrl.startsWith('https:'),
+    hooks: context.memory.hookNames?.slice(0, MAX_COMPARED_HOOKS),
   };
 }
 
@@ -83,6 +89,8 @@ export function compareParity(main: ParitySide, other: ParitySide, nowMs: number
     compareClocks(main, other, line('clock')),
     comparePanels(main, other, line('panel_version')),
     comparePostgres(main, other, line('postgres_version')),
+    ...compareBackups(main, other, line('backups')),
+    ...compareHooks(main, other, line('hooks')),
   ];
 }
 
@@ -174,4 +182,22 @@ function comparePostgres(main: ParitySide, other: ParitySide, line: Line): Parit
     ? say('PostgreSQL {version} on both.', { version })
     : say('PostgreSQL {version} on "{main}", {others_version} on "{other}".', values);
   return line(isSame && otherOrder === null ? 'same' : 'differs', inTurn(versions, otherOrder));
+}
+
+/** No line, as for hooks, if neither has any, or if one does not say it. The set-up list has the remedies. */
+function compareBackups(main: ParitySide, other: ParitySide, line: Line): ParityLine[] {
+  const sides = [main, other];
+  if (!sides.some(({ facts }) => facts?.has_backup_schedule === true)) return [];
+  if (sides.every(({ facts }) => facts?.has_backup_schedule === true))
+    return [line('same', say('Backups are scheduled on both.'))];
+  return sides
+    .filter(({ facts }) => facts?.has_backup_schedule === false)
+    .map(({ name }) => line('differs', say('No backups are scheduled on "{name}".', { name })));
+}
+
+function compareHooks(main: ParitySide, other: ParitySide, line: Line): ParityLine[] {
+  const sides = [main, other].map(({ name, facts }) => ({ name, hooks: facts?.hooks }));
+  const missing = sayMissingHooks(sides);
+  if (missing !== null) return [line('differs', missing)];
+  return sides.every(({ hooks = [] }) => hooks.length > 0) ? [line('same', say('Both have the same hooks.'))] : [];
 }

@@ -10,6 +10,8 @@ export interface ParityMemory {
    * or this server belongs to no cluster.
    */
   parity: ParityFacts | null;
+  /** undefined: the directory was not read yet. */
+  hookNames: readonly string[] | undefined;
   /** The databases whose indexes another version of a library has sorted, as last read. */
   foreignOrders: readonly ForeignOrder[];
   /** On a secondary: the running fetch of main's pictures. */
@@ -17,7 +19,7 @@ export interface ParityMemory {
 }
 
 export function createParityMemory(): ParityMemory {
-  return { parity: null, foreignOrders: [], uploadsPull: null };
+  return { parity: null, hookNames: undefined, foreignOrders: [], uploadsPull: null };
 }
 
 export interface ParityContext

@@ -106,6 +106,8 @@ export interface HostPort {
   diskUsage(path: string): Promise<DiskUsage | null>;
   /** When the first certificate in this PEM file expires; null if it cannot be read. */
   certificateEndsAt(path: string): Promise<Date | null>;
+  /** Whether `proxpanel-backup` is scheduled on this machine. Never throws. */
+  hasBackupSchedule(): Promise<boolean>;
   /** Writes SCRIPT_DIR/<name> with mode 0700, and returns its path. Does not follow a symbolic link. */
   writeScript(name: string, text: string): Promise<string>;
   /** Returns the text of a script that `writeScript` wrote. null if the file is gone, or has another hash. */

@@ -31,6 +31,7 @@ import { fingerprintOf } from '../state/shared-values.ts';
 import { restartCommand } from './pending-restart.ts';
 import { readHealth, refreshHealthFacts } from './status-verdict.ts';
 import { readPlacement } from './status-placement.ts';
+import { readSetup } from './status-setup.ts';
 
 const IDLE_POLL_MS = 5_000;
 const BUSY_POLL_MS = 1_000;
@@ -68,6 +69,7 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
     placement: membership === null ? undefined : readPlacement(context, membership),
     isolation: membership === null ? undefined : readIsolation(context, membership),
     readiness: readReadiness(context),
+    setup: membership === null ? undefined : readSetup(context, membership, health.nodes),
     join,
     reachable: await readReachable(context),
     operation,

@@ -187,6 +187,14 @@ export const settingsTable = {
     default: false,
     event: (isOn) => say(isOn ? 'write forwarding to on' : 'write forwarding to off'),
   }),
+  /** The lines of the set-up list that an admin does without. Plain texts, because a newer member may know more lines. */
+  setup_declined: setting(z.array(z.string().max(30)).max(30), {
+    default: [],
+    event: (lines) =>
+      lines.length === 0
+        ? say('the declined lines of the set-up list to none')
+        : say('the declined lines of the set-up list to {lines}', { lines }),
+  }),
   /**
    * A secondary does not take over by itself if it lacks more of main's WAL than this. The same is true if any WAL has been
    * missing for longer than `max_failover_lag_seconds` (docs/safety.md#fresh). null means the default. The limit is never

@@ -9,6 +9,8 @@ import { sha256Schema } from '../panel/uploads.ts';
 /** The libraries by which a server sorts text in its indexes, with their versions. Empty: none, or an older panel. */
 export const textOrderSchema = z.record(z.string().max(20), z.string().max(50)).default({});
 
+export const MAX_COMPARED_HOOKS = 50;
+
 /** Facts that a server sends to the others. These facts do not reveal any value of its environment variables. */
 export const parityFactsSchema = z.object({
   /** SHA-256 of its list of complete pictures. null: it cannot read them. */
@@ -27,11 +29,25 @@ export const parityFactsSchema = z.object({
   certificate_ends_at: timestampSchema.nullable(),
   postgres_version: z.string().max(50).nullable(),
   text_order: textOrderSchema,
+  /** Missing, like the next two: an older panel, or not measured yet. */
+  has_backup_schedule: z.boolean().optional(),
+  has_https: z.boolean().optional(),
+  /** The names of its hooks. */
+  hooks: z.array(z.string().max(4_096)).max(MAX_COMPARED_HOOKS).optional(),
 });
 export type ParityFacts = z.infer<typeof parityFactsSchema>;
 
 export const parityLineSchema = sentenceSchema.extend({
-  name: z.enum(['uploads', 'environment', 'certificate', 'clock', 'panel_version', 'postgres_version']),
+  name: z.enum([
+    'uploads',
+    'environment',
+    'certificate',
+    'clock',
+    'panel_version',
+    'postgres_version',
+    'backups',
+    'hooks',
+  ]),
   /** `differs` also means that an admin must act although nothing differs, for example if a certificate expires soon. */
   state: z.enum(['same', 'differs', 'unknown']),
 });

@@ -20,6 +20,7 @@ import {
 import { conditionSchema } from './conditions.ts';
 import { radiusStatusSchema } from '../radius/status.ts';
 import { nodeReadinessSchema } from './readiness.ts';
+import { setupLineSchema } from './setup-list.ts';
 import { databaseStateSchema, redisStateSchema, roleSchema, severitySchema } from '../roles.ts';
 import { cloneProgressSchema, scriptRunPhaseSchema } from '../cluster/script.ts';
 import { clusterSettingsSchema } from '../cluster/settings.ts';
@@ -242,6 +243,8 @@ export const clusterStatusSchema = z.object({
   placement: placementStatusSchema.optional(),
   /** Each member's witnesses and other paths. Missing: no cluster, a cluster with an arbiter, or an older panel. */
   isolation: z.array(isolationStatusSchema).optional(),
+  /** The set-up list. Missing: no cluster, or an older panel. */
+  setup: z.array(setupLineSchema).optional().catch(undefined),
   join: joinProgressSchema.nullable(),
   /**
    * On a main without a second server: whether other servers can reach its PostgreSQL and its Redis. `null` inside: not known

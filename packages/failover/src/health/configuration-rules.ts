@@ -14,6 +14,9 @@ const PARITY_REMEDIES: Readonly<Record<string, Sentence>> = {
   clock: say('Turn on time synchronisation on both servers.'),
 };
 
+/** `update_pending` and the set-up list report these differences. */
+const TOLD_ELSEWHERE: readonly string[] = ['panel_version', 'backups', 'hooks'];
+
 export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
   check({
     code: 'text_order',
@@ -64,7 +67,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
     when: ({ parity }) =>
       parity.flatMap(({ node_id: nodeId, lines }) =>
         lines
-          .filter(({ state, name }) => state === 'differs' && name !== 'panel_version')
+          .filter(({ state, name }) => state === 'differs' && !TOLD_ELSEWHERE.includes(name))
           .map((line): Hit => {
             const remedy = remedyOf(line);
             const message = inTurn(line.name === 'certificate' ? say('A TLS certificate needs renewal.') : null, line);

@@ -63,3 +63,10 @@ export function whyChannelFails(entries: readonly Entry[], channelId: string, ch
   const last = entries.findLast((entry) => entry.channel_id === channelId && (entry.last_attempt_ms ?? 0) > changedMs);
   return last !== undefined && (last.state === 'failed' || last.attempts >= MIN_FAILURES) ? last.cause : null;
 }
+
+export function hasDelivered(entries: readonly Entry[], channelId: string, changedMs: number): boolean {
+  return entries.some(
+    ({ channel_id: id, state, last_attempt_ms: atMs }) =>
+      id === channelId && state === 'delivered' && (atMs ?? 0) >= changedMs,
+  );
+}

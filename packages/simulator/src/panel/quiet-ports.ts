@@ -26,6 +26,7 @@ export function createQuietPorts(
       memoryPercent: none,
       diskUsage: none,
       certificateEndsAt: none,
+      hasBackupSchedule: () => Promise.resolve(false),
       writeScript(name, text) {
         server.disk.script = text;
         return Promise.resolve(`/scripts/${name}`);

@@ -173,8 +173,8 @@ function forwardingChoices(status: ClusterStatus): Record<'forward_on' | 'forwar
 export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: SettingChoice }) {
   const close = useCloseDialog();
   const { title, patch, meaning, effects } = choices(status)[to];
-  // The end of a join offers forwarding, and that is on a secondary.
-  const reasonsOf = 'forward_writes' in patch ? blockedOnAnyMember : blockedBy;
+  // The end of a join and the set-up list offer these on a secondary too.
+  const reasonsOf = 'forward_writes' in patch || patch.tls === 'on' ? blockedOnAnyMember : blockedBy;
   const change = useChangeSettings(() => {
     toast.success(t`The setting is saved.`);
     close();

@@ -8,30 +8,14 @@ import { Fact } from '../../../ui/card.tsx';
 import { bytesText } from '../../../ui/format.ts';
 import { StepFoot } from '../../../ui/wizard.tsx';
 import { RouterRecipe } from '../../router-recipe.tsx';
+import { SetupCard } from '../overview/setup-card.tsx';
 import { Said, sentenceIn } from '../said.tsx';
 
-const forwardingOffer = () => ({
-  name: t`Switch on forwarding`,
-  text: t`Accept writes at this server’s address too.`,
-  to: `${CLUSTER_TAB}/configure/settings?to=forward_on`,
-});
-
-const offers = ({ cluster }: ClusterStatus) => [
-  ...(cluster?.settings.forward_writes === false ? [forwardingOffer()] : []),
-  {
-    name: t`Set up notifications`,
-    text: t`Learn of a failure by Telegram, e-mail or webhook.`,
-    to: `${CLUSTER_TAB}/notifications`,
-  },
+const offers = () => [
   {
     name: t`Rehearse a switchover`,
     text: t`Checks everything that a switchover needs, and changes nothing.`,
     to: `${CLUSTER_TAB}/rehearse`,
-  },
-  {
-    name: t`Look at your routers`,
-    text: t`See which server has heard each router.`,
-    to: '/routers',
   },
   {
     name: t`Choose how it is protected`,
@@ -55,8 +39,9 @@ export function DoneStep({ status, join }: { status: ClusterStatus; join: JoinPr
       </p>
       <h3 className="font-semibold">{t`Router recipe`}</h3>
       <RouterRecipe servers={recipeServers(status)} />
+      <SetupCard shownFor="open" />
       <ul aria-label={t`Useful next`} className="grid gap-3 md:grid-cols-2">
-        {offers(status).map(({ name, text, to }) => (
+        {offers().map(({ name, text, to }) => (
           <li key={name}>
             <Link to={to} className="block h-full rounded-md border border-line p-3.5 hover:border-line-strong">
               <span className="font-medium">{name}</span>

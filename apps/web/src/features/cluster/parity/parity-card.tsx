@@ -14,6 +14,8 @@ const titles = (): Record<ParityLine['name'], string> => ({
   clock: t`Clock`,
   panel_version: t`Panel version`,
   postgres_version: t`PostgreSQL version`,
+  backups: t`Backups`,
+  hooks: t`Hooks`,
 });
 
 const states = (): Record<ParityLine['state'], string> => ({

@@ -1,0 +1,48 @@
+/** Collects the facts for the set-up list. Reads only memory and node.json. */
+import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { SetupLine } from '@proxpanel/contracts/health/setup-list';
+import { evaluateSetup, type SetupMember } from '@proxpanel/failover/health/setup-list';
+import { isolationReport } from '../observing/isolation-facts.ts';
+import type { Membership } from '../ports/node-file.ts';
+import type { StatusContext } from './context.ts';
+
+/** Allows for a weekly backup. */
+const MAX_OTHER_BACKUP_AGE_MS = 8 * 86_400_000;
+
+export function readSetup(context: StatusContext, membership: Membership, nodes: readonly StatusNode[]): SetupLine[] {
+  return evaluateSetup({
+    members: nodes.filter(({ status }) => status !== 'removed').map((node) => memberOf(context, membership, node)),
+    settings: membership.settings,
+    hasArbiter: context.arbiter.configured,
+    channels: context.memory.enabledChannels,
+    otherBackupTool: otherBackupTool(context),
+  });
+}
+
+/** Takes the last reports however old they are, so that an outage does not reopen the list. */
+function memberOf(context: StatusContext, membership: Membership, node: StatusNode): SetupMember {
+  const { memory } = context;
+  const reply = memory.probes.get(node.id)?.reply;
+  const parity = node.is_self ? memory.parity : reply?.parity;
+  const radius = (node.is_self ? memory.ownRadius : memory.peerRadius.get(node.id))?.report;
+  const isolation = node.is_self ? isolationReport(context, membership) : reply?.isolation;
+  return {
+    nodeId: node.id,
+    name: node.display_name,
+    address: node.address,
+    isMain: node.is_main,
+    commands: node.commands ?? context.own.commands,
+    radius: radius?.state ?? 'unknown',
+    hasHeardRouter: (radius?.heard_routers.length ?? 0) > 0,
+    hasWitness: node.is_self || reply != null ? (isolation?.witnesses.length ?? 0) > 0 : undefined,
+    has_backup_schedule: parity?.has_backup_schedule,
+    has_https: parity?.has_https,
+    hooks: parity?.hooks,
+  };
+}
+
+function otherBackupTool({ memory: { backup, nightlyBackup }, clock }: StatusContext): string | null {
+  if (backup == null || clock.nowMs() - Date.parse(backup.at) > MAX_OTHER_BACKUP_AGE_MS) return null;
+  // `proxpanel-backup` reports under this name too, and always with a test restore.
+  return backup.tool === 'pg_dump' && nightlyBackup !== null ? null : backup.tool;
+}

@@ -1,0 +1,112 @@
+import { expect, test } from 'vitest';
+import type { SetupName } from '@proxpanel/contracts/health/setup-list';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import { evaluateSetup, type SetupFacts, type SetupMember } from './setup-list.ts';
+
+const debian = { ...usualCommands, installed_by: 'debian' } as const;
+const docker = { ...usualCommands, installed_by: 'docker', in_panel: 'docker exec -it proxpanel-api ' } as const;
+
+const member = (nodeId: number, changes: Partial<SetupMember> = {}): SetupMember => ({
+  nodeId,
+  name: nodeId === 1 ? 'A' : 'B',
+  address: `10.0.0.${String(nodeId)}`,
+  isMain: nodeId === 1,
+  commands: debian,
+  radius: 'answering',
+  hasHeardRouter: nodeId === 1,
+  hasWitness: true,
+  has_backup_schedule: true,
+  has_https: true,
+  hooks: [],
+  ...changes,
+});
+
+const settings: SetupFacts['settings'] = {
+  tls: 'on',
+  forward_writes: true,
+  isolation_checks: true,
+  setup_declined: [],
+};
+const finished: SetupFacts = {
+  members: [member(1), member(2)],
+  settings,
+  hasArbiter: false,
+  channels: [{ name: 'NOC', hasDelivered: true }],
+  otherBackupTool: null,
+};
+const onB = (changes: Partial<SetupMember>) => ({ members: [member(1), member(2, changes)] });
+const onBoth = (changes: Partial<SetupMember>) => ({ members: [member(1, changes), member(2, changes)] });
+
+/** Each line that is not done, with its commands. */
+const left = (changes: Partial<SetupFacts>): string[] =>
+  evaluateSetup({ ...finished, ...changes })
+    .filter(({ state }) => state !== 'done')
+    .flatMap(({ name, state, commands }) => [
+      `${state} ${name}`,
+      ...commands.map((it) => `${it.server}: ${it.command}`),
+    ]);
+
+const sentenceOf = (name: SetupName, changes: Partial<SetupFacts>): string | undefined =>
+  evaluateSetup({ ...finished, ...changes }).find((line) => line.name === name)?.sentence;
+
+test('a finished cluster has eight lines, and none is left', () => {
+  expect(evaluateSetup(finished).map(({ state }) => state)).toEqual(Array.from({ length: 8 }, () => 'done'));
+});
+
+test.each<[string, Partial<SetupFacts>, string[]]>([
+  ['no RADIUS', onB({ radius: 'not_set_up' }), ['open radius', 'B: proxpanel-setup 10.0.0.2 --radius']],
+  ['RADIUS turned off', onB({ radius: 'off' }), ['open radius', 'B: proxpanel-cluster radius --on']],
+  ['a failing RADIUS, which has a condition', onB({ radius: 'silent' }), []],
+  [
+    'an address that is no word',
+    onB({ radius: 'not_set_up', address: 'a;b' }),
+    ['open radius', "B: proxpanel-setup 'a;b' --radius"],
+  ],
+  ['no router', onBoth({ hasHeardRouter: false }), ['open routers']],
+  ['no channel', { channels: [] }, ['open notifications']],
+  ['an untested channel', { channels: [{ name: 'NOC', hasDelivered: false }] }, ['open notifications']],
+  [
+    'no backups, after a switchover',
+    { members: [1, 2].map((id) => member(id, { has_backup_schedule: false, isMain: id === 2 })) },
+    ['open backups', ...['B', 'A'].map((name) => `${name}: proxpanel-backup on /var/backups/proxpanel --encrypt`)],
+  ],
+  ['backups by another tool', { ...onBoth({ has_backup_schedule: false }), otherBackupTool: 'Barman' }, []],
+  [
+    'a replacement in docker',
+    onB({ has_backup_schedule: false, has_https: false, commands: docker }),
+    [
+      'open backups',
+      'B: ./proxpanel-backup on /var/backups/proxpanel',
+      'open https',
+      'B: docker exec -it proxpanel-api proxpanel-cluster https on --self-signed',
+    ],
+  ],
+  [
+    'neither TLS nor forwarding',
+    { settings: { ...settings, tls: 'off', forward_writes: false } },
+    ['open tls', 'A: proxpanel-cluster tls on', 'open forwarding', 'A: proxpanel-cluster forward-writes on'],
+  ],
+  ['TLS on its way', { settings: { ...settings, tls: 'starting' } }, ['open tls']],
+  ['no witness', onB({ hasWitness: false }), ['open witness']],
+  ['no isolation checks', { settings: { ...settings, isolation_checks: false } }, ['open witness']],
+  ['an arbiter', { ...onBoth({ hasWitness: false }), hasArbiter: true }, []],
+  ['a hook on one server', onB({ hooks: ['dns.sh'] }), ['open hooks']],
+  ['a hook on both', onBoth({ hooks: ['dns.sh'] }), []],
+  [
+    'an older panel',
+    onB({ has_backup_schedule: undefined, has_https: undefined, hooks: undefined }),
+    ['unknown backups', 'unknown https'],
+  ],
+  [
+    'a declined line, and one that was declined and then done',
+    { ...onB({ has_https: false }), settings: { ...settings, setup_declined: ['https', 'tls', 'newer'] } },
+    ['declined https'],
+  ],
+])('%s', (_, changes, expected) => {
+  expect(left(changes)).toEqual(expected);
+});
+
+test('a line names the server that lacks something', () => {
+  expect(sentenceOf('backups', onB({ has_backup_schedule: false }))).toBe('None would be made while "B" is main.');
+  expect(sentenceOf('hooks', onB({ hooks: ['dns.sh', 'vip'] }))).toMatch(/^"A" lacks dns\.sh and vip\. /);
+});

@@ -1,0 +1,199 @@
+/** Evaluates the set-up list. It is a view of the facts, and no condition: an open line changes no verdict. */
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import type { ParityFacts } from '@proxpanel/contracts/health/parity';
+import { setupNames, type SetupLine, type SetupName } from '@proxpanel/contracts/health/setup-list';
+import { panelCommand, quoted, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { RadiusState } from '@proxpanel/contracts/radius/status';
+import { sayMissingHooks } from './missing-hooks.ts';
+
+/** A member as it last reported. undefined: not known. */
+export interface SetupMember extends Pick<ParityFacts, 'has_backup_schedule' | 'has_https' | 'hooks'> {
+  readonly nodeId: number;
+  readonly name: string;
+  readonly address: string;
+  readonly isMain: boolean;
+  readonly commands: HostCommands;
+  readonly radius: RadiusState;
+  readonly hasHeardRouter: boolean;
+  readonly hasWitness: boolean | undefined;
+}
+
+export interface SetupFacts {
+  readonly members: readonly SetupMember[];
+  readonly settings: Pick<ClusterSettings, 'forward_writes' | 'isolation_checks' | 'setup_declined' | 'tls'>;
+  readonly hasArbiter: boolean;
+  /** The enabled channels. null: not read yet. */
+  readonly channels: readonly { readonly name: string; readonly hasDelivered: boolean }[] | null;
+  /** The admin's own tool, if it has reported a backup lately. */
+  readonly otherBackupTool: string | null;
+}
+
+type Found = Omit<SetupLine, 'name'>;
+
+const BACKUP_DIRECTORY = '/var/backups/proxpanel';
+
+const LINES: Readonly<Record<SetupName, (facts: SetupFacts) => Found | null>> = {
+  radius: evaluateRadius,
+  routers: evaluateRouters,
+  notifications: evaluateNotifications,
+  backups: evaluateBackups,
+  https: evaluateHttps,
+  tls: evaluateTls,
+  forwarding: evaluateForwarding,
+  witness: evaluateWitness,
+  hooks: evaluateHooks,
+};
+
+export function evaluateSetup(facts: SetupFacts): SetupLine[] {
+  return setupNames.flatMap((name): SetupLine[] => {
+    const found = LINES[name](facts);
+    if (found === null) return [];
+    const isDeclined = found.state !== 'done' && facts.settings.setup_declined.includes(name);
+    return [isDeclined ? { name, ...found, state: 'declined', commands: [] } : { name, ...found }];
+  });
+}
+
+const done = (sentence: Sentence): Found => ({ state: 'done', commands: [], ...sentence });
+const open = (sentence: Sentence, commands: Found['commands'] = []): Found => ({
+  state: 'open',
+  commands,
+  ...sentence,
+});
+
+function unknown(members: readonly SetupMember[]): Found {
+  return { state: 'unknown', commands: [], ...say('Not known yet for {servers}.', { servers: namesOf(members) }) };
+}
+
+function namesOf(members: readonly SetupMember[]): string[] {
+  return members.map(({ name }) => `"${name}"`);
+}
+
+/** Main comes first, because the key of the backups is made there. */
+function commandsFor(members: readonly SetupMember[], commandOf: (member: SetupMember) => string): Found['commands'] {
+  return members
+    .toSorted((one, other) => Number(other.isMain) - Number(one.isMain))
+    .map((member) => ({ node_id: member.nodeId, server: member.name, command: commandOf(member) }));
+}
+
+interface Need {
+  readonly has: (member: SetupMember) => boolean | undefined;
+  readonly done: Sentence;
+  readonly lacking: (servers: string[]) => Sentence;
+  readonly command?: (member: SetupMember) => string;
+}
+
+/** Every member needs it, because any of them may become main. */
+function onEachMember(members: readonly SetupMember[], { has, command, ...need }: Need): Found {
+  const lacking = members.filter((member) => has(member) === false);
+  if (lacking.length > 0) return open(need.lacking(namesOf(lacking)), command ? commandsFor(lacking, command) : []);
+  const silent = members.filter((member) => has(member) === undefined);
+  return silent.length > 0 ? unknown(silent) : done(need.done);
+}
+
+/** A RADIUS that is set up and fails has a condition. */
+function evaluateRadius({ members }: SetupFacts): Found {
+  return onEachMember(members, {
+    has: ({ radius }) => (radius === 'unknown' ? undefined : radius !== 'not_set_up' && radius !== 'off'),
+    done: say('It is set up on every server.'),
+    lacking: (servers) => say('Subscribers cannot sign in at {servers}.', { servers }),
+    command({ radius, commands, address }) {
+      if (radius === 'off') return panelCommand(commands, 'radius --on');
+      if (commands.installed_by === 'hand')
+        return panelCommand(commands, 'radius --directory /etc/freeradius/proxpanel');
+      return `${commands.in_panel}proxpanel-setup ${quoted(address)} --radius`;
+    },
+  });
+}
+
+/** One server is enough: a router asks its second entry only when the first one fails. */
+function evaluateRouters({ members }: SetupFacts): Found {
+  if (members.some(({ hasHeardRouter }) => hasHeardRouter)) return done(say('A router has asked RADIUS.'));
+  const silent = members.filter(({ radius }) => radius === 'unknown');
+  if (silent.length > 0) return unknown(silent);
+  return open(say('No router has asked RADIUS yet. Add your routers, and paste the recipe into each.'));
+}
+
+function evaluateNotifications({ channels }: SetupFacts): Found {
+  if (channels === null) return { state: 'unknown', commands: [], ...say('Not known yet.') };
+  const working = channels.find(({ hasDelivered }) => hasDelivered);
+  if (working !== undefined) return done(say('The channel "{name}" works.', working));
+  const [untested] = channels;
+  return untested === undefined
+    ? open(say('Nobody would be told of a failure. Add a channel, and send a test message.'))
+    : open(say('The channel "{name}" has delivered nothing since it was saved. Send a test message.', untested));
+}
+
+function evaluateBackups({ members, otherBackupTool: tool }: SetupFacts): Found {
+  const isFirst = !members.some(({ has_backup_schedule: has }) => has === true);
+  if (isFirst && tool !== null) return done(say('{tool} makes the backups.', { tool }));
+  return onEachMember(members, {
+    has: ({ has_backup_schedule: has }) => has,
+    done: say('They are scheduled on every server.'),
+    lacking: (servers) =>
+      isFirst
+        ? say('Nothing is backed up. Best use a directory that is mounted from another machine.')
+        : say('None would be made while {servers} is main.', { servers }),
+    command({ commands }) {
+      if (commands.installed_by === 'hand') return panelCommand(commands, 'backup-done --tool YOUR-TOOL');
+      const program = commands.installed_by === 'docker' ? './proxpanel-backup' : 'proxpanel-backup';
+      // A later server encrypts if the cluster does.
+      return `${program} on ${BACKUP_DIRECTORY}${isFirst ? ' --encrypt' : ''}`;
+    },
+  });
+}
+
+function evaluateHttps({ members }: SetupFacts): Found {
+  return onEachMember(members, {
+    has: ({ has_https: has }) => has,
+    done: say('Every server has https.'),
+    lacking: (servers) => say('Passwords reach the page of {servers} unencrypted.', { servers }),
+    command: ({ commands }) => panelCommand(commands, 'https on --self-signed'),
+  });
+}
+
+function onMain({ members }: SetupFacts, words: string): Found['commands'] {
+  return commandsFor(
+    members.filter(({ isMain }) => isMain),
+    ({ commands }) => panelCommand(commands, words),
+  );
+}
+
+function evaluateTls(facts: SetupFacts): Found {
+  const { tls } = facts.settings;
+  if (tls === 'on') return done(say('The servers encrypt what they send each other.'));
+  if (tls === 'starting') return open(say('It is being switched on.'));
+  return open(say('All customer data cross the network unencrypted.'), onMain(facts, 'tls on'));
+}
+
+function evaluateForwarding(facts: SetupFacts): Found {
+  return facts.settings.forward_writes
+    ? done(say('Every server accepts writes.'))
+    : open(say('Only the address of main accepts writes.'), onMain(facts, 'forward-writes on'));
+}
+
+function evaluateWitness({ members, settings, hasArbiter }: SetupFacts): Found {
+  if (hasArbiter) return done(say('The arbiter decides who is main.'));
+  const risk = say('A secondary that is cut off would take over from a healthy main.');
+  if (!settings.isolation_checks) return open(inTurn(say('The isolation checks are off.'), risk));
+  if (members.length < 2) return open(say('The servers look for witnesses when a second one has joined.'));
+  return onEachMember(members, {
+    has: ({ hasWitness }) => hasWitness,
+    done: say('Every server has a witness.'),
+    lacking: (servers) =>
+      inTurn(
+        say('No witness yet for {servers}.', { servers }),
+        risk,
+        say('A gateway or router that answers becomes one within 3 minutes; otherwise choose witnesses.'),
+      ),
+  });
+}
+
+/** Hooks are optional, so there is no line until a member has one. */
+function evaluateHooks({ members }: SetupFacts): Found | null {
+  if (members.every(({ hooks = [] }) => hooks.length === 0)) return null;
+  const missing = sayMissingHooks(members);
+  if (missing !== null) return open(inTurn(missing, say('Copy each hook and its keys to every server.')));
+  const silent = members.filter(({ hooks }) => hooks === undefined);
+  return silent.length > 0 ? unknown(silent) : done(say('Every server has the same hooks.'));
+}
