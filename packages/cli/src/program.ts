@@ -36,6 +36,7 @@ import { findRadiusMisuse, runRadius, type RadiusOptions } from './commands/radi
 import { findSpool, runRadiusReplay } from './commands/radius-replay.ts';
 import { runRestore } from './commands/restore.ts';
 import { parseSeedNumber, runSeed, type SeedOptions } from './commands/seed.ts';
+import { addUndeleteCommands } from './commands/undelete.ts';
 import { addUser, changeUser, listUsers, turnOffSecondFactor } from './commands/users.ts';
 import { addTokenCommands } from './commands/tokens.ts';
 import { addPlacementCommands } from './cluster/placement.ts';
@@ -305,6 +306,10 @@ program
   .option('--beside-real-ones', 'although the panel has subscribers that were not made up', false)
   .action((options: SeedOptions) => runSeed(readCliEnvironment(givenEnvFile()), terminal, options));
 
+addUndeleteCommands(program, {
+  readEnvironment: () => readCliEnvironment(givenEnvFile()),
+  setExitCode: (code) => void (exitCode = code),
+});
 addImportCommand(program).action(async (file: string, flags: ImportFlags) => {
   exitCode = await runImport(readCliEnvironment(givenEnvFile()), terminal, file, flags);
 });
