@@ -1,7 +1,7 @@
 /** Reads the node.json of a backup, and says what a restored server keeps of it (docs/safety.md#restores). */
 import { firstFile } from '@proxpanel/cluster/ports/shared-node-file';
 import { nodeFileSchema, type NodeFile } from '@proxpanel/cluster/ports/node-file';
-import { say } from '@proxpanel/contracts/messages/say';
+import { sayRestored } from '@proxpanel/cluster/state/record-backup';
 
 export interface Member {
   readonly name: string;
@@ -17,14 +17,13 @@ export interface Member {
  */
 export function restoredNodeFile(old: NodeFile, serverId: string, nowMs: number): NodeFile {
   const { cluster_database, panel_database, former_logins } = old;
-  const told = say('This server was restored from a backup. It is in no cluster.');
   return {
     // eslint-disable-next-line proxpanel/node-file-changes -- This makes a new file, and changes none.
     ...firstFile(serverId),
     cluster_database,
     panel_database,
     former_logins,
-    ended_membership: { at: new Date(nowMs).toISOString(), ...told },
+    ended_membership: { at: new Date(nowMs).toISOString(), ...sayRestored() },
   };
 }
 

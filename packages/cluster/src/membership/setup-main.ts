@@ -15,6 +15,7 @@ import { newSecrets } from '../ports/cluster-secrets.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { ClusterRows } from '../ports/ports.ts';
 import { apiUrlAt, usualName } from '../ports/own-server.ts';
+import { endRestoredBackups } from '../state/record-backup.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
 
@@ -104,6 +105,7 @@ async function writeCluster(
     return await context.rows.transaction(async (rows) => {
       await rows.lockLogins(formerLogins);
       const nodeId = await writeRows(context, rows, plan, before.server_id);
+      await endRestoredBackups({ clock: context.clock, random: context.random, rows }, before, plan.displayName, actor);
       const logins = makeLogins(nodeId, 'a');
       await openMember(rows, { nodeId, publicKey: before.member_keys.public_key, logins });
       const removed = formerMembersAsRemoved(before.membership, nodeId, context.clock.nowMs());

@@ -8,7 +8,8 @@ import {
   type NightlyBackupBody,
 } from '@proxpanel/contracts/cluster/backup';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import type { Ports } from '../ports/ports.ts';
+import type { NodeFile } from '../ports/node-file.ts';
+import type { ClusterRows, Ports } from '../ports/ports.ts';
 import { makeEvent } from './record-event.ts';
 
 type BackupContext = Pick<Ports, 'clock' | 'random' | 'rows'>;
@@ -68,5 +69,28 @@ function sayResult({ state, server, reason }: NightlyBackupBody): Sentence {
 /** null: none has ever run. Faults: those of the database. */
 export async function readNightlyBackup({ rows }: Pick<BackupContext, 'rows'>): Promise<NightlyBackup | null> {
   const { events } = await rows.listEvents({ type: 'nightly_backup', limit: 1 });
-  return nightlyBackupSchema.safeParse(events[0]?.details).data ?? null;
+  const [last] = events;
+  const { data } = nightlyBackupSchema.safeParse(last?.details);
+  return last === undefined || data === undefined ? null : { ...data, at: last.at };
+}
+
+/** What node.json says of a restored server until it is in a cluster again. */
+export const sayRestored = (): Sentence => say('This server was restored from a backup. It is in no cluster.');
+
+/**
+ * Call this when a server begins a cluster. A restored database has the reports of the old servers, but their schedules are gone.
+ * Faults: those of the database.
+ */
+export async function endRestoredBackups(
+  context: Pick<Ports, 'clock' | 'random'> & { readonly rows: ClusterRows },
+  { ended_membership: ended }: Pick<NodeFile, 'ended_membership'>,
+  server: string,
+  actor: string,
+): Promise<void> {
+  if (ended?.sentence !== sayRestored().sentence) return;
+  const body = { state: 'off', server, reason: '' } as const;
+  const details = { ...body, verified_at: null };
+  await context.rows.appendEvents([
+    makeEvent(context, { type: 'nightly_backup', message: sayResult(body), actor, details }),
+  ]);
 }

@@ -228,8 +228,9 @@ function checklistFacts({ memory }: StatusContext, membership: Membership): Chec
 function backupFacts({ clock, memory }: StatusContext): Pick<VerdictFacts, 'backup' | 'nightlyBackup'> {
   const { backup, nightlyBackup: nightly } = memory;
   const verifiedAgoMs = nightly?.verified_at == null ? null : ageMs(clock.nowMs(), nightly.verified_at);
+  const isLast = backup != null && nightly?.state === 'off' && Date.parse(nightly.at) >= Date.parse(backup.at);
   return {
-    backup: backup == null ? backup : { agoMs: ageMs(clock.nowMs(), backup.at) },
+    backup: backup == null ? backup : { agoMs: ageMs(clock.nowMs(), backup.at), isLast },
     nightlyBackup: nightly === null ? undefined : { ...nightly, verifiedAgoMs },
   };
 }

@@ -38,4 +38,4 @@ export type NightlyBackupBody = z.infer<typeof nightlyBackupBodySchema>;
 
 /** The last result of the nightly backup, with the time of the last one that was verified. Stored as an event too. */
 export const nightlyBackupSchema = z.object({ ...nightlyFields, verified_at: timestampSchema.nullable() });
-export type NightlyBackup = z.infer<typeof nightlyBackupSchema>;
+export type NightlyBackup = z.infer<typeof nightlyBackupSchema> & { readonly at: string };

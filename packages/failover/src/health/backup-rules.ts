@@ -9,6 +9,7 @@ export function sayLastBackup(facts: VerdictFacts): Sentence | null {
   const { backup } = facts;
   if (backup === undefined) return null;
   if (backup === null) return say('No backup is known.');
+  if (backup.isLast === true) return say('Backups are off; the last one is {ago_ms} old.', { ago_ms: backup.agoMs });
   return inTurn(say('The last backup was made {ago_ms} ago.', { ago_ms: backup.agoMs }), sayLastRestore(facts));
 }
 

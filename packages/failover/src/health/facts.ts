@@ -34,8 +34,11 @@ export interface VerdictFacts {
   readonly checklist: ChecklistFacts | null;
   /** The last rehearsal of a planned change. `gapMs`: for how long writes would pause. null: there was none. */
   readonly rehearsal: { readonly agoMs: number; readonly ok: boolean; readonly gapMs: number | null } | null;
-  /** The last backup of the database. null: none is known. Missing: the database was not asked yet. */
-  readonly backup?: { readonly agoMs: number } | null | undefined;
+  /**
+   * The last backup of the database. `isLast`: `off` or a restore has since ended the schedule. null: none is known. Missing: the
+   * database was not asked yet.
+   */
+  readonly backup?: { readonly agoMs: number; readonly isLast?: boolean } | null | undefined;
   readonly nightlyBackup?: NightlyBackupFacts | undefined;
   /** Missing: nothing is known of disks, RADIUS and the other parts. */
   readonly components?: ComponentFacts;
