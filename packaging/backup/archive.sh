@@ -70,8 +70,9 @@ check_archive() { # archive
 }
 
 # The panel's commands take a file, and its container sees none of the host's.
+# `proxpanel-cluster backup` knows an older program by mktemp's default name (packages/cli/src/backup/refuse-clear-backup.ts).
 # shellcheck disable=SC2016 # the inner shell expands them
-IN_TEMPORARY='set -e; directory=$(mktemp -d); trap "rm -r $directory" EXIT; file=$directory/panel.tar.gz'
+IN_TEMPORARY='set -e; directory=$(mktemp -d -t proxpanel.XXXXXXXXXX); trap "rm -r $directory" EXIT; file=$directory/panel.tar.gz'
 
 # shellcheck disable=SC2016
 print_panel_file() { in_panel bash -c "$IN_TEMPORARY"'; proxpanel-cluster backup "$file" >/dev/null; cat "$file"'; }

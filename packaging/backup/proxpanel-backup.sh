@@ -10,7 +10,7 @@ ENV_FILE=/etc/proxpanel/panel.env
 # The time limit of each step that reads or writes the whole database.
 MAX_STEP_SECONDS=21600
 # here.sh is on-debian.sh or on-docker.sh.
-for part in here database key archive verify make schedule restore; do
+for part in here database key recipient archive directory verify make schedule restore; do
   # shellcheck source=/dev/null
   source "$LIBRARY/$part.sh"
 done
@@ -25,6 +25,11 @@ usage: proxpanel-backup on DIRECTORY          backs up now and every night; run 
 
   --keep COUNT     on: how many of this server's backups stay; 7 at first
   --no-timer       on: your own scheduler calls `run`
+  --encrypt        on: makes a key and shows it once, unless the cluster encrypts already
+  --encrypt-to RECIPIENT
+                   on: encrypts the backups of all servers to this public key of age
+  --replace-key    on: with one of those two, changes the cluster's recipient
+  --no-encrypt     on: all servers stop encrypting
   --key FILE       verify, restore: the file with the key of an encrypted backup
   --apart          restore: although the old cluster still answers
   --no-radius      restore: does not set up FreeRADIUS
@@ -40,6 +45,7 @@ fail() {
 }
 
 COMMAND=${1:-} OPERANDS=() KEEP='' KEY_FILE='' TIMER=yes RESTORE_OPTIONS=() SETUP_OPTIONS=()
+WANTED='' REPLACE_KEY=no
 if [[ " $* " =~ \ (--help|-h)\  ]]; then usage && exit; fi
 # Other messages repeat their argument.
 [[ ${*^^} != *AGE-SECRET-KEY-1* ]] ||
@@ -52,6 +58,12 @@ while shift && (($# > 0)); do
       KEEP=${BASH_REMATCH[1]}
       ;;
     on,--no-timer) TIMER=no ;;
+    on,--encrypt) want new ;;
+    on,--no-encrypt) want off ;;
+    on,--encrypt-to | on,--encrypt-to=*)
+      if [[ $1 == *=* ]]; then want_recipient "${1#*=}"; else want_recipient "${2:-}" && shift; fi
+      ;;
+    on,--replace-key) REPLACE_KEY=yes ;;
     verify,--key | verify,--key=* | restore,--key | restore,--key=*)
       if [[ $1 == *=* ]]; then KEY_FILE=${1#*=}; else KEY_FILE=${2:-} && shift; fi
       [[ -n $KEY_FILE ]] || fail '--key needs the name of a file.'
@@ -74,7 +86,9 @@ case $COMMAND,${#OPERANDS[@]} in
     exit 2
     ;;
 esac
+[[ $REPLACE_KEY == no || ${WANTED:-off} != off ]] || fail '--replace-key needs --encrypt or --encrypt-to RECIPIENT.'
 ((EUID == 0)) || fail 'Run this as root.'
 trap 'fail "It was interrupted."' INT TERM HUP
+if [[ $WANTED == new ]]; then exec {KEY_INPUT}<&0; fi
 if [[ -n $KEY_FILE ]]; then read_keys "$KEY_FILE"; fi
 "$action" "${OPERANDS[@]}" </dev/null

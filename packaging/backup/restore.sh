@@ -61,6 +61,9 @@ restore_backup() { # archive, address
   restore_panel "$1" "$2"
   say 'The database, its roles and their privileges'
   restore_database "$1"
+  read_recipient
+  if [[ -n $RECIPIENT ]]; then say "New backups will be encrypted to $RECIPIENT."; fi
+  as_panel rm -f "$SCHEDULE_FILE"
   in_panel mv "$STAGED" "$ENV_FILE"
   say "The data is restored. After the set-up, turn on backups, the arbiter and https again."
   in_panel proxpanel-setup "$2" "${SETUP_OPTIONS[@]}" || fail "Correct the cause above, and run: $SETUP $2 ${SETUP_OPTIONS[*]}"

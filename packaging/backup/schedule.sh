@@ -30,17 +30,25 @@ refuse_missing_mount() { # directory
   done
 }
 
-prepare_directory() { # directory
-  [[ $1 != *[[:cntrl:]]* ]] || fail 'The name of the directory has a control character.'
-  refuse_missing_mount "$1"
-  mkdir --parents "$1" || fail "$1 cannot be created."
-  enter_directory "$1"
-  KEEP=${KEEP:-$(grep -sxE '[1-9][0-9]*' "$MARKER" || echo 7)}
-  say "$KEEP" | dd of="$MARKER" oflag=nofollow conv=fsync status=none || fail "$1 cannot be written."
-  if [[ $(stat --format=%a "$MARKER") != ?00 ]]; then
-    rm "$MARKER"
-    fail "Other users could read the backups in $1. Mount it so that files have mode 0600."
+# Changes nothing, so that no key is made for a directory that cannot be used.
+check_directory() {
+  [[ $DIRECTORY != *[[:cntrl:]]* ]] || fail 'The name of the directory has a control character.'
+  refuse_missing_mount "$DIRECTORY"
+  refuse_clear_work_in "$DIRECTORY"
+  if [[ -e $DIRECTORY ]]; then enter_directory "$DIRECTORY"; fi
+  read_marker "$DIRECTORY"
+}
+
+prepare_directory() {
+  mkdir --parents "$DIRECTORY" || fail "$DIRECTORY cannot be created."
+  enter_directory "$DIRECTORY"
+  KEEP=${KEEP:-${MARKED_KEEP:-7}}
+  # With the former recipient first: that proves the directory before the cluster changes.
+  if [[ -n $WANTED ]]; then
+    RECIPIENT=${RECIPIENT:-$MARKED_RECIPIENT} write_marker
+    store_recipient
   fi
+  write_marker
 }
 
 # No RequiresMountsFor: without its disk, the backup must run and report that.
@@ -76,21 +84,26 @@ UNIT
 }
 
 turn_on() { # directory
-  local directory
-  directory=$(realpath --canonicalize-missing --no-symlinks -- "$1")
+  DIRECTORY=$(realpath --canonicalize-missing --no-symlinks -- "$1")
   in_panel test -e "$ENV_FILE" || fail "First set up this server: $SETUP ADDRESS"
   [[ $TIMER == no || -d /run/systemd/system ]] || fail 'This host has no systemd. Add --no-timer, and schedule "run" yourself.'
-  prepare_directory "$directory"
+  check_directory
+  find_postgres
+  read_recipient
+  choose_recipient
+  take_lock
+  prepare_directory
   if [[ $TIMER == yes ]]; then
-    start_timer "$directory"
-    say "Nightly backups are on: soon after 04:00, into $directory. The newest $KEEP stay."
+    start_timer "$DIRECTORY"
+    say "Nightly backups are on: soon after 04:00, into $DIRECTORY. The newest $KEEP stay."
     note_schedule timer
   else
     note_schedule own
   fi
-  say 'Run this command on each server, so that backups continue after a failover.'
+  say_recipient
+  say 'Run "proxpanel-backup on" on each server, so that backups continue after a failover.'
   if [[ -e /etc/cron.daily/proxpanel-backup ]]; then say 'You no longer need /etc/cron.daily/proxpanel-backup.'; fi
-  make_backup "$directory"
+  make_backup "$DIRECTORY"
 }
 
 turn_off() {

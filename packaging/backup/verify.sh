@@ -13,9 +13,8 @@ test_input() { # archive
   member "$1" database.dump
 }
 
-verify_backup() { # archive
+test_archive() { # archive
   local found key
-  find_postgres
   check_archive "$1"
   if ! found=$(test_restore "$(manifest_number "$1" database_bytes)" < <(test_input "$1")); then
     if [[ $found == 'refused '* ]]; then fail "There is too little free space for the test restore. ${found#refused }"; fi
@@ -25,4 +24,10 @@ verify_backup() { # archive
   key=$(sed -n 's/^secret //p' <<<"$found" | with_panel_file "$1" /usr/lib/proxpanel/env-file try-saved-key 2>&1) || fail "$key"
   say "The backup passed its test restore: $(awk '/^rows / { n++; sum += $NF } END { printf "%.0f rows in %d", sum, n }' <<<"$found") tables."
   say "$key"
+}
+
+verify_backup() { # archive
+  find_postgres
+  test_archive "$1"
+  record_proof "$1"
 }

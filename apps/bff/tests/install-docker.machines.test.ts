@@ -354,6 +354,14 @@ test('a backup passes its test restore', async () => {
   expect(said).toContain('passed its test restore');
 });
 
+test('an encrypted backup is verified with its key', async () => {
+  const script = `age-keygen -o key
+    ./proxpanel-backup on encrypted --no-timer --encrypt-to "$(age-keygen -y key)"
+    ./proxpanel-backup verify encrypted/*.encrypted.tar --key key
+    docker exec proxpanel-api cat /var/lib/proxpanel/backup-schedule`;
+  expect(await follow(secondary, script)).toMatch(/The key works.*\nown$/);
+});
+
 test('after the last command, nothing of the server is left', async () => {
   await follow(main, commands.remove);
   expect(await main.check(['docker', 'volume', 'ls', '--quiet'])).toBe('');

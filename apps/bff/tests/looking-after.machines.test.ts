@@ -4,9 +4,11 @@
  */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runChecked } from '@proxpanel/testbed/command';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
+import { root } from '@proxpanel/testbed/paths';
 import { bootMachine, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
@@ -21,6 +23,8 @@ const PRIVILEGES = `
   SELECT rolpassword, pg_has_role(oid, 'proxpanel_radius', 'USAGE') FROM pg_authid WHERE rolname ~ '^Billing'`;
 const PRIVATE_FUNCTIONS = `
   SELECT proname FROM pg_proc WHERE proname ~ '^panel_' AND NOT has_function_privilege('public', oid, 'EXECUTE') ORDER BY 1`;
+/** The last release whose `proxpanel-backup` cannot encrypt. */
+const BEFORE_ENCRYPTION = 'ff7b3c7b';
 const file = process.env['PROXPANEL_PACKAGE'] ?? '';
 
 let workspace: Workspace;
@@ -195,10 +199,86 @@ test('a small disk and a missing mount are failures, and nothing is left there',
   expect(await lastReport(main)).toContain('are off');
 });
 
-test('after a switchover, the new main makes the backups', async () => {
+const ENCRYPTED = '/var/backups/encrypted';
+const turnOn = (machine: SystemdMachine, options = '') =>
+  follow(machine, `proxpanel-backup on ${ENCRYPTED} ${options}`);
+const kindsIn = async (machine: SystemdMachine, directory = ENCRYPTED) =>
+  (await namesIn(machine, directory)).map((name) => name.replace(/proxpanel-(\w+Z-)?/, ''));
+const recipientOf = (keyFile: string) => follow(main, `age-keygen -y ${keyFile}`);
+
+test('a generated key changes nothing until it is pasted back, and no server keeps it', async () => {
+  expect(await turnOn(main, '--keep 1')).toContain('with --encrypt');
+  await follow(main, `cp ${ENCRYPTED}/*.tar clear.tar`);
+  await expect(turnOn(secondary, '--encrypt')).rejects.toThrow('only main can change that');
+  await expect(follow(main, 'proxpanel-backup on /mnt/new --encrypt', 'wrong\n')).rejects.toThrow('not pasted back');
+  await follow(main, 'test ! -e /mnt/new');
+
+  const said = await follow(
+    main,
+    `mkfifo pasted
+     proxpanel-backup on ${ENCRYPTED} --encrypt <>pasted | while read -r line; do
+       if [[ $line == AGE-* ]]; then echo "$line" | tee key >pasted; else echo "$line"; fi
+     done`,
+  );
+  expect(said).toContain(`encrypted to ${await recipientOf('key')}`);
+  expect(await kindsIn(main)).toEqual(['dc1.tar', 'dc1.encrypted.tar']);
+  const places = '/etc /var/lib/proxpanel /var/lib/postgresql /var/log /var/backups /var/tmp';
+  expect(await follow(main, `grep -rlsFf key ${places} || true`)).toBe('');
+});
+
+test('a failed backup is encrypted too, and leaves no clear copy', async () => {
+  const withWrongKey = `cp -p /etc/proxpanel/panel.env .; trap 'cp -p panel.env /etc/proxpanel' EXIT
+    sed -i 's/\\(ENCRYPTION_KEY=\\).*/\\1${'ab'.repeat(32)}/' /etc/proxpanel/panel.env
+    proxpanel-backup run ${ENCRYPTED}`;
+  await expect(follow(main, withWrongKey)).rejects.toThrow('The saved key is wrong');
+  expect(await kindsIn(main)).toEqual(['dc1.tar', 'dc1.encrypted.tar', 'unverified-dc1.encrypted.tar']);
+  const clear = `test ! -e /var/cache/proxpanel-backup; grep -rlE 'PGDMP|CREATE ROLE|subscribers' ${ENCRYPTED}`;
+  expect(await follow(main, clear)).toMatch(/^\S+Z-dc1\.tar$/);
+});
+
+test('an older program refuses the directory and the file, and makes no clear backup elsewhere', async () => {
+  const sources = join(workspace.makeDirectory('older'), 'sources.tar');
+  await runChecked(['git', 'archive', '--output', sources, `${BEFORE_ENCRYPTION}:packaging/backup`], { cwd: root });
+  await main.put(sources, 'root/sources.tar');
+  await follow(main, 'mkdir sources; tar -xf sources.tar -C sources; sh sources/collect.sh debian /opt/older');
+  const older = (words: string) => follow(main, `/opt/older/proxpanel-backup ${words}`);
+  const before = await namesIn(main, ENCRYPTED);
+  await expect(older(`run ${ENCRYPTED}`)).rejects.toThrow('has not prepared it');
+  await expect(older(`on ${ENCRYPTED} --no-timer`)).rejects.toThrow('cannot be written');
+  await expect(older(`verify ${ENCRYPTED}/*Z-dc1.encrypted.tar`)).rejects.toThrow('A newer panel wrote');
+  expect(await namesIn(main, ENCRYPTED)).toEqual(before);
+  await expect(older('on /mnt/older --no-timer')).rejects.toThrow('This cluster encrypts its backups');
+  expect(await namesIn(main, '/mnt/older')).toEqual([]);
+});
+
+test('after one verify with the key, the clear backups are pruned; a repeated "on" keeps the recipient', async () => {
+  const verify = `proxpanel-backup verify ${ENCRYPTED}/*Z-dc1.encrypted.tar`;
+  await expect(follow(main, verify)).rejects.toThrow('Add --key FILE');
+  const withKey = `sed 's/$/\\r/' key | iconv -t UTF-16 >key.txt; ${verify} --key key.txt`;
+  expect(await follow(main, withKey)).toContain('The key works');
+  expect(await turnOn(main)).toContain(await recipientOf('key'));
+  expect(await kindsIn(main)).toEqual(['dc1.encrypted.tar']);
+});
+
+test('stopping and replacing the key are explicit, and audited', async () => {
+  await follow(main, 'age-keygen -o next');
+  const next = await recipientOf('next');
+  await expect(turnOn(main, `--encrypt-to ${next}`)).rejects.toThrow('add --replace-key');
+  await expect(turnOn(secondary, '--no-encrypt')).rejects.toThrow('only main can change that');
+  expect(await turnOn(main, `--encrypt-to ${next} --replace-key`)).toContain('Keep the old key');
+  expect(await kindsIn(main)).toEqual(['dc1.encrypted.tar', 'dc1.encrypted.tar']);
+  await turnOn(main, '--no-encrypt');
+  expect(await kindsIn(main)).toEqual(['dc1.tar']);
+  await turnOn(main, `--encrypt-to ${await recipientOf('key')}`);
+  expect(await sql(main, "SELECT count(*) FROM audit_log WHERE changes ? 'backup_recipient'")).toBe('4');
+});
+
+test('after a switchover, the new main encrypts, although its schedule is older than the recipient', async () => {
   await follow(secondary, 'proxpanel-cluster promote --switchover --yes --confirm dc2');
   await follow(secondary, 'systemctl start proxpanel-backup');
   expect(await lastReport(secondary)).toContain('"dc2" passed');
+  expect(await kindsIn(secondary, BACKUPS)).toEqual(['dc2.encrypted.tar']);
+  for (const options of ['', '--encrypt']) expect(await turnOn(main, options)).toContain(await recipientOf('key'));
 });
 
 test("a main that once joined refuses a mistyped address, and a secondary refuses main's", async () => {
@@ -214,10 +294,10 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   const [, restore = '', , , restoreTwoFiles = '', ...others] = await shellBlocksOf('backup.md');
   expect(others).toEqual([]);
   const fresh = await boot('fresh', '--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils');
-  const [name = ''] = await namesIn(secondary);
+  const name = 'proxpanel-clear.tar';
   for (const machine of [fresh, third]) {
     await machine.put(file, 'root/proxpanel_1_amd64.deb');
-    await copy(secondary, `${BACKUPS}/${name}`, machine, `root/${name}`);
+    await copy(main, '/root/clear.tar', machine, `root/${name}`);
   }
   await expect(follow(fresh, restore)).rejects.toThrow('its cluster lives');
   const privileges = await sql(secondary, PRIVILEGES);
@@ -230,13 +310,24 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   // As an interrupted restore leaves it.
   await follow(fresh, 'touch /etc/proxpanel/panel.env.restoring');
   await expect(follow(fresh, 'proxpanel-setup 203.0.113.12')).rejects.toThrow('A restore has not finished');
-  expect(await follow(fresh, restore)).toContain('--join');
+  // install-docker.machines.test.ts restores a clear one to its end.
+  await copy(secondary, `${BACKUPS}/${(await namesIn(secondary)).join()}`, fresh, `root/${name}`);
+  await copy(main, '/root/key.txt', fresh, 'root/key.txt');
+  await expect(follow(fresh, restore)).rejects.toThrow('Add --key FILE');
+  const restoreWithKey = `${restore.trim()} --key key.txt`;
+  expect(await follow(fresh, restoreWithKey)).toContain('--join');
+  await waitFor(async () => (await fresh.run(['proxpanel-cluster', 'status'])).stdout, {
+    describe: 'the verdict to say that backups are off',
+    until: (said) => said.includes('Backups are off'),
+  });
   expect(await sql(fresh, PRIVILEGES)).toBe(privileges);
   expect(await sql(fresh, "SELECT bool_or(rolcanlogin) FROM pg_roles WHERE rolname ~ '_2_[ab]$'")).toBe('f');
   expect(await follow(fresh, `radtest drill of-the-drill 127.0.0.1 1 ${SECRET} 0 127.0.0.1`)).toContain(
     'Access-Accept',
   );
-  await expect(follow(fresh, restore)).rejects.toThrow('set up already');
+  await expect(follow(fresh, restoreWithKey)).rejects.toThrow('set up already');
+  expect(await turnOn(fresh)).toContain(await recipientOf('key'));
+  expect(await kindsIn(fresh)).toEqual(['fresh.encrypted.tar']);
 
   await follow(third, `tar xf ${name}; mv panel.tar.gz panel-1.tar.gz; mv database.dump database-1.dump`);
   expect(await follow(third, restoreTwoFiles)).toContain('--join');

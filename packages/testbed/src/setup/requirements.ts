@@ -91,6 +91,7 @@ export const requirements = {
     program('debootstrap'),
     program('systemd-nspawn', 'systemd-container'),
     program('docker-compose'),
+    program('age'),
     curl,
   ],
 } satisfies Record<string, readonly Requirement[]>;
