@@ -1,5 +1,5 @@
 /** Tests `doctor`, `backup`, `restore` and `old-data` of `proxpanel-cluster` (docs/command-line.md, docs/backup.md). */
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packArchive, unpackArchive } from '@proxpanel/cli/archive';
 import type { Finding } from '@proxpanel/cli/doctor/finding';
@@ -7,9 +7,11 @@ import { formatEnvFile, parseEnvFile } from '@proxpanel/cli/env-file';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { run } from '@proxpanel/testbed/command';
 import { joinSecondary, joinServers, renewClusterSecret, waitForRole } from '@proxpanel/testbed/join-servers';
+import { root } from '@proxpanel/testbed/paths';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { runBackupScript } from './compatibility/nightly-backup.ts';
 import { cli } from './support/command-line.ts';
 import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 
@@ -156,6 +158,24 @@ test('a failed or overdue backup is a condition on both servers, until one is ve
   await expectWarnings();
 });
 
+test("the backups' recipient is set on main, reaches the secondary, and stops an older program there", async () => {
+  const recipient = (await run(['sh', '-c', 'age-keygen | age-keygen -y'])).stdout.trim();
+  const choose = (server: TestServer, wanted: string) => {
+    const script = `WANTED=${wanted} REPLACE_KEY=no MARKED_RECIPIENT=''
+      read_recipient; choose_recipient; [[ -z $WANTED ]] || store_recipient; say_recipient`;
+    return runBackupScript(root, script, server.directory, server);
+  };
+  expect((await choose(secondary, recipient)).stderr).toContain('only main can change that');
+  expect((await choose(main, recipient)).stdout).toContain(`encrypted to ${recipient}`);
+  await expect.poll(async () => (await choose(secondary, 'new')).stdout, { timeout: 30_000 }).toContain(recipient);
+
+  const ofOlderProgram = join(secondary.directory, 'tmp.AbCdE12345');
+  await mkdir(ofOlderProgram);
+  const { stderr } = await cli(secondary, 'backup', join(ofOlderProgram, 'panel.tar.gz'));
+  expect([stderr, await readdir(ofOlderProgram)]).toEqual([expect.stringContaining('encrypts its backups'), []]);
+  expect((await choose(main, 'off')).stdout).toContain('not encrypted');
+});
+
 test('safety.md#restores: a restored server is in no cluster, and main goes on', async () => {
   expect((await cli(main, 'backup', backup)).exitCode).toBe(0);
   expect((await cli(main, 'backup', backup)).stderr).toContain('exist');
@@ -178,6 +198,12 @@ test('safety.md#restores: a restored server is in no cluster, and main goes on',
   const status = await readStatus(await third.panel().signIn());
   expect(status.server.role).toBe('standalone');
   expect(status.verdict.sentence).toContain('restored from a backup');
+  // As if its database had the old server's reports.
+  await cli(third, 'backup-done', '--tool', 'pg_dump', '--verified');
+  const panel = await third.panel().signIn();
+  await panel.expectOk(panel.post('/api/cluster/setup-main', {}));
+  const told = async () => JSON.stringify((await readStatus(panel)).verdict);
+  await expect.poll(told, { timeout: 30_000 }).toContain('Backups are off; the last one is');
   expect((await readStatus(await main.panel().signIn())).writes.allowed).toBe(true);
   expect((await cli(main, 'restore', backup, '--apart')).stderr).toContain('in a cluster');
 });

@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packArchive } from '../archive.ts';
 import { formatManifest, MANIFEST_NAME } from '../backup/manifest.ts';
+import { refuseClearBackup } from '../backup/refuse-clear-backup.ts';
 import { decodeEnvFile, formatEnvFile, parseEnvFile, withVariables } from '../env-file.ts';
 import { panelVariables, secretVariables, type Variables } from '../variables.ts';
 import type { Terminal } from '../terminal.ts';
@@ -38,6 +39,7 @@ export async function runBackup(terminal: Terminal, path: string, envFile: strin
     for (const name of await pictureNames(uploadsDir)) {
       files.set(`uploads/${name}`, await readFile(join(uploadsDir, name)));
     }
+    await refuseClearBackup(environment, path);
     await file.writeFile(await packArchive(files, clock.nowMs()));
   });
   terminal.say(`${path} has this server's variables, node.json and pictures. It does not have the database.`);
