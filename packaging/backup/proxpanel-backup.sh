@@ -10,7 +10,7 @@ ENV_FILE=/etc/proxpanel/panel.env
 # The time limit of each step that reads or writes the whole database.
 MAX_STEP_SECONDS=21600
 # here.sh is on-debian.sh or on-docker.sh.
-for part in here database key recipient archive directory verify make schedule restore; do
+for part in here database key recipient archive directory verify make schedule restore undelete; do
   # shellcheck source=/dev/null
   source "$LIBRARY/$part.sh"
 done
@@ -22,6 +22,8 @@ usage: proxpanel-backup on DIRECTORY          backs up now and every night; run 
        proxpanel-backup run DIRECTORY         backs up now, if this server is main
        proxpanel-backup verify FILE           restores into a temporary PostgreSQL, and checks it
        proxpanel-backup restore FILE ADDRESS  makes this new server main of a new cluster
+       proxpanel-backup undelete FILE NAME... brings deleted subscribers back; run it on main
+       proxpanel-backup undelete FILE --deleted-after TIME
 
   --keep COUNT     on: how many of this server's backups stay; 7 at first
   --no-timer       on: your own scheduler calls `run`
@@ -30,9 +32,13 @@ usage: proxpanel-backup on DIRECTORY          backs up now and every night; run 
                    on: encrypts the backups of all servers to this public key of age
   --replace-key    on: with one of those two, changes the cluster's recipient
   --no-encrypt     on: all servers stop encrypting
-  --key FILE       verify, restore: the file with the key of an encrypted backup
+  --key FILE       verify, restore, undelete: the file with the key of an encrypted backup
   --apart          restore: although the old cluster still answers
   --no-radius      restore: does not set up FreeRADIUS
+  --deleted-after TIME
+                   undelete: such as "2027-03-04 14:30", "yesterday 14:30" or "2 hours ago"
+  --dry-run        undelete: lists the subscribers, and changes nothing
+  --yes            undelete: does not ask
 USAGE
 }
 
@@ -45,7 +51,7 @@ fail() {
 }
 
 COMMAND=${1:-} OPERANDS=() KEEP='' KEY_FILE='' TIMER=yes RESTORE_OPTIONS=() SETUP_OPTIONS=()
-WANTED='' REPLACE_KEY=no
+WANTED='' REPLACE_KEY=no DELETED_AFTER='' DRY_RUN=no CONFIRMED=no
 if [[ " $* " =~ \ (--help|-h)\  ]]; then usage && exit; fi
 # Other messages repeat their argument.
 [[ ${*^^} != *AGE-SECRET-KEY-1* ]] ||
@@ -64,12 +70,19 @@ while shift && (($# > 0)); do
       if [[ $1 == *=* ]]; then want_recipient "${1#*=}"; else want_recipient "${2:-}" && shift; fi
       ;;
     on,--replace-key) REPLACE_KEY=yes ;;
-    verify,--key | verify,--key=* | restore,--key | restore,--key=*)
+    verify,--key | verify,--key=* | restore,--key | restore,--key=* | undelete,--key | undelete,--key=*)
       if [[ $1 == *=* ]]; then KEY_FILE=${1#*=}; else KEY_FILE=${2:-} && shift; fi
       [[ -n $KEY_FILE ]] || fail '--key needs the name of a file.'
       ;;
     restore,--apart) RESTORE_OPTIONS+=("$1") ;;
     restore,--no-radius) SETUP_OPTIONS+=("$1") ;;
+    undelete,--deleted-after | undelete,--deleted-after=*)
+      if [[ $1 == *=* ]]; then DELETED_AFTER=${1#*=}; else DELETED_AFTER=${2:-} && shift; fi
+      [[ $DELETED_AFTER == [!-]* ]] || fail '--deleted-after needs a time, such as "yesterday 14:30".'
+      ;;
+    undelete,--dry-run) DRY_RUN=yes ;;
+    undelete,--yes) CONFIRMED=yes ;;
+    undelete,--) OPERANDS+=("${@:2}") && break ;;
     "$COMMAND",-*) fail "$COMMAND has no option $1; see --help." ;;
     *) OPERANDS+=("$1") ;;
   esac
@@ -80,6 +93,7 @@ case $COMMAND,${#OPERANDS[@]} in
   run,1) action=run_backup ;;
   verify,1) action=verify_backup ;;
   restore,2) action=restore_backup ;;
+  undelete,[1-9]*) action=undelete_subscribers ;;
   *)
     if [[ -f ${OPERANDS[1]:-} ]]; then fail 'Name one backup, not several.'; fi
     usage >&2
@@ -90,5 +104,6 @@ esac
 ((EUID == 0)) || fail 'Run this as root.'
 trap 'fail "It was interrupted."' INT TERM HUP
 if [[ $WANTED == new ]]; then exec {KEY_INPUT}<&0; fi
+if [[ $COMMAND == undelete ]]; then exec {TERMINAL}<&0; fi
 if [[ -n $KEY_FILE ]]; then read_keys "$KEY_FILE"; fi
 "$action" "${OPERANDS[@]}" </dev/null

@@ -4,31 +4,25 @@
 # The exit code of a preview that has found subscribers to bring back.
 ASK=10
 
-export_input() { # archive, script
-  member "$1" roles.sql | base64 --wrap=0 && echo
-  say "$2" | base64 --wrap=0 && echo
-  member "$1" database.dump
-}
-
 # Keeps the rows in a file without a name, which is gone however this program ends. Their passwords are sealed.
 export_rows() { # archive, script
   local file first
   file=$(mktemp -p /var/tmp)
   exec {ROWS}>"$file"
   rm "$file"
-  if test_restore "$(manifest_number "$1" database_bytes)" < <(export_input "$@") | gzip --fast >&"$ROWS"; then return; fi
+  if test_restore "$(manifest_number "$1" database_bytes)" < <(test_input "$@") | gzip --fast >&"$ROWS"; then return; fi
   first=$(zcat "/dev/fd/$ROWS" | head -1) || true
   if [[ $first == 'refused '* ]]; then fail "There is too little free space for the test restore. ${first#refused }"; fi
   fail 'The test restore did not finish. Nothing was changed.'
 }
 
 # The backup's key opens passwords from before a change of the key. It goes only through this pipe.
-rows_input() { # archive
+rows_input() { # archive, step
   member "$1" panel.tar.gz | tar --extract --gzip --to-stdout panel.env | base64 --wrap=0 && echo
-  zcat "/dev/fd/$ROWS"
+  if [[ $2 == save ]]; then zcat "/dev/fd/$ROWS"; else zcat "/dev/fd/$ROWS" | grep --text -v '^counters '; fi
 }
 
-undelete_rows() { in_panel proxpanel-cluster undelete-rows -- "$2" "${1##*/}" < <(rows_input "$1"); } # archive, step
+undelete_rows() { in_panel proxpanel-cluster undelete-rows -- "$2" "${1##*/}" < <(rows_input "$@"); } # archive, step
 
 confirm_undelete() {
   local answer=''
@@ -49,12 +43,12 @@ undelete_subscribers() { # archive, names…
   check_archive "$1"
   say 'Restoring the backup into a temporary PostgreSQL.'
   export_rows "$1" "$script"
-  if [[ $UNDELETE == dry-run ]]; then
+  if [[ $DRY_RUN == yes ]]; then
     undelete_rows "$1" dry-run
     return
   fi
   undelete_rows "$1" preview || code=$?
   ((code == ASK)) || return "$code"
-  [[ $UNDELETE == yes ]] || confirm_undelete
+  [[ $CONFIRMED == yes ]] || confirm_undelete
   undelete_rows "$1" save
 }

@@ -7,16 +7,16 @@ compare_rows() { # archive, output with the lines of COUNT_ROWS
   [[ -z $different ]] || fail "The restored row counts differ from the backup's in ${different//$'\n'/, }."
 }
 
-test_input() { # archive
+test_input() { # archive, queries
   member "$1" roles.sql | base64 --wrap=0 && echo
-  base64 --wrap=0 <<<"$COUNT_ROWS $SAMPLE_SECRETS" && echo
+  say "$2" | base64 --wrap=0 && echo
   member "$1" database.dump
 }
 
 test_archive() { # archive
   local found key
   check_archive "$1"
-  if ! found=$(test_restore "$(manifest_number "$1" database_bytes)" < <(test_input "$1")); then
+  if ! found=$(test_restore "$(manifest_number "$1" database_bytes)" < <(test_input "$1" "$COUNT_ROWS $SAMPLE_SECRETS")); then
     if [[ $found == 'refused '* ]]; then fail "There is too little free space for the test restore. ${found#refused }"; fi
     fail 'The test restore did not finish.'
   fi

@@ -362,6 +362,13 @@ test('an encrypted backup is verified with its key', async () => {
   expect(await follow(secondary, script)).toMatch(/The key works.*\nown$/);
 });
 
+test('a deleted subscriber comes back from the backup, and signs in', async () => {
+  await sql(secondary, 'DELETE FROM subscribers');
+  const said = await follow(secondary, './proxpanel-backup undelete backups/*.tar anna --yes');
+  expect(said).toContain('Brought back: 1 subscriber,');
+  expect(await signInByRadius(secondary)).toContain('Received Access-Accept');
+});
+
 test('after the last command, nothing of the server is left', async () => {
   await follow(main, commands.remove);
   expect(await main.check(['docker', 'volume', 'ls', '--quiet'])).toBe('');

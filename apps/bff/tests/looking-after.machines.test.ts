@@ -32,6 +32,7 @@ let network: HostNetwork;
 let main: SystemdMachine;
 let secondary: SystemdMachine;
 let third: SystemdMachine;
+let fresh: SystemdMachine;
 let password: string;
 
 beforeAll(async () => {
@@ -281,6 +282,10 @@ test('after a switchover, the new main encrypts, although its schedule is older 
   for (const options of ['', '--encrypt']) expect(await turnOn(main, options)).toContain(await recipientOf('key'));
 });
 
+test('undelete on a secondary says where to run it', async () => {
+  await expect(follow(main, 'proxpanel-backup undelete clear.tar drill')).rejects.toThrow('Run this on main');
+});
+
 test("a main that once joined refuses a mistyped address, and a secondary refuses main's", async () => {
   const readVariables = () => follow(secondary, 'sha256sum /etc/proxpanel/panel.env');
   const before = await readVariables();
@@ -293,7 +298,7 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   // install-docker.machines.test.ts runs the two blocks for docker.
   const [, restore = '', , , restoreTwoFiles = '', ...others] = await shellBlocksOf('backup.md');
   expect(others).toEqual([]);
-  const fresh = await boot('fresh', '--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils');
+  fresh = await boot('fresh', '--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils');
   const name = 'proxpanel-clear.tar';
   for (const machine of [fresh, third]) {
     await machine.put(file, 'root/proxpanel_1_amd64.deb');
@@ -338,6 +343,43 @@ test('backup.md: after everything was lost, a new server has the data, the privi
     expect(await faultsOf(machine)).toEqual([]);
   }
 }, 900_000);
+
+const signIn = (name: string, secret: string) =>
+  follow(fresh, `radtest ${name} ${secret} 127.0.0.1 1 ${SECRET} 0 127.0.0.1 || true`);
+
+test('undelete asks, and brings a subscriber back from a backup of the cluster before the restore', async () => {
+  const panel = await panelOf(fresh).signIn();
+  await panel.expectOk(panel.delete('/api/subscribers/1', { row_version: 0 }));
+  const command = 'proxpanel-backup undelete proxpanel-clear.tar --key key.txt -- drill';
+  const onTerminal = (answer: string) => follow(fresh, `script -qec '${command}' /dev/null`, `${answer}\n`);
+  await expect(follow(fresh, command)).rejects.toThrow('Add --yes');
+  await expect(onTerminal('n')).rejects.toThrow('Nothing was changed');
+  expect(await signIn('drill', 'of-the-drill')).toContain('Received Access-Reject');
+  expect(await onTerminal('y')).toContain('Brought back: 1 subscriber,');
+  expect(await signIn('drill', 'of-the-drill')).toContain('Received Access-Accept');
+  expect(await follow(fresh, command)).toContain('There is nobody to bring back.');
+}, 600_000);
+
+test('500 subscribers that SQL has deleted come back from an encrypted backup, with their invoices', async () => {
+  await follow(fresh, 'proxpanel-cluster seed --subscribers 500 --beside-real-ones');
+  await sql(
+    fresh,
+    'INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) SELECT id, username, 5 FROM subscribers',
+  );
+  const readRows = () =>
+    sql(
+      fresh,
+      "SELECT to_jsonb(s) - 'open_sessions' FROM subscribers AS s ORDER BY id; TABLE invoices ORDER BY id; TABLE fup_counters ORDER BY 1, 2",
+    );
+  const before = await readRows();
+  const backup = /^Saved: (\S+\.encrypted\.tar)/m.exec(await follow(fresh, `proxpanel-backup run ${ENCRYPTED}`))?.[1];
+  await sql(fresh, 'DELETE FROM subscribers');
+  const command = `proxpanel-backup undelete ${String(backup)} --key key.txt --deleted-after '10 minutes ago'`;
+  expect(await follow(fresh, `${command} --dry-run --yes`)).toContain('To bring back: 501 subscribers');
+  expect(await follow(fresh, `${command} --yes`)).toContain('Brought back: 501 subscribers, with 501 invoices.');
+  expect(await readRows()).toBe(before);
+  expect(await signIn('drill', 'of-the-drill')).toContain('Received Access-Accept');
+}, 600_000);
 
 test('drill.md: each command can be run', async () => {
   const [before = '', after = '', ...others] = await shellBlocksOf('drill.md');

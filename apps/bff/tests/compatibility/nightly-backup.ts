@@ -11,7 +11,7 @@ in_panel() { "$@"; }
 in_database() { "$@"; }
 proxpanel-cluster() { "$NODE" "$TREE/apps/bff/dist/cli.js" "$@"; }
 export -f proxpanel-cluster
-for part in database key recipient archive directory verify make schedule restore; do
+for part in database key recipient archive directory verify make schedule restore undelete; do
   # An older release has fewer parts.
   if [[ -e $TREE/packaging/backup/$part.sh ]]; then source "$TREE/packaging/backup/$part.sh"; fi
 done`;
