@@ -2,7 +2,7 @@
 # Makes one backup, prunes old ones, and tells the panel.
 
 # An encrypted backup is dumped and tested here. The name is fixed, so the next run removes what a crash has left.
-CLEAR_WORK=/var/cache/proxpanel-backup
+CLEAR_WORK=/var/cache/proxpanel-clear-dump
 
 tell_panel() { in_panel proxpanel-cluster "$1" --server "$SERVER" "${@:2}" </dev/null; }
 
@@ -73,6 +73,7 @@ refuse_clear_work_in() { # directory
 # No server has the key, so the test reads the clear archive. It is encrypted whether or not it passes.
 save_encrypted() { # name
   require_usable_recipient "$RECIPIENT"
+  refuse_clear_work_in "$DIRECTORY"
   (($(max_bytes_in "$PARTIAL") > 0)) || fail_for_space "$PARTIAL"
   WORK=$CLEAR_WORK
   mkdir "$WORK" || fail "$WORK cannot be created."
@@ -88,7 +89,6 @@ make_backup() { # directory
   local file unverified suffix
   DIRECTORY=$(realpath --canonicalize-missing --no-symlinks -- "$1") PARTIAL=''
   trap end_run EXIT
-  refuse_clear_work_in "$DIRECTORY"
   take_lock
   rm -rf "$CLEAR_WORK"
   find_postgres

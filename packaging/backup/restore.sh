@@ -65,6 +65,6 @@ restore_backup() { # archive, address
   if [[ -n $RECIPIENT ]]; then say "New backups will be encrypted to $RECIPIENT."; fi
   as_panel rm -f "$SCHEDULE_FILE"
   in_panel mv "$STAGED" "$ENV_FILE"
-  say "The data is restored. After the set-up, turn on backups, the arbiter and https again."
+  say "The data is restored. After the set-up, turn on backups, the arbiter, https and TLS between the servers again."
   in_panel proxpanel-setup "$2" "${SETUP_OPTIONS[@]}" || fail "Correct the cause above, and run: $SETUP $2 ${SETUP_OPTIONS[*]}"
 }

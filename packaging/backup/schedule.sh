@@ -34,7 +34,7 @@ refuse_missing_mount() { # directory
 check_directory() {
   [[ $DIRECTORY != *[[:cntrl:]]* ]] || fail 'The name of the directory has a control character.'
   refuse_missing_mount "$DIRECTORY"
-  refuse_clear_work_in "$DIRECTORY"
+  if [[ ${WANTED:-off} != off ]]; then refuse_clear_work_in "$DIRECTORY"; fi
   if [[ -e $DIRECTORY ]]; then enter_directory "$DIRECTORY"; fi
   read_marker "$DIRECTORY"
 }

@@ -233,7 +233,7 @@ test('a failed backup is encrypted too, and leaves no clear copy', async () => {
     proxpanel-backup run ${ENCRYPTED}`;
   await expect(follow(main, withWrongKey)).rejects.toThrow('The saved key is wrong');
   expect(await kindsIn(main)).toEqual(['dc1.tar', 'dc1.encrypted.tar', 'unverified-dc1.encrypted.tar']);
-  const clear = `test ! -e /var/cache/proxpanel-backup; grep -rlE 'PGDMP|CREATE ROLE|subscribers' ${ENCRYPTED}`;
+  const clear = `test ! -e /var/cache/proxpanel-clear-dump; grep -rlE 'PGDMP|CREATE ROLE|subscribers' ${ENCRYPTED}`;
   expect(await follow(main, clear)).toMatch(/^\S+Z-dc1\.tar$/);
 });
 
