@@ -97,6 +97,23 @@ end_stop() {
 # before, is replaced. Does not wait: while PostgreSQL stops, systemd starts nothing beside it.
 start_guard() { systemctl restart --no-block "proxpanel-guard@$1-$2.service"; }
 
+# Copies the files of `proxpanel-cluster https on` to where the panel can read them. Only root can change the links that name them.
+# Whoever may write to a directory on the way could lead root to any file, so each copy checks that anew.
+copy_https_files() {
+  local name link way copies=/run/proxpanel-https
+  install --directory --mode=0750 --group=proxpanel $copies || return
+  for name in 0 1; do
+    link=/etc/proxpanel/https-files/$name
+    rm -f $copies/$name
+    # The panel reports a missing copy.
+    if ! way=$(namei --modes --owners $link 2>/dev/null) || [[ ! -f $link ]]; then continue; fi
+    if grep '^ *d' <<<"$way" | grep -qvE '^ *d....-..-. +root '; then
+      refuse "Root does not read $(readlink $link), because another user may write to a directory on the way."
+    fi
+    head --bytes=1M $link | install --mode=0640 --group=proxpanel /dev/stdin $copies/$name || return
+  done
+}
+
 read -r -t 10 -n 200 verb object name rest || refuse 'Nothing was asked.'
 [[ -z $rest ]] || refuse 'This is too long.'
 # The image proxpanel-db has this file (packaging/docker/agent-in-container.sh).
@@ -140,6 +157,7 @@ case $verb in
     /usr/bin/proxpanel-script "/var/lib/proxpanel-scripts/$object.sh" </dev/null >/dev/null
     ;;
   radius-members) /usr/bin/proxpanel-cluster radius --members 2>&1 ;;
+  https-files) copy_https_files 2>&1 ;;
   newest-version) /usr/lib/proxpanel/update newest-version 2>&1 ;;
   update)
     # The program below would take "1.deb" for a file.

@@ -8,6 +8,7 @@ import { leaveIfCopied } from '@proxpanel/cluster/peers/end-membership';
 import { createHookLoop } from '@proxpanel/cluster/loops/hook-loop';
 import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
 import { createContext, type Context } from './context/context.ts';
+import { createHttpsListener } from './context/https-listener.ts';
 import { createRadiusFollower } from './context/radius-follower.ts';
 import { EnvironmentFault, readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
@@ -38,7 +39,8 @@ async function start(): Promise<void> {
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);
   const radiusFollower = createRadiusFollower(environment, context.cluster);
   const hooks = createHookLoop(context.cluster, createHookPort(environment, log));
-  const services: RunningServices = startServices([...context.services, radiusFollower, hooks], log);
+  const https = createHttpsListener(environment, context);
+  const services: RunningServices = startServices([...context.services, radiusFollower, hooks, https], log);
   log.info({ host: server.address.host, port: server.address.port, version: environment.panelVersion }, 'serving');
   // Write the cache now, and not only at the end: a panel may be killed.
   flushCompileCache();

@@ -11,6 +11,7 @@ import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { shellBlocksOf } from './support/documents.ts';
 
 let workspace: Workspace;
 let pair: [Member, Member];
@@ -37,6 +38,53 @@ async function readLeaseMs(): Promise<number> {
   const lease = JSON.parse(value) as { lease_ttl_ms: number; granted_ttl_ms?: number };
   return lease.granted_ttl_ms ?? lease.lease_ttl_ms;
 }
+
+/** `issue N` saves certificate number N as certbot does, where only root can read it. */
+const CERTBOT = String.raw`LIVE=/etc/letsencrypt/live/panel.example.net ARCHIVE=/etc/letsencrypt/archive/panel.example.net
+  issue() {
+    (umask 077; mkdir -p $LIVE $ARCHIVE)
+    openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=number$1 -addext subjectAltName=DNS:panel.example.net       -keyout $ARCHIVE/privkey$1.pem -out $ARCHIVE/fullchain$1.pem 2>/dev/null
+    for name in fullchain privkey; do ln -sf ../../archive/panel.example.net/$name$1.pem $LIVE/$name.pem; done
+  }`;
+const SHOWN_NAME = 'openssl s_client -connect 127.0.0.1:443 </dev/null 2>/dev/null | grep -o "^subject=.*" || true';
+const AS_PANEL = 'setpriv --reuid=proxpanel --regid=proxpanel --clear-groups';
+
+test("https.md: each command works without a restart, and a renewal in certbot's files is followed", async () => {
+  const [{ machine: main }] = await waitUntilProtected(pair);
+  const [block = ''] = await shellBlocksOf('https.md');
+  const [selfSigned = '', fromFiles = '', off = ''] = block.split(/(?<!\\)\n/);
+  const pid = await bash(main, 'systemctl show --property=MainPID proxpanel');
+  const redirect = 'curl -s -o /dev/null -w "%{redirect_url}" -H "Accept: text/html" http://127.0.0.1/login';
+  expect(await bash(main, selfSigned)).toContain('https is on');
+  expect(await bash(main, redirect)).toBe('https://127.0.0.1/login');
+
+  expect(await bash(main, `${CERTBOT}\nissue 1\n${fromFiles}`)).toContain('a renewal there is loaded');
+  expect(await bash(main, SHOWN_NAME)).toContain('number1');
+  await bash(main, `${CERTBOT}\nissue 2`);
+  await waitFor(() => bash(main, SHOWN_NAME), {
+    describe: 'the renewed certificate',
+    until: (name) => name.includes('number2'),
+    deadlineMs: 400_000,
+    intervalMs: 5_000,
+  });
+  expect(await bash(main, 'systemctl show --property=MainPID proxpanel')).toBe(pid);
+
+  await bash(main, `${CERTBOT}\ncp $ARCHIVE/privkey1.pem $ARCHIVE/privkey2.pem; systemctl restart proxpanel`);
+  await waitFor(() => bash(main, 'proxpanel-cluster status || true'), {
+    describe: 'the condition',
+    until: (said) => said.includes('The key does not belong'),
+  });
+  expect(await bash(main, SHOWN_NAME)).toContain('number2');
+
+  // safety.md#root: once the panel's user could put a link there, root reads nothing in that directory.
+  await bash(main, `${CERTBOT}\nchown proxpanel $LIVE`);
+  await expect(bash(main, `${AS_PANEL} /usr/lib/proxpanel/ask-agent https-files >&2`)).rejects.toThrow('another user');
+  await expect(bash(main, fromFiles)).rejects.toThrow('no permission to read');
+
+  await bash(main, `${off}\ntest ! -e /run/proxpanel-https; test ! -e /etc/proxpanel/https-files`);
+  expect([await bash(main, SHOWN_NAME), await bash(main, redirect)]).toEqual(['', '']);
+  expect((await waitUntilProtected(pair))[0].machine).toBe(main);
+}, 900_000);
 
 test('safety.md#planned-restart: a stop extends the lease, and the start restores it', async () => {
   const [{ machine: main }] = await waitUntilProtected(pair);

@@ -110,7 +110,8 @@ export async function asAccount<Result>(
   }
 }
 
-function ownerOf(stateDir: string): { uid: number; gid: number } {
+/** @throws Fault HOST_FAULT when there is no STATE_DIR, or it cannot be read. */
+export function ownerOf(stateDir: string): { uid: number; gid: number } {
   try {
     // If node.json is missing, do not create it. It contains the identity of this server, which only the first start of the
     // panel creates.

@@ -10,6 +10,7 @@ import { probePeers } from '@proxpanel/cluster/peers/probe-peers';
 import { fetchRadiusReports, measureRadius } from '@proxpanel/cluster/radius/watch-radius';
 import { bootMs } from '@proxpanel/cluster/state/peer-contact';
 import { createContext, type Context } from './context.ts';
+import { readStoredListener } from './https-listener.ts';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
 import { startHttpServer, type HttpServer } from '../http/connections/server.ts';
@@ -34,6 +35,7 @@ export async function runPanelInProcess(environment: Environment, verbose: boole
   const servers: HttpServer[] = [];
   let services: RunningServices | null = null;
   try {
+    context.cluster.memory.https = await readStoredListener(environment);
     await logInToArbiter(context, environment.arbiter?.urls ?? []);
     await Promise.all([lookAround(context.cluster), lookAtRadius(context)]);
     const ownDoor = await startHttpServer(context.app, { host: '127.0.0.1', port: 0, tls: null });

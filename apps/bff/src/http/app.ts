@@ -7,6 +7,7 @@ import type { IncomingMessage, RequestListener } from 'node:http';
 import express, { Router, type RequestHandler } from 'express';
 import { Fault } from '@proxpanel/contracts/fault';
 import { createAccessLog, type AccessLogDeps } from './access-log.ts';
+import { limitHsts, redirectPages } from './added-https.ts';
 import type { Register } from './endpoints/call.ts';
 import { createEndpointRegistry, type EndpointRegistry } from './endpoints/endpoint-registry.ts';
 import type { Devices } from './sessions/device-cookie.ts';
@@ -30,6 +31,8 @@ export interface AppDeps extends RegistrarDeps, AccessLogDeps {
    * whether it used https.
    */
   readonly trustedProxies: readonly string[];
+  /** Returns the port of the listener that `proxpanel-cluster https on` has added. null: none is open. */
+  readonly httpsPort?: () => number | null;
   /**
    * Says whether this server takes writes. Each write asks this, so it must be fast: return a value from memory that is
    * updated after each change.
@@ -72,6 +75,7 @@ export function createApp(deps: AppDeps): App {
     ]),
   );
   app.use(createUnknownRoute(registry));
+  app.use(redirectPages(deps.httpsPort ?? (() => null)));
   app.use(servePages(deps.webDist));
   app.use(() => {
     throw new Fault('NOT_FOUND', 'There is nothing under this address.');
@@ -124,6 +128,7 @@ function setHeaders(): RequestHandler {
   const [forHttps, forHttp] = [makeSecurityHeaders(true), makeSecurityHeaders(false)];
   return (request, response, next) => {
     for (const [name, value] of request.secure ? forHttps : forHttp) response.setHeader(name, value);
+    limitHsts(request, response);
     // Replies of the API and of health checks are true only at this moment, so caches must not store them.
     if (isApiPath(request.path) || isFromLoadBalancer(request)) response.setHeader('Cache-Control', 'no-store');
     next();

@@ -7,7 +7,7 @@ import type { Environment } from '@proxpanel/adapters/environment/environment';
 import type { MemberAnswers } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { Fault } from '@proxpanel/contracts/fault';
 import { beginConnections } from './begin-connections.ts';
-import { readConnectionLimits } from './connection-limits.ts';
+import { readConnectionLimits, type ConnectionLimits } from './connection-limits.ts';
 import { limitConnections } from './connections.ts';
 import { limitPipelining } from './limit-pipelining.ts';
 
@@ -21,6 +21,8 @@ const KEEP_ALIVE_TIMEOUT_MS = 15_000;
  * Connections that the kernel keeps until this process accepts them. Above this number, a caller tries again only after 1 s.
  */
 const BACKLOG = 4_096;
+
+const MIN_TLS_VERSION = 'TLSv1.2';
 
 const NO_MEMBERS: MemberAnswers = {
   readCertificate: () => Promise.resolve(null),
@@ -48,14 +50,47 @@ export async function startHttpServer(
   members: MemberAnswers = NO_MEMBERS,
   limits = readConnectionLimits(),
 ): Promise<HttpServer> {
-  const server = await makeServer(app, environment.tls);
+  return serve(await makeServer(app, environment.tls), environment, members, limits);
+}
+
+export interface HttpsServer extends HttpServer {
+  /** New connections get this certificate and key (PEM). Open ones go on. */
+  replaceCertificate(pem: string): void;
+}
+
+/**
+ * Starts a second server, for https. It gets half the limits, so that both servers together leave file descriptors over.
+ *
+ * @throws Fault HOST_FAULT when the port cannot be used. Its cause is the error of the system.
+ */
+export async function startHttpsServer(
+  app: RequestListener,
+  { pem, ...address }: HttpServer['address'] & { readonly pem: string },
+  members: MemberAnswers,
+): Promise<HttpsServer> {
+  const optionsFor = (text: string) => ({ cert: text, key: text, minVersion: MIN_TLS_VERSION }) as const;
+  const server = createHttpsServer(optionsFor(pem), app);
+  const { connections, bodies, pipelined } = readConnectionLimits();
+  const limits = { connections: connections / 2, bodies: bodies / 2, pipelined };
+  return {
+    ...(await serve(server, address, members, limits)),
+    replaceCertificate: (text) => server.setSecureContext(optionsFor(text)),
+  };
+}
+
+async function serve(
+  server: Server,
+  wanted: HttpServer['address'],
+  members: MemberAnswers,
+  limits: ConnectionLimits,
+): Promise<HttpServer> {
   const stopServer = limitConnections(server, limits);
   beginConnections(server, HEAD_TIMEOUT_MS, members);
   limitPipelining(server, limits.pipelined);
   server.headersTimeout = HEAD_TIMEOUT_MS;
   server.requestTimeout = REQUEST_TIMEOUT_MS;
   server.keepAliveTimeout = KEEP_ALIVE_TIMEOUT_MS;
-  await listen(server, environment.host, environment.port);
+  await listen(server, wanted.host, wanted.port);
   const { address, port } = server.address() as AddressInfo;
   let stopping: Promise<void> | null = null;
   return {
@@ -69,7 +104,7 @@ async function makeServer(app: RequestListener, tls: Environment['tls']): Promis
   const cert = await readTlsFile('TLS_CERT_PATH', tls.certPath);
   const key = await readTlsFile('TLS_KEY_PATH', tls.keyPath);
   try {
-    return createHttpsServer({ cert, key, minVersion: 'TLSv1.2' }, app);
+    return createHttpsServer({ cert, key, minVersion: MIN_TLS_VERSION }, app);
   } catch (error) {
     throw new Fault('HOST_FAULT', 'TLS_CERT_PATH and TLS_KEY_PATH do not hold a certificate and its key.', {
       cause: error,

@@ -117,7 +117,9 @@ export function refuseCrossSite(request: IncomingMessage): void {
 
 function ownHosts(request: IncomingMessage): string[] {
   const forwarded = request.headers['x-forwarded-host'];
-  return [request.headers.host, ...(typeof forwarded === 'string' ? forwarded.split(',') : [])]
+  // Origin leaves out the standard port, which the added https listener writes into Host.
+  const called = 'encrypted' in request.socket ? request.headers.host?.replace(/:443$/, '') : request.headers.host;
+  return [called, ...(typeof forwarded === 'string' ? forwarded.split(',') : [])]
     .filter((host) => host !== undefined)
     .map((host) => host.trim().toLowerCase());
 }

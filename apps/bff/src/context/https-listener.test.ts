@@ -1,0 +1,183 @@
+/** The added listener with the real app, real files and real TLS. Only the clock runs faster. */
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { request as requestHttp, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
+import { request as requestHttps } from 'node:https';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { TLSSocket } from 'node:tls';
+import { expect, onTestFinished, test } from 'vitest';
+import { createClock } from '@proxpanel/adapters/host/clock';
+import { httpsFiles } from '@proxpanel/adapters/https/https-files';
+import { issueCertificate, type Issued } from '@proxpanel/adapters/testing/issued-certificate';
+import { startServices } from '@proxpanel/cluster/loops/service';
+import { createStateMemory } from '@proxpanel/cluster/state/context';
+import { recordingLog } from '@proxpanel/cluster/testing/node-file';
+import { reservePort } from '@proxpanel/testbed/free-port';
+import { PASSWORDS, startTestApp } from '../http/testing/test-app.ts';
+import { createHttpsListener, readStoredListener } from './https-listener.ts';
+
+const host = '127.0.0.1';
+const authority = await issueCertificate('authority');
+const realClock = createClock();
+const clock = {
+  ...realClock,
+  steadyMs: () => realClock.steadyMs() * 100,
+  sleepCoarsely: (ms: number, signal?: AbortSignal) => realClock.sleep(ms / 100, signal),
+};
+const PATIENT = { timeout: 20_000 };
+
+async function aPanel(trustedProxies: string[] = []) {
+  const stateDir = await mkdtemp(join(tmpdir(), 'https-'));
+  await writeFile(join(stateDir, 'index.html'), '<html></html>');
+  const reserved = await reservePort();
+  const memory = createStateMemory();
+  const httpsPort = () => (memory.https?.isListening === true ? memory.https.port : null);
+  const { app, url } = await startTestApp({ webDist: stateDir, trustedProxies, httpsPort });
+  const environment = { host, nodeAddress: host, postgresAgent: null, stateDir, tls: null };
+  const members = { readCertificate: () => Promise.resolve(null), answerReplica: () => undefined };
+  const cluster = { clock, log: recordingLog(), memory };
+  const start = () =>
+    startServices([createHttpsListener(environment, { app: app.app, members, cluster })], cluster.log);
+  let running = start();
+  onTestFinished(async () => {
+    await running.stop();
+    await reserved.release();
+    await rm(stateDir, { recursive: true });
+  });
+  const { setting } = httpsFiles(stateDir);
+  const [certPath, keyPath] = [join(stateDir, 'cert.pem'), join(stateDir, 'key.pem')];
+  const save = async ({ cert, key }: Pick<Issued, 'cert' | 'key'>) => {
+    await Promise.all([writeFile(certPath, cert), writeFile(keyPath, key)]);
+  };
+  const port = reserved.value;
+  return {
+    environment,
+    memory,
+    port,
+    url,
+    secureUrl: `https://${host}:${String(port)}`,
+    save,
+    async turnOn(issued: Issued) {
+      await save(issued);
+      const from = { source: 'files' as const, files: [certPath, keyPath], is_copied_by_root: false };
+      await setting.write({ id: issued.name, port, pem: issued.cert + issued.key, ...from });
+      await expect.poll(() => memory.https, PATIENT).not.toBeNull();
+    },
+    turnOff: () => setting.write(null),
+    async restart() {
+      await running.stop();
+      running = start();
+    },
+  };
+}
+
+function ask(url: string, headers: OutgoingHttpHeaders = {}, body?: object) {
+  const options = { headers, method: body ? 'POST' : 'GET', agent: false, rejectUnauthorized: false };
+  return new Promise<Pick<IncomingMessage, 'statusCode' | 'headers'> & { name: unknown }>((resolve, reject) => {
+    (url.startsWith('https') ? requestHttps : requestHttp)(url, options, (reply) => {
+      const name = (reply.socket as Partial<TLSSocket>).getPeerCertificate?.().subject.CN;
+      resolve({ statusCode: reply.statusCode, headers: reply.headers, name });
+      reply.resume();
+    })
+      .on('error', reject)
+      .end(JSON.stringify(body));
+  });
+}
+
+const page = { accept: 'text/html,*/*' };
+
+test("only a browser's page loads are redirected, and only until https is off", async () => {
+  const panel = await aPanel();
+  await panel.turnOn(await issueCertificate('own'));
+  const { url, secureUrl } = panel;
+  expect(await ask(`${url}/settings/cluster?tab=1`, page)).toMatchObject({
+    statusCode: 307,
+    headers: { location: `${secureUrl}/settings/cluster?tab=1`, 'cache-control': 'no-store' },
+  });
+  expect((await ask(`${url}//other.example/`, { ...page, host: '[::1]' })).headers.location).toBe(
+    `https://[::1]:${String(panel.port)}//other.example/`,
+  );
+  const answered = await Promise.all([
+    ...['/health', '/primary', '/api/openapi.json', '/api/nothing'].map((path) => ask(url + path, page)),
+    ask(url),
+    ask(url, { ...page, host: 'localhost:8' }),
+    ask(url, { ...page, 'x-forwarded-proto': 'https' }),
+    ask(secureUrl, page),
+  ]);
+  expect(answered.filter(({ headers }) => headers.location !== undefined)).toEqual([]);
+
+  await panel.turnOff();
+  await expect.poll(() => ask(secureUrl).catch(String), PATIENT).toContain('ECONNREFUSED');
+  expect((await ask(url, page)).statusCode).toBe(200);
+});
+
+test('a trusted proxy is not redirected', async () => {
+  const panel = await aPanel([host]);
+  await panel.turnOn(await issueCertificate('own'));
+  expect((await ask(panel.url, { ...page, 'x-forwarded-for': '203.0.113.7' })).statusCode).toBe(200);
+});
+
+test('its Secure cookies have other names than those of http, and pass the check of Origin', async () => {
+  const panel = await aPanel();
+  await panel.turnOn(await issueCertificate('own'));
+  const headers = { host: 'panel.example.net', 'content-type': 'application/json' };
+  const signIn = async (url: string) => {
+    const reply = await ask(`${url}/api/auth/login`, headers, { username: 'admin', password: PASSWORDS.admin });
+    return reply.headers['set-cookie'] ?? [];
+  };
+  const [secure, plain] = [await signIn(panel.secureUrl), await signIn(panel.url)];
+  const nameOf = (cookie: string) => cookie.split('=')[0];
+  expect(secure.filter((cookie) => cookie.includes('; Secure')).map(nameOf)).toEqual(
+    plain.map((cookie) => `${String(nameOf(cookie))}_443`),
+  );
+  const cookie = secure.map((each) => each.split(';')[0]).join('; ');
+  const signOut = (origin: string) => ask(`${panel.secureUrl}/api/auth/logout`, { ...headers, cookie, origin }, {});
+  expect((await signOut('https://other.example.net')).statusCode).toBe(403);
+  expect((await signOut('https://panel.example.net')).statusCode).toBe(200);
+});
+
+test('a renewal is served at once; after a bad one the last good certificate stays, also across a restart', async () => {
+  const panel = await aPanel();
+  const shown = () =>
+    ask(panel.secureUrl).then(({ name, headers }) => [name, headers['strict-transport-security']], String);
+  await panel.turnOn(await issueCertificate('first'));
+  expect(await shown()).toEqual(['first', undefined]);
+  const second = await issueCertificate('second', { by: authority });
+  await panel.save(second);
+  await expect.poll(shown, PATIENT).toEqual(['second', 'max-age=86400']);
+
+  await panel.save({ cert: second.cert, key: authority.key });
+  await expect.poll(() => panel.memory.https?.problem?.sentence, PATIENT).toContain('The key does not belong');
+  await panel.restart();
+  await expect.poll(shown, PATIENT).toEqual(['second', 'max-age=86400']);
+  expect(panel.memory.https?.problem?.sentence).toContain('the old one stays');
+  await expect.poll(() => readStoredListener(panel.environment), PATIENT).toEqual(panel.memory.https);
+
+  await panel.save(await issueCertificate('third', { by: authority }));
+  await expect.poll(shown, PATIENT).toEqual(['third', 'max-age=86400']);
+  await expect.poll(() => panel.memory.https?.problem, PATIENT).toBeNull();
+});
+
+test('while another program has the port, nobody is sent there', async () => {
+  const panel = await aPanel();
+  const other = createServer();
+  await new Promise<void>((resolve) => other.listen(panel.port, host, resolve));
+  await panel.turnOn(await issueCertificate('own'));
+  expect(panel.memory.https?.problem?.sentence).toContain('Another program uses port');
+  expect((await ask(panel.url, page)).statusCode).toBe(200);
+  other.close();
+  await expect.poll(() => panel.memory.https, PATIENT).toMatchObject({ isListening: true, problem: null });
+});
+
+test('a damaged setting is reported, and the listener goes on', async () => {
+  const panel = await aPanel();
+  await panel.turnOn(await issueCertificate('own'));
+  await writeFile(join(panel.environment.stateDir, 'https.json'), '{');
+  await expect
+    .poll(() => panel.memory.standingFaults.get('https'), PATIENT)
+    .toMatchObject({
+      sentence: expect.stringContaining('https.json is damaged'),
+    });
+  expect((await ask(panel.secureUrl)).name).toBe('own');
+});

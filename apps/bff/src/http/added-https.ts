@@ -1,0 +1,54 @@
+/** What changes for requests once `proxpanel-cluster https on` has added its listener (docs/https.md#what-changes). */
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import type { Request, RequestHandler } from 'express';
+import { isNavigation } from './navigation.ts';
+
+const HSTS = 'Strict-Transport-Security';
+/** Only a day, and only this name: https may be switched off, and the name may move to a member that has none. */
+const HSTS_VALUE = 'max-age=86400';
+
+const addedRequests = new WeakMap<IncomingMessage, { readonly isSelfSigned: boolean }>();
+
+/** Returns the app for the added listener. */
+export function onAddedListener(app: RequestListener, isSelfSigned: () => boolean): RequestListener {
+  return (request, response) => {
+    addedRequests.set(request, { isSelfSigned: isSelfSigned() });
+    // Cookies are named after the port in Host, also by main for a forwarded call. They need names of their own here: a page on
+    // http may not replace a Secure cookie, so nobody could sign in after `https off`.
+    const { host } = request.headers;
+    if (host !== undefined && !/:\d+$/.test(host)) request.headers.host = `${host}:443`;
+    app(request, response);
+  };
+}
+
+/** Call it after the usual security headers are set. */
+export function limitHsts(request: IncomingMessage, response: ServerResponse): void {
+  const added = addedRequests.get(request);
+  if (added === undefined) return;
+  if (added.isSelfSigned) response.removeHeader(HSTS);
+  else response.setHeader(HSTS, HSTS_VALUE);
+}
+
+/** Sends a browser that opens a page to https. `httpsPort` returns null while the listener is not open. */
+export function redirectPages(httpsPort: () => number | null): RequestHandler {
+  return (request, response, next) => {
+    const port = httpsPort();
+    const target = port === null || !isNavigation(request) || isProxied(request) ? null : secureUrlOf(request, port);
+    if (target === null) next();
+    else response.status(307).set('Cache-Control', 'no-store').location(target).end();
+  };
+}
+
+/** A proxy that ends https itself would send the browser round in a circle, whether it is trusted or not. */
+function isProxied(request: Request): boolean {
+  const isTrusted = request.app.get('trust proxy fn') as (address: string, hop: number) => boolean;
+  return isTrusted(request.socket.remoteAddress ?? '', 0) || /https/i.test(request.get('x-forwarded-proto') ?? '');
+}
+
+function secureUrlOf({ headers, socket, originalUrl }: Request, port: number): string | null {
+  if ('encrypted' in socket || headers.host === undefined || !originalUrl.startsWith('/')) return null;
+  const called = URL.parse(`http://${headers.host}`);
+  // Another port than ours is a tunnel or a port mapping, which does not lead to the listener.
+  if (called === null || !['', String(socket.localPort)].includes(called.port)) return null;
+  return `https://${called.hostname}${port === 443 ? '' : `:${String(port)}`}${originalUrl}`;
+}
