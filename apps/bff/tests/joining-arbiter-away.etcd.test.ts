@@ -3,7 +3,7 @@ import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
 import type { SetupSecondaryReply, TestConnectionReply } from '@proxpanel/contracts/cluster/membership';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { configureMain, waitForStreaming } from '@proxpanel/testbed/join-servers';
+import { configureMain, renewClusterSecret, waitForStreaming } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -106,11 +106,13 @@ test("a server that joins without the arbiter's login is told so, and nobody cal
   onTestFinished(() => testbed.dispose());
   const { environment, url } = await testbed.addArbiter();
   const [main, other] = await Promise.all([testbed.addServer('main', { environment }), testbed.addServer('other')]);
-  const { clusterSecret } = await configureMain(main, main.name);
+  await configureMain(main, main.name);
   const [panel, othersPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
   // As proxpanel-setup does. A main without members need not wait for anybody.
   const settings = await panel.expectOk(panel.patch('/api/cluster/settings', { tls: 'on' }));
   expect(settings).toMatchObject({ settings: { tls: 'on' } });
+  // The clone must work at once, although PostgreSQL's certificate is still that of the old secret.
+  const clusterSecret = await renewClusterSecret(main);
   const reply = await othersPanel.expectOk(
     othersPanel.post<SetupSecondaryReply>('/api/cluster/setup-secondary', {
       main_address: main.url,

@@ -10,6 +10,7 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
 import { say } from '@proxpanel/contracts/messages/say';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
+import { tlsIdentityOf } from './advance-tls.ts';
 import { requireArbiter, requireStillMain, requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import { requireFreeName } from './rename-node.ts';
@@ -39,10 +40,12 @@ export async function acceptJoin(
   remoteAddress: string,
 ): Promise<{ sealed: string; by: string }> {
   return context.lock.run(say('the join of another server'), async () => {
-    requireWritableMain(context);
+    const asked = requireWritableMain(context);
     const publicKey = refuseMisfit(context, body, peer);
     // An older panel does not look at main's settings before it joins.
     refuseHarmfulSettings(await context.replication.recoverySettings());
+    // A removal has just made a new secret, for example. The joining server trusts only the certificate of that one.
+    if (asked.settings.tls === 'on') await context.replication.keepTls(tlsIdentityOf(asked));
     const arbiterView = await requireArbiter(context);
     const keys = context.nodeFile.get().member_keys;
     const { row, logins } = await insertOrFindNode(context, body, publicKey);
