@@ -49,7 +49,9 @@ const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: s
   ['acknowledged rows, with "always": comes back', { waitedForNewMain: false, setting: 'always' }, 'repairs repairs'],
   ['exactly 16 MiB: comes back', { bytesPastFork: MAX_BYTES_PAST_FORK }, 'repairs repairs'],
   ['more than 16 MiB: waits', { bytesPastFork: MAX_BYTES_PAST_FORK + 1 }, 'waits too_much'],
-  ['the same with "always": comes back', { bytesPastFork: 10 ** 9, setting: 'always' }, 'repairs repairs'],
+  ['much WAL, and no list yet: the list decides', { bytesPastFork: 10 ** 9, list: null }, 'lists no_list'],
+  ['much WAL of a vacuum or an index: rejoins', { ...alone, bytesPastFork: 10 ** 9, list: empty }, 'repairs repairs'],
+  ['much WAL with "always": comes back', { bytesPastFork: 10 ** 9, setting: 'always' }, 'repairs repairs'],
   ['nobody knows how much: waits, also with "always"', { bytesPastFork: null, setting: 'always' }, 'waits too_much'],
   ['its rows are in no list yet: the list comes first', { list: null, setting: 'always' }, 'lists no_list'],
   [

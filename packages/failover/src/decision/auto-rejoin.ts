@@ -61,8 +61,10 @@ interface Row {
 }
 
 function isMoreThanLastMoments({ bytesPastFork, list }: ComeBackFacts): boolean {
-  if ((bytesPastFork ?? 0) > MAX_BYTES_PAST_FORK) return true;
-  return list !== null && (list.rows > MAX_ROWS || list.spanMs > MAX_SPAN_MS);
+  if (list === null) return false;
+  // A vacuum or the build of an index writes much WAL and no row. A harmless list proves that nothing else is in that WAL.
+  if (!list.isHarmless && (bytesPastFork ?? 0) > MAX_BYTES_PAST_FORK) return true;
+  return list.rows > MAX_ROWS || list.spanMs > MAX_SPAN_MS;
 }
 
 /** Without an arbiter, two mains may have served customers for a long time. So `always` acts as `on`. */
