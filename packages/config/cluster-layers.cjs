@@ -12,6 +12,6 @@ module.exports = [
   ['replication'],
   ['membership', 'promotion'],
   ['switchover', 'heartbeat', 'checklist', 'notifications'],
-  ['status', 'tick'],
+  ['status', 'tick', 'retention'],
   ['loops'],
 ];

@@ -6,6 +6,9 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { createRetentionPort } from '@proxpanel/adapters/postgres/retention/delete-batches';
+import { createSessionIndex } from '@proxpanel/adapters/postgres/retention/session-index';
+import { connect } from '@proxpanel/adapters/postgres/testing/test-database';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
@@ -79,6 +82,48 @@ async function waitForRejoins(main: TestServer, count: number): Promise<void> {
   await waitUntilSettled(pair);
 }
 
+/** Sessions and audit rows of 200 days ago. */
+const EXPIRED = `
+  INSERT INTO radacct (acctsessionid, acctuniqueid, nasipaddress, acctstoptime, received_at)
+  SELECT 'expired', 'expired ' || n, '10.0.0.9', at, at FROM generate_series(1, 20) AS n, (SELECT now() - interval '200 days') AS old (at);
+  INSERT INTO audit_log (at, actor, action, entity, entity_id, changes) VALUES (now() - interval '200 days', 'expired', '', '', '', '{}');`;
+const EXPIRED_LEFT = `SELECT (SELECT count(*) FROM radacct WHERE acctsessionid = 'expired'), count(*) AS audited FROM audit_log WHERE actor = 'expired'`;
+
+test('retention deletes the confirmed rows, but not while the secondary is behind', async () => {
+  const { one: main, other: secondary } = pair;
+  const panel = panelOf(pair, main);
+  const path = '/api/settings/retention';
+  expect(
+    await linesOf(secondary, `SELECT indisvalid FROM pg_index WHERE indexrelid = to_regclass('radacct_of_user')`),
+  ).toEqual(['true']);
+  await secondary.postgres.query('SELECT pg_wal_replay_pause()');
+  await main.postgres.query(`${EXPIRED} SELECT pg_logical_emit_message(true, 'lag', repeat('x', 1500000))`);
+  const body = { row_version: 0, keep_days: { sessions: 90, audit_log: 90 } };
+  expect(await panel.patch(path, { ...body, keep_days: { sessions: 89 } })).toMatchObject({ status: 400 });
+  expect(await panel.patch(path, body)).toMatchObject({ status: 409, body: { code: 'CONFIRMATION_NEEDED' } });
+  expect(await panel.expectOk(panel.get(`${path}/preview?sessions=90&audit_log=90`))).toMatchObject({ total: 21 });
+  await panel.expectOk(panel.patch(path, { ...body, confirmed_rows: 21 }));
+  expect(await panel.expectOk(panel.get(path))).toMatchObject({
+    waiting: { sentence: expect.stringContaining('caught up') },
+  });
+  expect(await linesOf(main, EXPIRED_LEFT)).toEqual(['20 1']);
+  await secondary.postgres.query('SELECT pg_wal_replay_resume()');
+  await waitFor(() => linesOf(main, EXPIRED_LEFT), { describe: 'the deletion', until: ([left]) => left === '0 0' });
+  await panel.expectOk(panel.patch(path, { row_version: 1, keep_days: { sessions: null, audit_log: null } }));
+});
+
+/** What main may do in the moment before it notices that its secondary is gone. More than 16 MiB of WAL stand for a large index. */
+async function doHousekeeping(main: TestServer): Promise<void> {
+  await using connections = connect(main.postgres);
+  for (const kind of ['sessions', 'audit_log'] as const)
+    await createRetentionPort(connections.cluster).deleteBatch(kind, 0);
+  const index = createSessionIndex(connections.cluster);
+  await index.dropInvalid(new AbortController().signal);
+  await index.build(new AbortController().signal);
+  await main.postgres.query(`SELECT pg_logical_emit_message(true, 'index', repeat('x', 17000000))`);
+  expect(await linesOf(main, EXPIRED_LEFT)).toEqual(['0 0']);
+}
+
 test('an idle main dies and returns: it rejoins by itself, during the pause after the failover', async () => {
   const { one: old, other: main } = pair;
   await old.kill();
@@ -92,9 +137,10 @@ test('an idle main dies and returns: it rejoins by itself, during the pause afte
   expect(readNodeFile(old).membership?.last_failover).toMatchObject({ acknowledged: false });
 }, 240_000);
 
-test('RADIUS rows are merged before the rejoin: no counter falls, and no session reopens', async () => {
+test('RADIUS rows are merged before the rejoin: no counter falls, no session reopens, and housekeeping is no loss', async () => {
   const { other: old, one: main } = pair;
-  await old.postgres.query(`
+  // By SQL, so that the old main's own loop sleeps on and leaves the rows for `doHousekeeping`.
+  await old.postgres.query(`${EXPIRED} UPDATE retention_settings SET sessions_days = 90, audit_log_days = 90;
     ${['ahead', 'behind', 'stopped', 'stale', 'purged'].map((id) => record(id, 'anna', 10, 100)).join('')}
     INSERT INTO nasreload VALUES ('10.0.0.2', '2026-01-01Z'), ('10.0.0.3', '2026-01-01Z');
     INSERT INTO radpostauth (username, authdate) VALUES ('expired', now() - interval '91 days')`);
@@ -107,6 +153,7 @@ test('RADIUS rows are merged before the rejoin: no counter falls, and no session
       UPDATE nasreload SET reloadtime = '2026-01-03Z'; INSERT INTO nasreload VALUES ('10.0.0.4', '2026-01-03Z');
       INSERT INTO radpostauth (username) VALUES ('omar')`);
     await old.panel().signIn();
+    await doHousekeeping(old);
   });
   await main.postgres.query(`
     ${record('ahead', 'anna', 20, 200, 'Lost-Carrier')} ${record('behind', 'anna', 40, 400)} ${record('on both', 'lina', 9, 90)}
@@ -115,7 +162,13 @@ test('RADIUS rows are merged before the rejoin: no counter falls, and no session
     INSERT INTO radpostauth (username) VALUES ('lina')`);
   const list = await listAfterReturn(old, main);
   expect(summarizeList(list)).toMatchObject({ isHarmless: true, counts: { sign_in: 1 } });
+  expect(list.tables.find(({ name }) => name === 'radacct')).toMatchObject({ created: 2, deleted: 1 });
   await waitForRejoins(main, 2);
+  await waitFor(() => linesOf(main, EXPIRED_LEFT), {
+    describe: 'the deletion',
+    deadlineMs: 90_000,
+    until: ([left]) => left === '0 0',
+  });
   expect(
     await linesOf(main, 'SELECT acctuniqueid, acctoutputoctets, acctterminatecause FROM radacct ORDER BY 1'),
   ).toEqual([

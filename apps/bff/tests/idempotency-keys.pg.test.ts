@@ -84,6 +84,7 @@ async function repeatRecordWrites(): Promise<void> {
   await twice('createTransaction', payment);
   await twice('changePanelSettings', { company_name: 'Net', row_version: 0 });
   await twice('changeRadiusSettings', { time_zone: 'Asia/Beirut', row_version: 0 });
+  await twice('changeRetention', { keep_days: { events: 365 }, row_version: 0 });
   await twice('putUpload', noisePng(8, 8), logo);
   await twice('removeUpload', {}, logo);
 }

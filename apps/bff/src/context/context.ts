@@ -34,6 +34,7 @@ import { openLostRowPorts } from './lost-rows.ts';
 import { openNotificationLoops } from './notification-loops.ts';
 import { createRadiusPort } from './radius-monitoring.ts';
 import { openReadinessPort } from './readiness.ts';
+import { connectRetention, type Retention } from './retention.ts';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { createClock, random } from '@proxpanel/adapters/host/clock';
 import { createLogSpaceCheck } from '@proxpanel/adapters/host/log-space';
@@ -97,6 +98,7 @@ import { registerClusterServerRoutes } from '../routes/cluster-server-routes.ts'
 import { forwardCall } from '../routes/forward-call.ts';
 import { registerLostRowRoutes } from '../routes/lost-row-routes.ts';
 import { withMetrics } from '../metrics/with-metrics.ts';
+import { registerRetentionRoutes } from '../routes/retention-routes.ts';
 import { registerRouterRoutes } from '../routes/router-routes.ts';
 import { registerBackupRoutes } from '../routes/backup-routes.ts';
 import { registerSwitchoverRoutes } from '../routes/switchover-routes.ts';
@@ -146,14 +148,15 @@ export async function createContext(environment: Environment, log: Logger): Prom
   });
   const radius = createRadiusPort({ clock, log, stateDir: environment.stateDir }, outside.connections.panel);
   const readiness = await openReadinessPort(environment, outside.connections, outside.arbiter);
+  const retention = connectRetention(cluster, outside.connections);
   return {
-    app: createRoutes(environment, log, outside, cluster, panel),
+    app: createRoutes(environment, log, { ...outside, retention }, cluster, panel),
     cluster,
     radius,
     arbiterLogin: outside.arbiter.login,
     members: outside.members,
     services: [
-      ...createServices(environment, log, outside, cluster, panel),
+      ...createServices(environment, log, { ...outside, retention }, cluster, panel),
       ...(await openNotificationLoops(cluster, panel.notifier, environment.stateDir)),
       ...createRadiusLoops(cluster, radius),
       ...createReadinessLoops(cluster, readiness),
@@ -173,7 +176,7 @@ export async function createContext(environment: Environment, log: Logger): Prom
   };
 }
 
-type Outside = Awaited<ReturnType<typeof openAdapters>>;
+type Outside = Awaited<ReturnType<typeof openAdapters>> & { readonly retention: Retention };
 
 async function openAdapters(environment: Environment, log: Logger) {
   const { stateDir, scriptDir, databaseUrl, panelDatabaseUrl } = environment;
@@ -301,6 +304,7 @@ function createRoutes(
   registerClusterScriptRoutes(register, cluster, status);
   registerClusterServerRoutes(register, cluster, status);
   registerLostRowRoutes(register, cluster);
+  registerRetentionRoutes(register, outside.retention);
   registerChangeOfMainRoutes(register, cluster, status);
   registerSwitchoverRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
   registerBackupRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
@@ -310,7 +314,7 @@ function createRoutes(
 function createServices(
   environment: Environment,
   log: Logger,
-  { connections, database, ports: { nodeFile } }: Outside,
+  { connections, database, retention, ports: { nodeFile } }: Outside,
   cluster: ClusterContext,
   panel: Panel,
 ): Service[] {
@@ -322,6 +326,7 @@ function createServices(
     const show = (username: string, password: string) =>
       showPassword({ output: process.stdout, stateDir }, username, password);
     await ensureFirstAdmin({ users: panel.users, adminPassword, show });
+    retention.wake();
   };
   const canAsk = (): boolean => {
     const { state } = database.view();
@@ -339,6 +344,7 @@ function createServices(
     ...createParityLoops(cluster),
     ...createNetworkLoops(cluster),
     createOldMainLoop(cluster),
+    ...retention.services,
     ...createIsolationLoops(cluster),
     ...createDecideServices(cluster),
     ...createPanelServices(panel, cluster, canAsk),

@@ -38,6 +38,7 @@ const sentences: Readonly<Record<string, MessageDescriptor>> = {
   'The time zone may have at most 100 characters.': msg`The time zone may have at most 100 characters.`,
   'The time zone must be one line without control characters.': msg`The time zone must be one line without control characters.`,
   'The interval is 60 to 86400 seconds.': msg`The interval is 60 to 86400 seconds.`,
+  'Keep rows for 90 to 36500 days.': msg`Keep rows for 90 to 36500 days.`,
   'At most 100 accounts may log in to routers.': msg`At most 100 accounts may log in to routers.`,
   'The contact may have at most 200 characters.': msg`The contact may have at most 200 characters.`,
   'The note may have at most 1000 characters.': msg`The note may have at most 1000 characters.`,

@@ -3,6 +3,7 @@ import { notLoaded } from '../api/not-loaded.ts';
 import { usePanelSettings } from '../api/panel-settings.ts';
 import { CompanyCard } from '../features/panel/company/company-card.tsx';
 import { RadiusCard } from '../features/panel/company/radius-card.tsx';
+import { RetentionCard } from '../features/panel/retention/retention-card.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useTitle } from '../ui/use-title.ts';
 
@@ -15,6 +16,7 @@ export function CompanyPage() {
     <div className="flex flex-col gap-4">
       <CompanyCard row={settings.data} />
       <RadiusCard />
+      <RetentionCard />
     </div>
   );
 }

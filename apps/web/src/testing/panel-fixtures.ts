@@ -29,6 +29,20 @@ export const closedWrites: MeReply['writes'] = {
   main_url: 'http://10.0.0.1',
 };
 
+export function retention(): ReplyOf<'readRetention'> {
+  return {
+    keep_days: { sessions: null, daily_counters: null, audit_log: null, events: null },
+    row_version: 0,
+    sizes: {
+      sessions: { bytes: 1_240_000_000, rows: 3_000_000 },
+      daily_counters: { bytes: 410_000_000, rows: 5_400_000 },
+      audit_log: { bytes: 52_000_000, rows: 180_000 },
+      events: { bytes: 98_304, rows: null },
+    },
+    waiting: null,
+  };
+}
+
 export function radiusSettings(): ReplyOf<'readRadiusSettings'> {
   return { settings: { time_zone: 'UTC', interim_interval_seconds: 300, router_logins: [] }, row_version: 0 };
 }

@@ -14,7 +14,7 @@ import { makeQueryClient } from '../api/query-client.ts';
 import { PanelRoutes } from '../pages/panel-routes.tsx';
 import { resetClusterPage } from '../stores/cluster-page.ts';
 import { figures } from './figure-fixtures.ts';
-import { me, panelSettings, radiusSettings } from './panel-fixtures.ts';
+import { me, panelSettings, radiusSettings, retention } from './panel-fixtures.ts';
 import { standaloneStatus } from './status-fixtures.ts';
 
 // Pages load slowly on a busy machine. A short time-out would make the tests fail.
@@ -39,6 +39,7 @@ export const server = setupServer(
   http.get('/api/nas/heard', () => HttpResponse.json({ routers: [] })),
   http.get('/api/settings', () => HttpResponse.json(panelSettings())),
   http.get('/api/settings/radius', () => HttpResponse.json(radiusSettings())),
+  http.get('/api/settings/retention', () => HttpResponse.json(retention())),
   http.get('/api/cluster/status', () => HttpResponse.json(standaloneStatus())),
   http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added: [] })),
   http.get('/api/cluster/lost-rows/:id/go-back', () => HttpResponse.json({ reasons: [] })),

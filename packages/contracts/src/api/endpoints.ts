@@ -15,6 +15,7 @@ import { notificationEndpoints } from './endpoints/notifications.ts';
 import { panelEndpoints } from './endpoints/panel.ts';
 import { peopleEndpoints } from './endpoints/staff.ts';
 import { recordEndpoints } from './endpoints/records.ts';
+import { retentionEndpoints } from './endpoints/retention.ts';
 import { serverEndpoints } from './endpoints/peers.ts';
 import { updateEndpoints } from './endpoints/updates.ts';
 
@@ -23,6 +24,7 @@ export const endpoints = {
   ...accountEndpoints,
   ...peopleEndpoints,
   ...recordEndpoints,
+  ...retentionEndpoints,
   ...clusterEndpoints,
   ...lostRowEndpoints,
   ...goBackEndpoints,

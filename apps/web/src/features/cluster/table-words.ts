@@ -24,6 +24,7 @@ export function thingsIn(table: string): string {
     nasreload: t`Router restarts`,
     panel_settings: t`Settings`,
     radius_settings: t`RADIUS settings`,
+    retention_settings: t`Retention`,
     revoked_tokens: t`Sign-outs`,
   };
   return names[table] ?? table;

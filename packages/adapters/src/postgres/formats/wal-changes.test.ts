@@ -156,7 +156,7 @@ test('it says what is not in the list', () => {
     heap(9, '0/1030', 'INSERT off 2 flags 0x00'),
     commit(9, '0/1040', '; rels: base/5/16389 base/5/t3_16390 base/5/16391; inval msgs: catcache 55'),
   ];
-  expect(read(lines, 1)).toMatchObject({ elsewhere: 1, leftOut: 1, removedFiles: [16389, 16391] });
+  expect(read(lines, 1)).toMatchObject({ elsewhere: 1, leftOut: 1, removedFiles: [{ file: 16389 }, { file: 16391 }] });
 });
 
 test('a transaction is settled only if it and all older ones have ended before the fork', () => {

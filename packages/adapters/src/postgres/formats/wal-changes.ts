@@ -28,6 +28,11 @@ export interface RowChange {
   readonly lsn: bigint;
 }
 
+interface RemovedFile {
+  readonly file: number;
+  readonly xid: number;
+}
+
 export interface WalChanges {
   /** Newest first. */
   readonly changes: readonly RowChange[];
@@ -43,7 +48,9 @@ export interface WalChanges {
   /** Changes in other databases of the same PostgreSQL, without statistics. */
   readonly elsewhere: number;
   /** Files that were removed after the fork: their tables were dropped, emptied or rewritten. */
-  readonly removedFiles: readonly number[];
+  readonly removedFiles: readonly RemovedFile[];
+  /** The transactions after the fork that wrote to `markFile`. */
+  readonly markedXids: ReadonlySet<number>;
   /** Changes that were left out, because there were more than `limit`. */
   readonly leftOut: number;
 }
@@ -55,6 +62,8 @@ interface Options {
   readonly database: number;
   /** Which files are read. The others are, for example, those of the cluster's own tables. */
   readonly isWanted: (file: number) => boolean;
+  /** A transaction marks itself by a write to this file. */
+  readonly markFile?: number | null;
   /** The most changes that are kept in memory. */
   readonly limit: number;
 }
@@ -86,7 +95,8 @@ export function createWalChangeReader(options: Options): WalChangeReader {
   /** Changes of transactions that have not ended yet, by their number. */
   const open = new Map<number, RowRecord[]>();
   const done: CommittedRecord[] = [];
-  const removedFiles: number[] = [];
+  const removedFiles: RemovedFile[] = [];
+  const markedXids = new Set<number>();
   let oldestCommitted: number | null = null;
   let firstNextXid: number | null = null;
   let nextXidAtFork = 0;
@@ -112,7 +122,8 @@ export function createWalChangeReader(options: Options): WalChangeReader {
       const commit = { xid: outer, at: record.at };
       for (const each of records) done.push({ record: each, commit, lsn: parseLsn(each.lsn) });
     }
-    if (record.committed && isAfterFork) removedFiles.push(...record.removedFiles);
+    if (!record.committed || !isAfterFork) markedXids.delete(outer);
+    else removedFiles.push(...record.removedFiles.map((file) => ({ file, xid: outer })));
   };
   const keep = (record: RowRecord): void => {
     if (kept >= options.limit) {
@@ -137,6 +148,7 @@ export function createWalChangeReader(options: Options): WalChangeReader {
       else {
         if (!isAfterFork) meetXid(record.xid + 1);
         if (record.database !== options.database) elsewhere += isAfterFork && !STATISTICS.has(record.file) ? 1 : 0;
+        else if (record.file === options.markFile) markedXids.add(record.xid);
         else if (options.isWanted(record.file)) keep(record);
       }
     },
@@ -149,6 +161,7 @@ export function createWalChangeReader(options: Options): WalChangeReader {
           oldestCommitted !== null && (firstNextXid === null || isOlderXid(oldestCommitted, firstNextXid)),
         elsewhere,
         removedFiles,
+        markedXids,
         leftOut,
       };
     },

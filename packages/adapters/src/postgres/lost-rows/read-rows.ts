@@ -10,6 +10,7 @@ import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { readTimelineHistory } from '../server/timeline-history.ts';
 import { dumpWal } from './dump-wal.ts';
+import { readHousekeeping, withoutHousekeeping } from './housekeeping.ts';
 import {
   inRowSession,
   namedValues,
@@ -30,12 +31,14 @@ const STATEMENT_LIMIT_MS = 30_000;
 type Tables = ReadonlyMap<number, TableOnDisk>;
 
 export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Promise<FoundRows> {
-  const [tables, catalogs] = await inRowSession(pool, STATEMENT_LIMIT_MS, async (session) => [
+  const [tables, catalogs, housekeeping] = await inRowSession(pool, STATEMENT_LIMIT_MS, async (session) => [
     new Map((await readTables(session)).map((table) => [Number(table.file), table])),
     await readCatalogFiles(session),
+    await readHousekeeping(session),
   ]);
   const isWanted = (file: number): boolean => tables.has(file) || catalogs.has(file);
-  const { found, ...ofWal } = await findChanges(pool, isWanted, options);
+  const { found: all, ...ofWal } = await findChanges(pool, { isWanted, markFile: housekeeping.markFile }, options);
+  const found = withoutHousekeeping(all, housekeeping, catalogs);
   const ofRows = found.changes.filter(({ file }) => tables.has(file));
   const users = await readUsers(pool, tables, ofRows);
   const counts = { vanished: 0, shortened: 0 };
@@ -75,7 +78,7 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
  */
 async function findChanges(
   pool: DatabasePool,
-  isWanted: (file: number) => boolean,
+  files: { readonly isWanted: (file: number) => boolean; readonly markFile: number | null },
   { fork, end, signal, mostChanges = MAX_CHANGES }: ReadRowsOptions,
 ): Promise<{ readonly found: WalChanges } & Pick<MissingRows, 'unreadable' | 'isStartRemoved'>> {
   const {
@@ -97,7 +100,7 @@ async function findChanges(
     const reader = createWalChangeReader({
       fork,
       database,
-      isWanted,
+      ...files,
       limit: mostChanges,
     });
     const problems: (string | null)[] = [];
