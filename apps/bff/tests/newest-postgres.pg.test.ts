@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TRIED_VERSIONS } from '@proxpanel/failover/versions/postgres-versions';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { neededSettingsIn } from '@proxpanel/adapters/postgres/formats/control-file';
+import { isWhole, neededSettingsIn } from '@proxpanel/adapters/postgres/formats/control-file';
 import { addSubscriber, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { askToSwitch, makePair, panelOf, waitForOperation, waitUntilSettled } from './support/switchovers.ts';
 
@@ -36,6 +36,7 @@ test(`PostgreSQL ${newest}: join, write, planned change, and take-over from a ma
     until: (names: string[]) => names.includes('before-the-loss'),
   });
   await other.kill();
+  expect(isWhole(await readFile(join(other.postgres.dataDirectory, 'global/pg_control')))).toBe(true);
   await waitForStatus(panelOf(pair, one), 'the secondary to take over', ({ writes }) => writes.allowed, 60_000);
   expect(await subscribersOf(one)).toEqual(expect.arrayContaining(['before-the-change', 'before-the-loss']));
 });

@@ -1,10 +1,10 @@
 /**
- * Everything in which PostgreSQL's major versions differ for this program. All other code treats 15, 16 and 17 alike. Before
+ * Everything in which PostgreSQL's major versions differ for this program. All other code treats 15 to 18 alike. Before
  * you add a version to `TRIED_VERSIONS`, run the tests with it (packages/testbed/README.md#another-postgresql).
  */
 
 /** Test Connection refuses a server with any other version (docs/joining.md#test-connection). */
-export const TRIED_VERSIONS: readonly number[] = [15, 16, 17];
+export const TRIED_VERSIONS: readonly number[] = [15, 16, 17, 18];
 
 /**
  * Returns the major version of a `server_version_num`. If the database has not told its version yet, returns 15, the version
@@ -15,10 +15,14 @@ export function majorVersionOf(versionNum: number | null): number {
 }
 
 /**
- * pg_control_version: 1300 up to PostgreSQL 16, 1700 in 17. The fields that the panel reads from the control file are at the
- * same places in both. In a file with another number, they may be elsewhere.
+ * The offset of the control file's checksum, by pg_control_version: 1300 up to PostgreSQL 16, 1700 in 17, 1800 in 18. The other
+ * fields that the panel reads are at the same places in all three. In a file with another number, they may be elsewhere.
  */
-export const CONTROL_LAYOUTS: readonly number[] = [1300, 1700];
+export const CONTROL_LAYOUTS: ReadonlyMap<number, { readonly crcAt: number }> = new Map([
+  [1300, { crcAt: 288 }],
+  [1700, { crcAt: 288 }],
+  [1800, { crcAt: 292 }],
+]);
 
 /** Settings that some versions do not have: the first one ended with 15, the second one came with 17. */
 export const SETTINGS_OF_SOME_VERSIONS = ['promote_trigger_file', 'allow_alter_system'] as const;

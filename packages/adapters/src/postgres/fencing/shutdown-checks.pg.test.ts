@@ -62,7 +62,7 @@ test('safety.md#preflight: each with its own sentence', async () => {
 
 test.each([
   ['15', { promote_trigger_file: '/tmp/none' }, 'PROMOTE_TRIGGER_FILE'],
-  ['17', { allow_alter_system: 'off' }, 'ALTER_SYSTEM_OFF'],
+  ['18', { allow_alter_system: 'off' }, 'ALTER_SYSTEM_OFF'],
 ])('safety.md#preflight: a setting that only some versions have (%s)', async (version, settings, code) => {
   await using server = await startPostgres({ version, settings });
   const { replication, connections } = nodeOf(server);

@@ -10,9 +10,10 @@ const ROUND_MS = 5;
 /**
  * Condition on pg_stat_activity: the backend is not the cluster's own. `$1` has the pool's process ids. The cluster also has
  * connections outside the pool (the watch), and some that are just being made. PostgreSQL lists a new connection for a
- * moment without its name and without a state. Such a connection has run no statement yet.
+ * moment without its name and without a state. Such a connection has run no statement yet. Since 18, it is listed even
+ * before its login, as `starting` and without a user.
  */
-export const IS_OTHER_BACKEND = `pid <> ALL ($1::int[])
+export const IS_OTHER_BACKEND = `pid <> ALL ($1::int[]) AND state IS DISTINCT FROM 'starting'
   AND NOT (usename = session_user AND (application_name = 'proxpanel-cluster' OR (state IS NULL AND backend_xid IS NULL)))`;
 
 /**

@@ -15,30 +15,29 @@ export const NEEDED_SETTINGS = [
 ] as const;
 
 /** Offsets in a control file of the layouts in CONTROL_LAYOUTS. */
-const AT = { layout: 8, state: 16, checkpoint: 32, settings: 180, crc: 288 } as const;
+const AT = { layout: 8, state: 16, checkpoint: 32, settings: 180 } as const;
 /** DB_SHUTDOWNED and DB_SHUTDOWNED_IN_RECOVERY. */
 const STOPPED_STATES: readonly number[] = [1, 2];
 
 /** How many bytes of the control file `neededSettingsIn` reads. */
 export const CONTROL_BYTES = AT.settings + 4 * NEEDED_SETTINGS.length;
 
-/**
- * Checks that the control file has the layout that this program knows. Otherwise this program could read the wrong bytes.
- */
-function hasKnownLayout(control: Buffer): boolean {
-  return control.length >= CONTROL_BYTES && CONTROL_LAYOUTS.includes(control.readUInt32LE(AT.layout));
+/** Returns undefined for a layout that this program does not know, in which it could read the wrong bytes. */
+function layoutOf(control: Buffer): { readonly crcAt: number } | undefined {
+  return control.length >= CONTROL_BYTES ? CONTROL_LAYOUTS.get(control.readUInt32LE(AT.layout)) : undefined;
 }
 
 /** Returns the lowest values with which PostgreSQL runs as a standby here; null for an unknown layout. */
 export function neededSettingsIn(control: Buffer): { readonly name: string; readonly least: number }[] | null {
-  if (!hasKnownLayout(control)) return null;
+  if (layoutOf(control) === undefined) return null;
   return NEEDED_SETTINGS.map((name, index) => ({ name, least: control.readInt32LE(AT.settings + 4 * index) }));
 }
 
 /** Returns whether these are the complete bytes of a control file with the layout that this program knows. */
 export function isWhole(control: Buffer): boolean {
-  if (control.length < AT.crc + 4 || !hasKnownLayout(control)) return false;
-  return control.readUInt32LE(AT.crc) === crc32c(control.subarray(0, AT.crc));
+  const crcAt = layoutOf(control)?.crcAt;
+  if (crcAt === undefined || control.length < crcAt + 4) return false;
+  return control.readUInt32LE(crcAt) === crc32c(control.subarray(0, crcAt));
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Reads the lines that pg_waldump prints for changes of rows and for the ends of transactions. PostgreSQL 15 writes them in another
- * form than 16 and 17.
+ * form than 16 to 18.
  */
 
 /** The place of a row's version in its table. `item` null: the record names only the page, not the places on it. */

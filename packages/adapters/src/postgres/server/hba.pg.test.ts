@@ -154,7 +154,7 @@ test('two writers at once leave a file that one of them wrote, whole', async () 
 });
 
 test('the lines of an included file are not taken for ours', async () => {
-  await using newer = await startPostgres({ version: '17' });
+  await using newer = await startPostgres({ version: '18' });
   const own = connect(newer);
   const included = Array.from({ length: 5 }, () => 'host all all 10.0.0.0/8 scram-sha-256').join('\n');
   await writeFile(join(newer.dataDirectory, 'more.conf'), `${included}\n`);

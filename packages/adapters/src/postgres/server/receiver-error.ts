@@ -54,7 +54,10 @@ async function askMain(session: Session, source: Source): Promise<ReceiverError 
   const [type, restartLsn] = slot.split('|');
   if (type === '') return { kind: 'slot_missing' };
   // A slot that was made again looks healthy, so main's files decide. Its pg_hba.conf may allow only replication.
-  const isGone = await runPsql(session, source, 'dbname=postgres', `SELECT (${OLDEST_WAL_SQL}) > '${source.lsn}'`);
+  // From 18 on, a slot that has been idle for `idle_replication_slot_timeout` is refused even while its WAL is there.
+  const question = `SELECT (${OLDEST_WAL_SQL}) > '${source.lsn}' OR EXISTS (SELECT FROM pg_replication_slots AS slot
+    WHERE slot_name = '${source.slot}' AND to_jsonb(slot) ->> 'invalidation_reason' = 'idle_timeout')`;
+  const isGone = await runPsql(session, source, 'dbname=postgres', question);
   const isLost = typeof isGone === 'string' ? isGone === 't' : restartLsn === '';
   return isLost ? { kind: 'slot_lost' } : null;
 }

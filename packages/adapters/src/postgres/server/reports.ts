@@ -14,12 +14,13 @@ const NO_REPORTS = Buffer.concat([Buffer.from('h'), Buffer.alloc(8 + 4 * 4)]);
 /**
  * On main: a slot remembers which old rows its standby needs, also after the standby has gone. Then main could not clean up
  * any more, until the standby comes back. No SQL function changes this, so this function takes the place of the standby for a
- * moment. It confirms no WAL, so the slot keeps its WAL. Does nothing while a standby uses the slot.
+ * moment. It confirms no WAL, so the slot keeps its WAL. Does nothing while a standby uses the slot, or if it is lost:
+ * such a slot keeps no rows, and PostgreSQL 18 refuses it.
  */
 export async function releaseOldRows(pool: DatabasePool, slotName: string): Promise<void> {
   const [slot] = await pool.query<{ database: string; lsn: string }>(
     `SELECT current_database() AS database, pg_current_wal_flush_lsn()::text AS lsn FROM pg_replication_slots
-      WHERE slot_name = $1 AND NOT active AND xmin IS NOT NULL`,
+      WHERE slot_name = $1 AND NOT active AND xmin IS NOT NULL AND wal_status IS DISTINCT FROM 'lost'`,
     [slotName],
   );
   if (slot === undefined) return;

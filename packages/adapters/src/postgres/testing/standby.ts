@@ -29,18 +29,18 @@ export const hbaLines = [
 ];
 
 /** Two servers, the second streaming from the first through slot `replica_2`: all by the adapter under test. */
-export async function startPair(settings: Record<string, string | number> = {}): Promise<Pair> {
+export async function startPair(settings: Record<string, string | number> = {}, version?: string): Promise<Pair> {
   const workspace = await openWorkspace();
   try {
-    const superuserPassword = 'shared';
-    const main = nodeOf(await startPostgres({ workspace, name: 'main', superuserPassword, settings }));
+    const common = { workspace, superuserPassword: 'shared', ...(version === undefined ? {} : { version }) };
+    const main = nodeOf(await startPostgres({ ...common, name: 'main', settings }));
     await main.replication.applyMainSettings({ walTimeoutMs: 10_000 });
     await main.server.stop();
     await main.server.start();
     await main.replication.ensureReplicatorRole(login);
     await main.replication.writeHbaBlock(hbaLines);
     await main.replication.createSlot('replica_2');
-    const secondary = nodeOf(await startPostgres({ workspace, name: 'secondary', superuserPassword }));
+    const secondary = nodeOf(await startPostgres({ ...common, name: 'secondary' }));
     await cloneInto(main.server, secondary.server);
     const source = { host: '127.0.0.1', port: main.server.port, nodeId: 2, slotName: 'replica_2', login };
     await secondary.replication.setStandbySource(source);
