@@ -38,6 +38,7 @@ test('on the server that has just joined, an admin adds, tests, changes and remo
   await dialog.getByLabel('URL').fill(`${receiver.url}/secret-ping`);
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(card(page, 'Outside monitor')).toContainText('127.0.0.1');
+  await expect(card(page, 'Outside monitor')).toContainText('Delivered');
   await expect(page.locator('body')).not.toContainText('secret-p');
   await expectAccessible(page, 'Notifications', 'main');
 

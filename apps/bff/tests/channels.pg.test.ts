@@ -9,6 +9,7 @@ import { startHttpReceiver, startSmtpReceiver, startTelegramStandIn } from '@pro
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { waitForStatus } from './support/panel-status.ts';
 
 const BASE = '/api/cluster/notifications';
 const SECRET = 'never-shown';
@@ -44,6 +45,34 @@ test('a channel is added, changed and removed through the secondary', async () =
   expect(receiver.requests[0]?.body).toContain('renamed');
   await panel.expectOk(panel.delete(path));
   expect((await onMain.get(BASE)).body).toEqual({ channels: [], heartbeat: null });
+});
+
+test('the heartbeat URL is tested on saving, and each server shows its last call', async () => {
+  await using monitor = await startHttpReceiver(({ path }) => [path === '/right' ? 200 : 404, {}]);
+  const save = (path: string) => panel.expectOk(panel.put(`${BASE}/heartbeat`, { url: monitor.url + path }));
+  const shown = async () => (await panel.get(BASE)).body;
+  const failed = { cause: { code: 'http_status' } };
+  expect(await save('/typo')).toMatchObject({ ok: true, last_call: failed });
+  await expect.poll(shown).toMatchObject({ heartbeat: { last_call: failed } });
+  const good = { cause: null, failures_in_a_row: 0 };
+  expect(await save('/right')).toMatchObject({ last_call: good });
+  await expect.poll(shown).not.toMatchObject({ heartbeat: { last_call: failed } });
+
+  // As on a server that was restored from the backup of another cluster.
+  await main.postgres.query(`UPDATE notification_targets SET settings = settings || '{"cluster_id": "other"}'`);
+  await expect
+    .poll(shown)
+    .toMatchObject({ heartbeat: null, unused_heartbeat: { url_host: new URL(monitor.url).host } });
+});
+
+test('each server reports a business time zone that its PostgreSQL lacks', async () => {
+  await main.postgres.query("UPDATE radius_settings SET time_zone = 'Asia/Renamed'");
+  for (const client of [await main.panel().signIn(), panel]) {
+    await waitForStatus(client, 'the condition', ({ conditions = [] }) =>
+      conditions.some(({ code }) => code === 'time_zone_unknown'),
+    );
+  }
+  await main.postgres.query("UPDATE radius_settings SET time_zone = 'UTC'");
 });
 
 test('a restarted secondary sends without main and without its database, and no secret shows', async () => {

@@ -5,6 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { configureMain, joinSecondary, joinServers, waitForRole } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
+import { startHttpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -24,6 +25,7 @@ interface Disbanded {
   slots: { slot_name: string; drop_command: string }[];
 }
 
+const NOTIFICATIONS = '/api/cluster/notifications';
 let testbed: Testbed;
 let main: TestServer;
 let other: TestServer;
@@ -32,6 +34,7 @@ let otherPanel: PanelClient;
 let slotName: string;
 let nodeId: number;
 let clusterId: string;
+let monitor: HttpReceiver;
 
 beforeAll(async () => {
   testbed = await createTestbed();
@@ -40,10 +43,12 @@ beforeAll(async () => {
   [mainPanel, otherPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
   await addSubscriber(mainPanel, 'first');
   clusterId = readNodeFile(main).membership?.cluster_id ?? '';
+  monitor = await startHttpReceiver();
+  await mainPanel.expectOk(mainPanel.put(`${NOTIFICATIONS}/heartbeat`, { url: monitor.url }));
 });
 
 afterAll(async () => {
-  await testbed.dispose();
+  await Promise.all([testbed.dispose(), monitor.stop()]);
 });
 
 async function expectToArrive(row: string): Promise<void> {
@@ -120,7 +125,11 @@ test('safety.md#slots: the former member leaves, and main keeps no WAL for it; b
   await waitForRole(other, 'standalone');
   const rows = ['after', 'first', 'restarted'];
   expect(await subscribersOf(other)).toEqual(rows);
+  expect(await other.postgres.query('SELECT id FROM notification_targets')).toEqual([]);
   const { clusterSecret } = await configureMain(main, 'New Primary');
+  expect((await mainPanel.get(NOTIFICATIONS)).body).toMatchObject({
+    heartbeat: { url_host: new URL(monitor.url).host },
+  });
   const cluster = readNodeFile(main).membership;
   expect(cluster?.cluster_id).not.toBe(clusterId);
   const joined = await joinSecondary(main, other, clusterSecret, 'New Standby');

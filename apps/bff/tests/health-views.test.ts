@@ -42,6 +42,20 @@ const FAULTS: [code: string, exitCode: number, inject: (cluster: SeenCluster) =>
   ['recovery_setting', 1, inMemory({ recoverySettings: [{ name: 'restore_command', effect: 'runs', source: null }] })],
   ['hook_failed', 1, inMemory({ failedHooks: [{ name: 'dns', message: 'It failed.' }] })],
   ['channel_failing', 1, inMemory({ failingChannels: [{ id: 'a', name: 'NOC', cause: { sentence: 'Refused.' } }] })],
+  ['time_zone_unknown', 1, inMemory({ unknownTimeZone: { zone: 'Asia/Calcutta', used: 'Etc/UTC' } })],
+  [
+    'heartbeat_url_failing',
+    1,
+    ({ context: { memory } }) => {
+      const lastCall = { at: '', cause: { code: 'timeout', sentence: 'No answer.' }, failures_in_a_row: 3 };
+      memory.heartbeatUrl = { ...memory.heartbeatUrl, lastCall };
+    },
+  ],
+  [
+    'heartbeat_url_unused',
+    1,
+    ({ context: { memory } }) => (memory.heartbeatUrl = { ...memory.heartbeatUrl, isUnused: true }),
+  ],
   [
     'placement_failed',
     1,

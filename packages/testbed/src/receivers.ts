@@ -21,7 +21,7 @@ export interface HttpReceiver extends AsyncDisposable {
 
 /** @param address for virtual hosts: the test's address on their bridge. */
 export async function startHttpReceiver(
-  answer?: (request: ReceivedRequest) => [status: number, body: object],
+  answer?: (request: ReceivedRequest) => [status: number, body: object | string],
   address = '127.0.0.1',
 ): Promise<HttpReceiver> {
   const requests: ReceivedRequest[] = [];
@@ -33,7 +33,7 @@ export async function startHttpReceiver(
       const received = { path: request.url ?? '', headers: request.headers as Record<string, string>, body };
       requests.push(received);
       const [status, reply] = answer?.(received) ?? [usual.status, { text: 'private reply' }];
-      response.writeHead(status, usual.headers).end(JSON.stringify(reply));
+      response.writeHead(status, usual.headers).end(typeof reply === 'string' ? reply : JSON.stringify(reply));
     });
   });
   await once(server.listen(0, address), 'listening');
@@ -76,11 +76,17 @@ interface SmtpLogin {
 interface SmtpReceiver extends AsyncDisposable {
   readonly port: number;
   readonly mails: string[];
+  /** For each mail: the name in EHLO, and the accepted recipients. */
+  readonly envelopes: { readonly client: string; readonly to: string[] }[];
+  /** The reply codes for recipients that are not accepted. */
+  readonly refusals: Map<string, number>;
 }
 
 /** Without `login`, a relay that has no TLS. */
 export async function startSmtpReceiver(login?: SmtpLogin): Promise<SmtpReceiver> {
   const mails: string[] = [];
+  const envelopes: SmtpReceiver['envelopes'] = [];
+  const refusals = new Map<string, number>();
   const access =
     login === undefined
       ? { disabledCommands: ['AUTH', 'STARTTLS'] }
@@ -91,11 +97,16 @@ export async function startSmtpReceiver(login?: SmtpLogin): Promise<SmtpReceiver
     closeTimeout: 100,
     onAuth: ({ username, password }, _session, done) =>
       done(password === login?.password ? null : new Error('private reply'), { user: username }),
-    onData(stream, _session, done) {
+    onRcptTo({ address }, _session, done) {
+      const responseCode = refusals.get(address);
+      done(responseCode === undefined ? null : Object.assign(new Error('private reply'), { responseCode }));
+    },
+    onData(stream, { hostNameAppearsAs: client, envelope }, done) {
       let mail = '';
       stream.setEncoding('utf8').on('data', (chunk: string) => (mail += chunk));
       stream.on('end', () => {
         mails.push(mail);
+        envelopes.push({ client, to: envelope.rcptTo.map(({ address }) => address) });
         done();
       });
     },
@@ -104,5 +115,11 @@ export async function startSmtpReceiver(login?: SmtpLogin): Promise<SmtpReceiver
   smtp.on('error', () => undefined);
   await once(smtp.listen(0, '127.0.0.1'), 'listening');
   const { port } = smtp.server.address() as AddressInfo;
-  return { port, mails, [Symbol.asyncDispose]: () => new Promise((resolve) => smtp.close(resolve)) };
+  return {
+    port,
+    mails,
+    envelopes,
+    refusals,
+    [Symbol.asyncDispose]: () => new Promise((resolve) => smtp.close(resolve)),
+  };
 }

@@ -31,9 +31,10 @@ export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promi
   const mirror = createTargetMirror(table, file, log);
   const clusterId = (): string | null => nodeFile.get().membership?.cluster_id ?? null;
   const store = createChannelStore({ table, mirror, seal, takesWrites, clusterId, clock, random });
+  const notifier = createNotifier(store, environment.telegramApiUrl, clock.nowMs);
   return {
-    notifier: createNotifier(store, environment.telegramApiUrl, clock.nowMs),
-    channels: { ...store, read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(store.settings) },
+    notifier,
+    channels: { ...store, read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(() => notifier.settings()) },
     loadRenderer: (language) => loadRenderer(language, { directory: environment.webDist }),
     ownUrl: environment.nodeApiUrl,
     clock,

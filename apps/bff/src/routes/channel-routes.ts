@@ -38,9 +38,9 @@ export function registerChannelRoutes(
     await channels.remove((await find(params.id)).id, user.username);
     return { ok: true };
   });
-  register('setHeartbeatUrl', async ({ body, user }) => {
+  register('setHeartbeatUrl', async ({ body, user, signal }) => {
     await channels.setHeartbeat(body.url, user.username);
-    return { ok: true };
+    return { ok: true, last_call: (await notifier.pingHeartbeat(signal)) ?? undefined };
   });
   register('testChannel', async ({ params, signal }) => {
     const channel = await find(params.id);

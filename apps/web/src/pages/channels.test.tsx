@@ -95,6 +95,20 @@ test('a failed test and a queued message show their cause', async () => {
   expect(row?.textContent).toContain(`From DC2 to <b>NOC</b> · Attempts: 3Queued${cause.sentence}`);
 });
 
+test.each([
+  [
+    { heartbeat: { url_host: 'hc.test', last_call: { at: agoIso(0), cause, failures_in_a_row: 1 } } },
+    `Not delivered${cause.sentence}`,
+  ],
+  [{ heartbeat: { url_host: 'hc.test' } }, 'none yet'],
+  [{ heartbeat: null, unused_heartbeat: { url_host: 'hc.test' } }, 'Not calledIt was set in another cluster.'],
+])('the heartbeat URL shows its state (%#)', async (urls, text) => {
+  serve();
+  server.use(http.get(API, () => HttpResponse.json({ channels: [], ...urls })));
+  openPanel(PAGE);
+  expect((await screen.findByText('hc.test')).closest('section')?.textContent).toContain(text);
+});
+
 test('a viewer can neither change nor test a channel', async () => {
   serve();
   server.use(signedInAs('viewer'));

@@ -16,7 +16,7 @@ export function ClusterNotificationsPage() {
       ) : (
         <>
           <ChannelsCard channels={settings.data.channels} />
-          <HeartbeatCard host={settings.data.heartbeat?.url_host ?? null} />
+          <HeartbeatCard settings={settings.data} />
           <DeliveryLog />
         </>
       )}

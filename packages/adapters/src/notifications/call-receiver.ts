@@ -5,7 +5,7 @@ import type { SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import { destroyAgents, sendHttp, type SentRequest } from '@proxpanel/cluster/ports/shared/http-request';
 import { say } from '@proxpanel/contracts/messages/say';
 import { DELIVERED, final, retry } from './send-result.ts';
-import { checkedLookup, refuseLinkLocal } from './targets.ts';
+import { refuseLinkLocal, TO_RECEIVER } from './targets.ts';
 
 export function resultOfStatus({ statusCode: status = 0, headers }: IncomingMessage): SendResult {
   if (status >= 200 && status < 300) return DELIVERED;
@@ -27,7 +27,7 @@ export async function callReceiver(
 ): Promise<SendResult> {
   const url = new URL(address);
   refuseLinkLocal(url.hostname);
-  const agents = { plain: new HttpAgent({ lookup: checkedLookup }), tls: new HttpsAgent({ lookup: checkedLookup }) };
+  const agents = { plain: new HttpAgent({ ...TO_RECEIVER }), tls: new HttpsAgent({ ...TO_RECEIVER }) };
   const headers = { 'user-agent': 'ProxPanel', 'content-type': 'application/json', ...request.headers };
   try {
     return await evaluate(await sendHttp(url, agents, { ...request, headers }));

@@ -26,6 +26,8 @@ interface StoreParts extends Pick<Ports, 'clock' | 'random'> {
 export interface ChannelStore {
   readonly refresh: () => Promise<void>;
   readonly settings: () => NotificationSettings;
+  /** Changes each time the heartbeat URL is saved. */
+  heartbeatRevision(): string | undefined;
   secretsOf(id: string): Secrets;
   /** Adds a channel if `id` is null. */
   save(id: string | null, body: ChannelBody, actor: string): Promise<Channel>;
@@ -53,7 +55,8 @@ export function createChannelStore({
   };
   return {
     refresh: mirror.refresh,
-    settings: () => ({ channels: channelsOf(mirror.rows()), heartbeat: heartbeatOf(mirror.rows(), clusterId()) }),
+    settings: () => ({ channels: channelsOf(mirror.rows()), ...heartbeatOf(mirror.rows(), clusterId()) }),
+    heartbeatRevision: () => mirror.rows().find(({ id }) => id === HEARTBEAT_ID)?.secrets_sealed,
     secretsOf: (id) => opened(mirror.rows().find((row) => row.id === id)),
     async save(id, body, actor) {
       const given = { ...body, id: id ?? random.uuid(), updated_at: new Date(clock.nowMs()).toISOString() };
@@ -108,9 +111,11 @@ function channelsOf(rows: readonly TargetRow[]): Channel[] {
     .flatMap(({ settings }) => channelSchema.safeParse(settings).data ?? []);
 }
 
-/** A server that has left must not tell the monitor that its former cluster is alive. */
-function heartbeatOf(rows: readonly TargetRow[], clusterId: string | null): NotificationSettings['heartbeat'] {
+/** A server that has left, or a restored copy, must not tell the monitor that the URL's cluster is alive. */
+function heartbeatOf(rows: readonly TargetRow[], clusterId: string | null): Omit<NotificationSettings, 'channels'> {
   const settings = rows.find(({ id }) => id === HEARTBEAT_ID)?.settings;
-  if (settings === undefined || (settings['cluster_id'] ?? clusterId) !== clusterId) return null;
-  return heartbeatUrlSchema.safeParse(settings).data ?? null;
+  const { data: url } = heartbeatUrlSchema.safeParse(settings);
+  if (url === undefined) return { heartbeat: null };
+  const isOwn = (settings?.['cluster_id'] ?? clusterId) === clusterId;
+  return isOwn ? { heartbeat: url } : { heartbeat: null, unused_heartbeat: url };
 }

@@ -1,7 +1,8 @@
 /** Hands a message to the sender of its channel. Senders with a library are loaded at their first use. */
 import type { NotifierPort, OutgoingMessage, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
+import type { HeartbeatCall, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import { say } from '@proxpanel/contracts/messages/say';
-import { callReceiver } from './call-receiver.ts';
+import { callMonitor } from './call-monitor.ts';
 import { HEARTBEAT_ID, type ChannelStore } from './channel-store.ts';
 import { final, resultOfError } from './send-result.ts';
 import { sendTelegram } from './telegram/send-telegram.ts';
@@ -25,14 +26,32 @@ export function createNotifier(store: ChannelStore, telegramApiUrl: string, nowM
     const { sendWebhook } = await import('./webhook/send-webhook.ts');
     return sendWebhook({ url: credential, format: channel.format, nowMs: nowMs(), signingSecret }, message, signal);
   };
-  const ping = async (signal: AbortSignal): Promise<SendResult> => {
-    if (store.settings().heartbeat === null) return removed();
-    return callReceiver(store.secretsOf(HEARTBEAT_ID).credential, { method: 'GET', headers: {}, signal });
-  };
   return {
-    settings: store.settings,
+    ...createHeartbeatCalls(store, nowMs),
     send: (id, message, signal) => attempt(signal, (limited) => send(id, message, limited)),
-    pingHeartbeat: (signal) => attempt(signal, ping),
+  };
+}
+
+function createHeartbeatCalls(store: ChannelStore, nowMs: () => number): Omit<NotifierPort, 'send'> {
+  let last: { readonly revision: string | undefined; readonly call: HeartbeatCall } | undefined;
+  // A result says nothing about a URL that was saved later.
+  const lastCall = (): HeartbeatCall | undefined =>
+    last?.revision === store.heartbeatRevision() ? last?.call : undefined;
+  return {
+    settings(): NotificationSettings {
+      const settings = store.settings();
+      return { ...settings, heartbeat: settings.heartbeat && { ...settings.heartbeat, last_call: lastCall() } };
+    },
+    async pingHeartbeat(signal) {
+      if (store.settings().heartbeat === null) return null;
+      const revision = store.heartbeatRevision();
+      const result = await attempt(signal, (limited) => callMonitor(store.secretsOf(HEARTBEAT_ID).credential, limited));
+      const cause = result.outcome === 'delivered' ? null : result.cause;
+      const failures = cause === null ? 0 : (lastCall()?.failures_in_a_row ?? 0) + 1;
+      const call = { at: new Date(nowMs()).toISOString(), cause, failures_in_a_row: failures };
+      if (!signal.aborted && revision === store.heartbeatRevision()) last = { revision, call };
+      return call;
+    },
   };
 }
 

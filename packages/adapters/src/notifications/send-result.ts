@@ -1,5 +1,5 @@
 /** Why an attempt failed, in our own words: a receiver's text or a library's error may contain a secret. */
-import type { SendResult } from '@proxpanel/cluster/ports/notifier-ports';
+import type { Failure, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
@@ -7,11 +7,11 @@ const MAX_PAUSE_MS = 3_600_000;
 
 export const DELIVERED: SendResult = { outcome: 'delivered' };
 
-export function final(code: string, sentence: Sentence): SendResult {
+export function final(code: string, sentence: Sentence): Failure {
   return { outcome: 'final', cause: { code, ...sentence } };
 }
 
-export function retry(code: string, sentence: Sentence, afterMs = 0): SendResult {
+export function retry(code: string, sentence: Sentence, afterMs = 0): Failure {
   return {
     outcome: 'retry',
     cause: { code, ...sentence },

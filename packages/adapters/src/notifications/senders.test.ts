@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import { channelBodySchema } from '@proxpanel/contracts/cluster/notifications';
 import { startHttpReceiver, startSmtpReceiver, startTelegramStandIn } from '@proxpanel/testbed/receivers';
 import { checkedHostOf, splitSecrets } from './channel-secrets.ts';
+import { callMonitor } from './call-monitor.ts';
+import { clientName } from './email/client-name.ts';
 import { sendEmail } from './email/send-email.ts';
 import { checkedLookup } from './targets.ts';
 import { sendTelegram } from './telegram/send-telegram.ts';
@@ -74,6 +76,47 @@ test('STARTTLS never falls back to clear text, and a title adds no header', asyn
   const headers = relay.mails[0]?.split('\r\n\r\n')[0];
   expect(headers).toContain('Message-ID: <m1@isp.test>');
   expect(headers).not.toMatch(/^X-Added/m);
+});
+
+test('a deferred recipient is retried alone, and a refused one ends the message', async () => {
+  await using relay = await startSmtpReceiver();
+  const to = ['b@isp.test', 'grey@ISP.test', 'gone@isp.test'];
+  const target = { ...mail, to, port: relay.port, security: 'none' as const, username: '', password: '' };
+  const send = (...reached: string[]) => sendEmail(target, { ...message, reached }, signal);
+  relay.refusals.set('grey@isp.test', 450).set('gone@isp.test', 550);
+  expect(await send()).toMatchObject({ outcome: 'retry', reached: ['b@isp.test'] });
+  expect(await send('b@isp.test')).toMatchObject({ outcome: 'retry' });
+  relay.refusals.delete('grey@isp.test');
+  expect(await send('b@isp.test')).toMatchObject({ outcome: 'final', reached: ['grey@ISP.test'] });
+  expect(relay.envelopes.map((envelope) => envelope.to)).toEqual([['b@isp.test'], ['grey@isp.test']]);
+  expect(relay.envelopes[0]?.client).toMatch(/^[a-z\d-]+(\.[a-z\d-]+)+$/);
+});
+
+test.each([
+  ['beirut.isp.test', 'a@other.test', 'beirut.isp.test'],
+  ['beirut', 'a@isp.test', 'beirut.isp.test'],
+  ['DC_1', 'a@مثال.test', 'DC-1.xn--mgbh0fb.test'],
+  ['localhost.localdomain', 'a@isp.test', 'localhost.isp.test'],
+  ['', 'a@isp.test', 'proxpanel.isp.test'],
+])('the machine "%s", whose address has no name, greets for %s as %s', async (machine, from, name) => {
+  expect(await clientName(machine, '', from)).toBe(name);
+});
+
+test('a text for Discord fits its limit after escaping, and keeps its link', async () => {
+  await using receiver = await startHttpReceiver();
+  const target = { nowMs: 0, url: `${receiver.url}/1/slack`, format: 'slack', signingSecret: undefined } as const;
+  await sendWebhook(target, { ...message, text: 'a & b '.repeat(500), link: 'http://panel.test/' }, signal);
+  const { text } = JSON.parse(receiver.requests[0]?.body ?? '') as { text: string };
+  expect(text).toMatch(/^.{1700,1982}http:\/\/panel\.test\/$/s);
+});
+
+test.each([
+  ['OK', { outcome: 'delivered' }],
+  ['', { outcome: 'delivered' }],
+  ['OK (not found)', { outcome: 'retry', cause: { code: 'unknown_url' } }],
+])('a monitor that answers 200 "%s" gives %o', async (text, expected) => {
+  await using monitor = await startHttpReceiver(() => [200, text]);
+  expect(await callMonitor(monitor.url, signal)).toMatchObject(expected);
 });
 
 test('a stored password stays with its server, and with TLS', () => {

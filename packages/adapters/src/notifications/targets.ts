@@ -1,5 +1,5 @@
 /** Keeps notifications away from link-local addresses, where clouds serve a machine's credentials. */
-import { lookup } from 'node:dns';
+import dns from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import ipaddr from 'ipaddr.js';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -20,9 +20,15 @@ export function refuseLinkLocal(host: string, field?: string): void {
 
 /** Checks the very addresses that the socket will use, so a changing DNS answer cannot get past it. */
 export const checkedLookup: LookupFunction = (host, options, done) => {
-  lookup(host, options, (error, found, family) => {
+  dns.lookup(host, options, (error, found, family) => {
     if (error !== null) return done(error, '');
     const addresses = typeof found === 'string' ? [found] : found.map(({ address }) => address);
     return addresses.some(isLinkLocal) ? done(refusal(), '') : done(null, found, family);
   });
 };
+
+/**
+ * The socket options of every sender. A receiver may be far away, so each of its addresses gets enough time for a repeated SYN, and
+ * not Node's 250 ms.
+ */
+export const TO_RECEIVER = { lookup: checkedLookup, autoSelectFamilyAttemptTimeout: 2_500 } as const;

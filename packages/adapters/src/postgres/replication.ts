@@ -31,6 +31,7 @@ import { clearStandbySource, setStandbySource } from './server/standby-source.ts
 import { readSynchronousState, setSynchronousNodes } from './server/synchronous.ts';
 import { findUnwritable, tablespaceHomes } from './server/tablespaces.ts';
 import { readTextOrder } from './server/collation.ts';
+import { findUnknownTimeZone } from './server/time-zone.ts';
 import { createKeepTls, membersByTls } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
 import { createPositionsReader } from './server/wal-positions.ts';
@@ -51,6 +52,7 @@ export function createReplication(
     positions: createPositionsReader(pool, clock),
     limits: () => readLimits(pool),
     textOrder: () => readTextOrder(pool),
+    unknownTimeZone: () => findUnknownTimeZone(pool),
     databaseBytes: () => databaseBytes(pool),
     tablespaceHomes: () => tablespaceHomes(pool),
     findUnwritable: (directories) => findUnwritable(pool, directories),

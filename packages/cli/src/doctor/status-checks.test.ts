@@ -17,7 +17,7 @@ test('the topic of a condition is "cluster", except for these', () => {
   expect(lines).toMatchInlineSnapshot(`
     [
       "arbiter: arbiter_away arbiter_beside arbiter_certificate_expires arbiter_forgot arbiter_open arbiter_task_failed",
-      "postgresql: copy_down database_down",
+      "postgresql: copy_down database_down time_zone_unknown",
       "replication: indicator_failed",
       "ports: path_down",
       "radius: radius_no_database radius_not_set_up radius_off radius_outdated radius_set_aside radius_silent radius_spool_late radius_spool_unknown radius_unknown",

@@ -34,6 +34,7 @@ import { waitForMemberList, memberListIsCurrent } from '../peers/hear-who-left.t
 import { createTicker, type Service } from './service.ts';
 import { updateChecklist } from '../checklist/update-checklist.ts';
 import { measureParity } from '../parity/compare-parity.ts';
+import { watchTimeZone } from '../parity/watch-time-zone.ts';
 import { pullUploads } from '../parity/pull-uploads.ts';
 
 /**
@@ -302,7 +303,7 @@ export function createParityLoops(context: ClusterContext): Service[] {
     createTicker(context, {
       name: 'parity',
       intervalMs: () => Math.min(PARITY_INTERVAL_MS, heartbeatMs()),
-      tick: () => measureParity(context),
+      tick: () => measureParity(context).then(() => watchTimeZone(context)),
     }),
     createTicker(context, {
       name: 'uploads',

@@ -38,6 +38,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'disks',
   'diskSamples',
   'foreignOrders',
+  'unknownTimeZone',
   'ownRadius',
   'https',
   'hookNames',

@@ -202,3 +202,20 @@ test('a failing channel is reported, and its bounded outbox survives a restart',
   expect(await sentIn(3 * MINUTE)).toHaveLength(100);
   expect(one.context.memory.failingChannels).toEqual([]);
 });
+
+test('a deferred recipient holds up no other message, and gets all of them later, from any server', async () => {
+  const { one, two, sentIn, messagesIn, bothSee } = await aPair();
+  one.outside.greylists = two.outside.greylists = true;
+  bothSee(DISK);
+  expect(await sentIn(5 * MINUTE)).toEqual(['1 Warning: disk_full']);
+  bothSee(DISK, critical('database_down'));
+  expect(await sentIn(MINUTE / 4)).toEqual(['1 Critical: database_down']);
+  expect(one.context.memory.failingChannels).toEqual([]);
+  expect(await sentIn(30 * MINUTE)).toEqual([]);
+  expect(one.context.memory.failingChannels).toHaveLength(1);
+  await one.stop();
+  two.outside.greylists = false;
+  const late = { nodeId: 2, reached: ['day@isp.test'] };
+  expect(await messagesIn(6 * MINUTE)).toMatchObject([late, late]);
+  expect(listDeliveries(two.context)).toMatchObject([{ state: 'delivered' }, { state: 'delivered' }]);
+});

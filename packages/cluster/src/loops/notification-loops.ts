@@ -10,12 +10,12 @@ import { scopeLedger } from '../notifications/ledger.ts';
 import { observeConditions, planAlarms, raiseAlarms } from '../notifications/raise-alarms.ts';
 import { createLedgerSaver } from '../notifications/save-ledger.ts';
 import { bootMs } from '../state/peer-contact.ts';
+import { createHeartbeatUrlLoop } from './heartbeat-url-loop.ts';
 import { createTicker, type Service } from './service.ts';
 
 const TICK_MS = 1_000;
 const EXCHANGE_MS = 5_000;
 const PROMOTIONS_MS = 2_000;
-const HEARTBEAT_MS = 60_000;
 
 export function createNotificationLoops(context: NotificationsContext, ports: NotificationPorts): Service[] {
   const { outbox } = context.memory;
@@ -31,15 +31,7 @@ export function createNotificationLoops(context: NotificationsContext, ports: No
           if (!(error instanceof Fault)) throw error;
         }),
     }),
-    createTicker(context, {
-      name: 'heartbeat URL',
-      intervalMs: () => (ports.notifier.settings().heartbeat === null ? EXCHANGE_MS : HEARTBEAT_MS),
-      async tick(signal) {
-        if (ports.notifier.settings().heartbeat === null) return;
-        const result = await ports.notifier.pingHeartbeat(signal);
-        if (result.outcome !== 'delivered') context.log.warn({ code: result.cause.code }, 'the heartbeat URL failed');
-      },
-    }),
+    createHeartbeatUrlLoop(context, ports.notifier),
   ];
 }
 

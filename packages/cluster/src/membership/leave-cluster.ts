@@ -58,7 +58,7 @@ export async function leaveCluster(context: MembershipContext, promoteDatabase: 
       await context.guard.stop();
       await context.replication.clearStandbySource();
     }
-    if (recovery && promoteDatabase) await promoteAlone(context, membership.node_id);
+    if (recovery && promoteDatabase) await promoteAlone(context, membership);
     await stopWaitingForStandbys(context);
     const fate = !recovery
       ? say('Its own database was never replaced.')
@@ -97,7 +97,7 @@ async function tellMain(context: MembershipContext, membership: Membership): Pro
 }
 
 /** Promotes the database of a server that becomes standalone, and deletes the replicated rows of the old cluster. */
-async function promoteAlone(context: MembershipContext, ownNodeId: number): Promise<void> {
+async function promoteAlone(context: MembershipContext, membership: Membership): Promise<void> {
   // First remove the fence (the entry in node.json that keeps this database read-only). With this entry, the panel would
   // make the promoted database read-only again at once. The role in node.json stays secondary, so this server takes no
   // writes if the panel dies here.
@@ -109,9 +109,10 @@ async function promoteAlone(context: MembershipContext, ownNodeId: number): Prom
   await context.rows.transaction(async (rows) => {
     // This database was a copy of main's, so it accepts the logins of all other members. Lock these logins, because the
     // other members must not sign in here any more.
-    const others = (await rows.listNodes()).filter((node) => node.id !== ownNodeId);
+    const others = (await rows.listNodes()).filter((node) => node.id !== membership.node_id);
     await rows.lockLogins(others.flatMap((node) => databaseUsersOf(node.id)));
     await rows.patchConfig({ is_active: false });
     await rows.clearCluster();
+    await rows.moveHeartbeatUrl(membership.cluster_id, null);
   });
 }

@@ -19,6 +19,7 @@ test('safety.md#leavers: a new cluster closes the doors of the one before, and t
   const rows = {
     listNodes: () => Promise.resolve(done.includes('clear undefined') ? [{ id: 3, removed_at: null }] : nodes),
     clearCluster: note('clear'),
+    moveHeartbeatUrl: () => Promise.resolve(),
     lockLogins: note('lock'),
     insertNode: () => Promise.resolve({ id: 3 }),
     listMembers: () => Promise.resolve([]),

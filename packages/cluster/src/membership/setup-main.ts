@@ -106,6 +106,7 @@ async function writeCluster(
       await rows.lockLogins(formerLogins);
       const nodeId = await writeRows(context, rows, plan, before.server_id);
       await endRestoredBackups({ clock: context.clock, random: context.random, rows }, before, plan.displayName, actor);
+      await rows.moveHeartbeatUrl(before.membership?.cluster_id ?? null, plan.clusterId);
       const logins = makeLogins(nodeId, 'a');
       await openMember(rows, { nodeId, publicKey: before.member_keys.public_key, logins });
       const removed = formerMembersAsRemoved(before.membership, nodeId, context.clock.nowMs());

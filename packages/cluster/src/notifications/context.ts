@@ -15,6 +15,7 @@ export interface NotificationsMemory {
   failingChannels: ComponentFacts['failingChannels'];
   enabledChannels: SetupFacts['channels'];
   sightings: { readonly view: View; readonly since: ReadonlyMap<string, number>; readonly uptimeMs: number };
+  heartbeatUrl: ComponentFacts['heartbeatUrl'];
   /** By node id, of the members that answered the last call. */
   readonly notificationReports: Map<number, NotificationReport>;
 }
@@ -26,6 +27,7 @@ export function createNotificationsMemory(): NotificationsMemory {
     failingChannels: [],
     enabledChannels: null,
     sightings: { view: { due: [], present: [], is_complete: false, situation: null }, since: new Map(), uptimeMs: 0 },
+    heartbeatUrl: { lastCall: null, isUnused: false },
     notificationReports: new Map(),
   };
 }

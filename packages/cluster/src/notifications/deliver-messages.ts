@@ -41,7 +41,9 @@ export function createCourier(context: NotificationsContext, ports: Notification
     const { nodeId, name } = identityOf(context);
     const attempts = entry.attempts + 1;
     context.memory.deliveryCounts[result.outcome] += 1;
-    if (result.outcome === 'retry') {
+    const reached = result.outcome === 'delivered' ? [] : [...(entry.reached ?? []), ...(result.reached ?? [])];
+    // A deferred recipient must not keep the next messages from the others.
+    if (result.outcome === 'retry' && reached.length === 0) {
       const untilMs = bootMs(context) + retryPauseMs(attempts, result.afterMs);
       pauses.set(channel.id, { untilMs, updatedAt: channel.updated_at });
     }
@@ -53,6 +55,7 @@ export function createCourier(context: NotificationsContext, ports: Notification
       last_attempt_ms: context.clock.nowMs(),
       cause: result.outcome === 'delivered' ? null : result.cause,
       refused: result.outcome === 'final' ? [...entry.refused, nodeId] : entry.refused,
+      ...(reached.length === 0 ? {} : { reached }),
     };
     putEntries(context, [tried]);
   };
@@ -74,13 +77,22 @@ async function render(
   context: NotificationsContext,
   { loadRenderer }: NotificationPorts,
   { language }: Channel,
-  { message: { id, type, title, text, data, at_ms: atMs } }: Entry,
+  { message: { id, type, title, text, data, at_ms: atMs }, reached }: Entry,
 ): Promise<OutgoingMessage> {
   const inWords = await loadRenderer(language);
   const at = new Date(atMs).toISOString();
   // The sender is the one server that is known to answer.
   const link = new URL('/settings/cluster', ownEndpoints(context).api_url).href;
-  return { id, type, at, title: inWords(title), text: inWords(inTurn(text, say('Time: {at}', { at }))), link, data };
+  return {
+    id,
+    type,
+    at,
+    title: inWords(title),
+    text: inWords(inTurn(text, say('Time: {at}', { at }))),
+    link,
+    data,
+    reached,
+  };
 }
 
 /** Gives up what cannot be sent any more, and renews the facts for the conditions and the metrics. */

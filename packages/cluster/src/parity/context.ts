@@ -1,6 +1,7 @@
 /** What the code in `parity/` uses, and what it keeps in memory. */
 import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
+import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
 import type { Ports } from '../ports/ports.ts';
 import type { StateMemory, StateContext } from '../state/context.ts';
 
@@ -14,12 +15,13 @@ export interface ParityMemory {
   hookNames: readonly string[] | undefined;
   /** The databases whose indexes another version of a library has sorted, as last read. */
   foreignOrders: readonly ForeignOrder[];
+  unknownTimeZone: ComponentFacts['unknownTimeZone'];
   /** On a secondary: the running fetch of main's pictures. */
   uploadsPull: Promise<void> | null;
 }
 
 export function createParityMemory(): ParityMemory {
-  return { parity: null, hookNames: undefined, foreignOrders: [], uploadsPull: null };
+  return { parity: null, hookNames: undefined, foreignOrders: [], unknownTimeZone: null, uploadsPull: null };
 }
 
 export interface ParityContext

@@ -1,6 +1,6 @@
 /** Sends notifications. Secrets stay behind this port, and nothing in it needs the database (docs/notifications.md). */
 import { z } from 'zod';
-import type { NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
+import type { HeartbeatCall, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import type { Reason } from '@proxpanel/contracts/primitives';
 
 /** Plain text in the channel's language. Each sender escapes and shortens it for its own format. */
@@ -16,21 +16,27 @@ export interface OutgoingMessage {
   readonly link: string | null;
   /** More fields for a webhook's `data`. */
   readonly data: Readonly<Record<string, unknown>>;
+  /** The recipients of an e-mail who have it from an earlier attempt. */
+  readonly reached?: readonly string[] | undefined;
 }
 
 /** `cause` never quotes the receiver. `afterMs` is the pause that the receiver asks for. */
-export type SendResult =
-  | { readonly outcome: 'delivered' }
-  | { readonly outcome: 'retry'; readonly cause: Reason; readonly afterMs: number | null }
-  | { readonly outcome: 'final'; readonly cause: Reason };
+export type Failure = (
+  { readonly outcome: 'retry'; readonly afterMs: number | null } | { readonly outcome: 'final' }
+) & {
+  readonly cause: Reason;
+  /** The recipients of an e-mail for whom this attempt has succeeded. */
+  readonly reached?: readonly string[];
+};
+export type SendResult = { readonly outcome: 'delivered' } | Failure;
 
 export interface NotifierPort {
   /** From memory. Includes disabled channels. */
   settings(): NotificationSettings;
   /** One attempt with a time limit. Never throws. */
   send(channelId: string, message: OutgoingMessage, signal: AbortSignal): Promise<SendResult>;
-  /** Calls the heartbeat URL once. Never throws. */
-  pingHeartbeat(signal: AbortSignal): Promise<SendResult>;
+  /** Calls the heartbeat URL once, and keeps the result for `settings`. null: there is no URL. Never throws. */
+  pingHeartbeat(signal: AbortSignal): Promise<HeartbeatCall | null>;
 }
 
 export const targetRowSchema = z.object({

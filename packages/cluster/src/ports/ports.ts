@@ -178,6 +178,8 @@ export interface ClusterRows extends MemberRows, ChecklistRows {
   patchNode(id: number, patch: NodePatch): Promise<void>;
   /** Deletes all rows of an earlier, inactive cluster: nodes and promotions. Events stay. */
   clearCluster(): Promise<void>;
+  /** Gives the heartbeat URL of the cluster `from`, or of no cluster, to the cluster `to`. null: deletes it. */
+  moveHeartbeatUrl(from: string | null, to: string | null): Promise<void>;
   /** May be repeated: an event whose id is already there is not stored again. */
   appendEvents(events: readonly ClusterEvent[]): Promise<void>;
   insertPromotion(promotion: Promotion): Promise<void>;

@@ -7,6 +7,7 @@ import type { LowerSetting, ReplayFacts } from '@proxpanel/failover/decision/obs
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { WalRetention } from '@proxpanel/failover/replication/release-slots';
 import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
+import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
 import type { TextOrder } from '@proxpanel/failover/health/collation';
 import type { BootMs, WallMs } from './clocks.ts';
 import type { DiskUsage } from './disk-usage.ts';
@@ -92,6 +93,8 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   positions(): Promise<WalPositions>;
   limits(): Promise<PostgresLimits>;
   textOrder(): Promise<TextOrderFacts>;
+  /** Returns the business time zone and its substitute, if this server's tzdata lacks the name. */
+  unknownTimeZone(): Promise<ComponentFacts['unknownTimeZone']>;
   databaseBytes(): Promise<number>;
   /** Returns the directories in which a clone of this server makes its tablespaces. */
   tablespaceHomes(): Promise<readonly string[]>;

@@ -73,6 +73,8 @@ export function readComponentFacts(
     failedHooks: memory.failedHooks,
     placement: placementFacts(context, membership),
     failingChannels: memory.failingChannels,
+    heartbeatUrl: memory.heartbeatUrl,
+    unknownTimeZone: memory.unknownTimeZone,
     pendingRestart: memory.pendingRestart.map(({ name }) => name),
     loweredSettings: loweredProblem(own.commands, loweredSettings(context)),
     textOrder: textOrderProblem(context),

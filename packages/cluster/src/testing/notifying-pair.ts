@@ -16,6 +16,7 @@ import { BOOT_MS, NOW_MS, seenByMain } from './seen-cluster.ts';
 
 export const MINUTE = 60_000;
 export const UP: SendResult = { outcome: 'delivered' };
+const DEFERRED = { outcome: 'retry', cause: { code: 'smtp_status', sentence: 'Deferred.' }, afterMs: null } as const;
 const CLUSTER_ID = randomUUID();
 
 const channel = (settings: object): Channel =>
@@ -37,14 +38,18 @@ function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: Se
     found: [] as readonly Ledger[],
     save: (ledgers: readonly Ledger[]) => Promise.resolve(void (file.found = ledgers)),
   };
-  const outside = { result: UP, answers: true };
+  const outside = { result: UP, answers: true, greylists: false };
   const ports: NotificationPorts = {
     file,
     loadRenderer: () => Promise.resolve(({ sentence }) => sentence),
     notifier: {
       settings: () => ({ channels, heartbeat: null }),
-      pingHeartbeat: () => Promise.resolve(UP),
+      pingHeartbeat: () => Promise.resolve(null),
       send(channelId, message) {
+        if (outside.greylists) {
+          if (message.reached === undefined) sent.push({ ...message, nodeId, channelId });
+          return Promise.resolve({ ...DEFERRED, reached: message.reached === undefined ? ['day@isp.test'] : [] });
+        }
         if (outside.result === UP) sent.push({ ...message, nodeId, channelId });
         return Promise.resolve(outside.result);
       },

@@ -175,6 +175,7 @@ function portsOf(copied: CopiedRows, self: () => Server, other: Answers = {}): O
       hindrances: { archiver: null, senders: [] },
     }),
     limits: () => LIMITS,
+    unknownTimeZone: () => null,
     textOrder: () => ({ installed: {}, used: {}, foreign: [] }),
     endOfWal: () => END_LSN,
     // The other PostgreSQL does not answer.

@@ -82,6 +82,8 @@ const entrySchema = z.object({
   cause: reasonSchema.nullable(),
   /** The servers that got a final refusal. */
   refused: nodeIdsSchema,
+  /** The recipients of an e-mail who have it, although others do not. Missing: nobody, or an older panel has copied this. */
+  reached: z.array(z.string()).readonly().optional(),
 });
 export type Entry = z.infer<typeof entrySchema>;
 export type Message = Entry['message'];

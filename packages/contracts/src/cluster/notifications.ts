@@ -3,6 +3,7 @@ import { z } from 'zod';
 import {
   displayNameSchema,
   hostSchema,
+  okReplySchema,
   portSchema,
   reasonSchema,
   sentenceSchema,
@@ -80,9 +81,22 @@ export const heartbeatUrlSchema = z.object({ url_host: z.string() });
 /** null removes the URL. */
 export const heartbeatUrlBodySchema = z.strictObject({ url: urlSchema.nullable() });
 
+const heartbeatCallSchema = z.object({
+  at: timestampSchema,
+  /** null: the monitor took the call. */
+  cause: reasonSchema.nullable(),
+  failures_in_a_row: z.int(),
+});
+export type HeartbeatCall = z.infer<typeof heartbeatCallSchema>;
+/** `last_call` is main's test of the URL, which is saved even if that fails. */
+export const heartbeatUrlReplySchema = okReplySchema.extend({ last_call: heartbeatCallSchema.optional() });
+
 export const notificationSettingsSchema = z.object({
   channels: z.array(channelSchema),
-  heartbeat: heartbeatUrlSchema.nullable(),
+  /** `last_call` is this server's. Missing: it has not called the URL yet. */
+  heartbeat: heartbeatUrlSchema.extend({ last_call: heartbeatCallSchema.optional() }).nullable(),
+  /** A URL that is not called, because it was set in another cluster, for example before a restore. */
+  unused_heartbeat: heartbeatUrlSchema.optional(),
 });
 export type NotificationSettings = z.infer<typeof notificationSettingsSchema>;
 

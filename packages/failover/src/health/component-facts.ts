@@ -1,5 +1,6 @@
 /** Facts about the parts of each server. Fields in snake case are those of the status. */
 import type { DiskRoom } from './disk-space.ts';
+import type { HeartbeatCall } from '@proxpanel/contracts/cluster/notifications';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type {
   ForeignSlot as ReportedSlot,
@@ -24,6 +25,9 @@ export interface ComponentFacts {
   readonly heartbeatFailure: Phrase | null;
   readonly failedHooks: readonly { readonly name: string; readonly message: Phrase }[];
   readonly failingChannels: readonly { id: string; name: string; cause: Sentence }[];
+  readonly heartbeatUrl: { readonly lastCall: HeartbeatCall | null; readonly isUnused: boolean };
+  /** The business time zone, which this server's PostgreSQL lacks, and the zone that it uses instead. */
+  readonly unknownTimeZone: { readonly zone: string; readonly used: string } | null;
   /** `unaware`: members that have not confirmed that only an admin may promote them. */
   readonly placement: {
     readonly failure: Sentence | null;

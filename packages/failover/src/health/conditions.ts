@@ -11,7 +11,8 @@ import { ROW_OF_START, ROWS_OF_NO_TAKEOVER, ROWS_OF_OUTLOOK } from './protection
 import { ROW_OF_FAILING_TAKEOVER, ROW_OF_UNKNOWN_READINESS, ROWS_OF_READINESS } from './readiness-rules.ts';
 import { ROW_OF_ARBITER_BESIDE, ROWS_OF_SERVICES } from './service-rules.ts';
 import { ROWS_OF_REPLICATION } from './replication-rules.ts';
-import { ROW_OF_FAILING_CHANNEL } from './notification-rules.ts';
+import { ROWS_OF_NOTIFICATIONS } from './notification-rules.ts';
+import { ROW_OF_UNKNOWN_TIME_ZONE } from './time-zone-rules.ts';
 import { ROWS_OF_DISKS } from './disk-rules.ts';
 import { ROWS_OF_RADIUS } from './radius-rules.ts';
 import { ROWS_OF_CONFIGURATION } from './configuration-rules.ts';
@@ -35,7 +36,8 @@ const ROWS: readonly VerdictRow[] = [
   ...ROWS_OF_RADIUS,
   ...ROWS_OF_CONFIGURATION,
   ...ROWS_OF_SECURITY,
-  ROW_OF_FAILING_CHANNEL,
+  ROW_OF_UNKNOWN_TIME_ZONE,
+  ...ROWS_OF_NOTIFICATIONS,
   ...ROWS_OF_BACKUPS,
   ...ROWS_OF_PLACEMENT,
   ROW_OF_UNKNOWN_READINESS,

@@ -2,7 +2,9 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { check } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
-export const ROW_OF_FAILING_CHANNEL: VerdictRow = check({
+const MIN_HEARTBEAT_FAILURES = 3;
+
+const FAILING_CHANNEL: VerdictRow = check({
   code: 'channel_failing',
   ignoresPause: true,
   notice: null,
@@ -14,3 +16,30 @@ export const ROW_OF_FAILING_CHANNEL: VerdictRow = check({
       remedy: inTurn(cause, say('Check the channel under Notifications, and save it.')),
     })),
 });
+
+export const ROWS_OF_NOTIFICATIONS: readonly VerdictRow[] = [
+  FAILING_CHANNEL,
+  check({
+    code: 'heartbeat_url_failing',
+    ignoresPause: true,
+    notice: null,
+    when: ({ heartbeatUrl: { lastCall } }) =>
+      lastCall?.cause != null &&
+      lastCall.failures_in_a_row >= MIN_HEARTBEAT_FAILURES && {
+        message: say('Calls to the heartbeat URL fail.'),
+        remedy: inTurn(lastCall.cause, say('Check the URL under Notifications, and set it again.')),
+      },
+  }),
+  check({
+    code: 'heartbeat_url_unused',
+    notice: null,
+    when: ({ heartbeatUrl: { isUnused } }) =>
+      isUnused && {
+        nodeId: null,
+        message: say('The heartbeat URL is not called, because it was set in another cluster.'),
+        remedy: say(
+          'If this server replaces that cluster, set the URL again under Notifications. Otherwise remove it.',
+        ),
+      },
+  }),
+];

@@ -11,6 +11,8 @@ const HELP_AFTER_MS = 30_000;
 const MAX_BACKOFF_MS = 300_000;
 const MAX_RETRY_AFTER_MS = 3_600_000;
 const MIN_FAILURES = 5;
+/** About 20 min, which outlasts the usual greylisting. */
+const MIN_DEFERRALS = 12;
 
 const idOf = (entry: Entry): string => `${entry.message.id} ${entry.channel_id}`;
 
@@ -39,19 +41,26 @@ export function expireEntries(entries: readonly Entry[], nowMs: number): Entry[]
   return entries.toReversed().map(expire).toReversed();
 }
 
-/** Returns the oldest entry that this server should try, so that an end never overtakes its beginning. */
+/**
+ * Returns the oldest entry that this server should try, so that an end never overtakes its beginning. An e-mail that only some
+ * recipients still lack comes last, and has its own pause.
+ */
 export function nextEntry(
   entries: readonly Entry[],
   channelId: string,
   { nodeId, isSender, nowMs }: { readonly nodeId: number; readonly isSender: boolean; readonly nowMs: number },
 ): Entry | undefined {
-  return entries.find(({ channel_id: id, state, refused, message }) => {
+  const open = entries.filter(({ channel_id: id, state, refused, message }) => {
     if (id !== channelId || state === 'delivered') return false;
     const ageMs = nowMs - message.at_ms;
     if (state === 'pending') return isSender || ageMs >= HELP_AFTER_MS;
     // A mail relay may refuse one server's address and accept another's.
     return refused.length > 0 && !refused.includes(nodeId) && ageMs < HELP_AFTER_MS;
   });
+  // A time in the future comes from a clock that was ahead.
+  const isDue = ({ last_attempt_ms: lastMs, attempts }: Entry): boolean =>
+    Math.abs(nowMs - (lastMs ?? 0)) >= retryPauseMs(attempts, null);
+  return open.find(({ reached }) => reached === undefined) ?? open.find(isDue);
 }
 
 export function retryPauseMs(attempts: number, askedMs: number | null): number {
@@ -61,7 +70,9 @@ export function retryPauseMs(attempts: number, askedMs: number | null): number {
 /** Attempts before the channel's last change do not count. */
 export function whyChannelFails(entries: readonly Entry[], channelId: string, changedMs: number): Reason | null {
   const last = entries.findLast((entry) => entry.channel_id === channelId && (entry.last_attempt_ms ?? 0) > changedMs);
-  return last !== undefined && (last.state === 'failed' || last.attempts >= MIN_FAILURES) ? last.cause : null;
+  if (last === undefined) return null;
+  const limit = last.reached === undefined ? MIN_FAILURES : MIN_DEFERRALS;
+  return last.state === 'failed' || last.attempts >= limit ? last.cause : null;
 }
 
 export function hasDelivered(entries: readonly Entry[], channelId: string, changedMs: number): boolean {

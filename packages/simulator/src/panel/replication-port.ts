@@ -151,6 +151,7 @@ const harmless = {
       max_prepared_transactions: 0,
       max_locks_per_transaction: 64,
     }),
+  unknownTimeZone: () => Promise.resolve(null),
   textOrder: () => Promise.resolve({ installed: {}, used: {}, foreign: [] }),
   databaseBytes: () => Promise.resolve(1e9),
   tablespaceHomes: () => Promise.resolve([]),

@@ -96,6 +96,7 @@ function rowsOf({ read, change }: Store, nowText: () => string): ClusterRows {
         return { ...tables, nodes: tables.nodes.map((node) => (node.id === id ? { ...node, ...patch } : node)) };
       }),
     clearCluster: () => change((tables) => ({ ...tables, ...NO_CLUSTER })),
+    moveHeartbeatUrl: () => change((tables) => tables),
     // Nobody reads the events here. But a write of them must fail when any other write would.
     appendEvents: () => change((tables) => tables),
     insertPromotion: (promotion) =>

@@ -5,6 +5,7 @@ import { plainText } from '../plain-text.ts';
 import { callReceiver } from '../call-receiver.ts';
 
 const MAX_SLACK_LENGTH = 4_000;
+const MAX_DISCORD_LENGTH = 2_000;
 
 interface WebhookTarget {
   readonly url: string;
@@ -18,7 +19,7 @@ export async function sendWebhook(
   message: OutgoingMessage,
   signal: AbortSignal,
 ): Promise<SendResult> {
-  const body = JSON.stringify(target.format === 'slack' ? slackBody(message) : standardBody(message));
+  const body = JSON.stringify(target.format === 'slack' ? slackBody(message, target.url) : standardBody(message));
   const now = new Date(target.nowMs);
   const headers: Record<string, string> = {
     'webhook-id': message.id,
@@ -34,7 +35,13 @@ function standardBody({ id, type, at, title, text, link, data }: OutgoingMessage
   return { type, timestamp: at, data: { ...data, id, title, text, link } };
 }
 
-function slackBody(message: OutgoingMessage): object {
-  const text = plainText(message, MAX_SLACK_LENGTH);
-  return { text: text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'), mrkdwn: false };
+const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+
+function slackBody(message: OutgoingMessage, url: string): object {
+  let length = MAX_SLACK_LENGTH;
+  // Discord takes this format at a URL that ends in /slack. It refuses a long text, which would hold up all later messages.
+  if (new URL(url).pathname.endsWith('/slack')) {
+    while (length > 0 && escaped(plainText(message, length)).length > MAX_DISCORD_LENGTH) length -= 100;
+  }
+  return { text: escaped(plainText(message, length)), mrkdwn: false };
 }

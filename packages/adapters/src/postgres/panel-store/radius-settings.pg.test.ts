@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { RADIUS_SETTINGS } from '../migrations/radius-settings.ts';
+import { findUnknownTimeZone } from '../server/time-zone.ts';
 import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
 import { createCountStore } from './counts.ts';
@@ -127,9 +128,12 @@ test.each([
   expect(await createBusinessCalendar(database.panel).startOfDay(Date.parse(at))).toBe(start);
 });
 
-test('a server that does not know the zone still answers', async () => {
+test('a server that does not know the zone still answers, and can say so', async () => {
+  expect(await findUnknownTimeZone(database.panel)).toBeNull();
   await database.server.query("UPDATE radius_settings SET time_zone = 'Asia/Renamed'");
   expect(await database.server.query('SELECT value FROM radgroupreply')).toHaveLength(1);
+  const [own] = await database.panel.query<{ used: string }>("SELECT current_setting('TimeZone') AS used");
+  expect(await findUnknownTimeZone(database.panel)).toEqual({ zone: 'Asia/Renamed', ...own });
 });
 
 test.each([

@@ -8,6 +8,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { checklistRowsOf } from './checklist-rows.ts';
 import { appendEvents, listEvents } from './cluster-events.ts';
 import { sqlState } from '../connections/faults.ts';
+import { moveHeartbeatUrl } from './heartbeat-url-row.ts';
 import { memberRowsOf } from './member-rows.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
@@ -111,6 +112,7 @@ function rowsOf(db: Kysely<Tables>, clock: Clock, guard: Guard): ClusterRows {
         await db.deleteFrom('cluster_nodes').execute();
         await db.deleteFrom('cluster_config').execute();
       }),
+    moveHeartbeatUrl: (from, to) => guard(() => moveHeartbeatUrl(db, from, to)),
     appendEvents: (events) => guard(() => appendEvents(db, events)),
     insertPromotion: (promotion) =>
       guard(async () => {

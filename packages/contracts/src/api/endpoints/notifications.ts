@@ -53,9 +53,9 @@ export const notificationEndpoints = {
     runsOn: 'main',
     method: 'PUT',
     path: '/api/cluster/notifications/heartbeat',
-    summary: 'Set or remove the URL of an outside monitor',
+    summary: 'Set and test, or remove, the URL of an outside monitor',
     body: notifications.heartbeatUrlBodySchema,
-    reply: okReplySchema,
+    reply: notifications.heartbeatUrlReplySchema,
   },
   listDeliveries: {
     access: 'viewer',

@@ -75,9 +75,13 @@ export function WebhookFields({ channel, field }: FieldsProps) {
         hint={channel === null ? undefined : keptHint()}
         {...field('url')}
       />
-      <SelectField label={t`Format`} {...field('format')}>
+      <SelectField
+        label={t`Format`}
+        hint={t`For Discord, add /slack to the URL. Teams is not supported.`}
+        {...field('format')}
+      >
         <option value="standard">{t`Standard Webhooks`}</option>
-        <option value="slack">{t`Slack-compatible`}</option>
+        <option value="slack">{t`Slack, Mattermost, Discord`}</option>
       </SelectField>
       <SecretField
         label={t`Signing secret`}

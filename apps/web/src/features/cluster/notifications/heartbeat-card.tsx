@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { heartbeatUrlBodySchema } from '@proxpanel/contracts/cluster/notifications';
+import { heartbeatUrlBodySchema, type NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
+import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
 import { setHeartbeatUrl } from '../../../api/notifications.ts';
@@ -7,17 +8,21 @@ import { usePanelChange } from '../../../api/panel-changes.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
+import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
+import { Ago } from '../../../ui/server-time.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
+import { DeliveryState } from './delivery-log.tsx';
 
 const purpose = (): string =>
   t`The cluster calls this URL regularly. If all servers are down, your monitor notices the silence.`;
 
-/** The URL is a secret, so the page knows only its host. null: none is set. */
-export function HeartbeatCard({ host }: { host: string | null }) {
+/** The URL is a secret, so the page knows only its host. */
+export function HeartbeatCard({ settings }: { settings: NotificationSettings }) {
+  const host = (settings.heartbeat ?? settings.unused_heartbeat)?.url_host ?? null;
   const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null);
   const reasons = useViewerReasons();
   const show = (next: typeof dialog) => (): void => {
@@ -40,9 +45,38 @@ export function HeartbeatCard({ host }: { host: string | null }) {
           </bdi>
         )}
       </ActRow>
+      {host === null ? null : <LastCall heartbeat={settings.heartbeat} />}
       {dialog === 'edit' ? <HeartbeatDialog onClose={show(null)} /> : null}
       {dialog === 'remove' ? <RemoveHeartbeat onClose={show(null)} /> : null}
     </Card>
+  );
+}
+
+/** `heartbeat` null: the URL is another cluster's. */
+function LastCall({ heartbeat }: Pick<NotificationSettings, 'heartbeat'>) {
+  if (heartbeat === null) {
+    return (
+      <div className="mt-2 text-sm">
+        <Badge tone="warn">
+          <TriangleAlert aria-hidden className="size-3.5" />
+          {t`Not called`}
+        </Badge>
+        <p className="text-ink-2">{t`It was set in another cluster. If this server replaces that cluster, set the URL again.`}</p>
+      </div>
+    );
+  }
+  const call = heartbeat.last_call;
+  return (
+    <div className="mt-2 grid gap-1">
+      <p className="text-sm text-muted">
+        {t`Last call from this server:`} {call === undefined ? t`none yet` : <Ago at={call.at} />}
+      </p>
+      <div role="status">
+        {call === undefined ? null : (
+          <DeliveryState state={call.cause === null ? 'delivered' : 'failed'} cause={call.cause} />
+        )}
+      </div>
+    </div>
   );
 }
 
@@ -57,7 +91,7 @@ function HeartbeatDialog({ onClose }: { onClose: () => void }) {
     <FormDialog
       title={t`Heartbeat URL`}
       description={purpose()}
-      action={t`Save`}
+      action={t`Save and test`}
       {...dialog}
       reasons={[]}
       onClose={onClose}
