@@ -31,7 +31,8 @@ test('safety.md#reports: a report outlives a clean-up on main, replay goes on, a
     const read = () => report.query<{ count: number }>('SELECT count(*)::int AS count FROM sold');
     expect((await read()).rows).toEqual([{ count: 1_000 }]);
     await main.postgres.query('DELETE FROM sold WHERE i <= 500');
-    await main.postgres.query('VACUUM sold');
+    // Newer versions leave empty pages at the table's end. Cutting them off needs the report's lock, which is tested below.
+    await main.postgres.query('VACUUM (TRUNCATE false) sold');
     await main.postgres.query('INSERT INTO sold VALUES (0)');
     // Without protection, replay waits here for 30 s, and then the report ends.
     await waitFor(async () => (await count()) === 501, { describe: 'the replay to go on', deadlineMs: 15_000 });
