@@ -32,7 +32,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0021_radius_spellings': '1977620f968d99cfb8a2015107ba53f2031cbe975c3a9bed30b2983df1268529',
   '0022_reseller_moves': '2001c0153498be1d97dea897d950c86caed5347829b039003fe160b83335c57f',
   '0023_subscriber_edits': 'a3afb106bd4efc8c839e8f4ec55e32dbb94ded785c92b61396624e6adb6a19bc',
-  '0024_retention': 'cc7e7642b16be9ad9a83d0ed7f643ace0624260c17e90913d93772f5e4899a1d',
+  '0024_retention': '27274b56442dfe97fa1c9956242c7198394485f2c8f739a271930eff12faf905',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

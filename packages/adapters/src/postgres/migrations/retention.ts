@@ -14,6 +14,5 @@ export const RETENTION = [
   `CREATE TABLE IF NOT EXISTS cluster_housekeeping (
      the_only boolean PRIMARY KEY DEFAULT true CHECK (the_only),
      trusted_time timestamptz(3),
-     audit_log_from timestamptz(3),
      dropped_index_file bigint)`,
 ] as const;

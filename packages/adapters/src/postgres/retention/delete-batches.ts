@@ -47,9 +47,8 @@ async function deleteBatch(superuser: DatabasePool, kind: RetentionKind, page: n
             LIMIT $3 FOR UPDATE SKIP LOCKED))
          RETURNING 1),
        marked AS (
-         INSERT INTO cluster_housekeeping AS known (audit_log_from)
-         SELECT ${kind === 'audit_log' ? from : 'NULL'} WHERE EXISTS (SELECT FROM deleted)
-         ON CONFLICT (the_only) DO UPDATE SET audit_log_from = greatest(known.audit_log_from, excluded.audit_log_from))
+         INSERT INTO cluster_housekeeping (the_only) SELECT true WHERE EXISTS (SELECT FROM deleted)
+         ON CONFLICT (the_only) DO UPDATE SET the_only = true)
        SELECT count(*) AS rows, ${pagesOf(table)} AS pages FROM deleted`,
       [`(${String(page)},0)`, `(${String(end)},0)`, BATCH_ROWS],
     ),

@@ -145,7 +145,6 @@ test('small batches delete what was counted, and leave what is in use', async ()
     'retention',
   ]);
   expect(await valuesOf('SELECT message FROM cluster_events ORDER BY 1')).toEqual(['last of a', 'last of b']);
-  expect(await valuesOf('SELECT current_date - audit_log_from::date FROM cluster_housekeeping')).toEqual([90]);
 });
 
 test('a batch without expired rows writes nothing, and none waits for a locked row', async () => {
