@@ -91,6 +91,8 @@ export const requirements = {
     program('debootstrap'),
     program('systemd-nspawn', 'systemd-container'),
     program('docker-compose'),
+    program('radclient', 'freeradius-utils'),
+    program('tcpdump'),
     program('age'),
     curl,
   ],
