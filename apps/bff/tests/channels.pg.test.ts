@@ -40,7 +40,11 @@ test('a channel is added, changed and removed through the secondary', async () =
   expect((await panel.post(`${BASE}/channels`, body)).body).toMatchObject({ code: 'DUPLICATE' });
   await panel.expectOk(panel.put(path, { kind: 'webhook', name: 'renamed' }));
   const onMain = await main.panel().signIn();
+  const waitForLine = (text: string) =>
+    waitForStatus(panel, text, ({ setup = [] }) => setup.some(({ sentence }) => sentence.includes(text)));
+  await waitForLine('"renamed" has delivered nothing');
   await onMain.expectOk(onMain.post(`${path}/test`, {}));
+  await waitForLine('"renamed" works');
   expect(receiver.requests).toMatchObject([{ path: `/${SECRET}` }]);
   expect(receiver.requests[0]?.body).toContain('renamed');
   await panel.expectOk(panel.delete(path));

@@ -35,6 +35,8 @@ async function examine(server: TestServer): Promise<{ findings: Finding[]; bad: 
   return { findings, bad: findings.filter(({ state }) => state === 'fault').map(({ sentence }) => sentence) };
 }
 
+const listOn = async (server: TestServer, ...words: string[]) => (await cli(server, 'setup-list', ...words)).stdout;
+
 /** All texts in node.json that are a password, a key or a secret. */
 function secretsIn(value: unknown, isSecret = false): string[] {
   if (typeof value === 'string') return isSecret && value !== '' ? [value] : [];
@@ -53,8 +55,7 @@ test('the doctor finds no fault on a healthy cluster, and looks at everything', 
 });
 
 test('a server sees what the other one lacks, and a declined line holds on both', async () => {
-  const listOn = async (server: TestServer, ...words: string[]) => (await cli(server, 'setup-list', ...words)).stdout;
-  await writeFile(join(main.bff.environment['STATE_DIR'] ?? '', 'backup-schedule'), 'own\n');
+  await writeFile(join(main.stateDirectory, 'backup-schedule'), 'own\n');
   await expect.poll(() => listOn(secondary), { timeout: 30_000 }).toMatch(/open +backups +None .* "secondary" is main/);
   expect(await listOn(secondary, 'decline', 'Backups')).toMatch(/declined +backups/);
   expect(await listOn(main)).toMatch(/declined +backups[^]*open +https[^]*→ on secondary: .* https on/);
@@ -125,6 +126,8 @@ test('a backup of another tool is known on both servers, whichever has told it',
   for (const server of [main, secondary]) {
     await expect.poll(() => consequence(server), { timeout: 30_000 }).toContain('The last backup was made');
   }
+  await rm(join(main.stateDirectory, 'backup-schedule'));
+  await expect.poll(() => listOn(main), { timeout: 30_000 }).toMatch(/done +backups +pg_dump makes/);
 });
 
 test('a failed or overdue backup is a condition on both servers, until one is verified or they are turned off', async () => {

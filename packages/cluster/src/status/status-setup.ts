@@ -41,8 +41,11 @@ function memberOf(context: StatusContext, membership: Membership, node: StatusNo
   };
 }
 
-function otherBackupTool({ memory: { backup, nightlyBackup }, clock }: StatusContext): string | null {
+function otherBackupTool({ memory: { backup, nightlyBackup: nightly }, clock, own }: StatusContext): string | null {
   if (backup == null || clock.nowMs() - Date.parse(backup.at) > MAX_OTHER_BACKUP_AGE_MS) return null;
-  // `proxpanel-backup` reports under this name too, and always with a test restore.
-  return backup.tool === 'pg_dump' && nightlyBackup !== null ? null : backup.tool;
+  // A restore counts as `off` too, because the old servers' tools are gone.
+  if (nightly?.state === 'off') return Date.parse(nightly.at) < Date.parse(backup.at) ? backup.tool : null;
+  // `proxpanel-backup` reports under this name, and always with a test restore.
+  const isOurs = backup.tool === 'pg_dump' && nightly !== null && own.installation.installed_by !== 'hand';
+  return isOurs ? null : backup.tool;
 }
