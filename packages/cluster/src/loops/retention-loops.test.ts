@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -73,7 +74,7 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
     inspect: () => Promise.resolve(world.index),
     async build(signal) {
       world.index.state = await called('build', 'invalid' as const);
-      await clock.sleep(MINUTE_MS, signal);
+      await Promise.race([clock.runFor(MINUTE_MS), once(signal, 'abort')]);
       if (signal.aborted) throw new Fault('DATABASE_DOWN', await called('aborted', 'The connection has ended.'));
       world.index.state = 'valid';
     },
@@ -92,7 +93,7 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
     await clock.runFor(ms);
     return world.calls.splice(0);
   };
-  const operate = (ms: number) => void context.lock.run(say('a join'), () => clock.sleep(ms, context.ending));
+  const operate = (ms: number) => void context.lock.run(say('a join'), () => clock.runFor(ms));
   return { main, context, world, loops, reports, run, operate };
 }
 
