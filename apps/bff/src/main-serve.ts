@@ -15,6 +15,7 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { isSystemStopping } from '@proxpanel/adapters/host/system-shutdown';
 import { sendSignsOfLife } from '@proxpanel/adapters/host/systemd-watchdog';
 import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
+import { besideAddedListener } from './http/added-https.ts';
 import { startHttpServer, type HttpServer } from './http/connections/server.ts';
 import { waitBeforeRetry } from '@proxpanel/cluster/operations/run-plan';
 import { startServices, type RunningServices } from '@proxpanel/cluster/loops/service';
@@ -33,7 +34,8 @@ async function start(): Promise<void> {
   const context: Context = await createContext(environment, log);
   context.cluster.memory.isListOld = true;
   // Start the HTTP server first: the page and /health must answer while the database is away or slow to answer.
-  const server: HttpServer = await startHttpServer(context.app, environment, context.members);
+  const app = besideAddedListener(context.app, context.cluster.memory);
+  const server: HttpServer = await startHttpServer(app, environment, context.members);
   // A server that runs from a copy of a member's disk must do nothing in the cluster. It leaves the cluster here, and waits
   // until its PostgreSQL is fenced (takes no writes any more).
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);

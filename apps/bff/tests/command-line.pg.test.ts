@@ -1,13 +1,15 @@
 /** Tests `proxpanel-cluster` while the panel is down, and beside a running panel (docs/command-line.md). */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { issueCertificate } from '@proxpanel/adapters/testing/issued-certificate';
 import { clusterStatusSchema } from '@proxpanel/contracts/health/status';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
+import { reservePort } from '@proxpanel/testbed/free-port';
 import { joinServers, waitForRole } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { cli, startCli } from './support/command-line.ts';
 import { addSubscriber, readNodeFile, readStatus, subscribersOf } from './support/panel-status.ts';
 
@@ -89,6 +91,29 @@ test('wrong usage ends with 3, a refusal with 1, each with one sentence', async 
   expect(await said(secondary, 'demote', '--yes')).toEqual([1, expect.stringContaining('not main')]);
   expect(await said(secondary, 'promote', '--emergency')).toEqual([1, expect.stringContaining('--yes')]);
   expect(await said(main, 'rejoin')).toEqual([1, expect.stringContaining('This server is main')]);
+});
+
+test('https is switched on and off beside the running panel; a refusal changes nothing', async () => {
+  const port = await reservePort();
+  onTestFinished(port.release);
+  const url = `https://${main.address}:${String(port.value)}/`;
+  const redirect = async () =>
+    (await fetch(main.url, { headers: { accept: 'text/html' }, redirect: 'manual' })).headers.get('location');
+  const file = join(main.directory, 'https.pem');
+  const { cert, key } = await issueCertificate('panel.example.net');
+  writeFileSync(file, key + cert);
+  expect(await said(main, 'https', 'on', '--cert', file, '--port', String(port.value))).toEqual([
+    0,
+    expect.stringMatching(/is for panel.example.net.*a renewal there is loaded/s),
+  ]);
+  expect(await said(main, 'https', 'on', '--self-signed', '--port', String(main.ports.redis))).toEqual([
+    1,
+    expect.stringContaining('Another program uses port'),
+  ]);
+  expect(await redirect()).toBe(url);
+  expect((await main.run(['curl', '-fsk', `${url}primary`])).exitCode).toBe(0);
+  expect(await said(main, 'https', 'off')).toEqual([0, expect.stringContaining('https is off')]);
+  expect(await redirect()).toBeNull();
 });
 
 test('with the panel stopped the status is still told, and that nothing acts by itself', async () => {

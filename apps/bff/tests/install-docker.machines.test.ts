@@ -326,25 +326,41 @@ test('a new subscriber signs in through RADIUS', async () => {
   expect(await signInByRadius(secondary)).toContain('Received Access-Accept');
 });
 
-test('both panels change to https with a key that only root can read, and find each other again', async () => {
-  await expect(follow(main, commands.https)).rejects.toThrow('https.crt');
-  expect(await inPanel(main, 'cat', '/etc/proxpanel/panel.env')).not.toContain('TLS_CERT_PATH');
-  await inPanel(secondary, 'proxpanel-cluster', 'hold', '--for', '15m', '--reason', 'https');
+/** Returns the command that asks for this path and checks the certificate. */
+const curlAt = ({ host }: DockerHost, path: string) =>
+  `curl -fsS --cacert https.crt https://${host.managementAddress}${path}`;
+
+test('both panels add https with a key that only root can read, and nothing restarts', async () => {
+  await expect(follow(main, commands.https)).rejects.toThrow('neither a certificate');
+  expect(await inPanel(main, 'proxpanel-cluster', 'https', 'on', '--cert', '/root/https.crt')).toContain('--cert -');
   for (const server of [main, secondary]) {
-    const address = server.host.managementAddress;
-    const names = `-subj /CN=panel -addext subjectAltName=IP:${address}`;
+    const pid = await inPanel(server, 'cat', '/tmp/panel.pid');
+    const names = `-subj /CN=panel -addext subjectAltName=IP:${server.host.managementAddress}`;
     await follow(
       server,
       `openssl req -x509 -newkey rsa:2048 -nodes -days 90 ${names} -keyout https.key -out https.crt`,
     );
-    await follow(server, commands.https);
-    await waitFor(() => follow(server, `curl -fsS --cacert https.crt https://${address}/health`), {
-      describe: 'https',
-    });
+    expect(await follow(server, commands.https)).toContain('https is on');
+    await follow(server, curlAt(server, '/health'));
+    expect(await inPanel(server, 'cat', '/tmp/panel.pid')).toBe(pid);
+  }
+});
+
+test('https.md#only-https: both panels move to port 443, and find each other again', async () => {
+  const move = String.raw`tar -ch https.crt https.key | docker exec -i proxpanel-api sh -ec 'cd /etc/proxpanel; umask 077; tar -x
+    printf "%s\n" PORT=443 TLS_CERT_PATH=$PWD/https.crt TLS_KEY_PATH=$PWD/https.key |
+      /usr/lib/proxpanel/env-file set panel.env >panel.env.new
+    mv panel.env.new panel.env'
+    docker restart --time 150 proxpanel-api`;
+  await inPanel(secondary, 'proxpanel-cluster', 'hold', '--for', '15m', '--reason', 'https');
+  for (const server of [main, secondary]) {
+    await follow(server, move);
+    await waitFor(() => follow(server, curlAt(server, '/health')), { describe: 'https' });
   }
   await waitUntilItFollows(main);
   await inPanel(secondary, 'proxpanel-cluster', 'hold', '--end');
   for (const server of [main, secondary]) await waitUntilProtected(server);
+  expect(await inPanel(main, 'proxpanel-cluster', 'https', 'off')).toContain('TLS_CERT_PATH is set');
 });
 
 test('a backup passes its test restore', async () => {

@@ -30,6 +30,7 @@ import { openPanel, type HostPanel } from './open-panel.ts';
 import { runArbiterCheck } from './commands/arbiter-check.ts';
 import { runBackup } from './commands/backup.ts';
 import { runDoctor, type DoctorOptions } from './commands/doctor.ts';
+import { addHttpsCommand } from './commands/https.ts';
 import { addImportCommand, runImport, type ImportFlags } from './commands/import.ts';
 import { runOldData, type OldDataOptions } from './commands/old-data.ts';
 import { findRadiusMisuse, runRadius, type RadiusOptions } from './commands/radius.ts';
@@ -313,6 +314,7 @@ addUndeleteCommands(program, {
 addImportCommand(program).action(async (file: string, flags: ImportFlags) => {
   exitCode = await runImport(readCliEnvironment(givenEnvFile()), terminal, file, flags);
 });
+addHttpsCommand(program, () => readCliEnvironment(givenEnvFile()), terminal);
 addPlacementCommands(program, withPanel, terminal);
 addSetupListCommand(program, withPanel, terminal);
 addTokenCommands(program, withPanel, () => readCliEnvironment(givenEnvFile()));

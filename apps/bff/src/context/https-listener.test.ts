@@ -14,6 +14,8 @@ import { startServices } from '@proxpanel/cluster/loops/service';
 import { createStateMemory } from '@proxpanel/cluster/state/context';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { reservePort } from '@proxpanel/testbed/free-port';
+import { besideAddedListener } from '../http/added-https.ts';
+import { startHttpServer } from '../http/connections/server.ts';
 import { PASSWORDS, startTestApp } from '../http/testing/test-app.ts';
 import { createHttpsListener, readStoredListener } from './https-listener.ts';
 
@@ -32,8 +34,8 @@ async function aPanel(trustedProxies: string[] = []) {
   await writeFile(join(stateDir, 'index.html'), '<html></html>');
   const reserved = await reservePort();
   const memory = createStateMemory();
-  const httpsPort = () => (memory.https?.isListening === true ? memory.https.port : null);
-  const { app, url } = await startTestApp({ webDist: stateDir, trustedProxies, httpsPort });
+  const { app } = await startTestApp({ webDist: stateDir, trustedProxies });
+  const plain = await startHttpServer(besideAddedListener(app.app, memory), { host, port: 0, tls: null });
   const environment = { host, nodeAddress: host, postgresAgent: null, stateDir, tls: null };
   const members = { readCertificate: () => Promise.resolve(null), answerReplica: () => undefined };
   const cluster = { clock, log: recordingLog(), memory };
@@ -41,7 +43,7 @@ async function aPanel(trustedProxies: string[] = []) {
     startServices([createHttpsListener(environment, { app: app.app, members, cluster })], cluster.log);
   let running = start();
   onTestFinished(async () => {
-    await running.stop();
+    await Promise.all([running.stop(), plain.stop(0)]);
     await reserved.release();
     await rm(stateDir, { recursive: true });
   });
@@ -55,7 +57,7 @@ async function aPanel(trustedProxies: string[] = []) {
     environment,
     memory,
     port,
-    url,
+    url: `http://${host}:${String(plain.address.port)}`,
     secureUrl: `https://${host}:${String(port)}`,
     save,
     async turnOn(issued: Issued) {

@@ -1,6 +1,7 @@
 /** What changes for requests once `proxpanel-cluster https on` has added its listener (docs/https.md#what-changes). */
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Request, RequestHandler } from 'express';
+import type { StateMemory } from '@proxpanel/cluster/state/context';
 import { isNavigation } from './navigation.ts';
 
 const HSTS = 'Strict-Transport-Security';
@@ -8,6 +9,7 @@ const HSTS = 'Strict-Transport-Security';
 const HSTS_VALUE = 'max-age=86400';
 
 const addedRequests = new WeakMap<IncomingMessage, { readonly isSelfSigned: boolean }>();
+const httpsPorts = new WeakMap<IncomingMessage, number>();
 
 /** Returns the app for the added listener. */
 export function onAddedListener(app: RequestListener, isSelfSigned: () => boolean): RequestListener {
@@ -29,15 +31,21 @@ export function limitHsts(request: IncomingMessage, response: ServerResponse): v
   else response.setHeader(HSTS, HSTS_VALUE);
 }
 
-/** Sends a browser that opens a page to https. `httpsPort` returns null while the listener is not open. */
-export function redirectPages(httpsPort: () => number | null): RequestHandler {
-  return (request, response, next) => {
-    const port = httpsPort();
-    const target = port === null || !isNavigation(request) || isProxied(request) ? null : secureUrlOf(request, port);
-    if (target === null) next();
-    else response.status(307).set('Cache-Control', 'no-store').location(target).end();
+/** Returns the app for the panel's own port. Its pages are redirected while the added listener is open. */
+export function besideAddedListener(app: RequestListener, memory: Pick<StateMemory, 'https'>): RequestListener {
+  return (request, response) => {
+    if (memory.https?.isListening === true) httpsPorts.set(request, memory.https.port);
+    app(request, response);
   };
 }
+
+/** Sends a browser that opens a page to https. */
+export const redirectPages: RequestHandler = (request, response, next) => {
+  const port = httpsPorts.get(request);
+  const target = port === undefined || !isNavigation(request) || isProxied(request) ? null : secureUrlOf(request, port);
+  if (target === null) next();
+  else response.status(307).set('Cache-Control', 'no-store').location(target).end();
+};
 
 /** A proxy that ends https itself would send the browser round in a circle, whether it is trusted or not. */
 function isProxied(request: Request): boolean {
@@ -46,7 +54,7 @@ function isProxied(request: Request): boolean {
 }
 
 function secureUrlOf({ headers, socket, originalUrl }: Request, port: number): string | null {
-  if ('encrypted' in socket || headers.host === undefined || !originalUrl.startsWith('/')) return null;
+  if (headers.host === undefined || !originalUrl.startsWith('/')) return null;
   const called = URL.parse(`http://${headers.host}`);
   // Another port than ours is a tunnel or a port mapping, which does not lead to the listener.
   if (called === null || !['', String(socket.localPort)].includes(called.port)) return null;

@@ -31,8 +31,6 @@ export interface AppDeps extends RegistrarDeps, AccessLogDeps {
    * whether it used https.
    */
   readonly trustedProxies: readonly string[];
-  /** Returns the port of the listener that `proxpanel-cluster https on` has added. null: none is open. */
-  readonly httpsPort?: () => number | null;
   /**
    * Says whether this server takes writes. Each write asks this, so it must be fast: return a value from memory that is
    * updated after each change.
@@ -75,7 +73,7 @@ export function createApp(deps: AppDeps): App {
     ]),
   );
   app.use(createUnknownRoute(registry));
-  app.use(redirectPages(deps.httpsPort ?? (() => null)));
+  app.use(redirectPages);
   app.use(servePages(deps.webDist));
   app.use(() => {
     throw new Fault('NOT_FOUND', 'There is nothing under this address.');

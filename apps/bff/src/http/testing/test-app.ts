@@ -84,7 +84,6 @@ export interface TestAppOptions {
   readonly webDist?: string;
   readonly logLevel?: 'trace';
   readonly trustedProxies?: string[];
-  readonly httpsPort?: () => number | null;
   readonly peerAuth?: PeerAuthPort;
   readonly relay?: Partial<RelayDeps>;
   readonly encryptionKey?: string;
@@ -187,7 +186,6 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     },
     webDist: options.webDist ?? '/nonexistent/web/dist',
     trustedProxies: options.trustedProxies ?? [],
-    httpsPort: options.httpsPort ?? (() => null),
     logHasRoom: () => true,
     writes: () => state.writes,
     roleView: () => state.role,
