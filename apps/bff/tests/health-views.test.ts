@@ -40,6 +40,19 @@ const FAULTS: [code: string, exitCode: number, inject: (cluster: SeenCluster) =>
     },
   ],
   ['recovery_setting', 1, inMemory({ recoverySettings: [{ name: 'restore_command', effect: 'runs', source: null }] })],
+  [
+    'https_failing',
+    1,
+    inMemory({
+      https: {
+        port: 443,
+        isListening: true,
+        isSelfSigned: false,
+        endsAt: '2100-01-01T00:00:00Z',
+        problem: { sentence: 'Bad.' },
+      },
+    }),
+  ],
   ['hook_failed', 1, inMemory({ failedHooks: [{ name: 'dns', message: 'It failed.' }] })],
   ['channel_failing', 1, inMemory({ failingChannels: [{ id: 'a', name: 'NOC', cause: { sentence: 'Refused.' } }] })],
   ['time_zone_unknown', 1, inMemory({ unknownTimeZone: { zone: 'Asia/Calcutta', used: 'Etc/UTC' } })],

@@ -135,8 +135,8 @@ function judgeCertificates(main: ParitySide, other: ParitySide, nowMs: number, l
       sentences.push(say('"{name}": its certificate cannot be read.', { name }));
       continue;
     }
-    const daysLeft = Math.floor((Date.parse(facts.certificate_ends_at) - nowMs) / DAY_MS);
-    if (daysLeft < CERTIFICATE_WARN_DAYS) state = 'differs';
+    const { daysLeft, isDue } = certificateAge(facts.certificate_ends_at, nowMs);
+    if (isDue) state = 'differs';
     sentences.push(
       daysLeft < 0
         ? say('"{name}": its certificate has ended.', { name })
@@ -144,6 +144,12 @@ function judgeCertificates(main: ParitySide, other: ParitySide, nowMs: number, l
     );
   }
   return line(state, sentences.length === 0 ? say('Neither serves TLS itself.') : inTurn(...sentences));
+}
+
+/** `isDue`: it should have been renewed by now. */
+export function certificateAge(endsAt: string, nowMs: number): { daysLeft: number; isDue: boolean } {
+  const daysLeft = Math.floor((Date.parse(endsAt) - nowMs) / DAY_MS);
+  return { daysLeft, isDue: daysLeft < CERTIFICATE_WARN_DAYS };
 }
 
 function compareClocks(main: ParitySide, other: ParitySide, line: Line): ParityLine {

@@ -8,6 +8,7 @@ import { withoutCommand } from '@proxpanel/contracts/messages/say';
 import { loweredProblem } from '../observing/lowered-settings.ts';
 import { replayCure } from '../observing/replay-cure.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
+import { certificateAge } from '../parity/compare-parity.ts';
 import { textOrderProblem } from '../parity/watch-text-order.ts';
 import { fenceFaultOf } from '../peers/fence-database.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -79,8 +80,15 @@ export function readComponentFacts(
     loweredSettings: loweredProblem(own.commands, loweredSettings(context)),
     textOrder: textOrderProblem(context),
     promoteCommand: membership === null ? null : promoteCommand(context, membership),
+    https: httpsFacts(context),
     arbiterGap: isArbiterExposed ? own.arbiterGap : null,
   };
+}
+
+function httpsFacts({ memory: { https }, clock }: StatusContext): ComponentFacts['https'] {
+  if (https === null) return { problem: null, isListening: false, expiresInDays: null };
+  const { daysLeft, isDue } = certificateAge(https.endsAt, clock.nowMs());
+  return { problem: https.problem, isListening: https.isListening, expiresInDays: isDue ? daysLeft : null };
 }
 
 function nodeFacts(context: StatusContext, membership: Membership, node: StatusNode): NodeFacts {

@@ -36,6 +36,7 @@ export const conditionCodeSchema = z.enum([
   'heartbeat_url_unused',
   'held',
   'hook_failed',
+  'https_failing',
   'indicator_failed',
   'link_cut',
   'main_alone_cut_off',

@@ -40,6 +40,12 @@ export interface ComponentFacts {
   readonly heldCommits: { readonly names: string; readonly command: string } | null;
   /** Set if main is silent, and only an admin can promote this server. */
   readonly promoteCommand: string | null;
+  /** This server's added https listener. `expiresInDays` is set only when a renewal is overdue. */
+  readonly https: {
+    readonly problem: Sentence | null;
+    readonly isListening: boolean;
+    readonly expiresInDays: number | null;
+  };
   readonly arbiterGap: 'no_login' | 'no_tls' | null;
   /** On main: the names of the members for which a new secret or a change of TLS waits. */
   readonly rotation: { readonly waiting: readonly string[]; readonly tooOld: readonly string[] };

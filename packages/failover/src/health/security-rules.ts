@@ -37,6 +37,29 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
       },
   }),
   check({
+    code: 'https_failing',
+    ignoresPause: true,
+    when: ({ https: { problem, isListening, expiresInDays: days }, parity }) => [
+      problem && {
+        subject: isListening ? 'renewal' : 'port',
+        message: problem,
+        remedy: isListening
+          ? say('Repair the files. The panel reads them again within five minutes.')
+          : say('The page is served by http until the port can be opened.'),
+      },
+      // With a second member, `parity_differs` says it.
+      days !== null &&
+        parity.length === 0 && {
+          subject: 'expiry',
+          message:
+            days < 0
+              ? say('The certificate for https has expired.')
+              : say('The certificate for https expires soon. Days left: {days}.', { days }),
+          remedy: say('Renew the certificate.'),
+        },
+    ],
+  }),
+  check({
     code: 'tls_calls',
     isDelayed: true,
     suppressedBy: ['update_pending'],
