@@ -19,10 +19,11 @@ async function outputOf(script: string): Promise<string> {
   return stdout.trim();
 }
 
-async function expectRefusal(script: string, reason: string): Promise<void> {
+async function refusalOf(script: string): Promise<string> {
   const { exitCode, stdout, stderr } = await sh(script);
-  expect([exitCode, stderr]).toEqual([1, expect.stringContaining(reason)]);
+  expect(exitCode).toBe(1);
   expect(stdout + stderr).not.toContain(key.slice(20, 40));
+  return stderr;
 }
 
 beforeAll(async () => {
@@ -54,7 +55,7 @@ test.each<[string, () => string | Buffer]>([
   ['a former key too', () => `${readFileSync(join(directory, 'other'), 'utf8')}${key}\n`],
 ])('a key file with %s is read', async (_name, text) => {
   writeFileSync(join(directory, 'saved'), text());
-  await outputOf('read_keys saved; require_key_for backup.tar "$(recipient_of_archive backup.tar)"');
+  expect(await outputOf('read_keys saved; member backup.tar rows.txt')).toContain('public.subscribers');
 });
 
 test.each([
@@ -68,7 +69,9 @@ test.each([
   ['head -c -20K backup.tar >short; check_archive short', 'truncated or damaged: database.dump.age'],
   ['require_usable_recipient "$(age-keygen -y key | sed "s/q$/p/; t; s/.$/q/")"', 'is no recipient'],
   ['want_recipient off', 'is no recipient'],
-])('%s is refused', expectRefusal);
+])('%s is refused', async (script, reason) => {
+  expect(await refusalOf(script)).toContain(reason);
+});
 
 test('backups from before the key are pruned only once it is proven', async () => {
   const leftWith = (proven: string) =>
@@ -87,7 +90,7 @@ test('a directory of encrypted backups takes clear ones only after --no-encrypt'
     `DIRECTORY=$PWD/marked STORED=${stored}; RECIPIENT=\${STORED#off}; open_directory; say "keep $KEEP"`;
   await outputOf('mkdir marked; echo 30 >"marked/$MARKER"');
   expect(await outputOf(`${open(recipient)}; test -d "$MARKER"`)).toContain('keep 30');
-  await expectRefusal(open(''), 'were encrypted, but this cluster has no recipient');
+  expect(await refusalOf(open(''))).toContain('were encrypted, but this cluster has no recipient');
   expect(await outputOf(`${open('off')}; cat "$MARKER"`)).toMatch(/not encrypted[^]*keep 30\n30$/);
 });
 
@@ -96,5 +99,7 @@ test('a running backup locks nothing in the directory, and a second one waits', 
   const running = `DIRECTORY=$PWD/shared STORED='' RECIPIENT=''
     mkdir -p shared; echo 7 >"shared/$MARKER"; take_lock; open_directory`;
   await outputOf(`${running}; flock --nonblock "$MARKER" true`);
-  await expectRefusal(`${running}; LOCKED='' MAX_STEP_SECONDS=0 take_lock`, 'An earlier backup is still running');
+  expect(await refusalOf(`${running}; LOCKED='' MAX_STEP_SECONDS=0 take_lock`)).toContain(
+    'An earlier backup is still running',
+  );
 });
