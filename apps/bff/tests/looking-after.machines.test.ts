@@ -77,7 +77,7 @@ async function installPanel(machine: SystemdMachine): Promise<void> {
 }
 
 async function copy(from: SystemdMachine, path: string, to: SystemdMachine, target: string): Promise<void> {
-  const text = await from.check(['base64', '--wrap=0', path]);
+  const text = await from.check(['env', '--chdir=/', 'base64', '--wrap=0', path]);
   await to.check(['sh', '-c', 'umask 077; base64 --decode >"$0"', target], { input: text });
 }
 
@@ -302,7 +302,7 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   const name = 'proxpanel-clear.tar';
   for (const machine of [fresh, third]) {
     await machine.put(file, 'root/proxpanel_1_amd64.deb');
-    await copy(main, '/root/clear.tar', machine, `root/${name}`);
+    await copy(main, 'root/clear.tar', machine, `root/${name}`);
   }
   await expect(follow(fresh, restore)).rejects.toThrow('its cluster lives');
   const privileges = await sql(secondary, PRIVILEGES);
@@ -317,7 +317,7 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   await expect(follow(fresh, 'proxpanel-setup 203.0.113.12')).rejects.toThrow('A restore has not finished');
   // install-docker.machines.test.ts restores a clear one to its end.
   await copy(secondary, `${BACKUPS}/${(await namesIn(secondary)).join()}`, fresh, `root/${name}`);
-  await copy(main, '/root/key.txt', fresh, 'root/key.txt');
+  await copy(main, 'root/key.txt', fresh, 'root/key.txt');
   await expect(follow(fresh, restore)).rejects.toThrow('Add --key FILE');
   const restoreWithKey = `${restore.trim()} --key key.txt`;
   expect(await follow(fresh, restoreWithKey)).toContain('--join');
