@@ -133,7 +133,7 @@ const PAGES: readonly [address: string, shown: (page: Page) => Locator][] = [
   ['/resellers', (page) => page.getByText('There is no reseller yet.')],
   ['/invoices', (page) => page.getByText('There is no invoice yet.')],
   ['/audit-log', (page) => page.getByText(`Create subscriber ${SUBSCRIBER}`)],
-  ['/settings/company', (page) => page.getByRole('button', { name: 'Change' })],
+  ['/settings/company', (page) => page.getByRole('button', { name: 'Change retention' })],
   ['/settings/branding', (page) => page.getByRole('button', { name: 'Upload Logo' })],
   ['/settings/license', (page) => page.getByRole('list', { name: 'Versions' })],
 ];
