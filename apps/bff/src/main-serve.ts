@@ -8,7 +8,7 @@ import { leaveIfCopied } from '@proxpanel/cluster/peers/end-membership';
 import { createHookLoop } from '@proxpanel/cluster/loops/hook-loop';
 import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
 import { createContext, type Context } from './context/context.ts';
-import { createHttpsListener } from './context/https-listener.ts';
+import { createHttpsListener, readStoredListener } from './context/https-listener.ts';
 import { createRadiusFollower } from './context/radius-follower.ts';
 import { EnvironmentFault, readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
@@ -41,6 +41,8 @@ async function start(): Promise<void> {
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);
   const radiusFollower = createRadiusFollower(environment, context.cluster);
   const hooks = createHookLoop(context.cluster, createHookPort(environment, log));
+  // The first comparison with the other members must not find https missing.
+  context.cluster.memory.https = await readStoredListener(environment);
   const https = createHttpsListener(environment, context);
   const services: RunningServices = startServices([...context.services, radiusFollower, hooks, https], log);
   log.info({ host: server.address.host, port: server.address.port, version: environment.panelVersion }, 'serving');

@@ -332,7 +332,7 @@ const curlAt = ({ host }: DockerHost, path: string) =>
 
 test('both panels add https with a key that only root can read, and nothing restarts', async () => {
   await expect(follow(main, commands.https)).rejects.toThrow('neither a certificate');
-  expect(await inPanel(main, 'proxpanel-cluster', 'https', 'on', '--cert', '/root/https.crt')).toContain('--cert -');
+  expect(await inPanel(main, 'proxpanel-cluster', 'https', 'on', '--cert', 'https.crt')).toContain('--cert -');
   for (const server of [main, secondary]) {
     const pid = await inPanel(server, 'cat', '/tmp/panel.pid');
     const names = `-subj /CN=panel -addext subjectAltName=IP:${server.host.managementAddress}`;

@@ -70,7 +70,7 @@ test("https.md: each command works without a restart, and a renewal in certbot's
   expect(await bash(main, 'systemctl show --property=MainPID proxpanel')).toBe(pid);
 
   await bash(main, `${CERTBOT}\ncp $ARCHIVE/privkey1.pem $ARCHIVE/privkey2.pem; systemctl restart proxpanel`);
-  await waitFor(() => bash(main, 'proxpanel-cluster status || true'), {
+  await waitFor(() => bash(main, 'proxpanel-cluster status --json || true'), {
     describe: 'the condition',
     until: (said) => said.includes('The key does not belong'),
   });

@@ -1,4 +1,4 @@
-/** The added listener with the real app, real files and real TLS. Only the clock runs faster. */
+/** The added listener with the real app, real files and real TLS. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { request as requestHttp, type IncomingMessage, type OutgoingHttpHeaders } from 'node:http';
 import { request as requestHttps } from 'node:https';
@@ -21,12 +21,8 @@ import { createHttpsListener, readStoredListener } from './https-listener.ts';
 
 const host = '127.0.0.1';
 const authority = await issueCertificate('authority');
-const realClock = createClock();
-const clock = {
-  ...realClock,
-  steadyMs: () => realClock.steadyMs() * 100,
-  sleepCoarsely: (ms: number, signal?: AbortSignal) => realClock.sleep(ms / 100, signal),
-};
+const clock = createClock();
+const OFTEN = { settingMs: 10, renewalMs: 50 };
 const PATIENT = { timeout: 20_000 };
 
 async function aPanel(trustedProxies: string[] = []) {
@@ -40,7 +36,7 @@ async function aPanel(trustedProxies: string[] = []) {
   const members = { readCertificate: () => Promise.resolve(null), answerReplica: () => undefined };
   const cluster = { clock, log: recordingLog(), memory };
   const start = () =>
-    startServices([createHttpsListener(environment, { app: app.app, members, cluster })], cluster.log);
+    startServices([createHttpsListener(environment, { app: app.app, members, cluster }, OFTEN)], cluster.log);
   let running = start();
   onTestFinished(async () => {
     await Promise.all([running.stop(), plain.stop(0)]);
@@ -170,6 +166,17 @@ test('while another program has the port, nobody is sent there', async () => {
   expect((await ask(panel.url, page)).statusCode).toBe(200);
   other.close();
   await expect.poll(() => panel.memory.https, PATIENT).toMatchObject({ isListening: true, problem: null });
+});
+
+test('the old port stays open if a new one cannot be opened', async () => {
+  const panel = await aPanel();
+  await panel.turnOn(await issueCertificate('own'));
+  const { cert, key } = await issueCertificate('other');
+  const given = { pem: cert + key, source: 'input' as const, files: [], is_copied_by_root: false };
+  const taken = Number(new URL(panel.url).port);
+  await httpsFiles(panel.environment.stateDir).setting.write({ id: 'other', port: taken, ...given });
+  await expect.poll(() => panel.memory.https?.isListening, PATIENT).toBe(false);
+  expect((await ask(panel.secureUrl)).name).toBe('own');
 });
 
 test('a damaged setting is reported, and the listener goes on', async () => {

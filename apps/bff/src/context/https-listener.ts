@@ -23,9 +23,8 @@ import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { onAddedListener } from '../http/added-https.ts';
 import { startHttpsServer, type HttpsServer } from '../http/connections/server.ts';
 
-/** The command waits for this look at its setting. */
-const SETTING_INTERVAL_MS = 1_000;
-const RENEWAL_INTERVAL_MS = 5_000;
+/** The command waits for the next look at its setting. */
+const INTERVALS = { settingMs: 1_000, renewalMs: 5_000 };
 const SHUTDOWN_LIMIT_MS = 3_000;
 /** The name of the standing fault while the setting cannot be read, or the state cannot be written. */
 const TASK = 'https';
@@ -45,7 +44,7 @@ interface Applied {
   checkedMs: number;
 }
 
-export function createHttpsListener(environment: HttpsEnvironment, parts: Parts): Service {
+export function createHttpsListener(environment: HttpsEnvironment, parts: Parts, intervals = INTERVALS): Service {
   const { clock, log, memory } = parts.cluster;
   const files = httpsFiles(environment.stateDir);
   const listener = createListener(environment.host, parts);
@@ -58,7 +57,7 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts)
       const renew = createRenewal(setting, renewalParts(environment, clock));
       applied = { setting, renew, state: await readStateOf(files, setting), checkedMs: -Infinity };
     }
-    if (clock.steadyMs() - applied.checkedMs < RENEWAL_INTERVAL_MS) return applied.state;
+    if (clock.steadyMs() - applied.checkedMs < intervals.renewalMs) return applied.state;
     applied.checkedMs = clock.steadyMs();
     const renewed = await applied.renew(applied.state, signal);
     applied.state = { ...renewed, port_problem: await listener.serve(setting.port, renewed.pem) };
@@ -82,7 +81,7 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts)
 
   const ticker = createTicker(parts.cluster, {
     name: TASK,
-    intervalMs: () => SETTING_INTERVAL_MS,
+    intervalMs: () => intervals.settingMs,
     async tick(signal) {
       try {
         await follow(signal);
@@ -96,7 +95,7 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts)
   return { name: ticker.name, run: (signal) => ticker.run(signal).finally(listener.close) };
 }
 
-/** For a command that does the work of a stopped panel: what the panel served last. */
+/** Returns what the panel served last. */
 export async function readStoredListener({ stateDir, tls }: HttpsEnvironment): Promise<HttpsListenerState | null> {
   const files = httpsFiles(stateDir);
   // The running panel reports a damaged setting.
@@ -124,15 +123,20 @@ function createListener(host: string, { app, members, cluster: { memory } }: Par
     close,
     /** Returns why the port cannot be opened. */
     async serve(port: number, pem: string): Promise<HttpsState['port_problem']> {
-      if (open?.server.address.port !== port) await close();
+      if (open?.server.address.port === port) {
+        if (open.pem !== pem) open.server.replaceCertificate(pem);
+        open.pem = pem;
+        return null;
+      }
       try {
-        open ??= { server: await startHttpsServer(added, { host, port, pem }, members), pem };
+        const server = await startHttpsServer(added, { host, port, pem }, members);
+        // Only now, because the command goes back to the old port if the new one fails.
+        await close();
+        open = { server, pem };
+        return null;
       } catch (error) {
         return sayPortProblem(error instanceof Fault ? error.cause : error, port);
       }
-      if (open.pem !== pem) open.server.replaceCertificate(pem);
-      open.pem = pem;
-      return null;
     },
   };
 }

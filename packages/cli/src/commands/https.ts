@@ -82,8 +82,8 @@ async function runHttps(environment: Environment, wanted: 'on' | 'off' | undefin
   });
 }
 
-/** Both `on` and `off` replace a damaged setting. */
 function readPresent({ environment, panel }: Host): Promise<StoredHttps | null> {
+  // Both `on` and `off` replace a damaged setting.
   return asAccount(panel, () => readHttps(environment.stateDir).catch(() => null));
 }
 

@@ -48,6 +48,7 @@ export async function canRedirect({ uid, gid }: Account, path: string): Promise<
   let links = 0;
   for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
     const next = name === '..' ? dirname(directory) : join(directory, name);
+    // Reading the file says what is wrong with a part.
     const [parent, entry] = await Promise.all([lstat(directory), lstat(next).catch(() => null)]);
     const mayWrite = (parent.mode & (parent.gid === gid ? 0o020 : 0o002)) !== 0;
     const isProtected = (parent.mode & STICKY) !== 0 && entry !== null && entry.uid !== uid;

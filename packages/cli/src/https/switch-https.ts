@@ -45,6 +45,7 @@ export async function switchOn(
   if (!runs || before?.setting.port !== setting.port) await refuseUsedPort(host, setting.port);
   await files.setting.write(setting);
   if (!runs) return null;
+  // The panel replaces a damaged state.
   const hasAnswered = async (): Promise<boolean> => (await files.state.read().catch(() => null))?.id === setting.id;
   const state = (await pollUntil(clock, hasAnswered, WAIT)) ? await readStateOf(files, setting) : null;
   if (state?.port_problem === null) return state;
@@ -58,6 +59,7 @@ export async function switchOff(stateDir: string): Promise<void> {
   await files.setting.write(null);
   // The state has a copy of the key.
   if (!(await isPanelRunning(stateDir))) return files.state.write(null);
+  // A damaged state is no sign of an open port.
   const isClosed = async (): Promise<boolean> => (await files.state.read().catch(() => null)) === null;
   if (!(await pollUntil(clock, isClosed, WAIT)))
     throw new Fault('HOST_FAULT', silence('https is off after a restart.'));

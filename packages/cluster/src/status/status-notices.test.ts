@@ -114,6 +114,19 @@ test('safety.md#access: an arbiter that strangers can use is named, unless only 
   expect(said({ arbiterHosts: ['127.0.0.1'], arbiterGap: 'no_login' })).toBeNull();
 });
 
+test('a main without a second member warns of its own expiring certificate', () => {
+  const said = (secondaries: object[], days: number) => {
+    const { context } = seenByMain(secondaries);
+    const endsAt = new Date(NOW_MS + days * 86_400_000).toISOString();
+    context.memory.https = { port: 443, isListening: true, isSelfSigned: false, endsAt, problem: null };
+    return readHealth(context).notices.find(({ code }) => code === 'https_failing')?.sentence ?? null;
+  };
+  expect(said([], 22)).toBeNull();
+  expect(said([], 3.5)).toContain('Days left: 3.');
+  expect(said([], -1)).toContain('has expired');
+  expect(said([{}], 3), 'the comparison of members says it').toBeNull();
+});
+
 test('safety.md#access: a member that is called without TLS is named, but not when TLS is off', () => {
   const why = say('the handshake did not end in time');
   const codes = (tls: 'on' | 'off') => {
