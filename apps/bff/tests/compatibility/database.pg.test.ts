@@ -46,14 +46,41 @@ test.each(releases)('the rows of %s are read whole, before and after the migrati
   expect(opened).toEqual([{ password: SUBSCRIBER_PASSWORD }]);
 });
 
-test.each(releasesWith('nightly.tar.gz'))('the nightly backup of %s is restored with all rows', async (release) => {
-  await using testbed = await createTestbed();
-  const server = await testbed.addServer('restored', { start: { bff: false } });
-  // The package's login, which a test server lacks.
-  await server.postgres.query('CREATE ROLE proxpanel', [], { database: 'postgres' });
-  const script = `gunzip <'${recordedPath(release, 'nightly.tar.gz')}' >backup.tar
+test.each(releasesWith('nightly.tar.gz'))(
+  'the nightly backup of %s is restored, and undoes a deletion',
+  async (release) => {
+    await using testbed = await createTestbed();
+    const server = await testbed.addServer('restored', { start: { bff: false } });
+    // The package's login, which a test server lacks.
+    await server.postgres.query('CREATE ROLE proxpanel', [], { database: 'postgres' });
+    const script = `gunzip <'${recordedPath(release, 'nightly.tar.gz')}' >backup.tar
     DATABASE_PASSWORD=unused
     restore_database backup.tar`;
-  expect(await runBackupScript(root, script, server.directory, server)).toMatchObject({ exitCode: 0, stderr: '' });
-  expect(await server.postgres.query('SELECT FROM subscribers')).toHaveLength(2);
-});
+    expect(await runBackupScript(root, script, server.directory, server)).toMatchObject({ exitCode: 0, stderr: '' });
+    expect(await server.postgres.query('SELECT FROM subscribers')).toHaveLength(2);
+
+    // The copy stands in for the test restore, and keeps the release's tables while the panel migrates its own.
+    await server.postgres.query('CREATE DATABASE tested TEMPLATE proxpanel', [], { database: 'postgres' });
+    await server.bff.start();
+    const readRecords = () =>
+      server.postgres
+        .query(`SELECT ARRAY(SELECT to_jsonb(s) - 'password_sealed' - 'open_sessions' FROM subscribers s ORDER BY id) AS subscribers,
+      ARRAY(SELECT i::text FROM invoices i) AS invoices, ARRAY(SELECT c::text FROM fup_counters c) AS counters`);
+    await expect
+      .poll(() => server.postgres.query('SELECT FROM kysely_migration'))
+      .toHaveLength(Object.keys(migrations).length);
+    const before = await readRecords();
+    await server.postgres.query('DELETE FROM subscribers');
+    const undelete = `find_postgres() { :; }
+    test_restore() { sed -n 2p | base64 --decode | query tested; }
+    DELETED_AFTER=yesterday DRY_RUN=no CONFIRMED=yes
+    undelete_subscribers backup.tar`;
+    expect(await runBackupScript(root, undelete, server.directory, server)).toMatchObject({ exitCode: 0 });
+    expect(await readRecords()).toEqual(before);
+    const opened = await server.postgres.query(
+      `SET proxpanel.encryption_key = '${String(server.bff.environment['PANEL_ENCRYPTION_KEY'])}';
+     SELECT panel_open(password_sealed) AS password FROM subscribers WHERE id = 1`,
+    );
+    expect(opened).toEqual([{ password: SUBSCRIBER_PASSWORD }]);
+  },
+);
