@@ -130,9 +130,4 @@ test("a server that joins without the arbiter's login is told so, and nobody cal
   });
   await waitForStatus(await other.panel().signIn(), 'the secondary to miss it', isMissing);
   expect((await cli(other, 'join', main.url)).stdout).toContain('until this server has its own login there');
-  expect((await cli(main, 'status')).stdout).toContain('proxpanel-setup --arbiter');
-  const { conditions } = await waitForStatus(panel, 'the variables to be compared', (status) =>
-    JSON.stringify(status.conditions).includes('ARBITER_URL'),
-  );
-  expect(JSON.stringify(conditions)).not.toContain('Copy the value');
 });

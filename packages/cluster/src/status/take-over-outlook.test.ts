@@ -2,7 +2,7 @@ import { defaultPlacement } from '@proxpanel/contracts/cluster/placement';
 import { expect, test } from 'vitest';
 import { mainsPositions, seenByMain, WELL, type SeenCluster } from '../testing/seen-cluster.ts';
 import { readChangeOfMain } from './status-failover.ts';
-import { readVerdict } from './status-verdict.ts';
+import { readHealth, readVerdict } from './status-verdict.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
 
 const HELD = { code: 'replay_paused', sentence: 'Somebody paused the replay.' };
@@ -27,6 +27,17 @@ test('a secondary without the arbiter does not count, even before it knows that 
   expect(codes(main)).toEqual([]);
   Object.assign(main.context.arbiter, { configured: true });
   expect(codes(main)).toEqual(['arbiter_missing']);
+});
+
+test.for([
+  ['ARBITER_URL', 'its own token'],
+  ['PANEL_ENCRYPTION_KEY', 'Copy the value'],
+] as const)('if only main has %s, the remedy says "%s"', ([name, remedy]) => {
+  const facts = { uploads: null, keyed_by: 'key', certificate_ends_at: null, postgres_version: null, text_order: {} };
+  const { context } = seenByMain([{ parity: { ...facts, environment: { [name]: '' } } }]);
+  context.memory.parity = { ...facts, environment: { [name]: 'proof' } };
+  const differing = readHealth(context).conditions.find(({ code }) => code === 'parity_differs');
+  expect(differing?.consequence).toContain(remedy);
 });
 
 test('too much missing WAL counts once it has been missing for 30 s', () => {
