@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { MonitoringFacts } from '@proxpanel/cluster/status/read-monitoring';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, Gauge, Histogram, Registry } from '@prometheus-io/client';
 import { metricTable } from './metric-table.ts';
 
 const PREFIX = 'proxpanel_';
@@ -57,7 +57,7 @@ function snapshotOf(facts: MonitoringFacts): Registry {
   for (const [name, { help, labels: labelNames = [], read }] of Object.entries(metricTable)) {
     const options = { name: PREFIX + name, help, labelNames, registers: [registry] };
     const metric = name.endsWith('_total') ? new Counter(options) : new Gauge(options);
-    // prom-client starts a metric without labels at 0.
+    // The library starts a metric without labels at 0.
     metric.remove({});
     for (const [value, ...labels] of read(facts)) {
       if (value != null) metric.labels(...labels.map(String)).inc(Number(value));

@@ -134,7 +134,7 @@ export const metricTable: Readonly<Record<string, MetricRow>> = {
     help: 'Notifications that wait in the outbox',
     read: ({ deliveries }) => [[deliveries.queued]],
   },
-  // prom-client's default metrics would wake an idle panel 100 times a second.
+  // The library's default metrics would wake an idle panel 100 times a second.
   process_cpu_seconds_total: {
     help: 'CPU time of the panel',
     read: () => {
