@@ -239,14 +239,20 @@ test('a standby finds out that main has given up the WAL of its slot', async () 
 });
 
 test('a standby finds out that PostgreSQL 18 has given up its idle slot, although the WAL is still there', async () => {
-  await using newer = await startPair({ idle_replication_slot_timeout: '1s', wal_keep_size: '64MB' }, '18');
+  await using newer = await startPair({ wal_keep_size: '64MB' }, '18');
   const { main, secondary } = newer;
   await secondary.replication.clearStandbySource();
+  const setLimit = async (value: string) => {
+    await main.server.query(`ALTER SYSTEM SET idle_replication_slot_timeout = '${value}'`);
+    await main.server.query('SELECT pg_reload_conf()');
+  };
+  await setLimit('1s');
   const checkpoint = async () => {
     await main.server.query('CHECKPOINT');
     return main.server.query("SELECT FROM pg_replication_slots WHERE invalidation_reason = 'idle_timeout'");
   };
   await waitFor(checkpoint, { describe: 'the slot to be given up', until: (rows) => rows.length === 1 });
+  await setLimit('0');
   await secondary.replication.setStandbySource(newer.source);
   expect(await secondary.replication.receiverError()).toEqual({ kind: 'slot_lost' });
   await main.replication.createSlot('replica_2');
