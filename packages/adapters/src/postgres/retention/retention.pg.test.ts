@@ -198,6 +198,19 @@ test('a build that waits for a backup blocks nobody, and an abort leaves an inva
   });
 });
 
+test('the build gives way to an import that would deadlock with it', async () => {
+  const index = createSessionIndex(main.connections.cluster);
+  await index.dropInvalid(noLimit);
+  const writer = await takeSnapshot(main);
+  await writer.query(`SET deadlock_timeout = '20s'; ${sessions('imported', 1, 1)}`);
+  const build = index.build(noLimit).catch((error: unknown) => error);
+  await waitForBuilds(['waiting for writers before build']);
+  await writer.query('ANALYZE radacct; COMMIT');
+  await writer.end();
+  expect(await build).toMatchObject({ code: 'DATABASE_DOWN' });
+  expect(await index.inspect()).toMatchObject({ state: 'invalid' });
+});
+
 test('after a split, neither side lists its deletions or its build, and really lost rows are listed', async () => {
   const { secondary } = pair;
   await main.server.query(`${sessions('expired', 100, 100, 50)} ${counter(200)} ${audited('expired', 200)}`);

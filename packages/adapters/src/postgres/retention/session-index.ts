@@ -6,6 +6,7 @@ import { onlyRow } from '../connections/session.ts';
 export const SESSION_INDEX = 'radacct_of_user';
 /** A backup that begins during the build delays its end. */
 const BUILD_LIMIT_MS = 6 * 3_600_000;
+const WATCH_MS = 100;
 
 /** An admin's own index that begins with `username` is as good. */
 const INSPECT_SQL = `
@@ -24,6 +25,10 @@ const INSPECT_SQL = `
 const NOTE_DROP_SQL = `
   INSERT INTO cluster_housekeeping (dropped_index_file) VALUES (pg_relation_filenode(to_regclass($1))::bigint)
   ON CONFLICT (the_only) DO UPDATE SET dropped_index_file = excluded.dropped_index_file`;
+
+const BLOCKED_SQL = `
+  SELECT FROM pg_stat_activity
+   WHERE backend_type = 'client backend' AND CASE WHEN wait_event = 'relation' THEN $1::int = ANY (pg_blocking_pids(pid)) END`;
 
 export function createSessionIndex(superuser: DatabasePool): SessionIndexPort {
   return {
@@ -51,14 +56,24 @@ async function runLong(superuser: DatabasePool, statement: string, signal: Abort
       // PostgreSQL then ends the statement when the connection closes, also if the panel is killed.
       await session.query("SET client_connection_check_interval = '100ms'; SET max_parallel_maintenance_workers = 0");
       signal.throwIfAborted();
-      const close = (): void => void client.end();
-      signal.addEventListener('abort', close);
-      try {
-        await session.query(statement);
-      } finally {
-        signal.removeEventListener('abort', close);
-      }
+      const done = new AbortController();
+      const watch = untilInTheWay(superuser, session.processId, AbortSignal.any([signal, done.signal]));
+      const outcomes = await Promise.allSettled([
+        session.query(statement).finally(() => done.abort()),
+        watch.finally(() => (done.signal.aborted ? undefined : client.end())),
+      ]);
+      if (outcomes[0].status === 'rejected') throw outcomes[0].reason;
     },
     config,
   );
+}
+
+/**
+ * Resolves when a client waits for this backend, or when the signal aborts. The build waits for each open writer. If that writer
+ * then runs ANALYZE or ALTER TABLE, PostgreSQL would end the writer as a deadlock after a second. So the build gives way first.
+ */
+async function untilInTheWay(superuser: DatabasePool, processId: number, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted && (await superuser.query(BLOCKED_SQL, [processId])).length === 0) {
+    await superuser.clock.sleep(WATCH_MS, signal);
+  }
 }
