@@ -5,7 +5,7 @@
  */
 import './small-memory.ts';
 import './compile-cache.ts';
-import './name-lookup.ts';
+import './context/name-lookup.ts';
 
 const { runCommandLine } = await import('@proxpanel/cli/program');
 const { runPanelInProcess } = await import('./context/hosted-panel.ts');

@@ -2,6 +2,6 @@
 import './small-memory.ts';
 import './thread-pool.ts';
 import './compile-cache.ts';
-import './name-lookup.ts';
+import './context/name-lookup.ts';
 
 await import('./main-serve.ts');

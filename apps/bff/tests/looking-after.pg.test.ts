@@ -56,9 +56,11 @@ test('the doctor finds no fault on a healthy cluster, and looks at everything', 
 
 test('a server sees what the other one lacks, and a declined line holds on both', async () => {
   await writeFile(join(main.stateDirectory, 'backup-schedule'), 'own\n');
-  await expect.poll(() => listOn(secondary), { timeout: 30_000 }).toMatch(/open +backups +None .* "secondary" is main/);
+  await expect
+    .poll(() => listOn(secondary), { timeout: 30_000 })
+    .toMatch(/open +backups +None .* "DC2 Standby" is main/);
   expect(await listOn(secondary, 'decline', 'Backups')).toMatch(/declined +backups/);
-  expect(await listOn(main)).toMatch(/declined +backups[^]*open +https[^]*→ on secondary: .* https on/);
+  expect(await listOn(main)).toMatch(/declined +backups[^]*open +https[^]*→ on DC2 Standby: .* https on/);
   expect((await cli(main, 'setup-list', 'decline', 'bakups')).stderr).toContain('Name one or more of these lines');
 });
 
@@ -169,6 +171,13 @@ test("the backups' recipient is set on main, reaches the secondary, and stops an
     return runBackupScript(root, script, server.directory, server);
   };
   expect((await choose(secondary, recipient)).stderr).toContain('only main can change that');
+  // In a transaction that is never committed, because the next heartbeat would correct the row.
+  const withOlderMember = `in_database() {
+      { say "BEGIN; UPDATE cluster_nodes SET version = '2.0.0' WHERE role = 'secondary';"; cat; } | "$@"
+    }; refuse_mixed_versions`;
+  expect((await runBackupScript(root, withOlderMember, main.directory, main)).stderr).toContain(
+    'DC2 Standby has another',
+  );
   expect((await choose(main, recipient)).stdout).toContain(`encrypted to ${recipient}`);
   await expect.poll(async () => (await choose(secondary, 'new')).stdout, { timeout: 30_000 }).toContain(recipient);
 

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { createClock } from '@proxpanel/adapters/host/clock';
-import { httpsFiles } from '@proxpanel/adapters/https/https-files';
+import { httpsFiles } from '@proxpanel/adapters/host/https/https-files';
 import { issueCertificate, type Issued } from '@proxpanel/adapters/testing/issued-certificate';
 import { startServices } from '@proxpanel/cluster/loops/service';
 import { createStateMemory } from '@proxpanel/cluster/state/context';

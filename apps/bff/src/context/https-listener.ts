@@ -11,14 +11,15 @@ import {
   readStateOf,
   type HttpsSetting,
   type HttpsState,
-} from '@proxpanel/adapters/https/https-files';
-import { sayPortProblem } from '@proxpanel/adapters/https/port-problem';
-import { createRenewal, type Renew, type RenewalParts } from '@proxpanel/adapters/https/renew-certificate';
-import { readRootCopies } from '@proxpanel/adapters/https/root-copies';
+} from '@proxpanel/adapters/host/https/https-files';
+import { sayPortProblem } from '@proxpanel/adapters/host/https/port-problem';
+import { createRenewal, type Renew, type RenewalParts } from '@proxpanel/adapters/host/https/renew-certificate';
+import { readRootCopies } from '@proxpanel/adapters/host/https/root-copies';
 import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { MemberAnswers } from '@proxpanel/cluster/ports/shared/panel-tls';
-import type { HttpsListenerState, StateMemory } from '@proxpanel/cluster/state/context';
+import type { HttpsListenerState } from '@proxpanel/cluster/ports/https-listener';
+import type { StateMemory } from '@proxpanel/cluster/state/context';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { onAddedListener } from '../http/added-https.ts';
 import { startHttpsServer, type HttpsServer } from '../http/connections/server.ts';

@@ -2,10 +2,8 @@
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
 import { createRetentionPort } from '@proxpanel/adapters/postgres/retention/delete-batches';
 import { countExpiredRows, readTableSizes } from '@proxpanel/adapters/postgres/retention/measure-tables';
-import {
-  changeRetentionSettings,
-  readRetentionSettings,
-} from '@proxpanel/adapters/postgres/retention/retention-settings';
+import { changeRetentionSettings } from '@proxpanel/adapters/postgres/panel-store/change-retention';
+import { readRetentionSettings } from '@proxpanel/adapters/postgres/retention/retention-settings';
 import { createSessionIndex } from '@proxpanel/adapters/postgres/retention/session-index';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { createRetentionLoops, type RetentionLoops } from '@proxpanel/cluster/loops/retention-loops';

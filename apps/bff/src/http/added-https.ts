@@ -1,7 +1,7 @@
 /** What changes for requests once `proxpanel-cluster https on` has added its listener (docs/https.md#what-changes). */
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Request, RequestHandler } from 'express';
-import type { StateMemory } from '@proxpanel/cluster/state/context';
+import type { HttpsListenerState } from '@proxpanel/cluster/ports/https-listener';
 import { isNavigation } from './navigation.ts';
 
 const HSTS = 'Strict-Transport-Security';
@@ -32,7 +32,10 @@ export function limitHsts(request: IncomingMessage, response: ServerResponse): v
 }
 
 /** Returns the app for the panel's own port. Its pages are redirected while the added listener is open. */
-export function besideAddedListener(app: RequestListener, memory: Pick<StateMemory, 'https'>): RequestListener {
+export function besideAddedListener(
+  app: RequestListener,
+  memory: { readonly https: HttpsListenerState | null },
+): RequestListener {
   return (request, response) => {
     if (memory.https?.isListening === true) httpsPorts.set(request, memory.https.port);
     app(request, response);

@@ -3,7 +3,7 @@ import { ForwardingCard } from '../features/cluster/cluster-settings/forwarding-
 import { NumbersCard } from '../features/cluster/cluster-settings/numbers-card.tsx';
 import { TlsCard } from '../features/cluster/cluster-settings/tls-card.tsx';
 import { DangerZone } from '../features/cluster/membership/danger-zone.tsx';
-import { SetupCard } from '../features/cluster/overview/setup-card.tsx';
+import { SetupCard } from '../features/cluster/setup-card.tsx';
 import { PlacementCard } from '../features/cluster/placement/placement-card.tsx';
 import { Said, sentenceIn } from '../features/cluster/said.tsx';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';

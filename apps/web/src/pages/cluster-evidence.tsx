@@ -15,7 +15,7 @@ import { Picture } from '../features/cluster/overview/picture.tsx';
 import { Readiness } from '../features/cluster/overview/readiness.tsx';
 import { Recent } from '../features/cluster/overview/recent.tsx';
 import { ScheduledSwitchover } from '../features/cluster/overview/scheduled-switchover.tsx';
-import { SetupCard } from '../features/cluster/overview/setup-card.tsx';
+import { SetupCard } from '../features/cluster/setup-card.tsx';
 import { useShownFinding } from '../features/cluster/verdict/shown-verdict.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { useClusterView } from './cluster-view.ts';

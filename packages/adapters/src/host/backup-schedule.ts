@@ -1,8 +1,10 @@
 /** Whether `proxpanel-backup` is scheduled on this server (docs/backup.md#every-night). Neither a join nor a restore copies it. */
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { MAX_BACKUP_AGE_MS, type BackupSchedule } from '@proxpanel/contracts/cluster/backup';
+import type { BackupSchedule } from '@proxpanel/contracts/cluster/backup';
 
+/** As long as a backup may take to become overdue. */
+const MAX_PAUSE_MS = 30 * 3_600_000;
 /** Where systemd links the enabled timers, and where compose.yaml mounts that directory of the host. */
 const TIMER_DIRECTORIES = ['/etc/systemd/system/timers.target.wants', '/etc/proxpanel-timers'];
 
@@ -22,7 +24,7 @@ export async function readBackupSchedule(
 async function hasOwnScheduler(path: string, nowMs: number): Promise<boolean> {
   try {
     const [text, { mtimeMs }] = await Promise.all([readFile(path, 'utf8'), stat(path)]);
-    return text.trim() === 'own' && nowMs - mtimeMs <= MAX_BACKUP_AGE_MS;
+    return text.trim() === 'own' && nowMs - mtimeMs <= MAX_PAUSE_MS;
   } catch {
     return false;
   }

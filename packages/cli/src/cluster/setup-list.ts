@@ -1,13 +1,7 @@
 /** `proxpanel-cluster setup-list`: prints what is still to be set up, and declines or reopens lines. */
 import { Argument, Option, type Command } from 'commander';
 import { Fault } from '@proxpanel/contracts/fault';
-import {
-  isSetupName,
-  setupNames,
-  setupPages,
-  withDeclined,
-  type SetupLine,
-} from '@proxpanel/contracts/health/setup-list';
+import { isSetupName, setupNames, stepsOf, withDeclined } from '@proxpanel/contracts/health/setup-list';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { Terminal } from '../terminal.ts';
@@ -73,19 +67,11 @@ function isMeasured({ setup = [], radius = [] }: ClusterStatus, awaitRadius: boo
   return setup.every(({ state }) => state !== 'unknown') && (hasRadius || !awaitRadius);
 }
 
-/** Returns the commands or the page that settle an open line. */
-export function stepsOf({ name, state, commands }: SetupLine, { server }: ClusterStatus): string[] {
-  if (state !== 'open') return [];
-  const page = setupPages[name];
-  if (page !== undefined) return [`open ${new URL(page, server.api_url).href}`];
-  return commands.map(({ server: where, command }) => `on ${where}: ${command}`);
-}
-
-export function describeSetup(status: ClusterStatus): string {
+function describeSetup(status: ClusterStatus): string {
   const { setup = [], server } = status;
   const rows = setup.flatMap((line) => [
     `  ${line.state.padEnd(STATE_WIDTH)}${line.name.padEnd(NAME_WIDTH)}${line.sentence}`,
-    ...stepsOf(line, status).map((step) => `  ${' '.repeat(STATE_WIDTH + NAME_WIDTH)}→ ${step}`),
+    ...stepsOf(line, server.api_url).map((step) => `  ${' '.repeat(STATE_WIDTH + NAME_WIDTH)}→ ${step}`),
   ]);
   const count = setup.filter(({ state }) => state === 'open').length;
   if (count === 0) return ['Set-up list: nothing is open.', ...rows].join('\n');

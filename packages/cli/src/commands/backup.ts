@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { packArchive } from '../archive.ts';
 import { formatManifest, MANIFEST_NAME } from '../backup/manifest.ts';
-import { refuseClearBackup } from '../backup/refuse-clear-backup.ts';
+import { refuseClearBackup } from './refuse-clear-backup.ts';
 import { decodeEnvFile, formatEnvFile, parseEnvFile, withVariables } from '../env-file.ts';
 import { panelVariables, secretVariables, type Variables } from '../variables.ts';
 import type { Terminal } from '../terminal.ts';

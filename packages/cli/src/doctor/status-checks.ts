@@ -2,13 +2,12 @@
 import { alarmsOf, type Alarm } from '@proxpanel/contracts/health/alarms';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
-import { setupTitles } from '@proxpanel/contracts/health/setup-list';
+import { setupTitles, stepsOf } from '@proxpanel/contracts/health/setup-list';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Finding as VerdictFinding } from '@proxpanel/contracts/health/verdict';
 import { worstOf } from '@proxpanel/contracts/health/verdict-levels';
 import { bytesInWords } from '@proxpanel/contracts/messages/say';
 import { traitsOf } from '@proxpanel/failover/health/conditions';
-import { stepsOf } from '../cluster/setup-list.ts';
 import { fault, ok, warning, type Finding } from './finding.ts';
 
 /** Key: the name of a parity line. */
@@ -71,7 +70,7 @@ function listSetup(status: ClusterStatus): Finding[] {
   return (status.setup ?? []).map((line) => {
     const { name, state, sentence } = line;
     const text = `${setupTitles[name].sentence}${state === 'declined' ? ' (declined)' : ''}: ${sentence}`;
-    const steps = stepsOf(line, status);
+    const steps = stepsOf(line, status.server.api_url);
     return { ...ok('set-up', text), fix: steps.length === 0 ? null : steps.join('\n'), setup: state };
   });
 }

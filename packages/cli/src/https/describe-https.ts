@@ -1,6 +1,6 @@
 /** What `proxpanel-cluster https` prints. */
 import { X509Certificate } from 'node:crypto';
-import { isSelfSigned } from '@proxpanel/adapters/https/parse-certificate';
+import { isSelfSigned } from '@proxpanel/adapters/host/https/parse-certificate';
 import type { StoredHttps } from './switch-https.ts';
 
 /** @param runs false: the panel is stopped. */

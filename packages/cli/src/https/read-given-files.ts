@@ -2,8 +2,12 @@
 import { createReadStream } from 'node:fs';
 import { lstat, readlink, stat } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
-import type { GivenFile } from '@proxpanel/adapters/https/parse-certificate';
-import { MAX_CERTIFICATE_BYTES, readCertificateFile, tooLarge } from '@proxpanel/adapters/https/read-certificate-file';
+import type { GivenFile } from '@proxpanel/adapters/host/https/parse-certificate';
+import {
+  MAX_CERTIFICATE_BYTES,
+  readCertificateFile,
+  tooLarge,
+} from '@proxpanel/adapters/host/https/read-certificate-file';
 import { readBody } from '@proxpanel/cluster/ports/shared/http-request';
 import { asAccount } from '../cli-environment.ts';
 

@@ -3,8 +3,13 @@ import { createServer } from 'node:net';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { isFileError } from '@proxpanel/adapters/host/state/state-directory';
 import { takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
-import { httpsFiles, readStateOf, type HttpsSetting, type HttpsState } from '@proxpanel/adapters/https/https-files';
-import { sayPortProblem } from '@proxpanel/adapters/https/port-problem';
+import {
+  httpsFiles,
+  readStateOf,
+  type HttpsSetting,
+  type HttpsState,
+} from '@proxpanel/adapters/host/https/https-files';
+import { sayPortProblem } from '@proxpanel/adapters/host/https/port-problem';
 import { pollUntil } from '@proxpanel/adapters/poll-until';
 import { Fault } from '@proxpanel/contracts/fault';
 import { clock } from '../clock.ts';

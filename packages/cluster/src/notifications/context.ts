@@ -3,7 +3,6 @@ import type { Ledger, NotificationReport, View } from '@proxpanel/contracts/clus
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
-import type { SetupFacts } from '@proxpanel/failover/health/setup-list';
 import type { PeersContext } from '../peers/context.ts';
 import type { NotifierPort } from '../ports/notifier-ports.ts';
 
@@ -13,7 +12,8 @@ export interface NotificationsMemory {
   /** Attempts by outcome since the panel's start, and the pending entries. */
   readonly deliveryCounts: { delivered: number; retry: number; final: number; queued: number };
   failingChannels: ComponentFacts['failingChannels'];
-  enabledChannels: SetupFacts['channels'];
+  /** null: not read yet. */
+  enabledChannels: readonly { readonly name: string; readonly hasDelivered: boolean }[] | null;
   sightings: { readonly view: View; readonly since: ReadonlyMap<string, number>; readonly uptimeMs: number };
   heartbeatUrl: ComponentFacts['heartbeatUrl'];
   /** By node id, of the members that answered the last call. */

@@ -8,6 +8,7 @@ import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
 import type { BootMs, WallMs } from '../ports/clocks.ts';
 import type { OwnServer } from '../ports/own-server.ts';
+import type { HttpsListenerState } from '../ports/https-listener.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { OperationLock } from './operation-lock.ts';
 import type { RoleState } from './role-state.ts';
@@ -106,17 +107,6 @@ export interface StateMemory {
   readonly standingFaults: Map<string, Phrase>;
   /** The listener that `proxpanel-cluster https on` has added. null: it is off. */
   https: HttpsListenerState | null;
-}
-
-export interface HttpsListenerState {
-  readonly port: number;
-  /** False: the port cannot be opened, and `problem` says why. */
-  readonly isListening: boolean;
-  readonly isSelfSigned: boolean;
-  /** When the certificate in use expires (ISO 8601). */
-  readonly endsAt: string;
-  /** Why the port cannot be opened, or why the certificate's files were not loaded. */
-  readonly problem: Sentence | null;
 }
 
 export function createStateMemory(): StateMemory {

@@ -1,10 +1,10 @@
 /** Collects the facts for the set-up list. Reads only memory and node.json. */
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { SetupLine } from '@proxpanel/contracts/health/setup-list';
-import { evaluateSetup, type SetupMember } from '@proxpanel/failover/health/setup-list';
 import { isolationReport } from '../observing/isolation-facts.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { StatusContext } from './context.ts';
+import { evaluateSetup, type SetupMember } from './evaluate-setup.ts';
 
 /** Allows for a weekly backup. */
 const MAX_OTHER_BACKUP_AGE_MS = 8 * 86_400_000;

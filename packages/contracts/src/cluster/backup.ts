@@ -18,9 +18,6 @@ export type BackupDoneBody = z.infer<typeof backupDoneBodySchema>;
 export const backupSchema = z.object({ ...fields, at: timestampSchema });
 export type Backup = z.infer<typeof backupSchema>;
 
-/** A day, and time for a slow run. One missed night is reported in the morning. */
-export const MAX_BACKUP_AGE_MS = 30 * 3_600_000;
-
 /** What starts `proxpanel-backup run` on one server: its systemd timer, the admin's own scheduler, or nothing. */
 export type BackupSchedule = 'timer' | 'own' | 'none';
 

@@ -53,3 +53,11 @@ export function withDeclined(declined: readonly string[], names: readonly SetupN
   const others = declined.filter((name) => !names.some((named) => named === name));
   return isDeclined ? [...others, ...new Set(names)] : others;
 }
+
+/** Returns the commands or the page that settle an open line, as the command line prints them. */
+export function stepsOf({ name, state, commands }: SetupLine, apiUrl: string): string[] {
+  if (state !== 'open') return [];
+  const page = setupPages[name];
+  if (page !== undefined) return [`open ${apiUrl.replace(/\/$/, '')}${page}`];
+  return commands.map(({ server: where, command }) => `on ${where}: ${command}`);
+}

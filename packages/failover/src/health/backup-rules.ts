@@ -1,9 +1,11 @@
 /** A cluster replaces no backup: a mistake is on all servers at once (docs/backup.md). */
-import { MAX_BACKUP_AGE_MS } from '@proxpanel/contracts/cluster/backup';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { check } from './check.ts';
 import type { VerdictFacts } from './facts.ts';
 import type { VerdictRow } from './rule.ts';
+
+/** A day, and time for a slow run. One missed night is reported in the morning. */
+const MAX_AGE_MS = 30 * 3_600_000;
 
 export function sayLastBackup(facts: VerdictFacts): Sentence | null {
   const { backup } = facts;
@@ -39,7 +41,7 @@ export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
     notice: null,
     when: (_components, facts) =>
       facts.nightlyBackup?.state === 'verified' &&
-      (facts.nightlyBackup.verifiedAgoMs ?? 0) > MAX_BACKUP_AGE_MS && {
+      (facts.nightlyBackup.verifiedAgoMs ?? 0) > MAX_AGE_MS && {
         nodeId: null,
         message: say('The nightly backup is overdue.'),
         remedy: inTurn(say('Check that it is turned on for every server.'), sayLastRestore(facts)),

@@ -1,7 +1,7 @@
 /** Recognises what retention and the build of the session index have changed, which is no loss (docs/safety.md#retention). */
 import { onlyRow, type Session } from '../connections/session.ts';
 import type { RowChange, WalChanges } from '../formats/wal-changes.ts';
-import { unlessTableMissing } from '../panel-store/before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 import { SESSION_INDEX } from '../retention/session-index.ts';
 
 export interface Housekeeping {

@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import type { TokenStore } from '@proxpanel/panel/ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import { faultsOfConstraints, withAuditRow } from './audit.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 
 const isSuspended = sql<boolean>`owner IS NOT NULL AND NOT EXISTS (
   SELECT FROM users WHERE username = api_tokens.owner AND is_active AND role = 'admin')`;

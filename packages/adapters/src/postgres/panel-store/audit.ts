@@ -10,7 +10,7 @@ import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
 import type { AuditedAct, AuditTrail } from '@proxpanel/panel/ports';
 import { withPendingKey } from './idempotency-keys.ts';
-import { outcomeUnknown } from './outcome-unknown.ts';
+import { outcomeUnknown } from '../connections/outcome-unknown.ts';
 
 export type Changing = Transaction<Tables>;
 

@@ -1,6 +1,6 @@
 /** Closes the sessions whose interims have stopped (docs/accounting.md#lost-stops). */
 import type { DatabasePool } from '../connections/pool.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 
 const MAX_CLOSED = 5_000;
 /** Three missed interims, and half an interval for the third to arrive. */

@@ -4,7 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { pendingKey, type KeyStore, type StoredKey } from '@proxpanel/panel/idempotency-ports';
 import { sqlState } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
-import { outcomeUnknown } from './outcome-unknown.ts';
+import { outcomeUnknown } from '../connections/outcome-unknown.ts';
 
 type Db = DatabasePool['db'];
 

@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import type { TargetChange, TargetRow, TargetTable } from '@proxpanel/cluster/ports/notifier-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import { differences, withAuditRow } from './audit.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 
 const ALL_ROWS = "SELECT id, settings, secrets_sealed FROM notification_targets ORDER BY settings->>'name', id";
 

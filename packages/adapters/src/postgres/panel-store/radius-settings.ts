@@ -5,7 +5,7 @@ import { DEFAULT_INTERIM_INTERVAL_SECONDS } from '@proxpanel/contracts/radius/se
 import type { DatabasePool } from '../connections/pool.ts';
 import type { RadiusSettingsStore } from '@proxpanel/panel/ports';
 import { differences, requireSameVersion, withAuditRow, type Changing } from './audit.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 import { readTimeZone } from './business-calendar.ts';
 
 const COLUMNS = ['time_zone', 'interim_interval_seconds', 'router_logins', 'row_version'] as const;

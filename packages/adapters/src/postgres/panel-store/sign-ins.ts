@@ -2,7 +2,7 @@
 import { signInSchema } from '@proxpanel/contracts/accounts/sessions';
 import type { SignInStore } from '@proxpanel/panel/ports';
 import type { DatabasePool } from '../connections/pool.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 
 /** Creates the store. It uses the panel's own PostgreSQL role. Faults: DATABASE_DOWN, READ_ONLY. */
 export function createSignInStore(panel: DatabasePool): SignInStore {

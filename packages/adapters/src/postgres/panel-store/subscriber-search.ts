@@ -9,7 +9,7 @@ import { sql, type Expression, type RawBuilder, type SqlBool } from 'kysely';
 import type { ListSubscribersQuery } from '@proxpanel/contracts/panel/subscribers';
 import { fixedIpSchema } from '@proxpanel/contracts/panel/fixed-ip';
 import type { DatabasePool } from '../connections/pool.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 
 type Db = DatabasePool['db'];
 

@@ -14,7 +14,7 @@ import {
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { conditions, listSubscribers, subscriberRows, type OwnerId } from './subscriber-queries.ts';
-import { unlessTableMissing } from './before-migration.ts';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 
 const USAGE_DAYS = 62;
 const EXPORT_ROWS = 500;

@@ -1,55 +1,14 @@
-/** Reads and changes the periods of retention: one row, which the migration makes. */
-import { sql } from 'kysely';
-import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
-import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/contracts/messages/say';
+/** Reads the periods of retention: one row, which the migration makes. */
 import { byKind, RETENTION_KINDS, type RetentionSettings } from '@proxpanel/contracts/panel/retention';
+import { unlessTableMissing } from '../connections/before-migration.ts';
 import type { DatabasePool } from '../connections/pool.ts';
-import { onlyRow } from '../connections/session.ts';
-import { differences, requireSameVersion, withAuditRow } from '../panel-store/audit.ts';
-import { unlessTableMissing } from '../panel-store/before-migration.ts';
-import { countExpiredRows, type Pools } from './measure-tables.ts';
 
-const READ_SQL = `
+export const RETENTION_SETTINGS_SQL = `
   SELECT json_build_object(${RETENTION_KINDS.map((kind) => `'${kind}', ${kind}_days`).join(', ')}) AS keep_days, row_version
     FROM retention_settings`;
-/** Two samples of a table that grows differ a little. */
-const ESTIMATE_TOLERANCE = 1.1;
 
 /** Before the migration, everything is kept. */
 export async function readRetentionSettings(pool: DatabasePool): Promise<RetentionSettings> {
-  const [stored] = await unlessTableMissing(pool.query<RetentionSettings>(READ_SQL), []);
+  const [stored] = await unlessTableMissing(pool.query<RetentionSettings>(RETENTION_SETTINGS_SQL), []);
   return stored ?? { keep_days: byKind(() => null), row_version: 0 };
-}
-
-/** @throws Fault ROW_CHANGED; CONFIRMATION_NEEDED if more rows would be deleted than the caller has confirmed; the database's. */
-export function changeRetentionSettings(
-  pools: Pools,
-  body: BodyOf<'changeRetention'>,
-  actor: string,
-): Promise<RetentionSettings> {
-  return withAuditRow(pools.panel, async (change, audit) => {
-    const before = onlyRow((await sql<RetentionSettings>`${sql.raw(READ_SQL)} FOR UPDATE`.execute(change)).rows);
-    requireSameVersion('The settings', body.row_version, before.row_version);
-    const periods = byKind((kind) =>
-      body.keep_days[kind] === undefined ? before.keep_days[kind] : body.keep_days[kind],
-    );
-    // All periods count, also unchanged ones: the change confirms the present time for each of them.
-    const { total, is_estimate: isEstimate } = await countExpiredRows(pools, periods);
-    if (total > body.confirmed_rows * (isEstimate ? ESTIMATE_TOLERANCE : 1)) {
-      const why = say('Rows that these periods would delete: {count}. Confirm this number.', { count: total });
-      throw new Fault('CONFIRMATION_NEEDED', why, { field: 'confirmed_rows' });
-    }
-    const columns = RETENTION_KINDS.map((kind) => sql`${sql.ref(`${kind}_days`)} = ${periods[kind]}`);
-    await sql`UPDATE retention_settings SET ${sql.join(columns)}, confirmed_at = now(), row_version = row_version + 1`.execute(
-      change,
-    );
-    const changed = Object.entries(differences(before.keep_days, periods));
-    const changes = {
-      ...Object.fromEntries(changed.map(([kind, both]) => [`${kind}_days`, both])),
-      rows_to_delete: total,
-    };
-    await audit({ actor, action: 'change', entity: 'settings', entityId: 'retention', changes });
-    return { keep_days: periods, row_version: before.row_version + 1 };
-  });
 }

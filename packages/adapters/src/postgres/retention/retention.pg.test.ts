@@ -9,7 +9,8 @@ import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { lsnOf, promoteSecondary, startPair, type Node, type Pair } from '../testing/standby.ts';
 import { createRetentionPort } from './delete-batches.ts';
 import { countExpiredRows, readTableSizes } from './measure-tables.ts';
-import { changeRetentionSettings, readRetentionSettings } from './retention-settings.ts';
+import { changeRetentionSettings } from '../panel-store/change-retention.ts';
+import { readRetentionSettings } from './retention-settings.ts';
 import { createSessionIndex } from './session-index.ts';
 
 const noLimit = new AbortController().signal;

@@ -1,8 +1,8 @@
-import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
+import type { ReplicationPort } from '@proxpanel/cluster/ports/postgres-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 
 /** See `ReplicationPort`. */
-export async function findUnknownTimeZone(pool: DatabasePool): Promise<ComponentFacts['unknownTimeZone']> {
+export async function findUnknownTimeZone(pool: DatabasePool): ReturnType<ReplicationPort['unknownTimeZone']> {
   const isMigrated = (await pool.query("SELECT WHERE to_regproc('panel_time_zone') IS NOT NULL")).length > 0;
   if (!isMigrated) return null;
   const [unknown = null] = await pool.query<{ zone: string; used: string }>(

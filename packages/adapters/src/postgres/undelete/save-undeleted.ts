@@ -6,7 +6,7 @@ import { sqlState } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 import { PASS_NUMBER_SQL } from '../lost-rows/mains-table.ts';
-import { outcomeUnknown } from '../panel-store/outcome-unknown.ts';
+import { outcomeUnknown } from '../connections/outcome-unknown.ts';
 import { batchesOf, SAVED_INVOICES_SQL, type Candidate } from './compare-export.ts';
 import { UNDELETE_LIMIT } from './export-script.ts';
 import type { BackupExport } from './read-export.ts';

@@ -8,7 +8,7 @@ import { Fact } from '../../../ui/card.tsx';
 import { bytesText } from '../../../ui/format.ts';
 import { StepFoot } from '../../../ui/wizard.tsx';
 import { RouterRecipe } from '../../router-recipe.tsx';
-import { SetupCard } from '../overview/setup-card.tsx';
+import { SetupCard } from '../setup-card.tsx';
 import { Said, sentenceIn } from '../said.tsx';
 
 const offers = () => [

@@ -7,13 +7,13 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
-import type { HttpsListenerState } from '@proxpanel/cluster/state/context';
+import type { HttpsListenerState } from '@proxpanel/cluster/ports/https-listener';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { sentenceSchema } from '@proxpanel/contracts/primitives';
 import { refuseNewerFormat } from '@proxpanel/contracts/stored-format';
-import { writeFileAtomically } from '../host/state/atomic-file.ts';
-import { readPlainFile } from '../host/state/plain-file.ts';
+import { writeFileAtomically } from '../state/atomic-file.ts';
+import { readPlainFile } from '../state/plain-file.ts';
 import { isSelfSigned } from './parse-certificate.ts';
 
 const FORMAT = 1;

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { issueCertificate } from '../testing/issued-certificate.ts';
+import { issueCertificate } from '../../testing/issued-certificate.ts';
 import type { HttpsSetting, HttpsState } from './https-files.ts';
 import { createRenewal } from './renew-certificate.ts';
 import { makeSelfSigned } from './self-signed.ts';

@@ -1,6 +1,6 @@
 import { messageOf } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { isFileError } from '../host/state/state-directory.ts';
+import { isFileError } from '../state/state-directory.ts';
 
 /** Says why the port for https cannot be opened. `error` is that of `listen`. */
 export function sayPortProblem(error: unknown, port: number): Sentence {

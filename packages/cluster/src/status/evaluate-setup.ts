@@ -5,7 +5,8 @@ import { setupNames, type SetupLine, type SetupName } from '@proxpanel/contracts
 import { panelCommand, quoted, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RadiusState } from '@proxpanel/contracts/radius/status';
-import { sayMissingHooks } from './missing-hooks.ts';
+import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
+import type { NotificationsMemory } from '../notifications/context.ts';
 
 /** A member as it last reported. undefined: not known. */
 export interface SetupMember extends Pick<ParityFacts, 'has_backup_schedule' | 'has_https' | 'hooks'> {
@@ -23,8 +24,7 @@ export interface SetupFacts {
   readonly members: readonly SetupMember[];
   readonly settings: Pick<ClusterSettings, 'forward_writes' | 'isolation_checks' | 'setup_declined' | 'tls'>;
   readonly hasArbiter: boolean;
-  /** The enabled channels. null: not read yet. */
-  readonly channels: readonly { readonly name: string; readonly hasDelivered: boolean }[] | null;
+  readonly channels: NotificationsMemory['enabledChannels'];
   /** The admin's own tool, if it has reported a backup lately. */
   readonly otherBackupTool: string | null;
 }

@@ -1,6 +1,6 @@
 /** An updated secondary has the tables of the older main until that is updated too (docs/updating.md). */
 import { Fault } from '@proxpanel/contracts/fault';
-import { sqlState } from '../connections/faults.ts';
+import { sqlState } from './faults.ts';
 
 /** Returns `fallback` if the query names a table, view or column that does not exist yet. Not for use in a transaction. */
 export async function unlessTableMissing<Result>(query: Promise<Result>, fallback: Result): Promise<Result> {

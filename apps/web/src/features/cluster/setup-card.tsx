@@ -8,18 +8,18 @@ import {
 } from '@proxpanel/contracts/health/setup-list';
 import { CircleCheck, CircleDashed, CircleHelp, CircleMinus } from 'lucide-react';
 import { Link } from 'react-router';
-import { useChangeSettings } from '../../../api/cluster-actions.ts';
-import { useStatus } from '../../../api/cluster-status.ts';
-import { shownFault } from '../../../api/faults.ts';
-import { blockedOnAnyMember } from '../../../api/reasons.ts';
-import { useOpenDialog, type SettingChoice } from '../../../stores/cluster-address.ts';
-import { Badge } from '../../../ui/badge.tsx';
-import { Button, buttonClass } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
-import { CommandLine } from '../../../ui/copy.tsx';
-import { FormFault } from '../../../ui/form-fault.tsx';
-import { saidText } from '../said.tsx';
-import { listText } from '../words.ts';
+import { useChangeSettings } from '../../api/cluster-actions.ts';
+import { useStatus } from '../../api/cluster-status.ts';
+import { shownFault } from '../../api/faults.ts';
+import { blockedOnAnyMember } from '../../api/reasons.ts';
+import { useOpenDialog, type SettingChoice } from '../../stores/cluster-address.ts';
+import { Badge } from '../../ui/badge.tsx';
+import { Button, buttonClass } from '../../ui/button.tsx';
+import { Card } from '../../ui/card.tsx';
+import { CommandLine } from '../../ui/copy.tsx';
+import { FormFault } from '../../ui/form-fault.tsx';
+import { saidText } from './said.tsx';
+import { listText } from './words.ts';
 
 const choices: Readonly<Partial<Record<SetupName, SettingChoice>>> = { tls: 'tls_on', forwarding: 'forward_on' };
 

@@ -6,7 +6,7 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { isFileError } from '../host/state/state-directory.ts';
+import { isFileError } from '../state/state-directory.ts';
 
 /** A certificate that was issued a moment ago must not fail because this clock is a little late. */
 const CLOCK_TOLERANCE_MS = 5 * 60_000;

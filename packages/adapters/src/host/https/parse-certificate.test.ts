@@ -2,8 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { makeCertificate } from '../testing/certificate.ts';
-import { issueCertificate } from '../testing/issued-certificate.ts';
+import { makeCertificate } from '../../testing/certificate.ts';
+import { issueCertificate } from '../../testing/issued-certificate.ts';
 import { parseCertificate } from './parse-certificate.ts';
 
 const root = await issueCertificate('root');

@@ -4,8 +4,8 @@
  */
 import { mkdir, readlink, rm, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
-import { runChecked } from '../host/run-program.ts';
-import { orNull } from '../host/state/state-directory.ts';
+import { runChecked } from '../run-program.ts';
+import { orNull } from '../state/state-directory.ts';
 import type { GivenFile } from './parse-certificate.ts';
 import { readCertificateFile } from './read-certificate-file.ts';
 

@@ -2,7 +2,7 @@ import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
-import { isFileError } from '../host/state/state-directory.ts';
+import { isFileError } from '../state/state-directory.ts';
 import type { GivenFile } from './parse-certificate.ts';
 
 export const MAX_CERTIFICATE_BYTES = 500_000;

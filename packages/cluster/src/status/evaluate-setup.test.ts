@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { SetupName } from '@proxpanel/contracts/health/setup-list';
 import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
-import { evaluateSetup, type SetupFacts, type SetupMember } from './setup-list.ts';
+import { evaluateSetup, type SetupFacts, type SetupMember } from './evaluate-setup.ts';
 
 const debian = { ...usualCommands, installed_by: 'debian' } as const;
 const docker = { ...usualCommands, installed_by: 'docker', in_panel: 'docker exec -it proxpanel-api ' } as const;
