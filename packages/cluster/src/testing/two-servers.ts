@@ -222,6 +222,7 @@ function equip(server: Server, kind: 'pg_ctl' | null): void {
       stopFollowing: async () => undefined,
       ensureReplicationUsers: async () => undefined,
     },
+    host: { hasBackupSchedule: async () => false },
     uploads: { listWhole: async () => [] },
   });
 }

@@ -39,6 +39,7 @@ export const pagePaths = [
   '/settings/cluster/set-up/main/secret',
   '/settings/cluster/set-up/join',
   '/settings/cluster/set-up/join/leave',
+  '/settings/cluster/set-up/join/settings',
   '/settings/cluster/history',
   '/settings/cluster/protection',
   '/settings/cluster/protection/rehearse',

@@ -47,7 +47,7 @@ test('an alert waits 10 s if critical and 30 s otherwise, with these exceptions'
 test('a pause delays no critical alert, and all warnings but these', () => {
   expect(codesWhere((code) => isDue(code, 'critical', HOUR_MS, true) !== isDue(code, 'critical', HOUR_MS))).toBe('');
   expect(codesWhere((code) => isDue(code, 'warning', HOUR_MS, true))).toMatchInlineSnapshot(
-    `"arbiter_certificate_expires channel_failing disk_full diverged_here foreign_slot heartbeat_url_failing hook_failed no_candidate_diverged promoted_outside rows_missing slot_keeps_wal slot_released wal_fills_disk"`,
+    `"arbiter_certificate_expires channel_failing disk_full diverged_here foreign_slot heartbeat_url_failing hook_failed https_failing no_candidate_diverged promoted_outside rows_missing slot_keeps_wal slot_released wal_fills_disk"`,
   );
 });
 
