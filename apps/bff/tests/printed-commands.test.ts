@@ -137,7 +137,7 @@ const sources = readRepository()
 test('the command line knows each word that a command gives it', () => {
   const used = sources.flatMap(({ text }) => namesIn(text, /panelCommand\([\w.]+, '([^']+)'/g));
   expect(used).toContain('promote --emergency');
-  const program = textOf('packages/cli/src/program.ts');
+  const program = sources.flatMap(({ path, text }) => (path.startsWith('packages/cli/') ? [text] : [])).join('\n');
   for (const words of used) {
     expect(program).toContain(`.command('${words.split(' ')[0] ?? ''}')`);
     for (const option of words.match(/--[a-z-]+/g) ?? [])
@@ -158,6 +158,7 @@ test('no other file writes a command for an admin', () => {
     'packages/cli/src/commands/import.ts',
     'packages/cli/src/commands/seed.ts',
     'packages/cli/src/commands/tokens.ts',
+    'packages/cli/src/https/switch-https.ts',
     'packages/adapters/src/radius/render-configuration.ts',
     // Only for units that systemd itself has named.
     'packages/cli/src/doctor/host-checks.ts',

@@ -55,7 +55,7 @@ function askForArbiterToken(terminal: Terminal, status: ClusterStatus, host: str
   if (host === undefined && status.failover?.blockers.some(({ code }) => code === 'arbiter_missing') !== true) return;
   // The id is never given again, so the login of a replaced server can be deleted later.
   const login = `node${String(status.nodes.find((node) => node.is_self)?.id)}`;
-  const { installed_by: installedBy } = status.server.commands;
+  const { installed_by: installedBy, in_panel: inPanel } = status.server.commands;
   terminal.say('Main uses an arbiter. There is no automatic failover until this server has its own login there.');
   if (installedBy === 'hand') {
     terminal.say('Create one, set the ARBITER_ variables, and restart the panel: docs/arbiter.md#your-own-etcd');
@@ -64,7 +64,7 @@ function askForArbiterToken(terminal: Terminal, status: ClusterStatus, host: str
   terminal.say('On the arbiter, run this, which prints a token:');
   terminal.say(`  bash proxpanel-arbiter ${quoted(host ?? 'ITS-ADDRESS')} ${login}`);
   terminal.say('Then run this here, and paste the token:');
-  terminal.say(`  ${installedBy === 'docker' ? 'docker exec -it proxpanel-api ' : ''}proxpanel-setup --arbiter`);
+  terminal.say(`  ${inPanel}proxpanel-setup --arbiter`);
 }
 
 /** Returns whether this server receives main's changes now. */

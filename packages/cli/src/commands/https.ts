@@ -15,6 +15,7 @@ import { normalizeTyped } from '@proxpanel/contracts/values/text';
 import { asAccount, ownerOf, switchToOwnerOf } from '../cli-environment.ts';
 import { clock } from '../clock.ts';
 import { switchArgument } from '../cluster/switch-argument.ts';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { describeHttps } from '../https/describe-https.ts';
 import { isStream, readGivenFile } from '../https/read-given-files.ts';
 import { isPanelRunning, readHttps, switchOff, switchOn, type StoredHttps } from '../https/switch-https.ts';
@@ -127,7 +128,8 @@ async function load({ environment, panel }: Host, { cert, key }: HttpsOptions): 
   for (const path of paths) {
     const file = await readGivenFile(path, panel).catch((error: unknown) => {
       if (!(error instanceof Fault) || commandsOfHost(environment).installed_by !== 'docker') throw error;
-      const pipe = 'cat CERT KEY | docker exec -i proxpanel-api proxpanel-cluster https on --cert -';
+      // A pipe is no terminal.
+      const pipe = `cat CERT KEY | ${panelCommand(commandsOfHost(environment), 'https on --cert -').replace(' -it ', ' -i ')}`;
       throw new Fault('HOST_FAULT', `${error.message} The container does not see the host's files. Run: ${pipe}`);
     });
     files.push(file);

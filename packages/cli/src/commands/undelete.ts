@@ -42,8 +42,7 @@ export function addUndeleteCommands(program: Command, host: Host): void {
 }
 
 function onMain<Result>(environment: Environment, work: (database: Connections) => Promise<Result>): Promise<Result> {
-  const readOnlySentence =
-    'This server is read-only. Run this on main, with a copy of the backup. "proxpanel-cluster status" names main.';
+  const readOnlySentence = 'This server is read-only. Run this on main, with a copy of the backup.';
   return withDatabase({ environment, program: 'proxpanel-backup undelete', readOnlySentence }, work);
 }
 
