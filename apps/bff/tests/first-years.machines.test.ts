@@ -184,7 +184,11 @@ test('after a failover, the replacement makes encrypted backups', async () => {
 
 test('500 deleted subscribers come back from that backup, and sign in', async () => {
   const panel = await panelOf(sidon);
-  for (const id of subscriberIds.slice(0, 500)) await panel.expectOk(panel.delete(`/api/subscribers/${id}`));
+  for (const id of subscriberIds.slice(0, 500)) {
+    const path = `/api/subscribers/${id}`;
+    const { row_version: version } = await panel.expectOk(panel.get<{ row_version: number }>(path));
+    await panel.expectOk(panel.delete(path, { row_version: version }));
+  }
   await expect(signIn(sidon, `${NAME}7`)).rejects.toThrow('Access-Reject');
   await bash(sidon, 'cat >key.txt', key);
   const today = await bash(sidon, 'date --date="1 hour ago" "+%F %H:%M"');

@@ -330,16 +330,18 @@ test('a new subscriber signs in through RADIUS', async () => {
 const curlAt = ({ host }: DockerHost, path: string) =>
   `curl -fsS --cacert https.crt https://${host.managementAddress}${path}`;
 
+/** Both hosts share the directory, so this replaces the other one's files. */
+function makeCertificate(server: DockerHost): Promise<string> {
+  const names = `-subj /CN=panel -addext subjectAltName=IP:${server.host.managementAddress}`;
+  return follow(server, `openssl req -x509 -newkey rsa:2048 -nodes -days 90 ${names} -keyout https.key -out https.crt`);
+}
+
 test('both panels add https with a key that only root can read, and nothing restarts', async () => {
   await expect(follow(main, commands.https)).rejects.toThrow('neither a certificate');
   expect(await inPanel(main, 'proxpanel-cluster', 'https', 'on', '--cert', 'https.crt')).toContain('--cert -');
   for (const server of [main, secondary]) {
     const pid = await inPanel(server, 'cat', '/tmp/panel.pid');
-    const names = `-subj /CN=panel -addext subjectAltName=IP:${server.host.managementAddress}`;
-    await follow(
-      server,
-      `openssl req -x509 -newkey rsa:2048 -nodes -days 90 ${names} -keyout https.key -out https.crt`,
-    );
+    await makeCertificate(server);
     expect(await follow(server, commands.https)).toContain('https is on');
     await follow(server, curlAt(server, '/health'));
     expect(await inPanel(server, 'cat', '/tmp/panel.pid')).toBe(pid);
@@ -354,6 +356,7 @@ test('https.md#only-https: both panels move to port 443, and find each other aga
     docker restart --time 150 proxpanel-api`;
   await inPanel(secondary, 'proxpanel-cluster', 'hold', '--for', '15m', '--reason', 'https');
   for (const server of [main, secondary]) {
+    await makeCertificate(server);
     await follow(server, move);
     await waitFor(() => follow(server, curlAt(server, '/health')), { describe: 'https' });
   }
