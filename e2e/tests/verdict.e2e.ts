@@ -1,4 +1,5 @@
 /** Tests what an admin reads first, with real servers (docs/verdict.md). */
+import { setupNames } from '@proxpanel/contracts/health/setup-list';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { expect, test, type Locator, type Page } from 'playwright/test';
@@ -27,6 +28,11 @@ test('all is well: the Overview fits on one screen, and on a phone on less than 
   const page = await openClusterTab(browser, testbed().server('main'));
   await expectStreaming(page, STANDBY);
   await expect(verdictOf(page)).toContainText('Protected');
+  const setupList = page.getByRole('region', { name: 'Set-up list' });
+  await expect(setupList).toBeVisible();
+  const panel = await testbed().server('main').panel().signIn();
+  await panel.expectOk(panel.patch('/api/cluster/settings', { setup_declined: setupNames }));
+  await expect(setupList).toBeHidden();
   for (const [width, height, highest] of [
     [1_280, 900, 900],
     [360, 780, 1_900],
@@ -37,6 +43,8 @@ test('all is well: the Overview fits on one screen, and on a phone on less than 
     const needed = Number(await page.evaluate('document.documentElement.scrollHeight'));
     expect(needed, `height at ${String(width)}`).toBeLessThanOrEqual(highest);
   }
+  // The next tests check the page with the list.
+  await panel.expectOk(panel.patch('/api/cluster/settings', { setup_declined: [] }));
 });
 
 test('nothing scrolls sideways at 320 px, nor at a zoom of 200 %', async ({ browser }) => {
