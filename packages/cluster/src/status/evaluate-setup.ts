@@ -127,13 +127,14 @@ function evaluateNotifications({ channels }: SetupFacts): Found {
 function evaluateBackups({ members, otherBackupTool: tool }: SetupFacts): Found {
   const isFirst = !members.some(({ has_backup_schedule: has }) => has === true);
   if (isFirst && tool !== null) return done(say('{tool} makes the backups.', { tool }));
+  // An installation by hand has no `proxpanel-backup`.
+  const nothing = members.every(({ commands }) => commands.installed_by === 'hand')
+    ? say('No backup is known.')
+    : say('Nothing is backed up. Best use a directory that is mounted from another machine.');
   return onEachMember(members, {
     has: ({ has_backup_schedule: has }) => has,
     done: say('They are scheduled on every server.'),
-    lacking: (servers) =>
-      isFirst
-        ? say('Nothing is backed up. Best use a directory that is mounted from another machine.')
-        : say('None would be made while {servers} is main.', { servers }),
+    lacking: (servers) => (isFirst ? nothing : say('None would be made while {servers} is main.', { servers })),
     command({ commands }) {
       if (commands.installed_by === 'hand') return panelCommand(commands, 'backup-done --tool YOUR-TOOL');
       const program = commands.installed_by === 'docker' ? './proxpanel-backup' : 'proxpanel-backup';

@@ -90,9 +90,10 @@ function Line({ line, mayChange, onDecline }: LineProps) {
   return (
     <li aria-label={title} className="flex flex-wrap items-start gap-x-3 gap-y-2 py-2.5">
       <Icon aria-hidden="true" className={`size-5 shrink-0 ${colour}`} />
-      <div className="grid min-w-0 flex-1 basis-60 gap-x-4 md:grid-cols-[13rem_minmax(0,1fr)]">
+      <div className="grid min-w-0 flex-1 basis-60 gap-x-4 md:grid-cols-[15rem_minmax(0,1fr)]">
         <p>
-          <span className="font-medium">{title}</span> <span className="text-sm text-muted">{word}</span>
+          <span className="font-medium">{title}</span>{' '}
+          <span className="text-sm whitespace-nowrap text-muted">{word}</span>
         </p>
         <div className="flex min-w-0 flex-col gap-1.5">
           <p className="break-words text-muted max-md:text-sm">{saidText(line)}</p>
