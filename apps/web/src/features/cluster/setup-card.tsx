@@ -19,7 +19,6 @@ import { Card } from '../../ui/card.tsx';
 import { CommandLine } from '../../ui/copy.tsx';
 import { FormFault } from '../../ui/form-fault.tsx';
 import { saidText } from './said.tsx';
-import { listText } from './words.ts';
 
 const choices: Readonly<Partial<Record<SetupName, SettingChoice>>> = { tls: 'tls_on', forwarding: 'forward_on' };
 
@@ -115,7 +114,7 @@ function Line({ line, mayChange, onDecline }: LineProps) {
 
 function Commands({ line: { commands } }: Pick<LineProps, 'line'>) {
   return [...new Set(commands.map(({ command }) => command))].map((command) => {
-    const servers = listText(commands.filter((each) => each.command === command).map(({ server }) => server));
+    const servers = commands.flatMap((each) => (each.command === command ? [each.server] : [])).join(', ');
     return (
       <div key={command}>
         <p className="mb-1 text-sm text-muted">{t`As root on ${servers}:`}</p>
