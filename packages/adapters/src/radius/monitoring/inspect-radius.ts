@@ -21,12 +21,13 @@ export interface InspectParts {
 }
 
 interface Memory {
+  readonly createdMs: number;
   /** The `startedMs` of the last start after which FreeRADIUS has answered. */
   answeredStartMs: number | null;
 }
 
 export function createRadiusInspector(parts: InspectParts): (signal: AbortSignal) => Promise<RadiusReport> {
-  const memory: Memory = { answeredStartMs: null };
+  const memory: Memory = { createdMs: parts.clock.nowMs(), answeredStartMs: null };
   return (signal) => inspectRadius(parts, memory, signal);
 }
 
@@ -69,7 +70,9 @@ async function readState(
   const { startedMs } = installation;
   if (result === 'answering') memory.answeredStartMs = startedMs;
   const isRecent = startedMs !== null && Math.abs(clock.nowMs() - startedMs) < MAX_START_MS;
-  if (isRecent && memory.answeredStartMs !== startedMs) return 'unknown';
+  // A process that came later, such as `doctor`, may have missed the first answer. It excuses only silence.
+  const isExcused = isRecent && (result !== 'no_database' || memory.createdMs <= startedMs);
+  if (isExcused && memory.answeredStartMs !== startedMs) return 'unknown';
   // An earlier configuration ignores the probe, but may answer routers.
   if (result === 'silent' && installation.problem !== null) return 'unknown';
   return result === 'closed' ? 'silent' : result;
