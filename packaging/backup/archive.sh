@@ -70,7 +70,7 @@ check_archive() { # archive
 }
 
 # The panel's commands take a file, and its container sees none of the host's.
-# `proxpanel-cluster backup` knows an older program by mktemp's default name (packages/cli/src/backup/refuse-clear-backup.ts).
+# `proxpanel-cluster backup` knows an older program by mktemp's default name (packages/cli/src/commands/refuse-clear-backup.ts).
 # shellcheck disable=SC2016 # the inner shell expands them
 IN_TEMPORARY='set -e; directory=$(mktemp -d -t proxpanel.XXXXXXXXXX); trap "rm -r $directory" EXIT; file=$directory/panel.tar.gz'
 
