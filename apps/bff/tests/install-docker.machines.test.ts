@@ -361,6 +361,10 @@ test('https.md#only-https: both panels move to port 443, and find each other aga
     await waitFor(() => follow(server, curlAt(server, '/health')), { describe: 'https' });
   }
   await waitUntilItFollows(main);
+  await waitFor(() => inPanel(main, 'cat', '/var/lib/proxpanel/node.json'), {
+    describe: "main's new URL",
+    until: (file: string) => !/"api_url": *"http:/.test(file) && file.includes('"api_url"'),
+  });
   await inPanel(secondary, 'proxpanel-cluster', 'hold', '--end');
   for (const server of [main, secondary]) await waitUntilProtected(server);
   expect(await inPanel(main, 'proxpanel-cluster', 'https', 'off')).toContain('TLS_CERT_PATH is set');

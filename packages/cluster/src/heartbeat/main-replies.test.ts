@@ -207,6 +207,24 @@ test.each([
   expect(file().membership?.is_active).toBe(staysActive);
 });
 
+test.each([
+  ['WAL arrives', true, {}, 'https://10.0.0.1'],
+  ['no WAL arrives', false, {}, peerOf(1).api_url],
+  ['the row is from before its promotion', true, { role: 'secondary' }, peerOf(1).api_url],
+  ['the row is of another server', true, { server_id: 'other' }, peerOf(1).api_url],
+])('main does not answer, its row has another URL, and %s', async (_, isStreaming, changes, expected) => {
+  const { server, context, memory, file, beat, refuse } = await aSecondary();
+  await using _server = server;
+  const mains = () => file().membership?.peers.find((peer) => peer.node_id === 1);
+  const row = { ...mains(), id: 1, role: 'main', api_url: 'https://10.0.0.1', ...changes };
+  Object.assign(context, { rows: { readConfig: async () => null, listNodes: async () => [row] } });
+  if (isStreaming) server.disk.receives();
+  memory.positions = server.outside.positions;
+  refuse(new Fault('MAIN_UNREACHABLE', 'The connection was refused.'));
+  await beat();
+  expect(mains()?.api_url).toBe(expected);
+});
+
 test('a database that goes away while it is asked for the cluster is no reason to leave', async () => {
   let fault: Error = new Fault('DATABASE_DOWN', 'PostgreSQL is down.');
   const fail = () => {

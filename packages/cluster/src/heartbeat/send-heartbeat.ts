@@ -5,6 +5,7 @@ import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
 import type { HeartbeatContext } from './context.ts';
+import { findMovedMain } from './find-moved-main.ts';
 import { acceptRemoval } from '../peers/end-membership.ts';
 import { withMainsReply } from '../state/member-list.ts';
 import { isSameMembership, mainPeer, ownEndpoints, standingOf, targetOf } from '../state/membership.ts';
@@ -58,6 +59,7 @@ export async function sendHeartbeat(context: HeartbeatContext, signal: AbortSign
       context.log.warn({ reason: messageOf(error), main: main.api_url }, 'main did not take the heartbeat');
     }
     context.memory.lastHeartbeatFailure = sentenceOf(error);
+    await findMovedMain(context);
   }
 }
 

@@ -98,3 +98,11 @@ export function withMainsEntry(membership: Membership, main: Peer): Membership {
   const peer = { ...main, ...seenAddressAndKeyOf(peerById(membership, main.node_id)) };
   return { ...membership, peers: withPeer(membership.peers, peer) };
 }
+
+/** Secondary: takes main's URL from main's row. Returns its argument if the URL is the same, or the row is another server's. */
+export function withMainsUrl(membership: Membership, rows: readonly ClusterNodeRow[]): Membership {
+  const main = peerById(membership, membership.main_node_id);
+  const row = rows.find(({ server_id: serverId, role }) => serverId === main?.server_id && role === 'main');
+  if (main === null || row === undefined || row.api_url === main.api_url) return membership;
+  return withMainsEntry(membership, { ...main, api_url: row.api_url });
+}
