@@ -1,6 +1,6 @@
 /** `proxpanel-cluster join`: joins a main server and waits until this server follows it. */
 import { text } from 'node:stream/consumers';
-import { Fault } from '@proxpanel/contracts/fault';
+import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { recipeServers, routerRecipe } from '@proxpanel/contracts/radius/router-recipe';
 import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
@@ -45,7 +45,12 @@ export async function runJoin(
   const joined = await waitForCopy(panel, terminal);
   terminal.say('When the page Routers shows that RADIUS answers on all servers, paste this into each MikroTik router:');
   terminal.print(`\n${routerRecipe(recipeServers(joined))}\n`);
-  if (setupList) await runSetupList(panel, terminal, {});
+  if (setupList) {
+    // The join has succeeded, whatever happens to the list.
+    await runSetupList(panel, terminal, {}).catch((error: unknown) => {
+      terminal.say(`The set-up list cannot be shown. ${messageOf(error)}`);
+    });
+  }
   askForArbiterToken(terminal, joined, arbiterHost);
   terminal.say('This server follows main: streaming.');
 }

@@ -10,6 +10,7 @@ async function outputOf(status: ClusterStatus, run: (panel: OpenPanel, terminal:
   const lines: string[] = [];
   const say = (line: string): void => void lines.push(line);
   const panel = {
+    runs: true,
     api: { call: (name: string) => Promise.resolve(name === 'clusterStatus' ? status : { sentence: 'Done.' }) },
     clock: { steadyMs: () => 0 },
     pollUntil: (isSo: () => Promise<boolean>) => isSo(),

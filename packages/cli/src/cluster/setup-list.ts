@@ -34,11 +34,14 @@ export function addSetupListCommand(program: Command, withPanel: WithPanel, term
     );
 }
 
-/** Faults: NOT_CONFIGURED outside a cluster, INVALID_REQUEST for an unknown line, and the refusals of the panel. */
+/** Faults: NOT_CONFIGURED outside a cluster, BLOCKED while the panel is stopped, INVALID_REQUEST for an unknown line, and the refusals of the panel. */
 export async function runSetupList(panel: OpenPanel, terminal: Terminal, request: SetupListRequest): Promise<void> {
   const { change, names = [], awaitRadius = false } = request;
   let status = await panel.api.call('clusterStatus');
   if (status.cluster === null) throw new Fault('NOT_CONFIGURED', 'This server belongs to no cluster.');
+  // Only a running panel measures the lines.
+  if (!panel.runs)
+    throw new Fault('BLOCKED', `The panel is stopped. Start it first: ${status.server.commands.restart_panel}`);
   if (change !== undefined) {
     const lines = names.flatMap((text) => text.toLowerCase().split(',')).filter((name) => name !== '');
     if (lines.length === 0 || !lines.every(isSetupName)) {
@@ -52,7 +55,7 @@ export async function runSetupList(panel: OpenPanel, terminal: Terminal, request
       return status.cluster?.settings.setup_declined.join() === declined.join();
     };
     await panel.pollUntil(hasArrived, { limitMs: WAIT_MS, pauseMs: PAUSE_MS });
-  } else if (panel.runs && !isMeasured(status, awaitRadius)) {
+  } else if (!isMeasured(status, awaitRadius)) {
     const isReady = async (): Promise<boolean> => {
       status = await panel.api.call('clusterStatus');
       return isMeasured(status, awaitRadius);
@@ -73,9 +76,12 @@ function describeSetup(status: ClusterStatus): string {
     `  ${line.state.padEnd(STATE_WIDTH)}${line.name.padEnd(NAME_WIDTH)}${line.sentence}`,
     ...stepsOf(line, server.api_url).map((step) => `  ${' '.repeat(STATE_WIDTH + NAME_WIDTH)}→ ${step}`),
   ]);
-  const count = setup.filter(({ state }) => state === 'open').length;
-  if (count === 0) return ['Set-up list: nothing is open.', ...rows].join('\n');
+  const counts = ['open', 'unknown'].flatMap((counted) => {
+    const { length } = setup.filter(({ state }) => state === counted);
+    return length === 0 ? [] : [`${String(length)} ${counted}`];
+  });
+  if (counts.length === 0) return ['Set-up list: nothing is open.', ...rows].join('\n');
   const command = panelCommand(server.commands, 'setup-list');
   const hint = `To see this list again: ${command}. To do without a line, add: decline NAME`;
-  return [`Set-up list: ${String(count)} open.`, ...rows, hint].join('\n');
+  return [`Set-up list: ${counts.join(', ')}.`, ...rows, hint].join('\n');
 }
