@@ -51,7 +51,7 @@ export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
         left.length === 0 ? null : <Badge>{plural(left.length, { one: '# task open', other: '# tasks open' })}</Badge>
       }
     >
-      <ul aria-label={t`Set-up list`} className="-my-1 flex flex-col divide-y divide-line">
+      <ul aria-label={t`Set-up list`} className="@container -my-1 flex flex-col divide-y divide-line">
         {lines.map((line) => (
           <Line
             key={line.name}
@@ -89,7 +89,7 @@ function Line({ line, mayChange, onDecline }: LineProps) {
   return (
     <li aria-label={title} className="flex flex-wrap items-start gap-x-3 gap-y-2 py-2.5">
       <Icon aria-hidden="true" className={`size-5 shrink-0 ${colour}`} />
-      <div className="grid min-w-0 flex-1 basis-60 gap-x-4 md:grid-cols-[15rem_minmax(0,1fr)]">
+      <div className="grid min-w-0 flex-1 basis-60 gap-x-4 @3xl:grid-cols-[15rem_minmax(0,1fr)]">
         <p>
           <span className="font-medium">{title}</span>{' '}
           <span className="text-sm whitespace-nowrap text-muted">{word}</span>
