@@ -51,4 +51,5 @@ test('a period is saved only after its count is confirmed', async () => {
   await user.click(await screen.findByRole('button', { name: 'Delete 120 rows' }));
   const periods = { sessions: 365, daily_counters: null, audit_log: null, events: null };
   await expect.poll(() => sent).toEqual([{ row_version: 0, keep_days: periods, confirmed_rows: 120 }]);
+  await expect.poll(() => document.activeElement?.textContent).toBe('Change retention');
 });

@@ -42,7 +42,7 @@ export function CommandPalette({ title, typed, onType, groups, onClose }: Comman
       }}
     >
       <Dialog.Portal>
-        <Dialog.Overlay className="fixed inset-0 z-40 bg-black/50 print:hidden" />
+        <Dialog.Overlay className="fixed inset-0 z-50 bg-black/50 print:hidden" />
         <Dialog.Content
           aria-describedby={undefined}
           onCloseAutoFocus={(event) => {

@@ -51,7 +51,7 @@ export function Dialog({
       }}
     >
       <Primitive.Portal>
-        <Primitive.Overlay className="fixed inset-0 z-40 bg-black/50 print:hidden" />
+        <Primitive.Overlay className="fixed inset-0 z-50 bg-black/50 print:hidden" />
         <Primitive.Content
           onOpenAutoFocus={(event) => {
             if (!focusSelf && !isDrawer) return;

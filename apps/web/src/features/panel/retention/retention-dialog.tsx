@@ -40,31 +40,32 @@ export function RetentionDialog({ row, onClose }: { row: RetentionSettings; onCl
     onSaved: setPlan,
   });
   const { errors } = form.formState;
-  if (plan !== null) {
-    const back = (): void => {
-      setPlan(null);
-    };
-    return <ConfirmPlan plan={plan} onSaved={onClose} onBack={back} />;
-  }
+  const back = (): void => {
+    setPlan(null);
+  };
+  // The form stays open below the confirmation, because only it knows where the focus came from.
   return (
-    <FormDialog
-      title={t`Change retention`}
-      description={t`The number of days to keep, at least 90. An empty field keeps everything.`}
-      action={t`Continue`}
-      {...dialog}
-      onClose={onClose}
-    >
-      {RETENTION_KINDS.map((kind) => (
-        <TextField
-          key={kind}
-          label={kindText(kind)}
-          placeholder={periodText(null)}
-          inputMode="numeric"
-          error={errors[kind]?.message}
-          {...form.register(kind)}
-        />
-      ))}
-    </FormDialog>
+    <>
+      <FormDialog
+        title={t`Change retention`}
+        description={t`The number of days to keep, at least 90. An empty field keeps everything.`}
+        action={t`Continue`}
+        {...dialog}
+        onClose={onClose}
+      >
+        {RETENTION_KINDS.map((kind) => (
+          <TextField
+            key={kind}
+            label={kindText(kind)}
+            placeholder={periodText(null)}
+            inputMode="numeric"
+            error={errors[kind]?.message}
+            {...form.register(kind)}
+          />
+        ))}
+      </FormDialog>
+      {plan === null ? null : <ConfirmPlan plan={plan} onSaved={onClose} onBack={back} />}
+    </>
   );
 }
 
