@@ -72,12 +72,11 @@ test('safety.md#preflight: each with its own sentence, and nothing is changed', 
     ],
   ] as const;
   for (const [server, set, reset, sentence] of cases) {
+    // PostgreSQL 16 has removed this setting.
+    if (set.includes('promote_trigger_file') && server.postgres.version !== '15') continue;
     await server.postgres.query(set);
     await server.postgres.query('SELECT pg_reload_conf()');
-    const reply = await waitFor(() => planned(), {
-      describe: 'a refusal',
-      until: ({ status }) => status !== 409 || true,
-    });
+    const reply = await planned();
     expectRefusal(reply, 'BLOCKED', sentence);
     expect(errorReplySchema.parse(reply.body).reasons?.length).toBeGreaterThan(0);
     await server.postgres.query(reset);
