@@ -34,7 +34,10 @@ export function addSetupListCommand(program: Command, withPanel: WithPanel, term
     );
 }
 
-/** Faults: NOT_CONFIGURED outside a cluster, BLOCKED while the panel is stopped, INVALID_REQUEST for an unknown line, and the refusals of the panel. */
+/**
+ * Faults: NOT_CONFIGURED outside a cluster, BLOCKED while the panel is stopped, INVALID_REQUEST for an unknown line, and the
+ * refusals of the panel.
+ */
 export async function runSetupList(panel: OpenPanel, terminal: Terminal, request: SetupListRequest): Promise<void> {
   const { change, names = [], awaitRadius = false } = request;
   let status = await panel.api.call('clusterStatus');
