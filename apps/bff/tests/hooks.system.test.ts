@@ -5,13 +5,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import { createTestbed } from '@proxpanel/testbed/testbed';
+import { cli } from './support/command-line.ts';
 import { waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import { askToSwitch, waitUntilSettled } from './support/switchovers.ts';
 
 const PATIENCE = { timeout: 60_000 };
 
-test('hooks follow a join, a switchover and a failover', { timeout: 300_000 }, async () => {
+test('hooks follow a join, a switchover and a failover; a restore names them', { timeout: 300_000 }, async () => {
   await using directory = await temporaryDirectory();
   const environment = { HOOKS_DIR: join(directory.path, 'hooks'), HOOK_TIMEOUT_MS: '600000', AUTO_FAILOVER: 'false' };
   const write = (name: string, text: string) =>
@@ -67,4 +68,11 @@ test('hooks follow a join, a switchover and a failover', { timeout: 300_000 }, a
   await expectRuns('first-a', 'main', 'secondary', 'main');
   await b.bff.start();
   await expectRuns('first-b', 'secondary', 'main', 'fenced');
+
+  const backup = join(a.directory, 'backup.tar.gz');
+  await cli(a, 'backup', backup);
+  const replacement = await testbed.addServer('replacement');
+  await replacement.bff.stop();
+  const { stdout } = await cli(replacement, 'restore', backup, '--apart');
+  expect(stdout).toContain('again: 1-first, 2-slow, 3-last, 4-broken');
 });

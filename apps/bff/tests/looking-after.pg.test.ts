@@ -189,10 +189,7 @@ test("the backups' recipient is set on main, reaches the secondary, and stops an
 });
 
 test('safety.md#restores: a restored server is in no cluster, and main goes on', async () => {
-  const hook = join(main.bff.environment['HOOKS_DIR'] ?? '', 'move-address');
-  await run(['install', '-D', '/bin/true', hook]);
   expect((await cli(main, 'backup', backup)).exitCode).toBe(0);
-  await rm(hook);
   expect((await cli(main, 'backup', backup)).stderr).toContain('exist');
   const third = await testbed.addServer('third');
   await third.bff.stop();
@@ -201,8 +198,7 @@ test('safety.md#restores: a restored server is in no cluster, and main goes on',
   expect([refused.exitCode, refused.stderr]).toEqual([1, expect.stringContaining('its cluster lives')]);
   expect(readNodeFile(third)).toEqual(before);
 
-  const { stdout, stderr } = await cli(third, 'restore', backup, '--apart');
-  expect([stdout, stderr]).toEqual([expect.stringContaining('again: move-address'), '']);
+  expect((await cli(third, 'restore', backup, '--apart')).stderr).toBe('');
   const restored = readNodeFile(third);
   expect(restored.membership).toBeNull();
   const mains = readNodeFile(main);
