@@ -6,14 +6,13 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/judge';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import { rejoin } from '@proxpanel/testbed/ha/repair';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { findPostmaster } from '@proxpanel/testbed/postmaster';
-import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli, paste } from './support/command-line.ts';
 import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf } from './support/promotions.ts';
-import { runScript } from './support/scripts.ts';
 import { makePair, panelOf, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
@@ -23,26 +22,6 @@ beforeAll(async () => {
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
-
-/** A PostgreSQL that is killed under writes may have WAL that it has not sent yet. Without an arbiter, an admin repairs it. */
-async function repairIfDiverged(oldMain: TestServer, newMain: TestServer): Promise<void> {
-  const panel = panelOf(pair, oldMain);
-  const { divergence } = await waitFor(
-    async () => ({
-      divergence: (await readStatus(panel)).divergence,
-      senders: await newMain.postgres.query("SELECT 1 FROM pg_stat_replication WHERE state = 'streaming'"),
-    }),
-    {
-      describe: 'the old main to stream, or to say that it has diverged',
-      deadlineMs: 60_000,
-      until: (now) => now.divergence !== null || now.senders.length > 0,
-    },
-  );
-  if (divergence === null) return;
-  const script = await panel.expectOk(panel.post<{ script_path: string }>('/api/cluster/rejoin', {}));
-  const end = await runScript(oldMain, script.script_path);
-  expect(end.exitCode, end.output).toBe(0);
-}
 
 test('a slow restart by the command of the page leaves main main, and gives it no variable of root', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
@@ -82,6 +61,9 @@ test('safety.md#database-down: main writes the grant and hands over, and comes b
   const beganMs = monotonicMs();
   try {
     await writers.waitForAcks(100);
+    // A kill under writes loses rows now and then. Make sure that it does, so that every run takes the same way.
+    using _sender = await pauseBackend(before.main.postgres, 'walsender');
+    await before.main.postgres.query("INSERT INTO written.rows VALUES ('never sent')");
     await before.main.postgres.kill();
     await writers.waitForAck(monotonicMs(), { server: before.secondary.name });
     await waitFor(() => readNodeFile(before.main).membership, {
@@ -103,7 +85,18 @@ test('safety.md#database-down: main writes the grant and hands over, and comes b
   expect(await eventTypesOf(before.secondary)).toContain('failover_completed');
   await before.main.postgres.start();
   expect(await before.main.postgres.isInRecovery()).toBe(true);
-  await repairIfDiverged(before.main, before.secondary);
+  const panel = panelOf(pair, before.main);
+  await waitForStatus(panel, 'the divergence', ({ divergence }) => divergence !== null);
+  await rejoin({ server: before.main, panel });
+});
+
+test('rows of a table that the panel does not know lead the verdict, until an admin gives them up', async () => {
+  const panel = panelOf(pair, (await waitUntilSettled(pair)).main);
+  const { verdict } = await waitForStatus(panel, 'the missing rows', (now) => now.verdict.code === 'rows_missing');
+  const tookOver = verdict.also.find(({ code }) => code === 'took_over');
+  const checklist = `/api/cluster/checklists/${String(tookOver?.params['promotion_id'])}`;
+  await panel.expectOk(panel.patch(checklist, { keys: ['kept_rows'], state: 'waived', reason: 'Only test rows' }));
+  await waitForStatus(panel, 'the rows to be given up', (now) => now.verdict.code !== 'rows_missing');
 });
 
 test('while the failover blocks the next one, `status` does not end with 0, and the doctor warns', async () => {
