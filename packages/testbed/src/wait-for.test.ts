@@ -28,6 +28,16 @@ test('when the deadline passes it says what it waited for and what it last saw',
   ).rejects.toMatchObject({ code: 'DEADLINE', message: expect.stringMatching(/for the standby; last saw .*startup/) });
 });
 
+test('of a large value it shows only the summary', async () => {
+  const options = {
+    describe: 'it',
+    until: () => false,
+    summarise: ({ state }: { state: string }) => state,
+    deadlineMs: 50,
+  };
+  await expect(waitFor(() => ({ state: 'startup', log: 'long' }), options)).rejects.toThrow(/last saw 'startup'$/);
+});
+
 test('a probe that hangs does not outlast the deadline', async () => {
   await expect(
     waitFor(() => Promise.withResolvers<true>().promise, { describe: 'it', deadlineMs: 50 }),

@@ -11,6 +11,8 @@ export interface WaitForOptions<Value> {
   intervalMs?: number;
   /** Says whether the value is the one that the test waits for. Default: every truthy value is. */
   until?: (value: Value) => boolean;
+  /** Chooses what the error shows of the last value. Default: all of it. */
+  summarise?: (value: Value) => unknown;
   /** Aborts the wait. `waitFor` then throws the signal's reason. */
   signal?: AbortSignal;
 }
@@ -25,7 +27,7 @@ export async function waitFor<Value>(
   probe: () => Value | Promise<Value>,
   options: WaitForOptions<Value>,
 ): Promise<Exclude<Value, false | null | undefined>> {
-  const { describe, deadlineMs = 60_000, intervalMs = 50, until = Boolean } = options;
+  const { describe, deadlineMs = 60_000, intervalMs = 50, until = Boolean, summarise } = options;
   const started = performance.now();
   const deadline = AbortSignal.timeout(deadlineMs);
   const stop = options.signal ? AbortSignal.any([deadline, options.signal]) : deadline;
@@ -34,7 +36,7 @@ export async function waitFor<Value>(
     try {
       const value = await orAborted(Promise.resolve(probe()), stop);
       if (until(value)) return value as Exclude<Value, false | null | undefined>;
-      lastSeen = inspect(value, { depth: 4, breakLength: 120 });
+      lastSeen = inspect(summarise ? summarise(value) : value, { depth: 4, breakLength: 120 });
     } catch (error) {
       // Keep the probe's error for the message. Do not keep the reason of the abort, which is no error of the probe.
       if (error !== stop.reason) lastSeen = error instanceof Error ? `${error.name}: ${error.message}` : inspect(error);

@@ -22,7 +22,20 @@ export function waitForStatus(
   until: (status: ClusterStatus) => boolean,
   deadlineMs = 45_000,
 ): Promise<ClusterStatus> {
-  return waitFor(() => readStatus(panel), { describe, deadlineMs, intervalMs: 200, until });
+  return waitFor(() => readStatus(panel), { describe, deadlineMs, intervalMs: 200, until, summarise });
+}
+
+/** A whole status has about 1 000 lines, and a CI log keeps only its end. So this is short, with the verdict last. */
+function summarise({ events, nodes, indicators, conditions = [], operation, writes, verdict }: ClusterStatus): object {
+  return {
+    events: events.map(({ at, type, message }) => `${at} ${type}: ${message}`),
+    nodes: nodes.map(({ display_name: name, status, wal }) => `${name}: ${status}, WAL ${wal.state}`),
+    indicators: indicators.filter(({ ok }) => ok !== true).map(({ sentence }) => sentence),
+    conditions: conditions.map(({ code, sentence }) => `${code}: ${sentence}`),
+    operation: operation && `${operation.kind}: ${operation.state}`,
+    writes: writes.sentence,
+    verdict: `${verdict.code}: ${verdict.sentence}`,
+  };
 }
 
 /** Reads STATE_DIR/node.json from the disk. */
