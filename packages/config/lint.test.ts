@@ -5,11 +5,19 @@ import { repositoryRoot } from './tidy/repository-files.ts';
 
 const eslint = new ESLint({
   cwd: repositoryRoot,
-  // With CI=true, the parser would read each file's types from the disk. But this test checks text that is not on the disk.
-  overrideConfig: { languageOptions: { parserOptions: { disallowAutomaticSingleRunInference: true } } },
+  overrideConfig: {
+    languageOptions: {
+      parserOptions: {
+        // With the types of the whole repository, this test takes twice as long.
+        project: ['packages/config/lint/tsconfig.samples.json'],
+        // With CI=true, the parser would read each file's types from the disk. But this test checks text that is not on the disk.
+        disallowAutomaticSingleRunInference: true,
+      },
+    },
+  },
 });
 
-/** Checks `text` as if it were the content of this file. The file must exist, because the parser needs its types. */
+/** Checks `text` as if it were the content of this file. The file must be listed in tsconfig.samples.json. */
 async function rulesBroken(file: string, text: string): Promise<(string | null)[]> {
   const [result] = await eslint.lintText(text, { filePath: path.join(repositoryRoot, file) });
   return (result?.messages ?? []).map(({ ruleId, fatal, message }) => (fatal === true ? message : ruleId));
