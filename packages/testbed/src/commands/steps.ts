@@ -73,7 +73,8 @@ export async function twoAtATime<Item>(items: readonly Item[], work: (item: Item
 /** Formats a duration: `1.2 s`, `3 min 4 s`. */
 export function formatDuration(ms: number): string {
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
-  return `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`;
+  const seconds = Math.round(ms / 1000);
+  return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }
 
 /** Formats rows as text with aligned columns. The first row is the heading. */
