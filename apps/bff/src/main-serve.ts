@@ -5,7 +5,6 @@
 import { flushCompileCache } from 'node:module';
 import { extendLeaseForRestart } from '@proxpanel/cluster/lease/planned-restart';
 import { leaveIfCopied } from '@proxpanel/cluster/peers/end-membership';
-import { createHookLoop } from '@proxpanel/cluster/loops/hook-loop';
 import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
 import { createContext, type Context } from './context/context.ts';
 import { createHttpsListener, readStoredListener } from './context/https-listener.ts';
@@ -31,7 +30,11 @@ async function start(): Promise<void> {
   const lock = await takeStateLock(environment.stateDir, 'the panel');
   if (!lock.taken) throw stateLockFault(environment.stateDir, lock.holder);
   sendSignsOfLife(environment.notifySocket, log);
-  const context: Context = await createContext(environment, log);
+  const context: Context = await createContext(environment, log, (parts) => ({
+    radiusConfiguration: createRadiusFollower(environment, parts.cluster),
+    hooks: createHookPort(environment, log),
+    https: createHttpsListener(environment, parts),
+  }));
   context.cluster.memory.isListOld = true;
   // Start the HTTP server first: the page and /health must answer while the database is away or slow to answer.
   const app = besideAddedListener(context.app, context.cluster.memory);
@@ -39,12 +42,9 @@ async function start(): Promise<void> {
   // A server that runs from a copy of a member's disk must do nothing in the cluster. It leaves the cluster here, and waits
   // until its PostgreSQL is fenced (takes no writes any more).
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);
-  const radiusFollower = createRadiusFollower(environment, context.cluster);
-  const hooks = createHookLoop(context.cluster, createHookPort(environment, log));
   // The first comparison with the other members must not find https missing.
   context.cluster.memory.https = await readStoredListener(environment);
-  const https = createHttpsListener(environment, context);
-  const services: RunningServices = startServices([...context.services, radiusFollower, hooks, https], log);
+  const services: RunningServices = startServices(context.services, log);
   log.info({ host: server.address.host, port: server.address.port, version: environment.panelVersion }, 'serving');
   // Write the cache now, and not only at the end: a panel may be killed.
   flushCompileCache();

@@ -9,9 +9,6 @@ import { createApiTokens, type ApiTokens } from '@proxpanel/panel/tokens/api-tok
 import { storedTokenSchema } from '@proxpanel/contracts/accounts/api-tokens';
 import type { Logger } from 'pino';
 
-/** Only the file waits for this: a new token is looked up at its first use, and revocations travel with the sessions'. */
-export const TOKENS_INTERVAL_MS = 5_000;
-
 interface Surroundings {
   readonly environment: { readonly stateDir: string };
   readonly log: Logger;

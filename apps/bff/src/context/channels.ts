@@ -7,14 +7,12 @@ import { createTargetMirror } from '@proxpanel/adapters/notifications/target-mir
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
 import { createTargetTable } from '@proxpanel/adapters/postgres/panel-store/notification-targets';
 import { loadRenderer } from '@proxpanel/adapters/render-sentence';
-import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
 import { targetRowSchema } from '@proxpanel/cluster/ports/notifier-ports';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { waitAtMost } from '@proxpanel/cluster/ports/shared/wait-at-most';
 import type { ColumnSeal } from '@proxpanel/panel/seal-column';
 import type { ChannelDeps } from '../routes/channel-routes.ts';
 
-const MIRROR_INTERVAL_MS = 5_000;
 const MAX_READ_MS = 1_000;
 
 interface ChannelParts extends Pick<Ports, 'clock' | 'log' | 'nodeFile' | 'random'> {
@@ -42,16 +40,7 @@ export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promi
   };
 }
 
-export function createMirrorService(
-  channels: ChannelDeps['channels'],
-  ports: Pick<Ports, 'clock' | 'log'>,
-  canAsk: () => boolean,
-): Service {
-  return createTicker(ports, {
-    name: 'notification targets',
-    intervalMs: () => MIRROR_INTERVAL_MS,
-    async tick() {
-      if (canAsk()) await waitAtMost(ports.clock, MAX_READ_MS, channels.refresh());
-    },
-  });
+/** Updates this server's copy of the channels. */
+export async function refreshChannels(channels: ChannelDeps['channels'], clock: Ports['clock']): Promise<void> {
+  await waitAtMost(clock, MAX_READ_MS, channels.refresh());
 }

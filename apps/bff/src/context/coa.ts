@@ -4,7 +4,7 @@ import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool
 import { createCoaQueue } from '@proxpanel/adapters/postgres/panel-store/coa/queue';
 import { createCoaStore } from '@proxpanel/adapters/postgres/panel-store/coa/store';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
-import { createTicker, type TickerService } from '@proxpanel/cluster/loops/service';
+import type { Task } from '@proxpanel/cluster/loops/service';
 import { addressOfMain } from '@proxpanel/cluster/state/membership';
 import { bootMs } from '@proxpanel/cluster/state/peer-contact';
 import { createSender } from '@proxpanel/panel/coa/sender';
@@ -12,7 +12,7 @@ import type { TestDeps } from '@proxpanel/panel/coa/test-router';
 import type { ColumnSeal } from '@proxpanel/panel/seal-column';
 
 export interface Coa extends TestDeps {
-  readonly loop: TickerService;
+  readonly task: Task;
 }
 
 export function connectCoa(cluster: ClusterContext, pool: DatabasePool, seal: ColumnSeal): Coa {
@@ -27,13 +27,10 @@ export function connectCoa(cluster: ClusterContext, pool: DatabasePool, seal: Co
     bootMs: () => bootMs(cluster),
     log,
   });
-  const loop = createTicker(cluster, {
-    name: 'coa',
-    intervalMs: () => sender.pauseMs(),
+  const task: Task = {
+    pauseMs: (intervalMs) => sender.pauseMs(intervalMs),
     tick: (signal) => sender.tick(signal),
-  });
-  roles.onChange(() => {
-    loop.wake();
-  });
-  return { loop, store: createCoaStore(pool), send, seal, takesWrites };
+    run: (ticks, wake) => ticks().finally(roles.onChange(wake)),
+  };
+  return { task, store: createCoaStore(pool), send, seal, takesWrites };
 }

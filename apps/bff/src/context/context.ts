@@ -21,18 +21,11 @@ import { createRoleState } from '@proxpanel/cluster/state/role-state';
 import { sendRevocations, sendSignIns } from '@proxpanel/cluster/parity/tell-main-of-sessions';
 import { createStatusCache } from '@proxpanel/cluster/status/status-cache';
 import { switchSecret } from '@proxpanel/cluster/membership/rotation/take-rotation';
-import {
-  createPanel,
-  createPanelServices,
-  describePanel,
-  registerPanelRoutes,
-  type Panel,
-  type ClusterFactsForPanel,
-} from './panel.ts';
+import { createPanel, describePanel, registerPanelRoutes, type Panel, type ClusterFactsForPanel } from './panel.ts';
+import { createPanelTasks } from './panel-tasks.ts';
 import { connectCoa, type Coa } from './coa.ts';
 import { connectForwarding } from './forwarding.ts';
 import { openLostRowPorts } from './lost-rows.ts';
-import { openNotificationLoops } from './notification-loops.ts';
 import { createRadiusPort } from './radius-monitoring.ts';
 import { openReadinessPort } from './readiness.ts';
 import { connectRetention, type Retention } from './retention.ts';
@@ -49,24 +42,13 @@ import { createPostgresControl } from '@proxpanel/adapters/host/postgres/postgre
 import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
 import { createRelay } from '../http/forwarding/relay.ts';
 import { createApp, type App } from '../http/app.ts';
-import {
-  createClusterLoops,
-  shutGateUntilAsked,
-  createNetworkLoops,
-  createParityLoops,
-} from '@proxpanel/cluster/loops/cluster-loops';
-import { createDecideServices } from '@proxpanel/cluster/loops/decide-loop';
-import { createFenceService } from '@proxpanel/cluster/loops/fence-service';
-import { createIsolationLoops } from '@proxpanel/cluster/loops/isolation-loops';
-import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
-import { createSaveEndService, createOwnEndService } from '@proxpanel/cluster/loops/save-end-service';
-import { createPrepareLoop } from '@proxpanel/cluster/loops/prepare-loop';
-import { createRadiusLoops } from '@proxpanel/cluster/loops/radius-loops';
-import { isRebootPending } from '@proxpanel/adapters/host/pending-reboot';
-import { createPlacementLoop } from '@proxpanel/cluster/loops/placement-loop';
-import { createReadinessLoops } from '@proxpanel/cluster/loops/readiness-loops';
+import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
+import { createLoops, type ServerParts } from '@proxpanel/cluster/loops/loop';
+import { LOOPS } from '@proxpanel/cluster/loops/loop-table';
+import { openListFile } from '@proxpanel/adapters/host/state/list-file';
+import { loadRenderer } from '@proxpanel/adapters/render-sentence';
+import { ledgerSchema } from '@proxpanel/contracts/cluster/notification-ledger';
 import { ownReadiness } from '@proxpanel/cluster/readiness/read-readiness';
-import { createResumeService } from '@proxpanel/cluster/loops/resume-service';
 import type { Service } from '@proxpanel/cluster/loops/service';
 import { describeOwnServer } from '@proxpanel/adapters/environment/own-server';
 import { ensureFirstAdmin } from '@proxpanel/panel/accounts/ensure-first-admin';
@@ -120,8 +102,14 @@ export interface Context {
 /**
  * Opens node.json. If that fails, the panel does not start. Does not wait for the database and Redis: they may be
  * down.
+ *
+ * @param connectServed adds the loops that a command does not run.
  */
-export async function createContext(environment: Environment, log: Logger): Promise<Context> {
+export async function createContext(
+  environment: Environment,
+  log: Logger,
+  connectServed?: (context: Pick<Context, 'app' | 'members' | 'cluster'>) => ServerParts['served'],
+): Promise<Context> {
   const outside = await openAdapters(environment, log);
   const ending = new AbortController();
   const cluster = scopeToMembership({
@@ -155,20 +143,22 @@ export async function createContext(environment: Environment, log: Logger): Prom
     retention: connectRetention(cluster, outside.connections),
     coa: connectCoa(cluster, outside.connections.panel, panel.seal),
   };
+  const app = createRoutes(environment, log, parts, cluster, panel);
+  const file = await openListFile({ stateDir: environment.stateDir, log, name: 'outbox', entry: ledgerSchema });
+  const loopParts: ServerParts = {
+    ...connectTasks(environment, log, parts, panel),
+    radius,
+    readiness,
+    notifications: { notifier: panel.notifier, file, loadRenderer },
+    served: connectServed?.({ app, members: outside.members, cluster }) ?? null,
+  };
   return {
-    app: createRoutes(environment, log, parts, cluster, panel),
+    app,
     cluster,
     radius,
     arbiterLogin: outside.arbiter.login,
     members: outside.members,
-    services: [
-      ...createServices(environment, log, parts, cluster, panel),
-      ...(await openNotificationLoops(cluster, panel.notifier, environment.stateDir)),
-      ...createRadiusLoops(cluster, radius),
-      parts.coa.loop,
-      ...createReadinessLoops(cluster, readiness),
-      createPlacementLoop(cluster, () => cluster.own.installation.installed_by === 'debian' && isRebootPending()),
-    ],
+    services: createLoops(LOOPS, cluster, loopParts),
     async close() {
       ending.abort(new Error('The panel ends.'));
       await outside.peerAuth.close();
@@ -319,13 +309,12 @@ function createRoutes(
   return withMetrics(app, register, cluster);
 }
 
-function createServices(
+function connectTasks(
   environment: Environment,
   log: Logger,
-  { connections, database, retention, ports: { nodeFile } }: Outside,
-  cluster: ClusterContext,
+  { connections, database, retention, coa, ports: { nodeFile, clock } }: Outside,
   panel: Panel,
-): Service[] {
+): Pick<ServerParts, 'watchDatabase' | 'prepare' | 'retention' | 'panel'> {
   const { panelEncryptionKey } = environment;
   const radius = panelEncryptionKey === null ? null : radiusLogin(panelEncryptionKey);
   const prepare = async (): Promise<void> => {
@@ -341,22 +330,12 @@ function createServices(
     const hasLogin = connections.givenPanelRole !== null || nodeFile.get().panel_database !== null;
     return hasLogin && (state === 'writable' || state === 'recovery');
   };
-  return [
-    { name: 'database watch', run: (signal) => database.run(signal) },
-    createPrepareLoop({ database, nodeFile, clock: cluster.clock, log, prepare }),
-    createFenceService(cluster),
-    createResumeService(cluster),
-    createSaveEndService(cluster),
-    createOwnEndService(cluster),
-    ...createClusterLoops(cluster),
-    ...createParityLoops(cluster),
-    ...createNetworkLoops(cluster),
-    createOldMainLoop(cluster),
-    ...retention.services,
-    ...createIsolationLoops(cluster),
-    ...createDecideServices(cluster),
-    ...createPanelServices(panel, cluster, canAsk),
-  ];
+  return {
+    watchDatabase: (signal) => database.run(signal),
+    prepare,
+    retention,
+    panel: { ...createPanelTasks(panel, clock, canAsk), coa: coa.task },
+  };
 }
 
 /**

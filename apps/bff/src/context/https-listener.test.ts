@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createClock } from '@proxpanel/adapters/host/clock';
 import { httpsFiles } from '@proxpanel/adapters/host/https/https-files';
 import { issueCertificate, type Issued } from '@proxpanel/adapters/testing/issued-certificate';
-import { startServices } from '@proxpanel/cluster/loops/service';
+import { createTicker, startServices } from '@proxpanel/cluster/loops/service';
 import { createStateMemory } from '@proxpanel/cluster/state/context';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { reservePort } from '@proxpanel/testbed/free-port';
@@ -22,7 +22,6 @@ import { createHttpsListener, readStoredListener } from './https-listener.ts';
 const host = '127.0.0.1';
 const authority = await issueCertificate('authority');
 const clock = createClock();
-const OFTEN = { settingMs: 10, renewalMs: 50 };
 const PATIENT = { timeout: 20_000 };
 
 async function aPanel(trustedProxies: string[] = []) {
@@ -35,8 +34,10 @@ async function aPanel(trustedProxies: string[] = []) {
   const environment = { host, nodeAddress: host, postgresAgent: null, stateDir, tls: null };
   const members = { readCertificate: () => Promise.resolve(null), answerReplica: () => undefined };
   const cluster = { clock, log: recordingLog(), memory };
-  const start = () =>
-    startServices([createHttpsListener(environment, { app: app.app, members, cluster }, OFTEN)], cluster.log);
+  const start = () => {
+    const task = createHttpsListener(environment, { app: app.app, members, cluster }, 50);
+    return startServices([createTicker(cluster, { ...task, name: 'https', intervalMs: () => 10 })], cluster.log);
+  };
   let running = start();
   onTestFinished(async () => {
     await Promise.all([running.stop(), plain.stop(0)]);

@@ -15,7 +15,7 @@ import {
 import { sayPortProblem } from '@proxpanel/adapters/host/https/port-problem';
 import { createRenewal, type Renew, type RenewalParts } from '@proxpanel/adapters/host/https/renew-certificate';
 import { readRootCopies } from '@proxpanel/adapters/host/https/root-copies';
-import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
+import type { Task } from '@proxpanel/cluster/loops/service';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { MemberAnswers } from '@proxpanel/cluster/ports/shared/panel-tls';
 import type { HttpsListenerState } from '@proxpanel/cluster/ports/https-listener';
@@ -24,8 +24,7 @@ import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { onAddedListener } from '../http/added-https.ts';
 import { startHttpsServer, type HttpsServer } from '../http/connections/server.ts';
 
-/** The command waits for the next look at its setting. */
-const INTERVALS = { settingMs: 1_000, renewalMs: 5_000 };
+const RENEWAL_MS = 5_000;
 const SHUTDOWN_LIMIT_MS = 3_000;
 /** The name of the standing fault while the setting cannot be read, or the state cannot be written. */
 const TASK = 'https';
@@ -45,7 +44,7 @@ interface Applied {
   checkedMs: number;
 }
 
-export function createHttpsListener(environment: HttpsEnvironment, parts: Parts, intervals = INTERVALS): Service {
+export function createHttpsListener(environment: HttpsEnvironment, parts: Parts, renewalMs = RENEWAL_MS): Task {
   const { clock, log, memory } = parts.cluster;
   const files = httpsFiles(environment.stateDir);
   const listener = createListener(environment.host, parts);
@@ -58,7 +57,7 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts,
       const renew = createRenewal(setting, renewalParts(environment, clock));
       applied = { setting, renew, state: await readStateOf(files, setting), checkedMs: -Infinity };
     }
-    if (clock.steadyMs() - applied.checkedMs < intervals.renewalMs) return applied.state;
+    if (clock.steadyMs() - applied.checkedMs < renewalMs) return applied.state;
     applied.checkedMs = clock.steadyMs();
     const renewed = await applied.renew(applied.state, signal);
     applied.state = { ...renewed, port_problem: await listener.serve(setting.port, renewed.pem) };
@@ -80,9 +79,7 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts,
     if (memory.https !== null) log.info({ ...memory.https, problem: memory.https.problem?.sentence }, 'https');
   };
 
-  const ticker = createTicker(parts.cluster, {
-    name: TASK,
-    intervalMs: () => intervals.settingMs,
+  return {
     async tick(signal) {
       try {
         await follow(signal);
@@ -92,8 +89,8 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts,
         memory.standingFaults.set(TASK, sentenceOf(error));
       }
     },
-  });
-  return { name: ticker.name, run: (signal) => ticker.run(signal).finally(listener.close) };
+    run: (ticks) => ticks().finally(listener.close),
+  };
 }
 
 /** Returns what the panel served last. */

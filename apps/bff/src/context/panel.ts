@@ -1,12 +1,12 @@
 /**
- * Connects the panel's own parts: its stores, its routes and its loops. These parts learn only what a panel must know of the
+ * Connects the panel's own parts: its stores and its routes. These parts learn only what a panel must know of the
  * cluster.
  */
 import type { Logger } from 'pino';
 import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
 import { signInSchema, type Revocation, type SignIn } from '@proxpanel/contracts/accounts/sessions';
-import type { ClockPort, NodeFilePort, Ports, RandomPort, PanelFactsPort } from '@proxpanel/cluster/ports/ports';
+import type { ClockPort, NodeFilePort, RandomPort, PanelFactsPort } from '@proxpanel/cluster/ports/ports';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import type { Register } from '../http/endpoints/call.ts';
 import { openListFile } from '@proxpanel/adapters/host/state/list-file';
@@ -14,7 +14,6 @@ import { openRevocationFile } from '@proxpanel/adapters/host/state/revocation-fi
 import { createDevices } from '../http/sessions/device-cookie.ts';
 import { createRevocationList } from '@proxpanel/panel/sessions/revocation-list';
 import { createSessions } from '@proxpanel/panel/sessions/session';
-import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
 import { createAccountList, refreshingAfterChanges } from '@proxpanel/panel/accounts/account-list';
 import { createRevocations } from '@proxpanel/panel/accounts/revocations';
 import { createSecondFactors } from '@proxpanel/panel/accounts/second-factor';
@@ -54,30 +53,12 @@ import { registerRecordRoutes } from '../routes/record-routes.ts';
 import { registerSellingRoutes } from '../routes/selling-routes.ts';
 import { registerSubscriberRoutes } from '../routes/subscriber-routes.ts';
 import { registerUploadRoutes } from '../routes/upload-routes.ts';
-import { createMirrorService, openChannels } from './channels.ts';
+import { openChannels } from './channels.ts';
 import { registerTokenRoutes } from '../routes/token-routes.ts';
-import { openApiTokens, TOKENS_INTERVAL_MS } from './api-tokens.ts';
+import { openApiTokens } from './api-tokens.ts';
 
 /** Short, because a person waits for Redis here, and the panel also works without Redis. */
 const REDIS_TIMEOUT_MS = 1_000;
-/**
- * This server learns after this time, plus the time of replication, that a session was signed out on another server. Short,
- * because main may be lost right after a sign-out. The session must then have ended on the next main too.
- */
-const REVOCATION_INTERVAL_MS = 1_000;
-/** This server reads a long list less often, because that takes time. This is the longest pause. */
-const LONGEST_REVOCATION_INTERVAL_MS = 5_000;
-/**
- * The pause grows by this time for each revoked session. So reading takes a few percent of the time. The pause does not depend on how long the last
- * reading took. Otherwise a busy server would learn too late that a session has ended.
- */
-const PAUSE_PER_REVOCATION_MS = 0.05;
-const SOON_MS = 100;
-/**
- * This server reads the users again after this time. So a user who was switched off on main can still act here for
- * this time, plus the time that replication takes.
- */
-const ACCOUNTS_INTERVAL_MS = 1_000;
 
 export interface PanelSurroundings {
   readonly environment: Environment;
@@ -198,44 +179,4 @@ export function registerPanelRoutes(register: Register, panel: Panel, view: Clus
   registerSellingRoutes(register, { ...panel, ...view });
   registerRecordRoutes(register, { ...panel, ...view });
   registerUploadRoutes(register, panel);
-}
-
-/** `canAsk` returns true while the panel's database can answer queries. */
-export function createPanelServices(
-  { accounts, revocations, signIns, apiTokens, channels }: Panel,
-  ports: Pick<Ports, 'clock' | 'log'>,
-  canAsk: () => boolean,
-): Service[] {
-  const readAccounts = async (): Promise<void> => {
-    if (canAsk()) await accounts.look();
-  };
-  const readTokens = async (): Promise<void> => {
-    if (canAsk()) await apiTokens.synchronize();
-  };
-  let knowsRevoked = false;
-  let lastAtMs = -Infinity;
-  let intervalMs = REVOCATION_INTERVAL_MS;
-  const synchronize = async (): Promise<void> => {
-    const asksDatabase = canAsk();
-    const now = ports.clock.steadyMs();
-    if (!knowsRevoked && !asksDatabase && now - lastAtMs < REVOCATION_INTERVAL_MS) return;
-    lastAtMs = now;
-    const count = await revocations.synchronize(asksDatabase);
-    knowsRevoked ||= asksDatabase;
-    const longMs = PAUSE_PER_REVOCATION_MS * count;
-    intervalMs = Math.min(Math.max(REVOCATION_INTERVAL_MS, longMs), LONGEST_REVOCATION_INTERVAL_MS);
-  };
-  // Ask the database as soon as possible. Until then this server may accept a session that was signed out on another server.
-  const pauseMs = () => (knowsRevoked ? intervalMs : SOON_MS);
-  return [
-    createMirrorService(channels, ports, canAsk),
-    createTicker(ports, { name: 'accounts', intervalMs: () => ACCOUNTS_INTERVAL_MS, tick: readAccounts }),
-    createTicker(ports, { name: 'api-tokens', intervalMs: () => TOKENS_INTERVAL_MS, tick: readTokens }),
-    createTicker(ports, { name: 'revocations', intervalMs: pauseMs, tick: synchronize }),
-    createTicker(ports, {
-      name: 'sign-ins',
-      intervalMs: () => REVOCATION_INTERVAL_MS,
-      tick: () => signIns.synchronize(canAsk()),
-    }),
-  ];
 }

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { createTicker, type Service } from '@proxpanel/cluster/loops/service';
+import type { Task } from '@proxpanel/cluster/loops/service';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { findDirectory } from '@proxpanel/cli/radius-setup/find-directory';
@@ -13,22 +13,17 @@ import { commandsOfHost } from '@proxpanel/adapters/environment/own-server';
 import { readRadiusRecord, writeRadiusRecord } from '@proxpanel/adapters/radius/setup/installation';
 import { runChecked } from '@proxpanel/adapters/host/run-program';
 
-const INTERVAL_MS = 1_000;
 const RETRY_MS = 15_000;
 const LIMIT_MS = 600_000;
 
-export function createRadiusFollower(
-  environment: Environment,
-  ports: Pick<Ports, 'clock' | 'log' | 'nodeFile'>,
-): Service {
+export function createRadiusFollower(environment: Environment, ports: Pick<Ports, 'log' | 'nodeFile'>): Task {
   let followed: string | null = null;
   let isFirst = true;
-  let intervalMs = INTERVAL_MS;
-  return createTicker(ports, {
-    name: 'RADIUS configuration',
-    intervalMs: () => intervalMs,
+  let hasFailed = false;
+  return {
+    pauseMs: (intervalMs) => (hasFailed ? RETRY_MS : intervalMs),
     async tick(signal) {
-      intervalMs = RETRY_MS;
+      hasFailed = true;
       const members = membersKey(ports.nodeFile.get());
       if (members !== followed) {
         // A failed update is not repeated, because each try may restart FreeRADIUS.
@@ -39,9 +34,9 @@ export function createRadiusFollower(
         else ports.log.info({ output: said.trim() }, "FreeRADIUS' configuration was checked");
         followed = members;
       }
-      intervalMs = INTERVAL_MS;
+      hasFailed = false;
     },
-  });
+  };
 }
 
 /** In a process of its own, because the command changes its user and blocks. Returns null if it finds no configuration. */

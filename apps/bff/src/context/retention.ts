@@ -6,16 +6,16 @@ import { changeRetentionSettings } from '@proxpanel/adapters/postgres/panel-stor
 import { readRetentionSettings } from '@proxpanel/adapters/postgres/retention/retention-settings';
 import { createSessionIndex } from '@proxpanel/adapters/postgres/retention/session-index';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
-import { createRetentionLoops, type RetentionLoops } from '@proxpanel/cluster/loops/retention-loops';
+import { createRetentionTasks, type RetentionTasks } from '@proxpanel/cluster/loops/retention-loops';
 import { whyWait } from '@proxpanel/cluster/retention/why-wait';
 import type { RetentionDeps } from '../routes/retention-routes.ts';
 
-export type Retention = RetentionLoops & RetentionDeps;
+export type Retention = RetentionTasks & RetentionDeps;
 
 export function connectRetention(cluster: ClusterContext, connections: Connections): Retention {
   const superuser = connections.cluster;
   return {
-    ...createRetentionLoops(cluster, createRetentionPort(superuser), createSessionIndex(superuser)),
+    ...createRetentionTasks(cluster, createRetentionPort(superuser), createSessionIndex(superuser)),
     read: () => readRetentionSettings(connections.panel),
     change: (body, actor) => changeRetentionSettings(connections, body, actor),
     sizes: () => readTableSizes(connections.panel),

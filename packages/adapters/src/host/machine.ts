@@ -2,6 +2,7 @@
 import type { HostPort, LogPort } from '@proxpanel/cluster/ports/ports';
 import { readBackupSchedule } from './backup-schedule.ts';
 import { createClock } from './clock.ts';
+import { isRebootPending } from './pending-reboot.ts';
 import { createCpuMeter, diskUsage, memoryPercent } from './machine-metrics.ts';
 import { readScript, runScript, writeScript } from './script-runner.ts';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -27,6 +28,7 @@ export function createHost({ scriptDir, stateDir, scriptRunner = 'bash', agent =
     diskUsage,
     certificateEndsAt,
     hasBackupSchedule: async () => (await readBackupSchedule(stateDir, nowMs())) !== 'none',
+    isRebootPending,
     writeScript: (name, text) => writeScript(scriptDir, name, text),
     readScript,
     ...createVersions(agent),

@@ -3,22 +3,19 @@ import { expect, test } from 'vitest';
 import { contactWith } from '../state/peer-contact.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { createDecideServices } from './decide-loop.ts';
+import { startLoops } from '../testing/start-loops.ts';
 
 test('safety.md#only-main: "you are still main" is no answer for the next start of the database', async () => {
   await using main = await aServerInMemory();
   const { context, outside } = main;
-  const end = new AbortController();
-  const service = createDecideServices(context).find(({ name }) => name === 'database since');
-  const ended = service?.run(end.signal);
+  const running = startLoops(context, ['database since']);
   Object.assign(contactWith(context, 2), { confirmsMain: true, confirmAskedMs: 90_000 });
   Object.assign(context.memory, { standbySignal: true, endOfWal: 5n });
   outside.seeDatabase('down');
   outside.seeDatabase('recovery');
   expect(contactWith(context, 2).confirmsMain).toBeNull();
   expect(context.memory).toMatchObject({ standbySignal: null, endOfWal: null });
-  end.abort();
-  await ended;
+  await running.stop();
 });
 
 test.each([
@@ -30,9 +27,7 @@ test.each([
   outside.arbiter = arbiterWith({}, { main: null });
   outside.seeDatabase('writable');
   context.roles.shutGate('asking');
-  const end = new AbortController();
-  const running = createDecideServices(context).filter(({ name }) => ['decide', 'guard'].includes(name));
-  const ended = Promise.all(running.map((service) => service.run(end.signal)));
+  const running = startLoops(context, ['decide', 'guard']);
   await main.clock.runFor(500);
   expect(calls).not.toContain('guard.isAlive');
   context.memory.arbiter.silent = true;
@@ -42,7 +37,7 @@ test.each([
   await main.clock.runFor(5_000);
   expect(calls.filter((call) => call === 'guard.isAlive')).toHaveLength(1);
   expect(outside.database.state).toBe(state);
-  end.abort();
+  const ended = running.stop();
   await main.clock.runFor(500);
   await ended;
 });

@@ -10,45 +10,16 @@ import type { Membership } from '../ports/node-file.ts';
 import { otherPeers } from '../state/membership.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { performDecision, waitForStartedActions } from '../tick/perform-decision.ts';
-import { memberListIsCurrent } from '../peers/hear-who-left.ts';
 import { probePeers, probeMainPort } from '../peers/probe-peers.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { bootMs } from '../state/peer-contact.ts';
-import { watchDurability } from '../replication/change-durability.ts';
-import { createTicker, type Service } from './service.ts';
 
-/** Short, because a main that cannot renew its lease has only 1 s to end its writes. A tick costs about 50 µs. */
-const TICK_MS = 100;
-const URGENT_PROBE_MS = 1_000;
+/** Outside a cluster, there is nothing to watch in the arbiter. */
+const NO_CLUSTER_MS = 1_000;
 /** A start has helped only if PostgreSQL stays up this long. Otherwise a crash loop would never end in a hand-over. */
 const MIN_UPTIME_MS = 60_000;
 
-export function createDecideServices(context: ClusterContext): Service[] {
-  const services: Service[] = [
-    // First: without its time, a database that was not looked at yet would count as down since the boot.
-    { name: 'database since', run: (signal) => followDatabase(context, signal) },
-    createTicker(context, { name: 'decide', intervalMs: () => TICK_MS, tick: () => decideNow(context) }),
-    createTicker(context, {
-      name: 'urgent probe',
-      intervalMs: () => URGENT_PROBE_MS,
-      tick: (signal) => probeWhenUrgent(context, signal),
-    }),
-    createTicker(context, { name: 'durability', intervalMs: () => 500, tick: () => watchDurability(context) }),
-  ];
-  if (!context.arbiter.configured) return services;
-  return [
-    ...services,
-    createTicker(context, {
-      name: 'arbiter',
-      intervalMs: () => arbiterPauseMs(context),
-      tick: (s) => readArbiter(context, s),
-    }),
-    { name: 'arbiter watch', run: (signal) => watchArbiter(context, signal) },
-    createTicker(context, { name: 'guard', intervalMs: () => TICK_MS, tick: () => tellGuard(context) }),
-  ];
-}
-
-function decideNow(context: ClusterContext): Promise<void> {
+export function decideNow(context: ClusterContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (membership?.is_active !== true) {
     context.memory.decision = null;
@@ -69,7 +40,7 @@ function decideNow(context: ClusterContext): Promise<void> {
  * Sends each new deadline for writes to the guard at once. The guard is a small process beside PostgreSQL that makes main's
  * database read-only at the deadline. This call also shows whether the guard still runs.
  */
-async function tellGuard(context: ClusterContext): Promise<void> {
+export async function tellGuard(context: ClusterContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (membership?.is_active !== true) return;
   const writes = membership.main_node_id === membership.node_id && context.database.view().state === 'writable';
@@ -105,18 +76,18 @@ function isBecomingMain({ database, lock, memory }: ClusterContext, { handover }
   return holdsLease && lock.running() !== null && database.view().state === 'recovery';
 }
 
-function arbiterPauseMs(context: ClusterContext): number {
+export function arbiterPauseMs(context: ClusterContext): number {
   const { membership } = context.nodeFile.get();
   if (membership === null) return 1_000;
   return Math.min(1_000, renewalIntervalMs(policyOf(context, membership)));
 }
 
 /** Watches the lease in the arbiter, so that this server learns at once when the lease ends. */
-async function watchArbiter(context: ClusterContext, signal: AbortSignal): Promise<void> {
+export async function watchArbiter(context: ClusterContext, signal: AbortSignal): Promise<void> {
   while (!signal.aborted) {
     const { membership } = context.nodeFile.get();
     if (membership?.is_active !== true) {
-      await context.clock.sleep(URGENT_PROBE_MS, signal);
+      await context.clock.sleep(NO_CLUSTER_MS, signal);
       continue;
     }
     const inner = new AbortController();
@@ -144,8 +115,7 @@ async function watchArbiter(context: ClusterContext, signal: AbortSignal): Promi
  * - Main needs new facts if its database takes no writes, if it does not know yet whether each server answers, or if
  *   `durability` is `sync`.
  */
-async function probeWhenUrgent(context: ClusterContext, signal: AbortSignal): Promise<void> {
-  await memberListIsCurrent(context, signal);
+export async function probeWhenUrgent(context: ClusterContext, signal: AbortSignal): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (membership?.is_active !== true) return;
   const observation = observeForDecision(context, membership);
@@ -165,7 +135,7 @@ async function probeWhenUrgent(context: ClusterContext, signal: AbortSignal): Pr
   await Promise.all([probePeers(context, signal), probeMainPort(context)]);
 }
 
-async function followDatabase(context: ClusterContext, signal: AbortSignal): Promise<void> {
+export async function followDatabase(context: ClusterContext, signal: AbortSignal): Promise<void> {
   const { memory } = context;
   memory.databaseSinceMs = bootMs(context);
   const stop = context.database.onChange((view, before) => {

@@ -7,7 +7,7 @@ import { recordingLog } from '../testing/node-file.ts';
 import { testClock } from '../testing/test-clock.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { memberAnswers } from './answer-member.ts';
-import { exchangeTicker } from './exchange-loop.ts';
+import { createExchangeTask } from './exchange-loop.ts';
 import { createTicker, startServices } from './service.ts';
 
 /** Main after its first round. `tick` returns what the next round does. */
@@ -16,7 +16,7 @@ async function aMain(answer: () => object = () => ({ ok: true })) {
   const { context, members } = two.main;
   const done: string[] = [];
   Object.assign(members.get(2)?.answers ?? {}, { noteChange: () => (done.push('notify'), answer()) });
-  const ticker = exchangeTicker(context, () => void done.push('exchange'));
+  const ticker = createExchangeTask(context, () => void done.push('exchange'));
   const tick = async (): Promise<string[]> => {
     await ticker.tick(context.ending);
     return done.splice(0);

@@ -9,22 +9,20 @@ import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 import { otherPeers, targetOf } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import type { Ticker } from './service.ts';
+import type { Task } from './service.ts';
 import { stateDigest } from './state-digest.ts';
 
-/** Also limits the calls that a flapping state causes. */
-const EXCHANGE_INTERVAL_MS = 500;
+/** A member that does not answer must not delay the next tick. */
+const NOTIFY_WAIT_MS = 500;
 const NOTIFY_TIMEOUT_MS = 3_000;
 const SETTLING_PROBE_MS = 1_000;
 
 /** @param exchange starts a probe and a heartbeat. */
-export function exchangeTicker(context: ClusterContext, exchange: () => void): Ticker {
+export function createExchangeTask(context: ClusterContext, exchange: () => void): Task {
   const { memory } = context;
   // null outside a cluster. So a disbanding is a change, and a restart after it is none.
   let lastDigest: string | null = null;
   return {
-    name: 'exchange',
-    intervalMs: () => EXCHANGE_INTERVAL_MS,
     async tick(signal) {
       const { membership } = context.nodeFile.get();
       if (membership === null || memory.isListOld) return;
@@ -37,7 +35,7 @@ export function exchangeTicker(context: ClusterContext, exchange: () => void): T
       const hasChanged = digest !== lastDigest;
       lastDigest = digest;
       if (awaitsNews(context, membership) || hasChanged) exchange();
-      if (hasChanged) await waitAtMost(context.clock, EXCHANGE_INTERVAL_MS, notifyPeers(context, membership, signal));
+      if (hasChanged) await waitAtMost(context.clock, NOTIFY_WAIT_MS, notifyPeers(context, membership, signal));
     },
   };
 }

@@ -1,7 +1,7 @@
 /** Tests what happens when the database of a fenced server comes up writable (docs/safety.md#fence). */
 import { expect, test } from 'vitest';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { createFenceService } from './fence-service.ts';
+import { watchFence } from './fence-service.ts';
 
 const fence = { kind: 'superseded', at: '2026-01-01T00:00:00.000Z', reason: 'Superseded.', term: 2 } as const;
 
@@ -16,7 +16,7 @@ test.each([
     const end = new AbortController();
     const [first, ...later] = states;
     outside.seeDatabase(first);
-    const service = createFenceService(context).run(end.signal);
+    const service = watchFence(context, end.signal);
     for (const state of later) outside.seeDatabase(state);
     await clock.runFor(1_000);
     expect(calls).toContain('replication.fence');

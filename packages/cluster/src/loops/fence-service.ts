@@ -10,30 +10,24 @@ import type { Membership } from '../ports/node-file.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
-import type { Service } from './service.ts';
 
-export function createFenceService(context: ClusterContext): Service {
-  return {
-    name: 'fence',
-    async run(signal) {
-      let answered = context.database.view().state;
-      const stop = context.database.onChange((view, before) => {
-        const { membership } = context.nodeFile.get();
-        // If PostgreSQL answers too late, it counts as down for a moment. That is no promotion.
-        const wasPromoted = view.state === 'writable' && answered === 'recovery';
-        if (view.state === 'writable' || view.state === 'recovery') answered = view.state;
-        if (view.state !== 'writable' || membership?.fence == null) return;
-        const cameUp = before.state !== 'writable';
-        shutAgain(context, membership, { cameUp, wasPromoted }).catch((error: unknown) => {
-          context.log.error({ reason: messageOf(error) }, 'the fence failed');
-        });
-      });
-      await new Promise<void>((resolve) => {
-        signal.addEventListener('abort', () => resolve(), { once: true });
-      });
-      stop();
-    },
-  };
+export async function watchFence(context: ClusterContext, signal: AbortSignal): Promise<void> {
+  let answered = context.database.view().state;
+  const stop = context.database.onChange((view, before) => {
+    const { membership } = context.nodeFile.get();
+    // If PostgreSQL answers too late, it counts as down for a moment. That is no promotion.
+    const wasPromoted = view.state === 'writable' && answered === 'recovery';
+    if (view.state === 'writable' || view.state === 'recovery') answered = view.state;
+    if (view.state !== 'writable' || membership?.fence == null) return;
+    const cameUp = before.state !== 'writable';
+    shutAgain(context, membership, { cameUp, wasPromoted }).catch((error: unknown) => {
+      context.log.error({ reason: messageOf(error) }, 'the fence failed');
+    });
+  });
+  await new Promise<void>((resolve) => {
+    signal.addEventListener('abort', () => resolve(), { once: true });
+  });
+  stop();
 }
 
 async function shutAgain(

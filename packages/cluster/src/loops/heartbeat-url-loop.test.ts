@@ -3,8 +3,8 @@ import type { HeartbeatCall, NotificationSettings } from '@proxpanel/contracts/c
 import { movingClock } from '../testing/moving-clock.ts';
 import { recordingLog } from '../testing/node-file.ts';
 import { BOOT_MS, NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
-import { createHeartbeatUrlLoop } from './heartbeat-url-loop.ts';
-import { startServices } from './service.ts';
+import type { NotifierPort } from '../ports/notifier-ports.ts';
+import { startLoops } from '../testing/start-loops.ts';
 
 const MONITOR = { url_host: 'monitor.test' };
 
@@ -13,7 +13,7 @@ function aServer(settings: NotificationSettings) {
   const { context } = seenByMain();
   Object.assign(context, { clock, log: recordingLog() });
   const calls: HeartbeatCall[] = [];
-  const loop = createHeartbeatUrlLoop(context, {
+  const notifier: NotifierPort = {
     settings: () => settings,
     send: () => Promise.reject(new Error('Nothing is sent.')),
     pingHeartbeat() {
@@ -22,8 +22,8 @@ function aServer(settings: NotificationSettings) {
       settings.heartbeat = { ...MONITOR, last_call: call };
       return Promise.resolve(call);
     },
-  });
-  const running = startServices([loop], context.log);
+  };
+  const running = startLoops(context, ['heartbeat URL'], { notifications: { notifier } });
   return { clock, calls, memory: context.memory, [Symbol.asyncDispose]: () => running.stop() };
 }
 

@@ -2,14 +2,13 @@
 import type { NotificationsContext } from '../notifications/context.ts';
 import type { NotifierPort } from '../ports/notifier-ports.ts';
 import { bootMs } from '../state/peer-contact.ts';
-import { createTicker, type Service } from './service.ts';
+import type { Task } from './service.ts';
 
-const TICK_MS = 5_000;
 const CALL_MS = 60_000;
 /** After a new cluster or a leave, this server's copy of the URL is out of date for some seconds. */
 const UNUSED_AFTER_MS = 10_000;
 
-export function createHeartbeatUrlLoop(context: NotificationsContext, notifier: NotifierPort): Service {
+export function createHeartbeatUrlTask(context: NotificationsContext, notifier: NotifierPort): Task {
   let calledMs = -Infinity;
   let unusedSinceMs = Infinity;
   const tick = async (signal: AbortSignal): Promise<void> => {
@@ -29,5 +28,5 @@ export function createHeartbeatUrlLoop(context: NotificationsContext, notifier: 
       isUnused: nowMs - unusedSinceMs >= UNUSED_AFTER_MS,
     };
   };
-  return createTicker(context, { name: 'heartbeat URL', intervalMs: () => TICK_MS, tick });
+  return { tick };
 }

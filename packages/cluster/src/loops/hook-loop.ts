@@ -4,19 +4,18 @@ import type { Hook, HookPort, HookState } from '../ports/hook-ports.ts';
 import { recordEvent } from '../state/record-event.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { createTransitionReader, hookVariables, type Transition } from './hook-transition.ts';
-import { createTicker, type Service } from './service.ts';
+import type { Task } from './service.ts';
 
-/** Most ticks only read memory. */
-const TICK_MS = 1_000;
 /** The directory is also read between transitions, so that a refused hook shows before it is needed. */
 const SCAN_MS = 10_000;
 
-export function createHookLoop(context: ClusterContext, port: HookPort): Service {
+export function createHookTask(context: ClusterContext, port: HookPort): Task {
   const readTransition = createTransitionReader(context);
   let state: HookState | null = null;
   let seenId: string | undefined;
   let outdated = new AbortController();
   let nextScanMs = 0;
+  let wake: (() => void) | undefined;
 
   function observe(): Transition | null {
     const transition = readTransition();
@@ -25,7 +24,7 @@ export function createHookLoop(context: ClusterContext, port: HookPort): Service
       outdated.abort();
       outdated = new AbortController();
       nextScanMs = 0;
-      ticker.wake();
+      wake?.();
     }
     return transition;
   }
@@ -52,13 +51,13 @@ export function createHookLoop(context: ClusterContext, port: HookPort): Service
     }
   }
 
-  const ticker = createTicker(context, { name: 'hooks', intervalMs: () => TICK_MS, tick });
   return {
-    name: ticker.name,
-    async run(signal) {
+    tick,
+    async run(ticks, wakeLoop) {
+      wake = wakeLoop;
       state = await port.load();
       const subscriptions = [context.roles.onChange(observe), context.nodeFile.onChange(observe)];
-      await ticker.run(signal);
+      await ticks();
       for (const unsubscribe of subscriptions) unsubscribe();
     },
   };

@@ -1,6 +1,6 @@
 /** The loops of the isolation checks (docs/safety.md#isolation). They look each second whether a round is due. */
 import { createIsolationMemory } from '../observing/context.ts';
-import { checksIsolation, mayCheckIsolation, sharesWal } from '../observing/isolation-facts.ts';
+import { checksIsolation, sharesWal } from '../observing/isolation-facts.ts';
 import { askWitnesses, hearsCluster } from '../observing/watch-witnesses.ts';
 import { knownWitnesses } from '../observing/witness-addresses.ts';
 import { probeOtherPaths } from '../peers/probe-other-paths.ts';
@@ -10,29 +10,23 @@ import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { ignoringFaults } from './cluster-loops.ts';
-import { createTicker, type Service } from './service.ts';
 
-const LOOK_MS = 1_000;
 /** Pauses between rounds: on a secondary that does not hear main, while something is amiss, and otherwise. */
 const PAUSE_MS = { urgent: 2_000, watchful: 10_000, calm: 30_000 } as const;
 
-export function createIsolationLoops(context: ClusterContext): Service[] {
-  if (!mayCheckIsolation(context)) return [];
-  const loop = (name: string, tick: (membership: Membership, signal: AbortSignal) => Promise<void>): Service =>
-    createTicker(context, {
-      name,
-      intervalMs: () => LOOK_MS,
-      async tick(signal) {
-        const { membership } = context.nodeFile.get();
-        if (membership !== null && checksIsolation(context, membership)) {
-          await ignoringFaults(context, () => tick(membership, signal));
-        } else if (context.memory.isolation.machine !== null) context.memory.isolation = createIsolationMemory();
-      },
-    });
-  return [
-    loop('witnesses', (membership, signal) => watchWitnesses(context, membership, signal)),
-    loop('other paths', (membership, signal) => watchOtherPaths(context, membership, signal)),
-  ];
+export function checkWitnesses(context: ClusterContext, signal: AbortSignal): Promise<void> {
+  return whileChecked(context, (membership) => watchWitnesses(context, membership, signal));
+}
+
+export function checkOtherPaths(context: ClusterContext, signal: AbortSignal): Promise<void> {
+  return whileChecked(context, (membership) => watchOtherPaths(context, membership, signal));
+}
+
+async function whileChecked(context: ClusterContext, check: (membership: Membership) => Promise<void>): Promise<void> {
+  const { membership } = context.nodeFile.get();
+  if (membership !== null && checksIsolation(context, membership)) {
+    await ignoringFaults(context, () => check(membership));
+  } else if (context.memory.isolation.machine !== null) context.memory.isolation = createIsolationMemory();
 }
 
 function isDue(

@@ -10,36 +10,25 @@ import { scopeLedger } from '../notifications/ledger.ts';
 import { observeConditions, planAlarms, raiseAlarms } from '../notifications/raise-alarms.ts';
 import { createLedgerSaver } from '../notifications/save-ledger.ts';
 import { bootMs } from '../state/peer-contact.ts';
-import { createHeartbeatUrlLoop } from './heartbeat-url-loop.ts';
-import { createTicker, type Service } from './service.ts';
+import type { Task } from './service.ts';
 
-const TICK_MS = 1_000;
 const EXCHANGE_MS = 5_000;
-const PROMOTIONS_MS = 2_000;
 
-export function createNotificationLoops(context: NotificationsContext, ports: NotificationPorts): Service[] {
-  const { outbox } = context.memory;
-  outbox.ledger = ports.file.found[0] ?? outbox.ledger;
-  return [
-    createSendLoop(context, ports),
-    // Apart from the alarms, which must not wait for the database.
-    createTicker(context, {
-      name: 'promotion messages',
-      intervalMs: () => PROMOTIONS_MS,
-      tick: () =>
-        announcePromotions(context, enabledChannels(ports)).catch((error: unknown) => {
-          if (!(error instanceof Fault)) throw error;
-        }),
-    }),
-    createHeartbeatUrlLoop(context, ports.notifier),
-  ];
+export async function sendPromotionMessages(context: NotificationsContext, ports: NotificationPorts): Promise<void> {
+  try {
+    await announcePromotions(context, enabledChannels(ports));
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+  }
 }
 
 function enabledChannels({ notifier }: NotificationPorts): Channel[] {
   return notifier.settings().channels.filter(({ enabled }) => enabled);
 }
 
-function createSendLoop(context: NotificationsContext, ports: NotificationPorts): Service {
+export function createSendTask(context: NotificationsContext, ports: NotificationPorts): Task {
+  const { outbox } = context.memory;
+  outbox.ledger = ports.file.found[0] ?? outbox.ledger;
   const courier = createCourier(context, ports);
   const save = createLedgerSaver(context, ports);
   let exchangedMs = -Infinity;
@@ -62,11 +51,10 @@ function createSendLoop(context: NotificationsContext, ports: NotificationPorts)
     await save();
     for (const channel of ready) courier.start(channel, signal);
   };
-  const ticker = createTicker(context, { name: 'notifications', intervalMs: () => TICK_MS, tick });
   return {
-    name: ticker.name,
-    async run(signal) {
-      await ticker.run(signal);
+    tick,
+    async run(ticks) {
+      await ticks();
       await courier.settled();
       await save();
     },

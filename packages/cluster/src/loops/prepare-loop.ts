@@ -4,14 +4,13 @@
  */
 import type { Ports } from '../ports/ports.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { createTicker, type Service } from './service.ts';
+import type { Task } from './service.ts';
 
-const INTERVAL_MS = 500;
-
-/** Creates a loop that calls `prepare` each time the database has become writable. Repeats the call until it succeeds. */
-export function createPrepareLoop(
-  parts: Pick<Ports, 'database' | 'nodeFile' | 'clock' | 'log'> & { readonly prepare: () => Promise<void> },
-): Service {
+/** Calls `prepare` each time the database has become writable. Repeats the call until it succeeds. */
+export function createPrepareTask(
+  parts: Pick<Ports, 'database' | 'nodeFile' | 'log'>,
+  prepare: () => Promise<void>,
+): Task {
   let prepared = false;
   // In a join, main sends a new password for the panel's PostgreSQL role. Set this password in the local database at once,
   // because the panel uses that database until the clone replaces it.
@@ -23,18 +22,16 @@ export function createPrepareLoop(
   parts.database.onChange((view) => {
     if (view.state !== 'writable') prepared = false;
   });
-  return createTicker(parts, {
-    name: 'prepare',
-    intervalMs: () => INTERVAL_MS,
+  return {
     tick: async () => {
       if (prepared || parts.database.view().state !== 'writable') return;
       try {
-        await parts.prepare();
+        await prepare();
         prepared = true;
       } catch (error) {
         if (!(error instanceof Fault)) throw error;
         parts.log.warn({ code: error.code, reason: error.message }, 'the database could not be prepared yet');
       }
     },
-  });
+  };
 }

@@ -5,7 +5,7 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { beginOperation, setPhase, startOperation } from '../operations/operation-record.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { createResumeService } from './resume-service.ts';
+import { resumeStoppedOperations } from './resume-service.ts';
 
 const input = { kind: 'emergency_promotion', actor: 'rania', reason: null, phases: ['check', 'fence_main'] } as const;
 
@@ -21,7 +21,7 @@ async function aSecondary(state: 'recovery' | 'down' = 'recovery') {
   const server = await aServerInMemory({ node_id: 2 }, { operationFiles });
   server.outside.seeDatabase(state);
   const end = new AbortController();
-  void createResumeService(server.context).run(end.signal);
+  void resumeStoppedOperations(server.context, end.signal);
   await server.clock.runFor(11_000);
   return Object.assign(server, { disk, records, end: () => end.abort() });
 }
@@ -64,7 +64,7 @@ test('an operation that cannot be ended after a restart is tried again', async (
   await beginOperation(context, input);
   disk.isFull = true;
   const restarted = new AbortController();
-  void createResumeService(context).run(restarted.signal);
+  void resumeStoppedOperations(context, restarted.signal);
   await clock.runFor(15_000);
   expect(context.memory.standingFaults.has('resume')).toBe(true);
   disk.isFull = false;

@@ -8,30 +8,24 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ClusterContext } from './cluster-context.ts';
 import { listInterruptedOperations, resumeOperations } from '../tick/resume-operations.ts';
 import { mayHaveShutItsDatabase } from '../switchover/resume-switchover.ts';
-import type { Service } from './service.ts';
 
 const LOOK_INTERVAL_MS = 200;
 const STOPPED_INTERVAL_MS = 1_000;
 /** After an attempt. If the operation stops again, another reason than a full disk is likely. */
 const RETRY_MS = 10_000;
 
-export function createResumeService(context: ClusterContext): Service {
+export async function resumeStoppedOperations(context: ClusterContext, signal: AbortSignal): Promise<void> {
   const { clock } = context;
-  return {
-    name: 'resume',
-    async run(signal) {
-      let stopped = await listInterruptedOperations(context);
-      if (!mayHaveShutItsDatabase(context, stopped)) await untilSeen(context, signal);
-      while (!signal.aborted) {
-        if (!(await resume(context, stopped))) context.memory.hasStoppedOperation = true;
-        await clock.sleep(RETRY_MS, signal);
-        while (!signal.aborted && !(await mayContinue(context))) await clock.sleep(STOPPED_INTERVAL_MS, signal);
-        // Before the list is read: an operation that stops now is found the next time.
-        context.memory.hasStoppedOperation = false;
-        stopped = await listInterruptedOperations(context);
-      }
-    },
-  };
+  let stopped = await listInterruptedOperations(context);
+  if (!mayHaveShutItsDatabase(context, stopped)) await untilSeen(context, signal);
+  while (!signal.aborted) {
+    if (!(await resume(context, stopped))) context.memory.hasStoppedOperation = true;
+    await clock.sleep(RETRY_MS, signal);
+    while (!signal.aborted && !(await mayContinue(context))) await clock.sleep(STOPPED_INTERVAL_MS, signal);
+    // Before the list is read: an operation that stops now is found the next time.
+    context.memory.hasStoppedOperation = false;
+    stopped = await listInterruptedOperations(context);
+  }
 }
 
 /** Returns false if a fault has prevented this, so that it has to be tried again. */

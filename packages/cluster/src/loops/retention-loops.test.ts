@@ -8,8 +8,8 @@ import type { WalPositions, WalSender } from '../ports/postgres-ports.ts';
 import type { RetentionPort, SessionIndexFacts, SessionIndexPort } from '../ports/retention-ports.ts';
 import { hear, senderFor } from '../testing/main-with-standbys.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { createRetentionLoops } from './retention-loops.ts';
-import { startServices } from './service.ts';
+import { createRetentionTasks } from './retention-loops.ts';
+import { startLoops } from '../testing/start-loops.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -82,8 +82,8 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
       world.index.state = await called('drop', 'missing' as const);
     },
   };
-  const loops = createRetentionLoops(context, rows, index);
-  const running = startServices(loops.services, context.log);
+  const loops = createRetentionTasks(context, rows, index);
+  const running = startLoops(context, ['retention', 'session index'], { retention: loops });
   onTestFinished(async () => {
     await running.stop();
     await main[Symbol.asyncDispose]();

@@ -5,41 +5,42 @@ import type { Job, Pace } from '../retention/context.ts';
 import { createDeletionJob } from '../retention/delete-old-rows.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { ignoringFaults } from './cluster-loops.ts';
-import { createTicker, type Service, type TickerService } from './service.ts';
+import type { Task } from './service.ts';
 
-const PAUSE_MS = { works: 250, rests: 3_600_000, off: 86_400_000 } as const;
+const PAUSE_MS = { works: 250, off: 86_400_000 } as const;
 /** While a job waits, its pause doubles up to this. */
 const MAX_WAIT_MS = 60_000;
 
-export interface RetentionLoops {
-  readonly services: readonly Service[];
+export interface RetentionTasks {
+  readonly rows: Task;
+  readonly sessionIndex: Task;
   /** Call it when the database has been prepared for writes, and after each change of the periods. */
   wake(): void;
 }
 
-export function createRetentionLoops(
+export function createRetentionTasks(
   context: ClusterContext,
-  rows: RetentionPort,
+  port: RetentionPort,
   index: SessionIndexPort,
-): RetentionLoops {
-  const services = [
-    createJobLoop(context, 'retention', createDeletionJob(context, rows)),
-    createJobLoop(context, 'session index', createIndexJob(context, index)),
-  ];
+): RetentionTasks {
+  const rows = createJobTask(context, createDeletionJob(context, port));
+  const sessionIndex = createJobTask(context, createIndexJob(context, index));
   return {
-    services,
+    rows,
+    sessionIndex,
     wake() {
-      for (const service of services) service.wake();
+      rows.wake();
+      sessionIndex.wake();
     },
   };
 }
 
-function createJobLoop(context: ClusterContext, name: string, job: Job): TickerService {
+function createJobTask(context: ClusterContext, job: Job): Task & { wake(): void } {
   let pace: Pace = 'off';
   let waitMs: number = PAUSE_MS.works;
-  const ticker = createTicker(context, {
-    name,
-    intervalMs: () => (pace === 'waits' ? waitMs : PAUSE_MS[pace]),
+  let wakeLoop: (() => void) | undefined;
+  return {
+    pauseMs: (intervalMs) => ({ ...PAUSE_MS, rests: intervalMs, waits: waitMs })[pace],
     async tick(signal) {
       waitMs = pace === 'waits' ? Math.min(waitMs * 2, MAX_WAIT_MS) : PAUSE_MS.works;
       pace = 'waits';
@@ -47,13 +48,14 @@ function createJobLoop(context: ClusterContext, name: string, job: Job): TickerS
         pace = await job.step(signal);
       });
     },
-  });
-  return {
-    ...ticker,
+    run(ticks, wake) {
+      wakeLoop = wake;
+      return ticks();
+    },
     wake() {
       job.reset();
       pace = 'works';
-      ticker.wake();
+      wakeLoop?.();
     },
   };
 }

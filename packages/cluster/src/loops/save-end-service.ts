@@ -6,10 +6,9 @@ import type { ClusterContext } from './cluster-context.ts';
 import { saveMainsEnd, noteDatabaseWasAway } from '../observing/save-mains-end.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import { bootMs } from '../state/peer-contact.ts';
-import { createTicker, type Service } from './service.ts';
+import type { Task } from './service.ts';
 import { saveOwnWalPosition, waitForEndOfReplay } from '../promotion/returned-main.ts';
 
-const LOOK_MS = 1_000;
 const AT_LEAST_EVERY_MS = 60_000;
 /** Shortest time between two writes. Each write waits for the disk (fsync), and a WAL receiver may stop and start often. */
 const AT_MOST_EVERY_MS = 5_000;
@@ -18,7 +17,7 @@ const AT_MOST_EVERY_MS = 5_000;
  * On a secondary: saves how far main has written its WAL, as far as this server knows. Does this when WAL stops arriving,
  * once a minute, and when the panel ends.
  */
-export function createSaveEndService(context: ClusterContext): Service {
+export function createSaveEndTask(context: ClusterContext): Task {
   let keptMs = -Infinity;
   let streamedSince = false;
   let awaySinceMs: number | null = bootMs(context);
@@ -35,10 +34,9 @@ export function createSaveEndService(context: ClusterContext): Service {
     if (await saveMainsEnd(context)) streamedSince = false;
     else keptMs = beforeMs;
   };
-  const ticker = createTicker(context, { name: "main's end", intervalMs: () => LOOK_MS, tick });
   return {
-    name: ticker.name,
-    async run(signal) {
+    tick,
+    async run(ticks) {
       const stop = context.database.onChange(({ state }) => {
         if (state !== 'recovery' && state !== 'writable') awaySinceMs ??= bootMs(context);
         else if (awaySinceMs !== null) {
@@ -46,15 +44,13 @@ export function createSaveEndService(context: ClusterContext): Service {
           awaySinceMs = null;
         }
       });
-      await ticker.run(signal);
+      await ticks();
       stop();
       await saveMainsEnd(context, true);
     },
   };
 }
 
-/** Short, because no server takes writes while main looks for the end of its WAL. */
-const OWN_LOOK_MS = 200;
 /** Pause after a failed write. Otherwise a full disk would cause an attempt and a log line every 0.2 s. */
 const AGAIN_AFTER_MS = 10_000;
 
@@ -62,7 +58,7 @@ const AGAIN_AFTER_MS = 10_000;
  * Main regularly saves its last WAL position. After a restart of its machine, main finds out where its WAL really ends. So
  * main can notice that it has lost WAL (docs/safety.md#returned-main).
  */
-export function createOwnEndService(context: ClusterContext): Service {
+export function createOwnEndTask(context: ClusterContext): Task {
   let failedMs = -Infinity;
   const tick = async (signal: AbortSignal): Promise<void> => {
     await waitForEndOfReplay(context, signal);
@@ -74,5 +70,5 @@ export function createOwnEndService(context: ClusterContext): Service {
       throw error;
     }
   };
-  return createTicker(context, { name: 'own end', intervalMs: () => OWN_LOOK_MS, tick });
+  return { tick };
 }

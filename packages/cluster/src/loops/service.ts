@@ -11,12 +11,20 @@ export interface Service {
   run(signal: AbortSignal): Promise<void>;
 }
 
-export interface Ticker {
+/** The work of a loop, with whatever it remembers between its ticks. */
+export interface Task {
+  /** Does the work of one tick. If it throws, the loop logs the error and continues with the next tick. */
+  readonly tick: (signal: AbortSignal) => Promise<void>;
+  /** Returns the next pause, if that is not always the loop's interval. */
+  readonly pauseMs?: (intervalMs: number) => number;
+  /** Surrounds all `ticks`, for example with a subscription that wakes the loop. */
+  readonly run?: (ticks: () => Promise<void>, wake: () => void) => Promise<void>;
+}
+
+export interface Ticker extends Task {
   readonly name: string;
   /** Called before each wait, because an admin may change the settings. */
   readonly intervalMs: () => number;
-  /** Does the work of one tick. If it throws, the loop logs the error and continues with the next tick. */
-  readonly tick: (signal: AbortSignal) => Promise<void>;
 }
 
 export interface TickerService extends Service {
@@ -30,23 +38,20 @@ export interface TickerService extends Service {
 export function createTicker({ clock, log }: Pick<Ports, 'clock' | 'log'>, ticker: Ticker): TickerService {
   let pause = new AbortController();
   const wake = (): void => pause.abort();
-  return {
-    name: ticker.name,
-    wake,
-    async run(signal) {
-      signal.addEventListener('abort', wake, { once: true });
-      while (!signal.aborted) {
-        if (pause.signal.aborted) pause = new AbortController();
-        try {
-          await ticker.tick(signal);
-        } catch (error) {
-          if (!signal.aborted) log.error({ loop: ticker.name, reason: messageOf(error), err: error }, 'a tick failed');
-        }
-        const pauseMs = ticker.intervalMs();
-        await (clock.sleepCoarsely?.(pauseMs, pause.signal) ?? clock.sleep(pauseMs, pause.signal));
+  const ticks = async (signal: AbortSignal): Promise<void> => {
+    signal.addEventListener('abort', wake, { once: true });
+    while (!signal.aborted) {
+      if (pause.signal.aborted) pause = new AbortController();
+      try {
+        await ticker.tick(signal);
+      } catch (error) {
+        if (!signal.aborted) log.error({ loop: ticker.name, reason: messageOf(error), err: error }, 'a tick failed');
       }
-    },
+      const pauseMs = ticker.pauseMs?.(ticker.intervalMs()) ?? ticker.intervalMs();
+      await (clock.sleepCoarsely?.(pauseMs, pause.signal) ?? clock.sleep(pauseMs, pause.signal));
+    }
   };
+  return { name: ticker.name, wake, run: (signal) => ticker.run?.(() => ticks(signal), wake) ?? ticks(signal) };
 }
 
 export interface RunningServices {

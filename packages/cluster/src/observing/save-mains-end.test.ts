@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { createClusterMemory } from '../loops/cluster-context.ts';
 import { evaluateFreshness } from '@proxpanel/failover/replication/freshness';
-import { startServices } from '../loops/service.ts';
-import { createSaveEndService } from '../loops/save-end-service.ts';
+import { startLoops } from '../testing/start-loops.ts';
 import { restoreMainsEnd } from './save-mains-end.ts';
 import { mainPeer } from '../state/membership.ts';
 import { mainsEndOf } from './note-mains-end.ts';
@@ -39,7 +38,7 @@ function judge(secondary: Secondary) {
 }
 
 async function endPanelInOrder({ context }: Secondary): Promise<void> {
-  await startServices([createSaveEndService(context)], context.log).stop();
+  await startLoops(context, ["main's end"]).stop();
 }
 
 test('safety.md#fresh: a panel that was started again knows main’s end and version, and its own absence counts', async () => {
@@ -63,7 +62,7 @@ test('safety.md#fresh: a panel that was started again knows main’s end and ver
 test('safety.md#fresh: after a power cut main may have been away as well, for so long as the wall clock says', async () => {
   await using secondary = await aSecondaryInMemory();
   await hearMain(secondary);
-  const running = startServices([createSaveEndService(secondary.context)], secondary.context.log);
+  const running = startLoops(secondary.context, ["main's end"]);
   await expect.poll(() => membershipOf(secondary).mains_end?.orderly).toBe(false);
   const atTheCut = await secondary.reopenFile();
   await running.stop();
@@ -87,7 +86,7 @@ test('safety.md#fresh: a PostgreSQL of this server that was away for long may la
   await using secondary = await aSecondaryInMemory();
   const { context, outside, pass } = secondary;
   await hearMain(secondary);
-  const running = startServices([createSaveEndService(context)], context.log);
+  const running = startLoops(context, ["main's end"]);
   outside.seeDatabase('down');
   pass(31_000);
   outside.seeDatabase('recovery');

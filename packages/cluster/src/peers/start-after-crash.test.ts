@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterContext } from '../loops/cluster-context.ts';
-import { createDecideServices } from '../loops/decide-loop.ts';
-import { startServices } from '../loops/service.ts';
+import { startLoops } from '../testing/start-loops.ts';
 import { aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
 import { peerOf, reasonsInLog } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
@@ -88,10 +87,7 @@ test('a PostgreSQL is not started while main’s database is being copied to thi
 test('a clean stop is forgotten when PostgreSQL runs again', async () => {
   await using server = await aServerInMemory({ node_id: 2 });
   const { context, outside } = server;
-  const services = startServices(
-    createDecideServices(context).filter(({ name }) => name === 'database since'),
-    context.log,
-  );
+  const services = startLoops(context, ['database since']);
   outside.seeDatabase('down');
   context.memory.wasStoppedInOrder = true;
   outside.seeDatabase('recovery');

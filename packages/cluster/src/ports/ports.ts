@@ -108,6 +108,8 @@ export interface HostPort {
   certificateEndsAt(path: string): Promise<Date | null>;
   /** Whether `proxpanel-backup` is scheduled on this machine. Never throws. */
   hasBackupSchedule(): Promise<boolean>;
+  /** Whether Debian's updates wait for a reboot. */
+  isRebootPending(): boolean;
   /** Writes SCRIPT_DIR/<name> with mode 0700, and returns its path. Does not follow a symbolic link. */
   writeScript(name: string, text: string): Promise<string>;
   /** Returns the text of a script that `writeScript` wrote. null if the file is gone, or has another hash. */

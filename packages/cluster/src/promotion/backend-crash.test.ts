@@ -3,8 +3,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
-import { createDecideServices } from '../loops/decide-loop.ts';
-import { startServices } from '../loops/service.ts';
+import { startLoops } from '../testing/start-loops.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { changeMembership, withDemotion } from '../state/change-membership.ts';
@@ -20,8 +19,7 @@ function see({ outside }: Server, inRecovery: boolean, postmasterStart = 'first'
 
 async function confirmAfter(meanwhile: (main: Server) => unknown, changes: Partial<Membership> = {}) {
   await using main = await aServerInMemory(changes);
-  const watch = createDecideServices(main.context).filter(({ name }) => name === 'database since');
-  const services = startServices(watch, main.context.log);
+  const services = startLoops(main.context, ['database since']);
   see(main, false);
   await observeReplication(main.context);
   see(main, true);

@@ -5,8 +5,7 @@ import type { Ledger } from '@proxpanel/contracts/cluster/notification-ledger';
 import { channelSchema, type Channel } from '@proxpanel/contracts/cluster/notifications';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
-import { createNotificationLoops } from '../loops/notification-loops.ts';
-import { startServices } from '../loops/service.ts';
+import { startLoops } from './start-loops.ts';
 import { createNotificationsMemory, type NotificationPorts } from '../notifications/context.ts';
 import { ownNotificationReport } from '../notifications/exchange-reports.ts';
 import type { OutgoingMessage, SendResult } from '../ports/notifier-ports.ts';
@@ -55,7 +54,7 @@ function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: Se
       },
     },
   };
-  let running = startServices([], context.log);
+  let running = startLoops(context, []);
   return {
     context,
     membership,
@@ -69,7 +68,7 @@ function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: Se
         own: { ...context.own, startId: randomUUID(), startedMs: clock.bootSeconds() * 1_000 },
       });
       outside.answers = true;
-      running = startServices(createNotificationLoops(context, ports), context.log);
+      running = startLoops(context, ['notifications', 'promotion messages', 'heartbeat URL'], { notifications: ports });
     },
     stop() {
       outside.answers = false;

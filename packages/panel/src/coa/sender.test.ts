@@ -105,7 +105,7 @@ test('a bulk change is planned without the usual pauses', async () => {
   const { queue, sender, tick } = aSender([]);
   queue.backlog.mockResolvedValue({ isOn: true, needsPlan: true, hasDue: false });
   await tick();
-  expect(sender.pauseMs()).toBe(10);
+  expect(sender.pauseMs(1_000)).toBe(10);
 });
 
 test('a fault that lasts is logged once', async () => {

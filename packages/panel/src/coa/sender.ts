@@ -5,7 +5,7 @@ import type { Batch, CoaQueue, SendRequests, SentBatch } from '../coa-ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 
 /** `off`: no router has the switch on, or this server takes no writes. */
-const PAUSE_MS = { behind: 10, busy: 250, idle: 1_000, off: 3_000 } as const;
+const PAUSE_MS = { behind: 10, busy: 250, off: 3_000 } as const;
 const PRUNE_INTERVAL_MS = 60_000;
 /** A few faults in a row are normal at a start, and during a change of main. */
 const FAULTS_BEFORE_WARNING = 10;
@@ -25,16 +25,18 @@ export interface SenderDeps {
   readonly log: { warn(fields: object, message: string): void };
 }
 
+type Pace = keyof typeof PAUSE_MS | 'idle';
+
 export interface Sender {
   tick(signal: AbortSignal): Promise<void>;
-  pauseMs(): number;
+  pauseMs(idleMs: number): number;
 }
 
 export function createSender(deps: SenderDeps): Sender {
   const { queue, log } = deps;
   /** The batches whose answers are not stored yet. null: still being sent. */
   const running = new Map<Batch, SentBatch | null>();
-  let pace: keyof typeof PAUSE_MS = 'off';
+  let pace: Pace = 'off';
   let prunedMs = -Infinity;
   let faults = 0;
 
@@ -52,7 +54,7 @@ export function createSender(deps: SenderDeps): Sender {
     }
   };
 
-  const work = async (signal: AbortSignal): Promise<keyof typeof PAUSE_MS> => {
+  const work = async (signal: AbortSignal): Promise<Pace> => {
     await storeAnswers();
     if (!deps.takesWrites()) return 'off';
     const { isOn, needsPlan, hasDue } = await queue.backlog();
@@ -70,7 +72,7 @@ export function createSender(deps: SenderDeps): Sender {
   };
 
   return {
-    pauseMs: () => PAUSE_MS[running.size > 0 && pace === 'idle' ? 'busy' : pace],
+    pauseMs: (idleMs) => ({ ...PAUSE_MS, idle: idleMs })[running.size > 0 && pace === 'idle' ? 'busy' : pace],
     async tick(signal) {
       try {
         pace = await work(signal);

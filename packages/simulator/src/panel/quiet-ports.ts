@@ -27,6 +27,7 @@ export function createQuietPorts(
       diskUsage: none,
       certificateEndsAt: none,
       hasBackupSchedule: () => Promise.resolve(false),
+      isRebootPending: () => false,
       writeScript(name, text) {
         server.disk.script = text;
         return Promise.resolve(`/scripts/${name}`);

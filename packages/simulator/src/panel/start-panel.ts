@@ -1,14 +1,9 @@
 /** Starts the panel of a simulated server: the real operations and loops of packages/cluster, on ports of this world. */
 import { createClusterMemory } from '@proxpanel/cluster/loops/cluster-context';
-import { createClusterLoops, createNetworkLoops, shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
-import { createDecideServices } from '@proxpanel/cluster/loops/decide-loop';
-import { createFenceService } from '@proxpanel/cluster/loops/fence-service';
-import { createIsolationLoops } from '@proxpanel/cluster/loops/isolation-loops';
+import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
+import { createLoops } from '@proxpanel/cluster/loops/loop';
+import { LOOPS } from '@proxpanel/cluster/loops/loop-table';
 import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
-import { createOldMainLoop } from '@proxpanel/cluster/loops/old-main-loop';
-import { createPlacementLoop } from '@proxpanel/cluster/loops/placement-loop';
-import { createResumeService } from '@proxpanel/cluster/loops/resume-service';
-import { createOwnEndService, createSaveEndService } from '@proxpanel/cluster/loops/save-end-service';
 import { startServices, type Service } from '@proxpanel/cluster/loops/service';
 import { switchSecret } from '@proxpanel/cluster/membership/rotation/take-rotation';
 import { restoreMainsEnd } from '@proxpanel/cluster/observing/save-mains-end';
@@ -37,7 +32,6 @@ import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
 import { createDatabaseWatch } from './database-watch.ts';
 import { createLostRowsPorts } from './lost-rows-ports.ts';
 import { createNetworkPort } from './network-port.ts';
-import { OMITTED_LOOPS } from './omitted-loops.ts';
 import { createPanelClock, createPanelProcess, type PanelProcess } from './panel-process.ts';
 import { createAnswer, createPeerAuth, createPeerPort } from './peer-port.ts';
 import { createQuietPorts } from './quiet-ports.ts';
@@ -56,26 +50,8 @@ export function startPanel(world: World, server: Server): void {
   if (server.panel !== null || server.machine.state !== 'running') return;
   const { panel, databaseService } = createPanel(world, server);
   server.panel = panel;
-  const loops = createLoops(panel).filter(
-    ({ name }) => !IN_SOME_WORLDS.has(name) || world.config.exchangesState === true,
-  );
-  startServices([databaseService, ...loops], panel.context.log);
-}
-
-/** Returns the product's loops that run in this world. */
-export function createLoops({ context }: Panel): Service[] {
-  return [
-    createFenceService(context),
-    createResumeService(context),
-    createSaveEndService(context),
-    createOwnEndService(context),
-    ...createClusterLoops(context),
-    ...createNetworkLoops(context),
-    ...createDecideServices(context),
-    ...createIsolationLoops(context),
-    createOldMainLoop(context),
-    createPlacementLoop(context, () => false),
-  ].filter(({ name }) => !(name in OMITTED_LOOPS));
+  const loops = LOOPS.filter(({ name }) => !IN_SOME_WORLDS.has(name) || world.config.exchangesState === true);
+  startServices([databaseService, ...createLoops(loops, panel.context, null)], panel.context.log);
 }
 
 /** Creates a panel whose loops do not run yet. */

@@ -1,0 +1,58 @@
+/** The work of the loops that keep this server's copies of accounts, sessions and channels current. */
+import type { ServerParts } from '@proxpanel/cluster/loops/loop';
+import type { Task } from '@proxpanel/cluster/loops/service';
+import type { ClockPort } from '@proxpanel/cluster/ports/ports';
+import { refreshChannels } from './channels.ts';
+import type { Panel } from './panel.ts';
+
+/** This server reads a long list less often, because that takes time. This is the longest pause. */
+const LONGEST_REVOCATION_INTERVAL_MS = 5_000;
+/**
+ * The pause grows by this time for each revoked session. So reading takes a few percent of the time. The pause does not depend on how long the last
+ * reading took. Otherwise a busy server would learn too late that a session has ended.
+ */
+const PAUSE_PER_REVOCATION_MS = 0.05;
+const SOON_MS = 100;
+/** While the database is away, the other sources are read no more often than this. */
+const WITHOUT_DATABASE_MS = 1_000;
+
+/** `canAsk` returns true while the panel's database can answer queries. */
+export function createPanelTasks(
+  { accounts, revocations, signIns, apiTokens, channels }: Panel,
+  clock: ClockPort,
+  canAsk: () => boolean,
+): Omit<ServerParts['panel'], 'coa'> {
+  const asking = (ask: () => Promise<unknown>): Task => ({
+    async tick() {
+      if (canAsk()) await ask();
+    },
+  });
+  return {
+    targets: asking(() => refreshChannels(channels, clock)),
+    accounts: asking(() => accounts.look()),
+    apiTokens: asking(() => apiTokens.synchronize()),
+    revocations: createRevocationTask(revocations, clock, canAsk),
+    signIns: { tick: () => signIns.synchronize(canAsk()) },
+  };
+}
+
+function createRevocationTask(revocations: Panel['revocations'], clock: ClockPort, canAsk: () => boolean): Task {
+  let knowsRevoked = false;
+  let lastAtMs = -Infinity;
+  let count = 0;
+  return {
+    pauseMs(intervalMs) {
+      // Until the database has answered, this server may accept a session that was signed out on another server.
+      if (!knowsRevoked) return SOON_MS;
+      return Math.min(Math.max(intervalMs, PAUSE_PER_REVOCATION_MS * count), LONGEST_REVOCATION_INTERVAL_MS);
+    },
+    async tick() {
+      const asksDatabase = canAsk();
+      const now = clock.steadyMs();
+      if (!knowsRevoked && !asksDatabase && now - lastAtMs < WITHOUT_DATABASE_MS) return;
+      lastAtMs = now;
+      count = await revocations.synchronize(asksDatabase);
+      knowsRevoked ||= asksDatabase;
+    },
+  };
+}

@@ -1,0 +1,254 @@
+/**
+ * All loops of a panel, in the order in which they start. The server and the simulator both read this table. Each task has its
+ * own loop, so that a slow one does not delay the others.
+ */
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { updateChecklist } from '../checklist/update-checklist.ts';
+import { judgeNodes } from '../heartbeat/judge-nodes.ts';
+import { readArbiter } from '../lease/read-arbiter.ts';
+import { resumeDisbanding } from '../membership/end-protection.ts';
+import { runRotationTick, tellMembers } from '../membership/rotation/watch-rotation.ts';
+import { probeDisks } from '../observing/hanging-disk.ts';
+import { mayCheckIsolation } from '../observing/isolation-facts.ts';
+import { measureResources } from '../observing/measure-resources.ts';
+import { watchReceiver } from '../observing/watch-receiver.ts';
+import { waitForMemberList } from '../peers/hear-who-left.ts';
+import { probeRegularly } from '../peers/probe-peers.ts';
+import { closeSilentSessions } from '../radius/close-silent-sessions.ts';
+import { fetchRadiusReports, measureRadius } from '../radius/watch-radius.ts';
+import { checkReadiness, fetchReadiness } from '../readiness/watch-readiness.ts';
+import { watchDurability } from '../replication/change-durability.ts';
+import { flushJournal } from '../state/record-event.ts';
+import { recordFigures } from '../status/figures.ts';
+import { updateMissingRows } from '../status/missing-rows.ts';
+import { refreshHealthFacts, saveVerdict } from '../status/status-verdict.ts';
+import type { ClusterContext } from './cluster-context.ts';
+import {
+  assertAndMend,
+  checkDisks,
+  checkParity,
+  createUploadsTask,
+  follow,
+  heartbeat,
+  heartbeatIntervalMs,
+  ignoringFaults,
+  observe,
+  settingsOf,
+  withMemberList,
+} from './cluster-loops.ts';
+import { arbiterPauseMs, decideNow, followDatabase, probeWhenUrgent, tellGuard, watchArbiter } from './decide-loop.ts';
+import { createExchangeTask } from './exchange-loop.ts';
+import { watchFence } from './fence-service.ts';
+import { createHeartbeatUrlTask } from './heartbeat-url-loop.ts';
+import { createHookTask } from './hook-loop.ts';
+import { checkOtherPaths, checkWitnesses } from './isolation-loops.ts';
+import type { Loop } from './loop.ts';
+import { createSendTask, sendPromotionMessages } from './notification-loops.ts';
+import { createOldMainTask } from './old-main-loop.ts';
+import { checkPlacement } from './placement-loop.ts';
+import { createPrepareTask } from './prepare-loop.ts';
+import { resumeStoppedOperations } from './resume-service.ts';
+import { createOwnEndTask, createSaveEndTask } from './save-end-service.ts';
+
+const OF_THE_PANEL = 'It keeps accounts and sessions, which no loop of the cluster reads.';
+const ONLY_SENDS = 'It sends messages about the cluster, and changes nothing in it.';
+const ONLY_DELAYS = 'It needs real programs. A failed check only delays a return or a scheduled switchover.';
+const ONLY_TIDIES = "It deletes or indexes old rows. Here, that would be one more client's write.";
+
+/** Returns the interval of a setting, but at most `maxMs`. */
+function bySetting(name: keyof ClusterSettings & `${string}_interval_ms`, maxMs = Infinity) {
+  return (context: ClusterContext): number => Math.min(maxMs, settingsOf(context)[name]);
+}
+
+/** The same, but `maxMs` outside a cluster. */
+function memberSetting(name: keyof ClusterSettings & `${string}_interval_ms`, maxMs: number) {
+  return ({ nodeFile }: ClusterContext): number => Math.min(maxMs, nodeFile.get().membership?.settings[name] ?? maxMs);
+}
+
+/** For a tick that may meet a stopped database, and then waits for the next one. */
+function patient(tick: (context: ClusterContext) => Promise<void>) {
+  return (context: ClusterContext): Promise<void> => ignoringFaults(context, () => tick(context));
+}
+
+const hasArbiter = ({ arbiter }: ClusterContext): boolean => arbiter.configured;
+
+export const LOOPS: readonly Loop[] = [
+  {
+    name: 'database watch',
+    run: (_, signal, { watchDatabase }) => watchDatabase(signal),
+    notSimulated: "It belongs to the adapter of PostgreSQL. The simulator's database-watch.ts replaces it.",
+  },
+  {
+    name: 'prepare',
+    intervalMs: 500,
+    create: (context, { prepare }) => createPrepareTask(context, prepare),
+    notSimulated: 'It creates tables and roles, which always exist here.',
+  },
+  { name: 'fence', run: watchFence },
+  { name: 'resume', run: resumeStoppedOperations },
+  { name: "main's end", intervalMs: 1_000, create: createSaveEndTask },
+  // Short, because no server takes writes while main looks for the end of its WAL.
+  { name: 'own end', intervalMs: 200, create: createOwnEndTask },
+  { name: 'who left', run: waitForMemberList },
+  // The lag in seconds cannot be more exact than this interval.
+  { name: 'observe', intervalMs: 1_000, tick: observe },
+  { name: 'measure', intervalMs: bySetting('heartbeat_interval_ms', 5_000), tick: measureResources },
+  // Long, because PostgreSQL may have to start a program for it.
+  { name: 'disks', intervalMs: 10_000, tick: checkDisks },
+  { name: 'heartbeat', intervalMs: heartbeatIntervalMs, tick: heartbeat },
+  { name: 'probe', intervalMs: bySetting('probe_interval_ms'), tick: withMemberList(probeRegularly) },
+  // The interval also limits the calls that a flapping state causes.
+  {
+    name: 'exchange',
+    intervalMs: 500,
+    create: (context: ClusterContext, _: unknown, wake: (name: string) => void) =>
+      createExchangeTask(context, () => ['heartbeat', 'probe'].forEach(wake)),
+  },
+  { name: 'judge', intervalMs: 1_000, tick: patient(judgeNodes) },
+  // Every member must refuse a removed server within 2 s. Faster after a start, until it has read who has left meanwhile.
+  { name: 'rotation', intervalMs: ({ memory }) => (memory.rotationRead ? 1_000 : 50), tick: patient(runRotationTick) },
+  { name: 'hand-out', intervalMs: 1_000, tick: patient(tellMembers) },
+  // Short, because the guard of a disbanded cluster must be stopped before its deadline.
+  { name: 'disbanding', intervalMs: 500, tick: patient(resumeDisbanding) },
+  { name: 'assert', intervalMs: bySetting('probe_interval_ms', 10_000), tick: assertAndMend },
+  // Short, because after a change of main a secondary gets no new data until it follows the new one.
+  { name: 'follow', intervalMs: 200, tick: follow },
+  { name: 'health-facts', intervalMs: memberSetting('heartbeat_interval_ms', 5_000), tick: refreshHealthFacts },
+  { name: 'missing rows', intervalMs: 1_000, tick: patient(updateMissingRows) },
+  { name: 'verdict', intervalMs: 1_000, tick: patient(saveVerdict) },
+  // The page's chart shows one hour and is 230 px wide, so more points would not be visible.
+  { name: 'figures', intervalMs: 10_000, tick: (context: ClusterContext) => Promise.resolve(recordFigures(context)) },
+  { name: 'journal', intervalMs: 5_000, tick: patient(flushJournal) },
+  {
+    name: 'parity',
+    intervalMs: bySetting('heartbeat_interval_ms', 5_000),
+    tick: checkParity,
+    notSimulated:
+      'All servers have the same files and locales here. A difference would only be a warning before a promotion.',
+  },
+  // Short, because a tick calls main only if main's uploads differ from this server's.
+  {
+    name: 'uploads',
+    intervalMs: 1_000,
+    create: createUploadsTask,
+    notSimulated: 'It copies images, and there are none here.',
+  },
+  // An admin watches the page, for example after changing the DNS name.
+  {
+    name: 'checklist',
+    intervalMs: 5_000,
+    tick: patient(updateChecklist),
+    notSimulated:
+      'It asks DNS, and keeps the list of what an admin must do after a failover. No decision reads that list.',
+  },
+  // Each tick without WAL is one more connection to main, and some lines in the logs of both servers.
+  { name: 'receiver', intervalMs: 5_000, tick: patient(watchReceiver) },
+  // Short, because there is no spare server until the old main is back.
+  { name: 'old main', intervalMs: 200, create: createOldMainTask },
+  { name: 'retention', intervalMs: 3_600_000, create: (_, { retention }) => retention.rows, notSimulated: ONLY_TIDIES },
+  {
+    name: 'session index',
+    intervalMs: 3_600_000,
+    create: (_, { retention }) => retention.sessionIndex,
+    notSimulated: ONLY_TIDIES,
+  },
+  // Both look whether a round is due.
+  { name: 'witnesses', intervalMs: 1_000, tick: checkWitnesses, runsIf: mayCheckIsolation },
+  { name: 'other paths', intervalMs: 1_000, tick: checkOtherPaths, runsIf: mayCheckIsolation },
+  // Before `decide`: without its time, a database that was not looked at yet would count as down since the boot.
+  { name: 'database since', run: followDatabase },
+  // Short, because a main that cannot renew its lease has only 1 s to end its writes.
+  { name: 'decide', intervalMs: 100, tick: decideNow },
+  { name: 'urgent probe', intervalMs: 1_000, tick: withMemberList(probeWhenUrgent) },
+  { name: 'durability', intervalMs: 500, tick: watchDurability },
+  { name: 'arbiter', intervalMs: arbiterPauseMs, tick: readArbiter, runsIf: hasArbiter },
+  { name: 'arbiter watch', run: watchArbiter, runsIf: hasArbiter },
+  { name: 'guard', intervalMs: 100, tick: tellGuard, runsIf: hasArbiter },
+  {
+    name: 'notification targets',
+    intervalMs: 5_000,
+    create: (_, { panel }) => panel.targets,
+    notSimulated: ONLY_SENDS,
+  },
+  // A user who was switched off on main can still act here for this time, plus that of replication.
+  { name: 'accounts', intervalMs: 1_000, create: (_, { panel }) => panel.accounts, notSimulated: OF_THE_PANEL },
+  // Only the file waits for this: a new token is looked up at its first use, and revocations travel with the sessions'.
+  { name: 'api-tokens', intervalMs: 5_000, create: (_, { panel }) => panel.apiTokens, notSimulated: OF_THE_PANEL },
+  // Short, because main may be lost right after a sign-out. The session must then have ended on the next main too.
+  { name: 'revocations', intervalMs: 1_000, create: (_, { panel }) => panel.revocations, notSimulated: OF_THE_PANEL },
+  { name: 'sign-ins', intervalMs: 1_000, create: (_, { panel }) => panel.signIns, notSimulated: OF_THE_PANEL },
+  {
+    name: 'notifications',
+    intervalMs: 1_000,
+    create: (context, { notifications }) => createSendTask(context, notifications),
+    notSimulated: ONLY_SENDS,
+  },
+  // Apart from the alarms, which must not wait for the database.
+  {
+    name: 'promotion messages',
+    intervalMs: 2_000,
+    tick: (context, _, { notifications }) => sendPromotionMessages(context, notifications),
+    notSimulated: ONLY_SENDS,
+  },
+  {
+    name: 'heartbeat URL',
+    intervalMs: 5_000,
+    create: (context, { notifications }) => createHeartbeatUrlTask(context, notifications.notifier),
+    notSimulated: ONLY_SENDS,
+  },
+  {
+    name: 'radius',
+    intervalMs: 5_000,
+    tick: (context, signal, { radius }) => measureRadius(context, radius, signal),
+    notSimulated: ONLY_DELAYS,
+  },
+  { name: 'radius reports', intervalMs: 5_000, tick: withMemberList(fetchRadiusReports), notSimulated: ONLY_DELAYS },
+  // Long, because each tick reads all open sessions.
+  {
+    name: 'silent sessions',
+    intervalMs: 60_000,
+    tick: (context, _, { radius }) => ignoringFaults(context, () => closeSilentSessions(context, radius)),
+    notSimulated: "It closes subscribers' sessions. Here, that would be one more client's write.",
+  },
+  {
+    name: 'coa',
+    intervalMs: 1_000,
+    create: (_, { panel }) => panel.coa,
+    notSimulated: 'It sends to routers while main takes writes, and changes nothing in the cluster.',
+  },
+  // Short, so that a result is unknown only briefly. Most ticks find that nothing is due.
+  {
+    name: 'readiness',
+    intervalMs: 250,
+    tick: (context, signal, { readiness }) => checkReadiness(context, readiness, signal),
+    notSimulated: ONLY_DELAYS,
+  },
+  {
+    name: 'disk probe',
+    intervalMs: 5_000,
+    tick: (context, signal, { readiness }) => probeDisks(context, readiness, signal),
+    notSimulated:
+      "PostgreSQL's disk never hangs here. If it does, main's other addresses no longer prevent a failover.",
+  },
+  { name: 'readiness reports', intervalMs: 1_000, tick: withMemberList(fetchReadiness), notSimulated: ONLY_DELAYS },
+  { name: 'placement', intervalMs: memberSetting('probe_interval_ms', 5_000), tick: checkPlacement },
+  {
+    name: 'RADIUS configuration',
+    intervalMs: 1_000,
+    create: (_, { served }) => served?.radiusConfiguration ?? null,
+    notSimulated: 'It follows the members, and writes only the files of FreeRADIUS.',
+  },
+  {
+    name: 'hooks',
+    intervalMs: 1_000,
+    create: (context, { served }) => (served === null ? null : createHookTask(context, served.hooks)),
+    notSimulated: "It runs an admin's programs after a role change, and nothing waits for them.",
+  },
+  // The command `https` waits for the next look at its setting.
+  {
+    name: 'https',
+    intervalMs: 1_000,
+    create: (_, { served }) => served?.https ?? null,
+    notSimulated: 'It opens a port for browsers, and there are none here.',
+  },
+];
