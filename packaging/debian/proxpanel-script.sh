@@ -17,4 +17,5 @@ if [[ -t 0 && -t 1 ]]; then terminal=(--pty); fi
 exec systemd-run --quiet --collect --wait "${terminal[@]}" --unit=proxpanel-script --uid=postgres \
   --description="ProxPanel's script $name" --property=KillMode=mixed --property=TimeoutStopSec=120 \
   --setenv=PATH=/usr/lib/proxpanel/bin:/usr/sbin:/usr/bin:/sbin:/bin \
+  --setenv=PROXPANEL_COMPRESS="${PROXPANEL_COMPRESS:-}" --setenv=PROXPANEL_MAX_RATE="${PROXPANEL_MAX_RATE:-}" \
   /bin/bash "/var/lib/proxpanel-scripts/$name.sh" "$@"

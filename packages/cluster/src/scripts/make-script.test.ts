@@ -50,6 +50,45 @@ test.for(controls)('shellcheck finds nothing in rejoin.sh for %s', (control) => 
   expect(script).not.toContain('shellcheck disable');
 });
 
+/** Runs the script's own choice. `rows`: how many rows of the probe arrive. null: main cannot be asked. */
+function chooseCompression(choice: string, rows: number | null, mains: string, own: string) {
+  const script = `set -Eeuo pipefail
+    source "$0"
+    warn() { echo "$1" >&2; }
+    ask_main() { [[ -n $ROWS ]] && if [[ $1 == "$PROBE_SQL" ]]; then echo "$ROWS"; else echo "{pglz,$MAINS,on,off}"; fi; }
+    accepts_setting() { [[ $OWN == *$2* ]]; }
+    choose_compression
+    printf %s "$COMPRESSION"`;
+  return spawnSync('bash', ['--norc', '-c', script, join(import.meta.dirname, 'sh/compression.sh')], {
+    encoding: 'utf8',
+    env: { PATH: process.env['PATH'], PROXPANEL_COMPRESS: choice, ROWS: String(rows ?? ''), MAINS: mains, OWN: own },
+  });
+}
+
+const BOTH = 'lz4,zstd';
+
+test.for([
+  ['a fast link', '', 512, BOTH, BOTH, ''],
+  ['a link that is faster than zstd', '', 400, BOTH, BOTH, 'lz4'],
+  ['a slow link', '', 40, BOTH, BOTH, 'zstd'],
+  ['a slow link, and main lacks zstd', 'auto', 40, 'lz4', BOTH, 'lz4'],
+  ['a slow link, and this server lacks zstd', 'auto', 40, BOTH, 'lz4', 'lz4'],
+  ['a main that cannot be asked', 'auto', null, BOTH, BOTH, ''],
+  ['"off" on a slow link', 'off', 40, BOTH, BOTH, ''],
+  ['"zstd" on a fast link', 'zstd', 512, BOTH, BOTH, 'zstd'],
+  ['"lz4" with a main that cannot be asked', 'lz4', null, BOTH, BOTH, 'lz4'],
+] as const)('the compression of the clone for %s', ([, choice, rows, mains, own, method]) => {
+  expect(chooseCompression(choice, rows, mains, own)).toMatchObject({ status: 0, stdout: method, stderr: '' });
+});
+
+test('without a method that both servers have, the clone goes on uncompressed and says why', () => {
+  expect(chooseCompression('auto', 40, 'zstd', 'lz4')).toMatchObject({
+    status: 0,
+    stdout: '',
+    stderr: 'The clone is not compressed: that needs a PostgreSQL built with zstd or lz4 on both servers.\n',
+  });
+});
+
 const hostileNames: [string, string][] = [
   ['quotes', `a'b"c'''d`],
   ['a new line and a command', 'a\ntouch ran\n'],

@@ -140,7 +140,9 @@ test('"Same timeline number under another id": a base backup, never pg_rewind', 
   await own.query('SELECT pg_promote()');
   await own.query('CHECKPOINT');
   await putIntoRecovery(own);
-  const result = await fixture.run(await parted.write({ repair: 'base_backup' }));
+  const environment = { PROXPANEL_COMPRESS: 'lz4' };
+  const result = await fixture.run(await parted.write({ repair: 'base_backup' }), { environment });
+  expect(result.output).toContain('main compressed it with lz4');
   expect(result.output).toContain('[done]');
   expect(result.exitCode).toBe(0);
   const said = new Set(fixture.panel.phases.map(({ phase }) => phase));

@@ -8,6 +8,7 @@ import { Shescape } from 'shescape';
 import type { PostgresControl } from '../ports/postgres-control.ts';
 import { TLS_WORDS } from '../ports/shared/tls-files.ts';
 import basics from './sh/basics.sh';
+import compression from './sh/compression.sh';
 import controlDocker from './sh/control-docker.sh';
 import controlLocal from './sh/control-local.sh';
 import controlPgCtl from './sh/control-pg-ctl.sh';
@@ -169,6 +170,7 @@ function fragmentsOf(kind: ScriptKind, control: PostgresControl): string[] {
     `DISK_TOOL=$(\n  cat <<'DISK_TOOL'\n${diskTool}DISK_TOOL\n)\n`,
     ...kinds[control.kind],
     preflight,
+    compression,
     join,
     kind.steps,
     main,

@@ -46,7 +46,8 @@ test('docker, data on a mount point: joins by moving the contents, and --rollbac
   });
   const script = await fixture.write(control, { dataDirectory: own.dataDirectory, inPostgres });
 
-  const joined = await fixture.run(script, { environment });
+  const joined = await fixture.run(script, { environment: { ...environment, PROXPANEL_COMPRESS: 'zstd' } });
+  expect(joined.output).toContain('main compressed it with zstd');
   expect(joined.output).toContain('[done]');
   expect(joined.output).toContain(`docker exec -it ${CONTAINER_NAME} rm -rf ${own.dataDirectory}/.before-join-`);
   expect(joined.exitCode).toBe(0);

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openJoinFixture, SLOT_NAME, startOwnServer, subscribersOf } from './testing/join-fixture.ts';
+import { openSlowLink } from './testing/slow-link.ts';
 import { programsWith } from './testing/stand-in-programs.ts';
 import { asideDirectories, expectOldDataBack, test } from './testing/two-servers.ts';
 
@@ -142,7 +143,9 @@ test('the slot vanishing after the check: the old data come back', async ({ serv
   await expectOldDataBack(servers);
 });
 
-test('on a terminal, too, the page shows why a clone failed', async ({ servers }) => {
+test('on a terminal, too, the page shows why a clone failed; a slow link gets a compressed clone', async ({
+  servers,
+}) => {
   const { fixture, control } = servers;
   const body = `if [[ $* == *--version* ]]; then exec "$real" "$@"; fi
 printf '  100/2000 kB (5%%), 0/1 tablespace\\n' >&2
@@ -163,8 +166,13 @@ exit 1
   await expectOldDataBack(servers);
 
   fixture.panel.forget();
-  const joined = await fixture.run(await fixture.write(control), { as: [terminal] });
-  expect(joined.output).toMatch(/ kB \(100%\), 1\/1 tablespace.*\r/);
+  await using link = await openSlowLink(fixture.main.port);
+  fixture.panel.mainPort = link.port;
+  const joined = await fixture.run(await fixture.write(control, { mainPort: link.port }), { as: [terminal] });
+  expect(joined.output).toContain('main compressed it with zstd');
+  // The progress counts the whole size. Compressed, these data have about 4 MB.
+  const [, doneKb] = /(\d+)\/\d+ kB \(100%\), 1\/1 tablespace.*\r/.exec(joined.output) ?? [];
+  expect(Number(doneKb)).toBeGreaterThan(20_000);
   expect(joined.output).toContain('[done]');
 });
 

@@ -72,6 +72,15 @@ test.for([
   await expectOldDataBack(standing);
 });
 
+test('an unknown compression is refused before the token is spent', async ({ standing }) => {
+  const { fixture, control } = standing;
+  fixture.panel.forget();
+  const result = await fixture.run(await fixture.write(control), { environment: { PROXPANEL_COMPRESS: 'zip' } });
+  expect(result.output).toContain('PROXPANEL_COMPRESS must be auto, zstd, lz4 or off, and not "zip".');
+  expect(result.exitCode).toBe(2);
+  expect(fixture.panel.token).toBe('good');
+});
+
 test('main itself is refused as the server to replace', async ({ standing }) => {
   const { fixture } = standing;
   fixture.panel.forget();

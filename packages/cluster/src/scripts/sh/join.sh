@@ -127,12 +127,15 @@ base_backup() {
   # Nothing reads a manifest, and main would compute a checksum of every file for it.
   CLONE_ARGUMENTS+=(--no-manifest "${MAPPINGS[@]}")
   if [[ -n $WAL_PLACE ]]; then CLONE_ARGUMENTS+=("--waldir=$WAL_PLACE"); fi
+  choose_compression
+  # Level 1 costs main the least CPU. The progress counts bytes before the compression, and --max-rate after it.
+  if [[ -n $COMPRESSION ]]; then CLONE_ARGUMENTS+=("--compress=server-$COMPRESSION:1"); fi
   if [[ -n ${PROXPANEL_MAX_RATE:-} ]]; then CLONE_ARGUMENTS+=("--max-rate=$PROXPANEL_MAX_RATE"); fi
   if ! run_clone; then
     LAST_LINES=$(tail -n 10 "$WORK/clone.log")
     fail 1 "The clone failed: $(reason_in "$WORK/clone.log")"
   fi
-  end_phase 'the clone is complete'
+  end_phase "the clone is complete${COMPRESSION:+; main compressed it with $COMPRESSION}"
 }
 
 # A standby does not start if one of these settings is lower than on main. The clone's control file has main's

@@ -68,8 +68,8 @@ local_sql() {
 }
 
 # Prints main's answer to a statement. Needs the password.
-ask_main() { # statement
-  run_with_passfile "${BIN_PREFIX}psql" -XAtqw -v ON_ERROR_STOP=1 -d "$MAIN_CONNINFO dbname=postgres" -c "$1" 2>/dev/null
+ask_main() { # statement, more options of psql
+  run_with_passfile "${BIN_PREFIX}psql" -XAtqw -v ON_ERROR_STOP=1 -d "$MAIN_CONNINFO dbname=postgres" -c "$@" 2>/dev/null
 }
 
 # Stores the state of the local WAL receiver in RECEIVER: status|slot|host|port. HAS_HEARD says whether main has
@@ -122,6 +122,7 @@ check_main_is_reachable() {
 
 preflight() {
   begin_phase preflight 'checking this server'
+  check_compression_choice
   check_directory
   check_own_server
   check_disk_room
@@ -197,10 +198,13 @@ prove_login() {
   end_phase "signed in to $MAIN_HOST as $MAIN_USER; slot $SLOT is there"
 }
 
-# PostgreSQL itself tries the locale, because only the C library knows which spellings are equal.
-has_locale() { # name
-  run_as_owner "${BIN_PREFIX}postgres" -C lc_time -D / -c config_file=/dev/null -c "lc_time=$1" </dev/null &>/dev/null
+# Whether this server's PostgreSQL could start with this setting. Needs no data directory.
+accepts_setting() { # name, value
+  run_as_owner "${BIN_PREFIX}postgres" -C "$1" -D / -c config_file=/dev/null -c "$1=$2" </dev/null &>/dev/null
 }
+
+# PostgreSQL itself tries the locale, because only the C library knows which spellings are equal.
+has_locale() { accepts_setting lc_time "$1"; }
 
 # A clone needs the locales of all of main's databases, and those in main's postgresql.auto.conf.
 check_locales() {

@@ -30,11 +30,12 @@ export class PanelRoutes {
   readonly phases: SaidPhase[] = [];
   /** `good` becomes `TOKEN_SPENT` at the first use. */
   token: 'good' | 'TOKEN_SPENT' | 'TOKEN_EXPIRED' = 'good';
-  readonly #main: PostgresServer;
+  /** The port in the password's line. */
+  mainPort: number;
   readonly #server = createServer((request, reply) => void this.#answer(request, reply));
 
   constructor(main: PostgresServer) {
-    this.#main = main;
+    this.mainPort = main.port;
   }
 
   async listen(): Promise<void> {
@@ -83,7 +84,7 @@ export class PanelRoutes {
     }
     this.token = 'TOKEN_SPENT';
     const password = replicationPassword.replace(/[\\:]/g, (character) => `\\${character}`);
-    const line = `127.0.0.1:${String(this.#main.port)}:*:replicator:${password}\n`;
+    const line = `127.0.0.1:${String(this.mainPort)}:*:replicator:${password}\n`;
     reply.writeHead(200, { 'content-type': 'text/plain' }).end(line);
   }
 }
@@ -192,7 +193,7 @@ export class JoinFixture {
   async startSlowClone(script: string, options: RunOptions = {}): Promise<RunningScript> {
     const running = this.start(script, {
       ...options,
-      environment: { PROXPANEL_MAX_RATE: '64k', ...options.environment },
+      environment: { PROXPANEL_MAX_RATE: '64k', PROXPANEL_COMPRESS: 'off', ...options.environment },
     });
     const early = running.ended.then(({ output }) => {
       throw new Error(`the script ended before its clone was seen:\n${output}`);
