@@ -1,5 +1,5 @@
 /**
- * Measures how long a join takes with a database of 1 GB. Compares two ways:
+ * Measures how long a join takes with 1 GB of subscribers and sessions. Compares two ways:
  *
  * - `setup_replica.sh`, as the panel creates it, from its start until the secondary streams.
  * - `pg_basebackup -X stream -c fast` by hand, then a start of the standby, until the standby streams.
@@ -13,20 +13,20 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { configureMain } from '@proxpanel/testbed/join-servers';
-import type { PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { cloneByHand, letBareClonesIn } from '@proxpanel/testbed/ha/bare-clone';
+import { fillWithProviderData } from '@proxpanel/testbed/ha/provider-data';
 import { medianOf, report, say } from '@proxpanel/testbed/bench-report';
 
 const rounds = 3;
-const databaseBytes = 2 ** 30;
+const databaseMb = 1_000;
 const limitMs = 300_000;
 
 await withTestbed({}, async (testbed) => {
   const main = await testbed.addServer('main');
   const { clusterSecret } = await configureMain(main, 'Main');
-  await fillDatabase(main.postgres);
+  say(`main's database has ${String(await fillWithProviderData(main.postgres, databaseMb))} MB`);
   await letBareClonesIn(main.postgres);
   const productSeconds: number[] = [];
   const bareSeconds: number[] = [];
@@ -56,24 +56,6 @@ await withTestbed({}, async (testbed) => {
     isMet: ({ ratio }) => ratio <= 1.15,
   });
 });
-
-async function fillDatabase(postgres: PostgresServer): Promise<void> {
-  const options = { timeoutMs: limitMs };
-  await postgres.query('CREATE TABLE ballast (id bigint PRIMARY KEY, filler text NOT NULL)');
-  for (let rows = 0; (await databaseSize(postgres)) < databaseBytes;) {
-    await postgres.query(
-      `INSERT INTO ballast SELECT id, repeat(md5(id::text), 30) FROM generate_series($1::bigint, $2::bigint) AS id`,
-      [rows + 1, (rows += 100_000)],
-      options,
-    );
-  }
-  say(`main's database has ${((await databaseSize(postgres)) / 2 ** 20).toFixed(0)} MiB`);
-}
-
-async function databaseSize(postgres: PostgresServer): Promise<number> {
-  const [row] = await postgres.query<{ bytes: string }>('SELECT pg_database_size(current_database()) AS bytes');
-  return Number(row?.bytes);
-}
 
 /** Runs the join script. Returns the seconds from its start until it prints that the server streams. */
 async function joinByScript(main: TestServer, secondary: TestServer, clusterSecret: string): Promise<number> {

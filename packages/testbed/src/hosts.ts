@@ -58,6 +58,12 @@ export class Host implements Placement {
     await runChecked(['ip', 'link', 'set', this.cable, cut ? 'down' : 'up']);
   }
 
+  /** Limits what the host receives on `eth0`. The limit is outside the host, as that of a WAN is. */
+  async limitDownload(mbitPerS: number): Promise<void> {
+    const limit = ['tbf', 'rate', `${mbitPerS}mbit`, 'burst', '128kb', 'latency', '50ms'];
+    await runChecked(['tc', 'qdisc', 'replace', 'dev', this.cable, 'root', ...limit]);
+  }
+
   /** Makes another virtual host the default gateway. It forwards nothing. */
   async setGateway({ address }: Host): Promise<void> {
     await runChecked(this.wrap(['ip', 'route', 'replace', 'default', 'via', address]));

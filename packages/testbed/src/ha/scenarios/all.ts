@@ -3,7 +3,7 @@ import * as comesBack from './comes-back.ts';
 import * as cutOff from './cut-off-main.ts';
 import { firstMessage } from './first-message.ts';
 import { isolationOfPackage, unseenDeathOfPackage } from './isolation-package.ts';
-import { joinByClick } from './join.ts';
+import { joinByClick, joinOverFarLink, joinOverSlowLink } from './join.ts';
 import { killRounds } from './kill-rounds.ts';
 import * as lost from './lost-main.ts';
 import * as stays from './main-stays.ts';
@@ -25,6 +25,8 @@ export const scenarios: readonly Scenario[] = [
   switchoverOfPackage,
   restartsOfPackage,
   joinByClick,
+  joinOverSlowLink,
+  joinOverFarLink,
   lost.hostKilled10s,
   lost.hostKilled3s,
   lost.hostKilledUnderLoad,

@@ -2,52 +2,106 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runChecked } from '../../command.ts';
+import type { Host } from '../../hosts.ts';
 import { renewClusterSecret } from '../../join-servers.ts';
 import type { TestServer } from '../../server.ts';
 import { waitFor } from '../../wait-for.ts';
+import type { Workspace } from '../../workspace.ts';
 import { cloneByHand, letBareClonesIn, waitForStandby } from '../bare-clone.ts';
+import { delayBetween } from '../delay-link.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
+import { findWriteGap } from '../judge.ts';
 import { environmentOf } from '../make-cluster.ts';
 import { describeMedianRound, type Round } from '../median-round.ts';
-import { inOneCluster, type Scenario, type ScenarioRun } from '../scenario.ts';
+import { monotonicMs } from '../monotonic.ts';
+import { fillWithProviderData } from '../provider-data.ts';
+import { inOneCluster, printed, type Scenario, type ScenarioRun } from '../scenario.ts';
 
-const DATABASE_MB = Number(process.env['PROXPANEL_BENCH_JOIN_MB'] ?? 1_100);
+const FAST_LINK_MB = Number(process.env['PROXPANEL_BENCH_JOIN_MB'] ?? 1_100);
+const SLOW_LINK_MB = Number(process.env['PROXPANEL_BENCH_SLOW_JOIN_MB'] ?? 500);
 const LIMIT_MS = 300_000;
 
-export const joinByClick: Scenario = {
-  name: 'join',
-  measures: {
-    join: {
-      what: `join of ${DATABASE_MB} MB, from the click to streaming`,
-      unit: 's',
-      goal: 'at most 1.25 × by hand',
-      isMet: ({ median }, bare) => bare !== undefined && median <= 1.25 * bare.median,
-      floor: { what: 'pg_basebackup and start by hand', recordedAs: 'bare' },
-    },
-  },
-  run: async (run) => {
-    const rounds: Round[] = [];
-    await inOneCluster(run, { control: true, secondaries: 0, databaseMb: DATABASE_MB }, async (cluster, number) => {
-      rounds.push(await compareOnce(cluster, number, run));
-    });
-    run.say(describeMedianRound(rounds));
-  },
-};
+interface Variant {
+  name: string;
+  link: string;
+  databaseMb: number;
+  /** The goal: the join's time divided by the time by hand. */
+  maxRatio: number;
+  shapeLink?: (main: Host, joining: Host, workspace: Workspace) => Promise<void>;
+}
 
-async function compareOnce(cluster: HaCluster, number: number, run: ScenarioRun): Promise<Round> {
+export const joinByClick = joinScenario({
+  name: 'join',
+  link: 'a fast link',
+  databaseMb: FAST_LINK_MB,
+  maxRatio: 1.25,
+});
+
+export const joinOverSlowLink = joinScenario({
+  name: 'join-100mbit',
+  link: '100 Mbit/s',
+  databaseMb: SLOW_LINK_MB,
+  maxRatio: 0.4,
+  shapeLink: (_main, joining) => joining.limitDownload(100),
+});
+
+export const joinOverFarLink = joinScenario({
+  name: 'join-50ms',
+  link: 'a link of 50 ms',
+  databaseMb: SLOW_LINK_MB,
+  maxRatio: 1.25,
+  shapeLink: (main, joining, workspace) => delayBetween(workspace, [main, joining], 50),
+});
+
+function joinScenario(variant: Variant): Scenario {
+  const { name, link, databaseMb, maxRatio } = variant;
+  return {
+    name,
+    measures: {
+      join: {
+        what: `join of ${databaseMb} MB over ${link}, from the click to streaming`,
+        unit: 's',
+        goal: `at most ${maxRatio} × by hand`,
+        isMet: ({ median }, bare) => bare !== undefined && median <= maxRatio * bare.median,
+        floor: { what: 'pg_basebackup and start by hand', recordedAs: 'bare' },
+      },
+      gap: { what: 'longest write gap on main during it', unit: 's', ...printed },
+    },
+    run: async (run) => {
+      const rounds: Round[] = [];
+      await inOneCluster(run, { control: true, secondaries: 0, databaseMb: 0 }, async (cluster, number) => {
+        if (number === 1) await prepareMain(await cluster.main(), databaseMb, run);
+        rounds.push(await compareOnce(cluster, number, run, variant));
+      });
+      run.say(describeMedianRound(rounds));
+    },
+  };
+}
+
+async function prepareMain({ server: { postgres } }: HaNode, databaseMb: number, run: ScenarioRun): Promise<void> {
+  run.say(`main has ${await fillWithProviderData(postgres, databaseMb)} MB of subscribers and sessions`);
+  await letBareClonesIn(postgres);
+}
+
+async function compareOnce(cluster: HaCluster, number: number, run: ScenarioRun, variant: Variant): Promise<Round> {
   const main = await cluster.main();
-  if (number === 1) await letBareClonesIn(main.server.postgres);
   const bffMainPath = process.env['PROXPANEL_BENCH_BFF'];
   const joining = await cluster.testbed.addServer(`joining-${number}`, {
     environment: environmentOf({ environment: { ...cluster.arbiter?.environment, RUN_SCRIPTS: 'true' } }),
     postgresFsync: true,
     ...(bffMainPath === undefined ? {} : { bffMainPath }),
   });
+  if (main.server.host === undefined || joining.host === undefined) throw new Error('the servers have no hosts');
+  await variant.shapeLink?.(main.server.host, joining.host, cluster.testbed.workspace);
   await using clients = new AsyncDisposableStack();
-  await clients.adopt(cluster.startClients({ libpq: true }), (writers) => writers.stop()).waitForAcks(1);
+  const writers = clients.adopt(cluster.startClients({ libpq: true }), (each) => each.stop());
+  await writers.waitForAcks(1);
   await flush(main);
   run.record('bare', await cloneByHand(cluster.testbed, main.server, joining));
-  const { nodeId, ...round } = await joinOnce(main, joining);
+  const { nodeId, clickedMs, ...round } = await joinOnce(main, joining);
+  // Without a later write, a gap that still lasts would not count.
+  await writers.waitForAcks(1);
+  run.record('gap', findWriteGap(writers.acks, clickedMs).gapMs / 1_000);
   run.say(`round ${number}: ${round.seconds.toFixed(2)} s; ${round.phases}`);
   run.record('join', round.seconds);
   await joining.bff.stop();
@@ -63,27 +117,29 @@ async function flush({ server }: HaNode): Promise<void> {
   await runChecked(['sync'], { timeoutMs: LIMIT_MS });
 }
 
-async function joinOnce(main: HaNode, joining: TestServer): Promise<Round & { nodeId: number }> {
+async function joinOnce(main: HaNode, joining: TestServer): Promise<Round & { nodeId: number; clickedMs: number }> {
   const secret = await renewClusterSecret(main.server);
   const body = { main_address: main.server.url, cluster_secret: secret, display_name: joining.name };
   const panel = await joining.panel().signIn();
   await flush(main);
   const clickedAt = Date.now();
-  const clickedMs = performance.now();
+  const clickedMs = monotonicMs();
   const reply = await panel.expectOk(panel.post<{ node_id: number }>('/api/cluster/setup-secondary', body));
-  const replyMs = Math.round(performance.now() - clickedMs);
+  const replyMs = Math.round(monotonicMs() - clickedMs);
   await waitForStandby(main.server, `node_${reply.node_id}`);
-  const seconds = (performance.now() - clickedMs) / 1_000;
+  const seconds = (monotonicMs() - clickedMs) / 1_000;
   const script = await waitFor(() => readScript(joining), {
     describe: 'the script to end',
     until: ({ finished }) => finished,
   });
   const ends = script.phases.map(({ phase, at }) => `${phase} ${Date.parse(at) - clickedAt}`);
-  return { nodeId: reply.node_id, seconds, phases: `ended after (ms): request ${replyMs}, ${ends.join(', ')}` };
+  const clone = script.phases.findLast(({ phase }) => phase === 'base_backup')?.detail ?? '';
+  const phases = `ended after (ms): request ${replyMs}, ${ends.join(', ')}; ${clone}`;
+  return { nodeId: reply.node_id, clickedMs, seconds, phases };
 }
 
 interface Script {
-  phases: { phase: string; at: string }[];
+  phases: { phase: string; at: string; detail: string }[];
   finished: boolean;
 }
 
