@@ -22,6 +22,8 @@ export const scenarios: readonly Scenario[] = [
   switchover.switchoverByTls,
   switchover.switchoverUnderLoad,
   switchover.switchoverWithLibpq,
+  switchover.coldSwitchover,
+  switchover.coldSwitchoverAlone,
   switchoverOfPackage,
   restartsOfPackage,
   joinByClick,

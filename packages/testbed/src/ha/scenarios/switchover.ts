@@ -94,7 +94,7 @@ export const switchoverByStop: Scenario = {
     ...under(0.4),
     floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
   }),
-  run: (run) => compareWithHand(run, false),
+  run: (run) => compareWithHand(run, {}),
 };
 
 export const switchoverWithLibpq: Scenario = {
@@ -104,7 +104,26 @@ export const switchoverWithLibpq: Scenario = {
     isMet: ({ median }, bare) => bare !== undefined && median <= 1.5 * bare.median,
     floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
   }),
-  run: (run) => compareWithHand(run, true),
+  run: (run) => compareWithHand(run, { libpq: true }),
+};
+
+const nearHand: Pick<Measure, 'goal' | 'isMet' | 'floor'> = {
+  goal: 'at most 1.25 × by hand',
+  isMet: ({ median }, bare) => bare !== undefined && median <= 1.25 * bare.median,
+  floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
+};
+
+/** A provider switches over rarely, so the panels have never run this code before. */
+export const coldSwitchover: Scenario = {
+  name: 'switchover-cold',
+  measures: measuresOf('first switchover of new panels, libpq', nearHand),
+  run: (run) => compareWithHand(run, { libpq: true, cold: true }),
+};
+
+export const coldSwitchoverAlone: Scenario = {
+  name: 'switchover-cold-alone',
+  measures: measuresOf('first switchover of new panels, libpq, no arbiter', nearHand),
+  run: (run) => compareWithHand(run, { libpq: true, cold: true, arbiter: false }),
 };
 
 /** What TLS between the servers costs: the same change in two clusters, first with TLS and then without it. */
@@ -124,18 +143,33 @@ export const switchoverByTls: Scenario = {
   },
 };
 
+interface Comparison {
+  libpq?: boolean;
+  /** Restart the panels before each round. */
+  cold?: boolean;
+  arbiter?: boolean;
+}
+
 /** Alternates between a cluster with panels and one without, so that both meet the same load of the machine. */
-async function compareWithHand(run: ScenarioRun, libpq: boolean): Promise<void> {
+async function compareWithHand(run: ScenarioRun, comparison: Comparison): Promise<void> {
+  const { libpq = false, cold = false, arbiter = true } = comparison;
   await using bare = await makeCluster({ control: true, arbiter: false });
   await retirePanels(bare);
   const rounds: Round[] = [];
-  await inOneCluster(run, { control: true }, async (cluster, round) => {
+  await inOneCluster(run, { control: true, arbiter }, async (cluster, round) => {
+    // A new cluster has just started its panels.
+    if (cold && round > 1) await restartPanels(cluster);
     rounds.push(await changeOnce(cluster, round, run, libpq));
     const gapMs = await switchByHand(bare, libpq);
     run.say(`round ${round}, by hand: gap ${Math.round(gapMs)} ms`);
     run.record('bare', gapMs / 1_000);
   });
   run.say(describeMedianRound(rounds));
+}
+
+async function restartPanels({ nodes }: HaCluster): Promise<void> {
+  await Promise.all(nodes.map(({ server }) => server.bff.restart()));
+  await Promise.all(nodes.map(({ panel }) => panel.signIn()));
 }
 
 export const switchoverByDemotion: Scenario = {
