@@ -2,6 +2,7 @@
 import './small-memory.ts';
 import './thread-pool.ts';
 import './compile-cache.ts';
+import './interpreted-schemas.ts';
 import './context/name-lookup.ts';
 
 await import('./main-serve.ts');
