@@ -1,6 +1,6 @@
 /** Tests the form of signed requests and replies (docs/safety.md#signatures). */
 import { CompactSign, decodeJwt } from 'jose';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { newSecret } from '@proxpanel/cluster/testing/node-file';
 import {
   audienceOf,
@@ -38,6 +38,17 @@ test('the longest token with the shortest id is read, and an empty one counts as
 test('a panel of another version gets the audience and the time in the form that it expects', async () => {
   expect(audienceOf({ clusterId: 'c', nodeId: 1 }, 'post', '/api/x')).toBe('c/1/POST /api/x');
   expect(decodeJwt(await signReplyTo(request, { ...reply, nowMs: 7_900 })).iat).toBe(7);
+});
+
+test('a key is made once, and only for its own secret and purpose', async () => {
+  using importKey = vi.spyOn(crypto.subtle, 'importKey');
+  const own = { ...request, secret: newSecret() };
+  const token = await signReplyTo(own, { ...reply, nowMs: 0 });
+  expect(await isSignedReply(token, own, reply)).toBe(true);
+  expect(importKey).toHaveBeenCalledOnce();
+  expect(await isSignedReply(token, { ...own, secret: newSecret() }, reply)).toBe(false);
+  const asRequest = await sign('{}', 'cluster-request', deriveKey(own.secret, 'reply signing'));
+  expect(await findSigningSecret(asRequest, [own.secret])).toBe(-1);
 });
 
 /** With this `kid`, a token can have exactly 2048 characters. */

@@ -4,7 +4,8 @@
  * different keys, so nobody can use a signed request as a reply.
  */
 import { createHash, hkdfSync } from 'node:crypto';
-import { CompactSign, compactVerify } from 'jose';
+import { CompactSign, compactVerify, type CryptoKey } from 'jose';
+import { LRUCache } from 'lru-cache';
 import {
   clusterReplyClaimsSchema,
   clusterTokenClaimsSchema,
@@ -41,6 +42,22 @@ export function deriveKey(secret: string, purpose: KeyPurpose): Uint8Array {
   }
   const info = `proxpanel cluster ${purpose} v1`;
   return new Uint8Array(hkdfSync('sha256', Buffer.from(secret, 'hex'), 'proxpanel', info, 32));
+}
+
+/** Making a key costs more than a signature, and the calls of a switchover are signed while nobody can write. */
+const signingKeys = new LRUCache<string, Promise<CryptoKey>>({ max: 16 });
+
+/** @throws Fault as `deriveKey`. */
+function signingKey(secret: string, purpose: KeyPurpose): Promise<CryptoKey> {
+  const name = `${purpose} ${secret}`;
+  const key =
+    signingKeys.get(name) ??
+    crypto.subtle.importKey('raw', deriveKey(secret, purpose), { name: 'HMAC', hash: 'SHA-256' }, false, [
+      'sign',
+      'verify',
+    ]);
+  signingKeys.set(name, key);
+  return key;
 }
 
 /** Returns the SHA-256 of a body in base64url, the form of `body_sha256`. */
@@ -90,7 +107,7 @@ export async function signRequest(request: RequestToSign): Promise<{ token: stri
     nonce: request.nonce,
     start_id: request.startId,
   };
-  const token = await sign(deriveKey(request.secret, 'request signing'), REQUEST_TYPE, claims);
+  const token = await sign(await signingKey(request.secret, 'request signing'), REQUEST_TYPE, claims);
   return { token, jti: claims.jti };
 }
 
@@ -115,7 +132,9 @@ export function readRequestClaims(token: string | undefined): ClusterTokenClaims
  */
 export async function findSigningSecret(token: string, secrets: readonly string[]): Promise<number> {
   const matches = await Promise.all(
-    secrets.map(async (secret) => (await verify(deriveKey(secret, 'request signing'), REQUEST_TYPE, token)) !== null),
+    secrets.map(
+      async (secret) => (await verify(await signingKey(secret, 'request signing'), REQUEST_TYPE, token)) !== null,
+    ),
   );
   return matches.indexOf(true);
 }
@@ -131,7 +150,7 @@ export async function signReplyTo(
     body_sha256: bodyHash(reply.body),
     iat: Math.floor(reply.nowMs / 1000),
   };
-  return sign(deriveKey(request.secret, 'reply signing'), REPLY_TYPE, claims);
+  return sign(await signingKey(request.secret, 'reply signing'), REPLY_TYPE, claims);
 }
 
 /** Returns true when `token` is the signature of this reply to this request. */
@@ -142,7 +161,7 @@ export async function isSignedReply(
 ): Promise<boolean> {
   if (token === undefined || token.length > MAX_TOKEN_CHARACTERS) return false;
   const claims = clusterReplyClaimsSchema.safeParse(
-    await verify(deriveKey(request.secret, 'reply signing'), REPLY_TYPE, token),
+    await verify(await signingKey(request.secret, 'reply signing'), REPLY_TYPE, token),
   );
   return (
     claims.success &&
@@ -152,14 +171,14 @@ export async function isSignedReply(
   );
 }
 
-function sign(key: Uint8Array, type: string, claims: object): Promise<string> {
+function sign(key: CryptoKey, type: string, claims: object): Promise<string> {
   return new CompactSign(new TextEncoder().encode(JSON.stringify(claims)))
     .setProtectedHeader({ alg: 'HS256', typ: type })
     .sign(key);
 }
 
 /** Returns the content of the token. null when the signature, the algorithm or the type is wrong. */
-async function verify(key: Uint8Array, type: string, token: string): Promise<unknown> {
+async function verify(key: CryptoKey, type: string, token: string): Promise<unknown> {
   try {
     const { payload, protectedHeader } = await compactVerify(token, key, { algorithms: ['HS256'] });
     return protectedHeader.typ === type ? JSON.parse(new TextDecoder().decode(payload)) : null;
