@@ -81,7 +81,7 @@ export function createReplication(
     endLongReports: (limitMs) => endLongReports(pool, limitMs),
     dropSlot: (name, limitMs) => dropSlot(pool, name, limitMs),
     setStandbySource: (source) => setStandbySource(pool, source),
-    clearStandbySource: () => clearStandbySource(pool),
+    clearStandbySource: (options) => clearStandbySource(pool, options),
     prepareCandidate: (commitsAwaitRecord) => prepareCandidate(pool, commitsAwaitRecord),
     resumeReplay: async () => {
       await pool.query('SELECT pg_wal_replay_resume() WHERE pg_is_in_recovery()');

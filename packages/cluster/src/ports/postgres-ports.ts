@@ -143,8 +143,11 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
    * reloads. Works in recovery.
    */
   setStandbySource(source: StandbySource): Promise<void>;
-  /** Empties what `setStandbySource` sets. Returns whether a source was set. */
-  clearStandbySource(): Promise<boolean>;
+  /**
+   * Empties what `setStandbySource` sets. Returns whether a source was set. `keepsPassword` leaves the password file to a later
+   * call, which saves the start of a program.
+   */
+  clearStandbySource(options?: { readonly keepsPassword: boolean }): Promise<boolean>;
   /**
    * Prepares a promotion: ends client backends, and changes the settings that could delay the promotion
    * (docs/safety.md#promotion).

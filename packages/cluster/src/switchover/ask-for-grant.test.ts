@@ -1,7 +1,7 @@
 /** Tests how a candidate reaches the end of main's WAL, and how it gets the grant (docs/safety.md#grant). */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { changeMembership } from '../state/change-membership.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { LAST_LSN, twoServersInMemory } from '../testing/two-servers.ts';
@@ -96,6 +96,14 @@ test.each([
   expect(second.context.memory.handover.grantedId).toBe(operation.id);
   // From here on PostgreSQL must follow nobody.
   expect(second.calls).toContain('replication.clearStandbySource');
+});
+
+test('a candidate leaves the removal of its password until clients write again', async () => {
+  const { two, second, run } = await aCandidate();
+  await using _ = two;
+  const clear = vi.spyOn(second.context.replication, 'clearStandbySource');
+  await run('ask_grant');
+  expect(clear.mock.calls).toEqual([[{ keepsPassword: true }]]);
 });
 
 test('safety.md#grant: a lost answer is asked for again, and a refusal is not', async () => {

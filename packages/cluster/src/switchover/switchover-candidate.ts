@@ -147,7 +147,8 @@ export const askGrant =
     const granted = askUntilAnswered(context, operation, received, signal);
     // Main was promoted again, and will refuse. Only the source can bring the row of that promotion, so keep it until the answer.
     if (isTimelineNew(context)) await granted;
-    await Promise.all([granted, context.replication.clearStandbySource()]);
+    // The password alone leads nowhere. `record_promotion` removes it, when clients write again.
+    await Promise.all([granted, context.replication.clearStandbySource({ keepsPassword: true })]);
     context.memory.handover.grantedId = operation.id;
     return { detail: say('Main has granted it.') };
   };

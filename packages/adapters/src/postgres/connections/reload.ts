@@ -4,7 +4,8 @@ import { pollUntil } from '../../poll-until.ts';
 import type { Session } from './session.ts';
 
 const RELOAD_LIMIT_MS = 10_000;
-const POLL_MS = 5;
+/** A reload takes about this long, and a switchover waits for one while nobody can write. */
+const POLL_MS = 1;
 
 /**
  * Reloads the configuration, and waits until this session has read the files: pg_reload_conf() only sends a signal.

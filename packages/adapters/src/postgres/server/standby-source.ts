@@ -58,11 +58,13 @@ async function withPossibleTls(source: StandbySource, now: SourceRow, nowMs: Wal
 }
 
 /** Empties both settings and removes the password file, because a main must have none of them (docs/safety.md#fail-safe). */
-export async function clearStandbySource(pool: DatabasePool): Promise<boolean> {
+export async function clearStandbySource(pool: DatabasePool, { keepsPassword = false } = {}): Promise<boolean> {
   const now = await pool.session(readSource);
   const isSet = now.conninfo !== '' || now.slot_name !== '';
   if (isSet) await setSource(pool, '', '');
-  if (now.passfile !== null) await pool.session((session) => runOnServer(session, `rm -f ${PASSFILE}`));
+  if (now.passfile !== null && !keepsPassword) {
+    await pool.session((session) => runOnServer(session, `rm -f ${PASSFILE}`));
+  }
   return isSet;
 }
 
@@ -72,8 +74,8 @@ async function setSource(pool: DatabasePool, conninfo: string, slotName: string)
     await session.query(`ALTER SYSTEM SET primary_conninfo = ${pg.escapeLiteral(conninfo)}`);
     await session.query(`ALTER SYSTEM SET primary_slot_name = ${pg.escapeLiteral(slotName)}`);
     // The pause while main is away (docs/safety.md#settings). The reload ends a pause that has begun, so do not wait for it.
-    const [pause] = await session.query(`SELECT WHERE current_setting('wal_retrieve_retry_interval') = '5s'`);
-    if (conninfo !== '' && pause !== undefined) {
+    const isPauseLong = `SELECT WHERE current_setting('wal_retrieve_retry_interval') = '5s'`;
+    if (conninfo !== '' && (await session.query(isPauseLong)).length > 0) {
       await session.query(`ALTER SYSTEM SET wal_retrieve_retry_interval = '200ms'`);
     }
     await reloadConfiguration(session);

@@ -209,13 +209,17 @@ test.for(Object.entries(dropSlotBy))('%s drops a slot whose standby keeps coming
 });
 
 test('without a source a standby stays where it is and keeps no password', async () => {
-  await pair.secondary.replication.clearStandbySource();
-  await pair.secondary.replication.clearStandbySource();
-  const [row] = await pair.secondary.server.query(
-    `SELECT current_setting('primary_conninfo') AS conninfo, current_setting('primary_slot_name') AS slot,
-            pg_stat_file('proxpanel.pgpass', true) AS passfile`,
-  );
-  expect(row).toEqual({ conninfo: '', slot: '', passfile: null });
+  const { replication, server } = pair.secondary;
+  const read = () =>
+    server.query(
+      `SELECT current_setting('primary_conninfo') AS conninfo, current_setting('primary_slot_name') AS slot,
+              (pg_stat_file('proxpanel.pgpass', true)).size IS NOT NULL AS has_password`,
+    );
+  expect(await replication.clearStandbySource({ keepsPassword: true })).toBe(true);
+  expect(await read()).toEqual([{ conninfo: '', slot: '', has_password: true }]);
+  // A password alone is no source, so main does not warn of it.
+  expect(await replication.clearStandbySource()).toBe(false);
+  expect(await read()).toEqual([{ conninfo: '', slot: '', has_password: false }]);
   await pair.secondary.replication.setStandbySource(pair.source);
   await waitForStreaming(pair.main);
 });
