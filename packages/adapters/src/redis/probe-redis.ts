@@ -26,11 +26,14 @@ export async function probeRedis(url: string): Promise<RedisProbe> {
   const connection = connectToRedis(url, NO_LOG, { name: 'proxpanel-readiness' });
   try {
     const user = String(await connection.send('ACL', 'WHOAMI'));
-    const deniedCommands: string[] = [];
-    for (const [name, sample] of Object.entries(COMMANDS)) {
-      if (await isDenied(connection, user, [...name.split(' '), ...sample])) deniedCommands.push(name);
-    }
-    return { deniedCommands, refusingSettings: await readRefusingSettings(connection) };
+    // Sent together, because each answer wakes the process.
+    const [refusingSettings, ...denied] = await Promise.all([
+      readRefusingSettings(connection),
+      ...Object.entries(COMMANDS).map(async ([name, sample]) =>
+        (await isDenied(connection, user, [...name.split(' '), ...sample])) ? [name] : [],
+      ),
+    ]);
+    return { deniedCommands: denied.flat(), refusingSettings };
   } finally {
     connection.close();
   }

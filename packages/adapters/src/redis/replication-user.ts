@@ -10,6 +10,7 @@ const COPY = '+psync';
 
 /** For each user name, the SHA-256 of the user's password. So the list of Redis's users contains no passwords. */
 export type ReplicationUsers = Readonly<Record<string, string>>;
+type RulesByUser = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Creates exactly these users, and deletes all other replication users. Redis then ends the connections of the deleted
@@ -26,26 +27,23 @@ export async function ensureUsers(
   users: ReplicationUsers,
   mayCopy: boolean,
 ): Promise<void> {
-  for (const [user, hash] of Object.entries(users)) await ensureUser(connection, user, hash, mayCopy);
-  const strangers = (await replicationUsers(connection)).filter((user) => users[user] === undefined);
+  // One call while all is right, because the panel does this each second.
+  const present = await listUsers(connection);
+  for (const [user, hash] of Object.entries(users)) {
+    if (!/^[A-Za-z0-9_-]{1,64}$/.test(user) || user === 'default') {
+      throw new Fault('INTERNAL', `"${user}" is no name for Redis's replication user.`);
+    }
+    if (isAsWanted(present.get(user) ?? [], hash, mayCopy)) continue;
+    const rules = ['reset', 'on', `#${hash}`, '-@all', '+ping', '+replconf', '+get', `~${DATASET_KEY}`];
+    await connection.send('ACL', 'SETUSER', user, ...rules, ...(mayCopy ? [COPY] : []));
+  }
+  const strangers = ownUsers(present, '+replconf').filter((user) => users[user] === undefined);
   if (strangers.length > 0) await connection.send('ACL', 'DELUSER', ...strangers);
 }
 
-async function ensureUser(connection: RedisConnection, user: string, hash: string, mayCopy: boolean): Promise<void> {
-  if (!/^[A-Za-z0-9_-]{1,64}$/.test(user) || user === 'default') {
-    throw new Fault('INTERNAL', `"${user}" is no name for Redis's replication user.`);
-  }
-  const now = await readUser(connection, user);
-  const passwords = now?.['passwords'];
-  const isSame =
-    Array.isArray(passwords) &&
-    passwords.length === 1 &&
-    passwords[0] === hash &&
-    String(now?.['flags']).split(',').includes('on') &&
-    String(now?.['commands']).split(' ').includes(COPY) === mayCopy;
-  if (isSame) return;
-  const rules = ['reset', 'on', `#${hash}`, '-@all', '+ping', '+replconf', '+get', `~${DATASET_KEY}`];
-  await connection.send('ACL', 'SETUSER', user, ...rules, ...(mayCopy ? [COPY] : []));
+function isAsWanted(rules: readonly string[], hash: string, mayCopy: boolean): boolean {
+  const passwords = rules.filter((rule) => rule.startsWith('#'));
+  return passwords.join() === `#${hash}` && rules.includes('on') && rules.includes(COPY) === mayCopy;
 }
 
 /** Gives a user the right to copy, or removes it. */
@@ -55,28 +53,30 @@ export async function setMayCopy(connection: RedisConnection, user: string, mayC
 
 /** Returns the replication users that may copy now. Only users that the panel has created count. */
 export async function usersThatMayCopy(connection: RedisConnection): Promise<string[]> {
-  return replicationUsers(connection, COPY);
+  return ownUsers(await listUsers(connection), COPY);
 }
 
 /**
- * Returns the users that the panel has created. They are recognised by their rights, because a restarted panel does not know
+ * Returns the users with this rule that the panel has created. They are recognised by their rights, because a restarted panel does not know
  * their names.
  */
-async function replicationUsers(connection: RedisConnection, rule = '+replconf'): Promise<string[]> {
+function ownUsers(users: RulesByUser, rule: string): string[] {
+  return [...users].flatMap(([name, rules]) =>
+    rules.includes(rule) && rules.includes(`~${DATASET_KEY}`) ? [name] : [],
+  );
+}
+
+async function listUsers(connection: RedisConnection): Promise<RulesByUser> {
   let list: unknown;
   try {
     list = await connection.send('ACL', 'LIST');
   } catch (error) {
     // This Redis is older than version 6, or somebody has renamed the command ACL. In both cases there are no such users.
-    if (error instanceof Fault && error.code === 'NOT_AVAILABLE') return [];
+    if (error instanceof Fault && error.code === 'NOT_AVAILABLE') return new Map();
     throw error;
   }
-  if (!Array.isArray(list)) return [];
-  return list.flatMap((line) => {
-    const [, name, ...rules] = String(line).split(' ');
-    const ours = rules.includes(rule) && rules.includes(`~${DATASET_KEY}`);
-    return ours && name !== undefined ? [name] : [];
-  });
+  const lines = Array.isArray(list) ? list.map((line) => String(line).split(' ')) : [];
+  return new Map(lines.map(([, name = '', ...rules]) => [name, rules]));
 }
 
 /** Returns the reply of ACL GETUSER as an object. null when there is no such user. */

@@ -9,6 +9,8 @@
 # As a unit of systemd (packaging/debian/guard-start.sh), it ends with another code after a signal, and is started again.
 trap 'exit "${code_after_signal:-0}"' TERM INT
 trap '' HUP
+# Otherwise each pause would load a locale.
+export LC_ALL=C
 if command -v flock >/dev/null; then
   exec 9>proxpanel.guard.lock
   # The pause (sleep) of an earlier guard may still run after that guard has ended, and hold the lock until it ends.
