@@ -24,7 +24,7 @@ const authority = await issueCertificate('authority');
 const clock = createClock();
 const PATIENT = { timeout: 20_000 };
 
-async function aPanel(trustedProxies: string[] = []) {
+async function aPanel(trustedProxies: string[] = [], intervalMs = 50) {
   const stateDir = await mkdtemp(join(tmpdir(), 'https-'));
   await writeFile(join(stateDir, 'index.html'), '<html></html>');
   const reserved = await reservePort();
@@ -35,8 +35,11 @@ async function aPanel(trustedProxies: string[] = []) {
   const members = { readCertificate: () => Promise.resolve(null), answerReplica: () => undefined };
   const cluster = { clock, log: recordingLog(), memory };
   const start = () => {
-    const task = createHttpsListener(environment, { app: app.app, members, cluster }, 50);
-    return startServices([createTicker(cluster, { ...task, name: 'https', intervalMs: () => 10 })], cluster.log);
+    const task = createHttpsListener(environment, { app: app.app, members, cluster });
+    return startServices(
+      [createTicker(cluster, { ...task, name: 'https', intervalMs: () => intervalMs })],
+      cluster.log,
+    );
   };
   let running = start();
   onTestFinished(async () => {
@@ -109,6 +112,13 @@ test("only a browser's page loads are redirected, and only until https is off", 
   await panel.turnOff();
   await expect.poll(() => ask(secureUrl).catch(String), PATIENT).toContain('ECONNREFUSED');
   expect((await ask(url, page)).statusCode).toBe(200);
+});
+
+test('a new setting does not wait for the next tick', async () => {
+  const panel = await aPanel([], 3_600_000);
+  await panel.turnOn(await issueCertificate('own'));
+  await panel.turnOff();
+  await expect.poll(() => panel.memory.https, PATIENT).toBeNull();
 });
 
 test('a trusted proxy is not redirected', async () => {

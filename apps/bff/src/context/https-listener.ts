@@ -9,6 +9,7 @@ import {
   describeListener,
   httpsFiles,
   readStateOf,
+  watchSetting,
   type HttpsSetting,
   type HttpsState,
 } from '@proxpanel/adapters/host/https/https-files';
@@ -24,7 +25,6 @@ import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { onAddedListener } from '../http/added-https.ts';
 import { startHttpsServer, type HttpsServer } from '../http/connections/server.ts';
 
-const RENEWAL_MS = 5_000;
 const SHUTDOWN_LIMIT_MS = 3_000;
 /** The name of the standing fault while the setting cannot be read, or the state cannot be written. */
 const TASK = 'https';
@@ -41,10 +41,9 @@ interface Applied {
   readonly setting: HttpsSetting;
   readonly renew: Renew;
   state: HttpsState;
-  checkedMs: number;
 }
 
-export function createHttpsListener(environment: HttpsEnvironment, parts: Parts, renewalMs = RENEWAL_MS): Task {
+export function createHttpsListener(environment: HttpsEnvironment, parts: Parts): Task {
   const { clock, log, memory } = parts.cluster;
   const files = httpsFiles(environment.stateDir);
   const listener = createListener(environment.host, parts);
@@ -55,10 +54,8 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts,
   const apply = async (setting: HttpsSetting, signal: AbortSignal): Promise<HttpsState> => {
     if (applied?.setting.id !== setting.id) {
       const renew = createRenewal(setting, renewalParts(environment, clock));
-      applied = { setting, renew, state: await readStateOf(files, setting), checkedMs: -Infinity };
+      applied = { setting, renew, state: await readStateOf(files, setting) };
     }
-    if (clock.steadyMs() - applied.checkedMs < renewalMs) return applied.state;
-    applied.checkedMs = clock.steadyMs();
     const renewed = await applied.renew(applied.state, signal);
     applied.state = { ...renewed, port_problem: await listener.serve(setting.port, renewed.pem) };
     memory.https = describeListener(setting, applied.state);
@@ -89,7 +86,7 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts,
         memory.standingFaults.set(TASK, sentenceOf(error));
       }
     },
-    run: (ticks) => ticks().finally(listener.close),
+    run: (ticks, wake) => ticks().finally(watchSetting(environment.stateDir, wake)).finally(listener.close),
   };
 }
 

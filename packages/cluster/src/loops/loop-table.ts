@@ -14,10 +14,12 @@ import { measureResources } from '../observing/measure-resources.ts';
 import { watchReceiver } from '../observing/watch-receiver.ts';
 import { waitForMemberList } from '../peers/hear-who-left.ts';
 import { probeRegularly } from '../peers/probe-peers.ts';
+import type { Membership } from '../ports/node-file.ts';
 import { closeSilentSessions } from '../radius/close-silent-sessions.ts';
 import { fetchRadiusReports, measureRadius } from '../radius/watch-radius.ts';
 import { checkReadiness, fetchReadiness } from '../readiness/watch-readiness.ts';
 import { watchDurability } from '../replication/change-durability.ts';
+import { configuredRole } from '../state/membership.ts';
 import { flushJournal } from '../state/record-event.ts';
 import { recordFigures } from '../status/figures.ts';
 import { updateMissingRows } from '../status/missing-rows.ts';
@@ -71,6 +73,8 @@ function patient(tick: (context: ClusterContext) => Promise<void>) {
 }
 
 const hasArbiter = ({ arbiter }: ClusterContext): boolean => arbiter.configured;
+const notMain = (membership: Membership | null): boolean => configuredRole(membership) !== 'main';
+const notSecondary = (membership: Membership | null): boolean => configuredRole(membership) !== 'secondary';
 
 export const LOOPS: readonly Loop[] = [
   {
@@ -88,7 +92,7 @@ export const LOOPS: readonly Loop[] = [
   { name: 'resume', run: resumeStoppedOperations },
   { name: "main's end", intervalMs: 1_000, create: createSaveEndTask },
   // Short, because no server takes writes while main looks for the end of its WAL.
-  { name: 'own end', intervalMs: 200, create: createOwnEndTask },
+  { name: 'own end', intervalMs: 200, create: createOwnEndTask, restsWhile: notMain },
   { name: 'who left', run: waitForMemberList },
   // The lag in seconds cannot be more exact than this interval.
   { name: 'observe', intervalMs: 1_000, tick: observe },
@@ -104,15 +108,20 @@ export const LOOPS: readonly Loop[] = [
     create: (context: ClusterContext, _: unknown, wake: (name: string) => void) =>
       createExchangeTask(context, () => ['heartbeat', 'probe'].forEach(wake)),
   },
-  { name: 'judge', intervalMs: 1_000, tick: patient(judgeNodes) },
+  { name: 'judge', intervalMs: 1_000, tick: patient(judgeNodes), restsWhile: notMain },
   // Every member must refuse a removed server within 2 s. Faster after a start, until it has read who has left meanwhile.
   { name: 'rotation', intervalMs: ({ memory }) => (memory.rotationRead ? 1_000 : 50), tick: patient(runRotationTick) },
   { name: 'hand-out', intervalMs: 1_000, tick: patient(tellMembers) },
   // Short, because the guard of a disbanded cluster must be stopped before its deadline.
-  { name: 'disbanding', intervalMs: 500, tick: patient(resumeDisbanding) },
+  {
+    name: 'disbanding',
+    intervalMs: 500,
+    tick: patient(resumeDisbanding),
+    restsWhile: (membership) => membership?.is_disbanding !== true,
+  },
   { name: 'assert', intervalMs: bySetting('probe_interval_ms', 10_000), tick: assertAndMend },
   // Short, because after a change of main a secondary gets no new data until it follows the new one.
-  { name: 'follow', intervalMs: 200, tick: follow },
+  { name: 'follow', intervalMs: 200, tick: follow, restsWhile: notSecondary },
   { name: 'health-facts', intervalMs: memberSetting('heartbeat_interval_ms', 5_000), tick: refreshHealthFacts },
   { name: 'missing rows', intervalMs: 1_000, tick: patient(updateMissingRows) },
   { name: 'verdict', intervalMs: 1_000, tick: patient(saveVerdict) },
@@ -131,6 +140,7 @@ export const LOOPS: readonly Loop[] = [
     name: 'uploads',
     intervalMs: 1_000,
     create: createUploadsTask,
+    restsWhile: notSecondary,
     notSimulated: 'It copies images, and there are none here.',
   },
   // An admin watches the page, for example after changing the DNS name.
@@ -160,7 +170,7 @@ export const LOOPS: readonly Loop[] = [
   // Short, because a main that cannot renew its lease has only 1 s to end its writes.
   { name: 'decide', intervalMs: 100, tick: decideNow },
   { name: 'urgent probe', intervalMs: 1_000, tick: withMemberList(probeWhenUrgent) },
-  { name: 'durability', intervalMs: 500, tick: watchDurability },
+  { name: 'durability', intervalMs: 500, tick: watchDurability, restsWhile: notMain },
   { name: 'arbiter', intervalMs: arbiterPauseMs, tick: readArbiter, runsIf: hasArbiter },
   { name: 'arbiter watch', run: watchArbiter, runsIf: hasArbiter },
   { name: 'guard', intervalMs: 100, tick: tellGuard, runsIf: hasArbiter },
@@ -244,10 +254,10 @@ export const LOOPS: readonly Loop[] = [
     create: (context, { served }) => (served === null ? null : createHookTask(context, served.hooks)),
     notSimulated: "It runs an admin's programs after a role change, and nothing waits for them.",
   },
-  // The command `https` waits for the next look at its setting.
+  // For renewed certificates. A new setting wakes it.
   {
     name: 'https',
-    intervalMs: 1_000,
+    intervalMs: 5_000,
     create: (_, { served }) => served?.https ?? null,
     notSimulated: 'It opens a port for browsers, and there are none here.',
   },

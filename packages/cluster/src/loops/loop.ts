@@ -1,9 +1,11 @@
 /** The kinds of row in the table of loops, and how a row becomes a running service. */
 import type { HookPort } from '../ports/hook-ports.ts';
 import type { NotificationPorts } from '../notifications/context.ts';
+import type { Membership } from '../ports/node-file.ts';
 import type { RadiusPort } from '../ports/radius-ports.ts';
 import type { ReadinessPort } from '../ports/readiness-ports.ts';
 import type { ClusterContext } from './cluster-context.ts';
+import { resting } from './resting.ts';
 import { createTicker, type Service, type Task, type TickerService } from './service.ts';
 
 /** What only a real server has. The tasks are those whose code lies outside this package. */
@@ -37,6 +39,8 @@ interface Row {
   readonly name: string;
   /** Asked once, at the start. Default: always. */
   readonly runsIf?: (context: ClusterContext) => boolean;
+  /** Whether the loop has nothing to do with this membership. It then ticks rarely, and wakes as soon as that ends. */
+  readonly restsWhile?: (membership: Membership | null) => boolean;
 }
 
 /** The simulator runs every loop that gives no reason against it. */
@@ -47,14 +51,14 @@ export type Loop = Row &
 export function createLoops(loops: readonly Loop[], context: ClusterContext, parts: ServerParts | null): Service[] {
   const tickers = new Map<string, TickerService>();
   const wake: Wake = (name) => tickers.get(name)?.wake();
-  function serve<Parts>(name: string, work: Work<Parts>, given: Parts): Service[] {
+  function serve<Parts>({ name, restsWhile }: Row, work: Work<Parts>, given: Parts): Service[] {
     if ('run' in work) return [{ name, run: (signal) => work.run(context, signal, given) }];
     const task: Task | null =
       'create' in work ? work.create(context, given, wake) : { tick: (signal) => work.tick(context, signal, given) };
     if (task === null) return [];
     const { intervalMs } = work;
     const ticker = createTicker(context, {
-      ...task,
+      ...(restsWhile === undefined ? task : resting(task, context.nodeFile, restsWhile)),
       name,
       intervalMs: () => (typeof intervalMs === 'number' ? intervalMs : intervalMs(context)),
     });
@@ -63,7 +67,7 @@ export function createLoops(loops: readonly Loop[], context: ClusterContext, par
   }
   return loops.flatMap((loop) => {
     if (loop.runsIf?.(context) === false) return [];
-    if (loop.notSimulated === undefined) return serve(loop.name, loop, null);
-    return parts === null ? [] : serve(loop.name, loop, parts);
+    if (loop.notSimulated === undefined) return serve(loop, loop, null);
+    return parts === null ? [] : serve(loop, loop, parts);
   });
 }

@@ -3,6 +3,7 @@
  * answers with the state, so each file has one writer. Neither is in node.json, which an older panel must be able to read.
  */
 import { X509Certificate } from 'node:crypto';
+import { watch } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -17,6 +18,7 @@ import { readPlainFile } from '../state/plain-file.ts';
 import { isSelfSigned } from './parse-certificate.ts';
 
 const FORMAT = 1;
+const SETTING_FILE = 'https.json';
 const MAX_BYTES = 2_000_000;
 
 /** The certificate, its chain and its key. */
@@ -67,9 +69,25 @@ export interface HttpsFiles {
 
 export function httpsFiles(stateDir: string): HttpsFiles {
   return {
-    setting: storedFile(join(stateDir, 'https.json'), settingSchema),
+    setting: storedFile(join(stateDir, SETTING_FILE), settingSchema),
     state: storedFile(join(stateDir, 'https-state.json'), stateSchema),
   };
+}
+
+/**
+ * Calls `onChange` when the setting is written or removed. Returns a function that ends this. The kernel may have no watch left,
+ * so the caller must also read the setting regularly.
+ */
+export function watchSetting(stateDir: string, onChange: () => void): () => void {
+  try {
+    const watcher = watch(stateDir, (_, name) => {
+      if (name === SETTING_FILE) onChange();
+    });
+    watcher.on('error', () => undefined);
+    return () => watcher.close();
+  } catch {
+    return () => undefined;
+  }
 }
 
 /** Returns the panel's answer to this setting. Without one, the setting's own certificate counts. */
