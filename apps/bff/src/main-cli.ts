@@ -6,8 +6,11 @@
 import './small-memory.ts';
 import './compile-cache.ts';
 import './context/name-lookup.ts';
+import type { HostPanel } from '@proxpanel/cli/open-panel';
 
 const { runCommandLine } = await import('@proxpanel/cli/program');
-const { runPanelInProcess } = await import('./context/hosted-panel.ts');
+// The panel is the larger half of the program, and a command needs it only while the panel is stopped.
+const runPanelInProcess: HostPanel = async (environment, verbose) =>
+  (await import('./context/hosted-panel.ts')).runPanelInProcess(environment, verbose);
 // Open sockets may still keep the process alive, but no work is left.
 process.exit(await runCommandLine(runPanelInProcess));
