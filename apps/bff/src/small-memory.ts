@@ -10,5 +10,9 @@
  */
 import { setFlagsFromString } from 'node:v8';
 
+// After a flag has changed, V8 refuses Node's precompiled modules, and compiles them again. The program needs these anyway.
+for (const name of ['child_process', 'crypto', 'dns', 'fs/promises', 'https', 'worker_threads', 'zlib'])
+  process.getBuiltinModule(name);
+
 setFlagsFromString('--semi-space-growth-factor=1');
 setFlagsFromString('--heap-growing-percent=50');
