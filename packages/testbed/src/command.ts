@@ -1,4 +1,3 @@
-import { execa } from 'execa';
 import { TestbedError } from './errors.ts';
 import { searchPath } from './setup/find-programs.ts';
 
@@ -34,6 +33,8 @@ export async function run(command: readonly string[], options: RunOptions = {}):
   const [file, ...args] = command;
   if (file === undefined) throw new TestbedError('MISUSE', 'run() needs a program');
   const timeoutMs = options.timeoutMs ?? 60_000;
+  // Each workspace's reaper imports this file, and seldom runs a program. Loading execa would be half of its work.
+  const { execa } = await import('execa');
   const result = await execa(file, args, {
     reject: false,
     extendEnv: false,

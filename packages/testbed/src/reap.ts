@@ -1,5 +1,4 @@
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { run, runChecked } from './command.ts';
@@ -36,7 +35,7 @@ export interface WorkspaceResources {
  */
 export async function reap(estate: WorkspaceResources): Promise<string[]> {
   const problems: string[] = [];
-  const attempt = async (what: string, action: () => Promise<void>) => {
+  const attempt = async (what: string, action: () => Promise<void> | void) => {
     try {
       await action();
     } catch (error) {
@@ -58,7 +57,8 @@ export async function reap(estate: WorkspaceResources): Promise<string[]> {
   for (const name of estate.links) await attempt(`link ${name}`, () => deleteLink(name));
   if (!estate.keepDirectory) {
     await attempt('mounts', () => unmountBelow(estate.directory));
-    await attempt('directory', () => rm(estate.directory, { recursive: true, force: true, maxRetries: 5 }));
+    // The asynchronous `rm` needs several times the CPU time.
+    await attempt('directory', () => rmSync(estate.directory, { recursive: true, force: true, maxRetries: 5 }));
   }
   return problems;
 }
