@@ -1,3 +1,4 @@
+import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
@@ -5,6 +6,7 @@ import { runChecked } from './command.ts';
 import { makePostgresCluster, type PostgresFiles } from './postgres-files.ts';
 import { reservePort } from './free-port.ts';
 import { loopback, postgresAccount, type Account, type Placement } from './placement.ts';
+import { TEMPLATE_VARIABLE } from './postgres-template.ts';
 import { findPostmaster, waitUntilPidIsFree } from './postmaster.ts';
 import { isAlive, signalProcess, withDescendants } from './processes.ts';
 import { QueryConnections } from './query-connections.ts';
@@ -247,5 +249,17 @@ async function makeOwn(server: PostgresServer): Promise<void> {
   const inPostgres = { database: 'postgres' };
   const there = await server.query("SELECT FROM pg_database WHERE datname = 'proxpanel'", [], inPostgres);
   if (there.length === 0) await server.query('CREATE DATABASE proxpanel', [], inPostgres);
-  await server.query(`ALTER ROLE postgres PASSWORD ${pg.escapeLiteral(server.superuser.password)}`, [], inPostgres);
+  const { password } = server.superuser;
+  // Only a test run has a template. Benchmarks and the demo pay for each sign-in as real servers do.
+  const stored = process.env[TEMPLATE_VARIABLE] === undefined ? password : makeCheapVerifier(password);
+  await server.query(`ALTER ROLE postgres PASSWORD ${pg.escapeLiteral(stored)}`, [], inPostgres);
+}
+
+/** Returns a SCRAM verifier with one iteration. PostgreSQL's usual 4 096 cost the client up to 10 ms for each connection. */
+function makeCheapVerifier(password: string): string {
+  const salt = randomBytes(16);
+  const salted = pbkdf2Sync(password.normalize('NFKC'), salt, 1, 32, 'sha256');
+  const keyOf = (name: string): Buffer => createHmac('sha256', salted).update(name).digest();
+  const storedKey = createHash('sha256').update(keyOf('Client Key')).digest('base64');
+  return `SCRAM-SHA-256$1:${salt.toString('base64')}$${storedKey}:${keyOf('Server Key').toString('base64')}`;
 }

@@ -4,7 +4,7 @@
  * that PostgreSQL treats it as an independent server.
  */
 import { randomBytes } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { runChecked } from './command.ts';
 import { TestbedError } from './errors.ts';
@@ -26,6 +26,9 @@ export async function makePostgresTemplate(directory: string): Promise<void> {
   await runInitdb({ binDirectory, dataDirectory, account, superuserPassword });
   const single = [join(binDirectory, 'postgres'), '--single', '-D', dataDirectory, '-c', 'fsync=off', 'postgres'];
   await runChecked(account.wrap(single), { cwd: directory, input: 'CREATE DATABASE proxpanel;\n' });
+  // The WAL is a third of the template, and each copy gets a new one.
+  const wal = join(dataDirectory, 'pg_wal');
+  for (const name of await readdir(wal)) if (/^[0-9A-F]{24}$/.test(name)) await rm(join(wal, name));
 }
 
 /** Copies the template to `dataDirectory`. The copy gets a new system identifier and new WAL files. */
@@ -36,7 +39,7 @@ export async function copyPostgresTemplate(
   await runChecked(['cp', '--archive', '--reflink=auto', join(template, 'data'), dataDirectory]);
   const controlPath = join(dataDirectory, 'global/pg_control');
   await writeFile(controlPath, withSystemIdentifier(await readFile(controlPath), randomBytes(8).readBigUInt64LE()));
-  // The WAL files contain the old system identifier. So pg_resetwal replaces them after the control file has changed.
+  // WAL files contain the system identifier. So pg_resetwal makes the first one after the control file has changed.
   const command = [join(binDirectory, 'pg_resetwal'), '--force', `--pgdata=${dataDirectory}`];
   await runChecked(postgresAccount().wrap(command), { cwd: dataDirectory });
 }
