@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { plainEnvironment } from './command.ts';
 import { startDaemon, type Daemon, type ExitStatus } from './daemon.ts';
 import { TestbedError } from './errors.ts';
+import { nodeCommand } from './node-snapshot.ts';
 import { root } from './paths.ts';
 import { loopback, type Placement } from './placement.ts';
 import { waitFor } from './wait-for.ts';
@@ -60,7 +61,7 @@ export class BffProcess {
     if (!existsSync(mainPath))
       throw new TestbedError('MISSING_PROGRAM', `${mainPath} is not built: pnpm turbo run build`);
     const placement = this.#options.placement ?? loopback;
-    this.#daemon = await startDaemon(placement.wrap([process.execPath, mainPath]), {
+    this.#daemon = await startDaemon(placement.wrap([...nodeCommand, mainPath]), {
       name: `BFF "${this.name}"`,
       workspace: this.#options.workspace,
       cwd: this.#options.directory,

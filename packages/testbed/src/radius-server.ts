@@ -5,6 +5,7 @@ import { plainEnvironment, type CommandResult } from './command.ts';
 import type { Daemon } from './daemon.ts';
 import { TestbedError } from './errors.ts';
 import { reservePort } from './free-port.ts';
+import { nodeCommand } from './node-snapshot.ts';
 import type { TestServer } from './server.ts';
 import { waitFor } from './wait-for.ts';
 
@@ -55,7 +56,7 @@ export class RadiusServer {
   runBare(words: readonly string[], environment: Record<string, string | undefined> = {}): Promise<CommandResult> {
     const merged = { ...plainEnvironment, ...this.server.bff.environment, ...environment };
     const given = Object.entries(merged).filter((pair): pair is [string, string] => pair[1] !== undefined);
-    const program = [process.execPath, join(dirname(builtBffPath), 'cli.js'), 'radius'];
+    const program = [...nodeCommand, join(dirname(builtBffPath), 'cli.js'), 'radius'];
     return this.server.run([...program, ...words], { environment: Object.fromEntries(given) });
   }
 

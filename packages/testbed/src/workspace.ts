@@ -11,6 +11,7 @@ import { TestbedError } from './errors.ts';
 import { readProcess } from './processes.ts';
 import type { ReaperLine } from './reaper.ts';
 import type { Reservation } from './free-port.ts';
+import { nodeCommand } from './node-snapshot.ts';
 
 type Reaper = ChildProcessByStdio<Writable, Readable, null>;
 
@@ -145,7 +146,8 @@ export async function openWorkspace(options: WorkspaceOptions = {}): Promise<Wor
   await chmod(directory, 0o755);
   // In the demo's bundle, both files end with .js.
   const program = join(import.meta.dirname, `reaper${extname(import.meta.filename)}`);
-  const reaper = spawn(process.execPath, [program], {
+  const [node, ...flags] = nodeCommand;
+  const reaper = spawn(node, [...flags, program], {
     cwd: '/',
     detached: true,
     stdio: ['pipe', 'pipe', 'inherit'],

@@ -5,6 +5,7 @@ import { quoted } from '@proxpanel/contracts/messages/host-commands';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import type { CommandResult } from '@proxpanel/testbed/command';
 import type { Daemon } from '@proxpanel/testbed/daemon';
+import { nodeCommand } from '@proxpanel/testbed/node-snapshot';
 import type { TestServer } from '@proxpanel/testbed/server';
 
 /** Returns the words of the command. Writes the panel's variables to a file, as a service has them. */
@@ -12,7 +13,7 @@ function commandOn(server: TestServer, words: readonly string[]): string[] {
   const file = join(server.directory, 'panel.env');
   const lines = Object.entries(server.bff.environment).map(([name, value]) => `${name}="${value}"`);
   writeFileSync(file, `${lines.join('\n')}\n`, { mode: 0o600 });
-  return [process.execPath, join(dirname(builtBffPath), 'cli.js'), '--env-file', file, ...words];
+  return [...nodeCommand, join(dirname(builtBffPath), 'cli.js'), '--env-file', file, ...words];
 }
 
 /**

@@ -1,12 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { plainEnvironment, run, type CommandResult } from '@proxpanel/testbed/command';
+import { nodeCommand } from '@proxpanel/testbed/node-snapshot';
 import type { TestServer } from '@proxpanel/testbed/server';
 
 const program = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 /** Fills the server's panel with made-up subscribers. An hour is enough for a million. */
 export function fillPanel(server: TestServer, subscribers: number, ...words: string[]): Promise<CommandResult> {
-  return run([process.execPath, program, 'seed', '--subscribers', String(subscribers), ...words], {
+  return run([...nodeCommand, program, 'seed', '--subscribers', String(subscribers), ...words], {
     environment: { ...plainEnvironment, ...server.bff.environment },
     timeoutMs: 60 * 60_000,
   });

@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url';
 import { importLineSchema, type ImportLine } from '@proxpanel/contracts/panel/subscriber-import';
 import { plainEnvironment, run, type CommandResult } from '@proxpanel/testbed/command';
+import { nodeCommand } from '@proxpanel/testbed/node-snapshot';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 
@@ -9,12 +10,12 @@ const program = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 export function importByCommand(server: TestServer, ...words: string[]): Promise<CommandResult> {
   const environment = { ...plainEnvironment, ...server.bff.environment };
-  return run([process.execPath, program, 'import', ...words], { environment, timeoutMs: 120_000 });
+  return run([...nodeCommand, program, 'import', ...words], { environment, timeoutMs: 120_000 });
 }
 
 export function importByPipe(server: TestServer, path: string): Promise<CommandResult> {
   const environment = { ...plainEnvironment, ...server.bff.environment };
-  const command = ['sh', '-c', 'cat "$0" | "$@" import -', path, process.execPath, program] as const;
+  const command = ['sh', '-c', 'cat "$0" | "$@" import -', path, ...nodeCommand, program] as const;
   return run(command, { environment, timeoutMs: 120_000 });
 }
 

@@ -1,7 +1,7 @@
-import { chmod, mkdtemp, readFile, statfs } from 'node:fs/promises';
+import { chmod, mkdtemp, readFile, rm, statfs } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { run } from '../command.ts';
+import { run, runChecked } from '../command.ts';
 import { findPrograms } from '../setup/find-programs.ts';
 
 const MEMORY_DISK = '/dev/shm';
@@ -11,16 +11,30 @@ const MIN_FREE_BYTES = 8 * 2 ** 30;
 /** The type number of ext2, ext3 and ext4 in statfs(2). */
 const EXT_FILE_SYSTEM = 0xef53;
 
+interface TestDirectory {
+  path: string;
+  remove(): Promise<void>;
+}
+
 /**
  * Creates the temporary directory of a test run. It is in memory if there is enough of it and TMPDIR names no other place: the
  * tests copy and sync thousands of small files. Tests of full disks and power cuts mount a file system of their own.
+ *
+ * @param mayBeBelowDev if false, the directory is a mount of its own, which only root can make.
  */
-export async function makeTestDirectory(mayUseMemory: boolean): Promise<string> {
-  const isInMemory = mayUseMemory && process.env['TMPDIR'] === undefined && (await canUseMemoryDisk());
-  const directory = await mkdtemp(join(isInMemory ? MEMORY_DISK : tmpdir(), 'pxt-'));
-  await chmod(directory, 0o755);
-  await spreadDirectories(directory);
-  return directory;
+export async function makeTestDirectory({ mayBeBelowDev }: { mayBeBelowDev: boolean }): Promise<TestDirectory> {
+  const isInMemory = process.env['TMPDIR'] === undefined && (await canUseMemoryDisk());
+  const path = await mkdtemp(join(isInMemory && mayBeBelowDev ? MEMORY_DISK : tmpdir(), 'pxt-'));
+  const isMounted = isInMemory && !mayBeBelowDev && (await run(['mount', '-t', 'tmpfs', 'pxt', path])).exitCode === 0;
+  await chmod(path, 0o755);
+  await spreadDirectories(path);
+  return {
+    path,
+    async remove() {
+      if (isMounted) await runChecked(['umount', '--lazy', path]);
+      await rm(path, { recursive: true, force: true });
+    },
+  };
 }
 
 async function canUseMemoryDisk(): Promise<boolean> {

@@ -9,6 +9,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import { TestbedError } from '../errors.ts';
+import { makeNodeSnapshot } from '../node-snapshot.ts';
 import { root } from '../paths.ts';
 import { makePostgresTemplate, TEMPLATE_VARIABLE } from '../postgres-template.ts';
 import { installOrExit } from '../setup/install-missing.ts';
@@ -46,10 +47,11 @@ async function main(plan: Plan, filters: readonly string[]): Promise<number> {
 
   const signal = abortOnSignals();
   // FreeRADIUS writes no spool below /dev.
-  const temporary = await makeTestDirectory(!needs.includes('radius'));
+  const directory = await makeTestDirectory({ mayBeBelowDev: !needs.includes('radius') });
+  const temporary = directory.path;
   const template = join(temporary, 'postgres-template');
   // Node gets a compile cache, because a run starts hundreds of processes with the same code.
-  const environment = {
+  const environment: Record<string, string> = {
     TMPDIR: temporary,
     NODE_COMPILE_CACHE: join(temporary, 'compile-cache'),
     [TEMPLATE_VARIABLE]: template,
@@ -70,7 +72,10 @@ async function main(plan: Plan, filters: readonly string[]): Promise<number> {
     if (note !== undefined) notes.push(note);
   };
   try {
-    if (needs.includes('servers')) await makePostgresTemplate(template);
+    if (needs.includes('servers')) {
+      const [variables] = await Promise.all([makeNodeSnapshot(temporary), makePostgresTemplate(template)]);
+      Object.assign(environment, variables);
+    }
     for (const names of plan) {
       const group = runnable.filter(({ name }) => names.some((each) => each === name));
       await twoAtATime(group, (step) => runStep(step, group.length > 1 ? `${step.name}: ` : ''));
@@ -78,7 +83,7 @@ async function main(plan: Plan, filters: readonly string[]): Promise<number> {
     await runStep({ name: 'left', title: 'nothing left behind', run: () => findRemains(temporary) });
     if (signal.aborted) return 130;
   } finally {
-    await rm(temporary, { recursive: true, force: true });
+    await directory.remove();
   }
   if (total.passed === 0 && chosen.some(({ name }) => name !== 'check'))
     total.complaints.push('no test has passed at all');

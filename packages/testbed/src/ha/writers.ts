@@ -9,6 +9,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { plainEnvironment } from '../command.ts';
 import { TestbedError } from '../errors.ts';
+import { nodeCommand } from '../node-snapshot.ts';
 import { loopback, type Placement } from '../placement.ts';
 import { waitFor } from '../wait-for.ts';
 import type { Workspace } from '../workspace.ts';
@@ -73,7 +74,7 @@ export class Writers {
 export function startWriters({ workspace, from = loopback, config, psql }: StartWritersOptions): Writers {
   workspace.assertOpen();
   const program = join(import.meta.dirname, psql === undefined ? 'writer-program.ts' : 'libpq-writer-program.ts');
-  const [file = '', ...args] = from.wrap([process.execPath, program, JSON.stringify(config), psql ?? '']);
+  const [file = '', ...args] = from.wrap([...nodeCommand, program, JSON.stringify(config), psql ?? '']);
   const child = spawn(file, args, { env: { ...plainEnvironment }, detached: true, stdio: 'pipe' });
   workspace.recordProcess(child.pid);
   const exited = once(child, 'exit');
