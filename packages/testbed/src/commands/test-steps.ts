@@ -70,7 +70,7 @@ export const steps = {
     run: vitest(['system']),
   },
   hosts: {
-    title: 'network namespaces',
+    title: 'network namespaces, full and hanging disks',
     needs: ['servers', 'debianPostgres', 'etcd', 'mounts', 'namespaces', 'proxies'],
     needsRoot: true,
     run: vitest(['hosts'], OWN_NETWORK),
