@@ -7,7 +7,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { createDockerWay } from '@proxpanel/adapters/host/postgres/postgres-control-docker';
 import { minimalEnvironment } from '@proxpanel/adapters/host/run-program';
 import { changeWithHungArchiver } from './support/hung-archiver.ts';
-import { makePair, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 let engine: DockerEngine;
@@ -32,7 +32,10 @@ test('safety.md#limits: a container that its archiver keeps from stopping is end
   const { phases } = await changeWithHungArchiver(pair);
   expect(phases.find(({ name }) => name === 'shut_database')?.detail).toContain('has not ended within 20 s');
   // And back again, so that each of the two is stopped and started by docker.
-  await changeWithHungArchiver(pair);
+  const { main, secondary } = await waitUntilSettled(pair);
+  const back = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
+  expect(back.state, JSON.stringify(back)).toBe('completed');
+  expect((await waitUntilSettled(pair)).main).toBe(secondary);
 });
 
 test('a stopped main gets its missing standby.signal and starts read-only; an existing file is kept', async () => {

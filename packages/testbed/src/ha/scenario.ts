@@ -26,6 +26,8 @@ export interface Measure {
 export interface ScenarioRun {
   rounds: number;
   seed: number;
+  /** Size of each fresh cluster's database in MB. Default: the scenario's own. */
+  databaseMb?: number;
   /** Prints a line of progress for the person who runs the program. */
   say: (line: string) => void;
   /** Records one sample of a measure or of a floor. */
@@ -53,7 +55,8 @@ export async function inFreshClusters(
 ): Promise<void> {
   for (let number = 1; number <= run.rounds; number += 1) {
     run.signal.throwIfAborted();
-    await using cluster = await makeCluster(options);
+    const { databaseMb } = run;
+    await using cluster = await makeCluster(databaseMb === undefined ? options : { ...options, databaseMb });
     run.signal.throwIfAborted();
     await withLogs(cluster, () => round(cluster, number));
   }
