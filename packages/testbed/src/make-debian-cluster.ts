@@ -44,7 +44,7 @@ export async function makeDebianCluster(options: DebianClusterOptions): Promise<
   const cluster = `testbed_${randomBytes(4).toString('hex')}`;
   workspace.recordDebianCluster(cluster);
   const create = ['pg_createcluster', DEBIAN_VERSION, cluster, '--port', String(port), '--socketdir', socketDirectory];
-  await runChecked([...create, '--locale', 'C.UTF-8']);
+  await runChecked([...create, '--locale', 'C.UTF-8', '--', '--no-sync']);
   const configuration = debianConfiguration(cluster);
   const lines = [`listen_addresses = '*'`, 'fsync = off', 'dynamic_shared_memory_type = mmap'];
   await writeFile(join(configuration, 'conf.d/testbed.conf'), `${lines.join('\n')}\n`);
