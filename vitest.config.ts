@@ -72,11 +72,13 @@ export default defineConfig({
         test: {
           name: 'web',
           include: ['*.test.ts', 'src/**/*.test.{ts,tsx}'],
-          setupFiles: [join(import.meta.dirname, 'apps/web/src/testing/english.ts')],
+          setupFiles: [join(import.meta.dirname, 'apps/web/src/testing/fresh-page.ts')],
           environment: 'happy-dom',
           testTimeout: 60_000,
           expect: polling,
           maxWorkers: EVERY_CORE,
+          // The set-up file keeps the files apart.
+          isolate: false,
         },
       },
       // At most two clusters run at once. `system` and `hosts` run beside each other.

@@ -1,7 +1,7 @@
 import { QueryClientProvider, type QueryClient } from '@tanstack/react-query';
 import { Direction } from 'radix-ui';
 import { startTransition, StrictMode } from 'react';
-import { createRoot } from 'react-dom/client';
+import { createRoot, type Root } from 'react-dom/client';
 import { BrowserRouter } from 'react-router';
 import { atMost } from './api/at-most.ts';
 import { loadPagesAt, PanelRoutes } from './pages/panel-routes.tsx';
@@ -11,13 +11,13 @@ import { direction } from './stores/language.ts';
 const PATIENCE_MS = 2_000;
 
 /** Shows the panel. Call it only after the texts are loaded. */
-export async function showApp(element: HTMLElement, client: QueryClient): Promise<void> {
+export async function showApp(element: HTMLElement, client: QueryClient): Promise<Root> {
   const root = createRoot(element);
   // Only the development server has the page /ui. The build leaves these lines out.
   if (import.meta.env.DEV && window.location.pathname === '/ui') {
     const { makeUiPage } = await import('./testing/ui-page.tsx');
     root.render(makeUiPage());
-    return;
+    return root;
   }
   await atMost(PATIENCE_MS, loadPagesAt(window.location.pathname));
   // In a transition React makes the page in small steps, and the browser stays free for clicks and keys between them.
@@ -34,4 +34,5 @@ export async function showApp(element: HTMLElement, client: QueryClient): Promis
       </StrictMode>,
     );
   });
+  return root;
 }

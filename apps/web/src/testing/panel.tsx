@@ -3,7 +3,7 @@ import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { QueryClientProvider } from '@tanstack/react-query';
-import { cleanup, configure, render } from '@testing-library/react';
+import { cleanup, render, screen } from '@testing-library/react';
 import userEvent, { type UserEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
@@ -16,9 +16,6 @@ import { resetClusterPage } from '../stores/cluster-page.ts';
 import { figures } from './figure-fixtures.ts';
 import { coaStatus, me, panelSettings, radiusSettings, retention } from './panel-fixtures.ts';
 import { standaloneStatus } from './status-fixtures.ts';
-
-// Pages load slowly on a busy machine. A short time-out would make the tests fail.
-configure({ asyncUtilTimeout: 20_000 });
 
 /** The session can be refreshed. A test in which the session has ended replaces this handler. */
 const refreshed = http.post('/api/auth/refresh', () =>
@@ -66,7 +63,8 @@ export function serveInTests(): void {
       import('../pages/subscribers-page.tsx'),
     ]);
   }, 120_000);
-  afterEach(() => {
+  afterEach(({ task }) => {
+    if (task.result?.state === 'fail') screen.debug();
     cleanup();
     server.resetHandlers();
     resetClusterPage();
