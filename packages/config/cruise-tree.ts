@@ -59,18 +59,29 @@ export async function cruiseTree(tree: Tree): Promise<string[]> {
     for (const name of PACKAGES) writePackage(root, name);
     for (const name of LIBRARIES) writeLibrary(root, name);
     for (const [file, imports] of Object.entries(tree)) writeModule(root, file, imports);
-    return await violations(root);
+    return await violations(root, rulesFor(tree));
   } finally {
     rmSync(root, { recursive: true });
   }
 }
 
-async function violations(root: string): Promise<string[]> {
+/**
+ * Leaves out the rules that apply to no file of the tree. Each call of `cruise` analyses the patterns of all its rules, which
+ * takes much longer than the check.
+ */
+function rulesFor(tree: Tree): Rules {
+  const files = Object.keys(tree);
+  return rules.filter((rule) =>
+    [rule.from.path ?? ''].flat().some((from) => files.some((file) => new RegExp(from).test(file))),
+  );
+}
+
+async function violations(root: string, forbidden: Rules): Promise<string[]> {
   const { output } = await cruise(['apps', 'packages', 'e2e'], {
     ...config.options,
     baseDir: root,
     validate: true,
-    ruleSet: { forbidden: rules },
+    ruleSet: { forbidden },
   });
   const { summary } = output as ICruiseResult;
   return summary.violations.map(({ rule, from, to }) => `${rule.name}: ${from} -> ${to}`).sort();
