@@ -272,9 +272,6 @@ importers:
 
   e2e:
     dependencies:
-      '@axe-core/playwright':
-        specifier: ^4.10.0
-        version: 4.14.0(playwright-core@1.65.1)
       '@proxpanel/contracts':
         specifier: workspace:*
         version: link:../packages/contracts
@@ -297,6 +294,9 @@ importers:
       autocannon:
         specifier: 9.0.0
         version: 9.0.0
+      axe-core:
+        specifier: 4.14.1
+        version: 4.14.1
       lighthouse:
         specifier: ^13.8.0
         version: 13.8.0(supports-color@7.2.0)
@@ -721,12 +721,6 @@ packages:
 
   '@assemblyscript/loader@0.19.23':
     resolution: {integrity: sha512-ulkCYfFbYj01ie1MDOyxv2F6SpRN1TOj7fQxbP07D6HmeR+gr2JLSmINKjga2emB+b1L2KGrFKBTc+e00p54nw==}
-
-  '@axe-core/playwright@4.14.0':
-    resolution: {integrity: sha512-SGUhG5PIHd2eMdpgBF2PyQLOhX+qyDR2PT4cmoS4Qk2ak+jX/rrSvst9l0PGv5WTHolKpUMvVmoHpr4cZgf1RQ==}
-    engines: {node: '>=22.12.0'}
-    peerDependencies:
-      playwright-core: '>= 1.0.0'
 
   '@babel/code-frame@7.29.7':
     resolution: {integrity: sha512-Aup7aUOfpbAUg2ROOJN6Iw5f9DMBlzu0mIkm/malLQFN/YQgO48wCj0Kxa3sEHJvPVFg7siR+qRInwXd2qhQKw==}
@@ -5794,11 +5788,6 @@ packages:
 snapshots:
 
   '@assemblyscript/loader@0.19.23': {}
-
-  '@axe-core/playwright@4.14.0(playwright-core@1.65.1)':
-    dependencies:
-      axe-core: 4.14.1
-      playwright-core: 1.65.1
 
   '@babel/code-frame@7.29.7':
     dependencies:
