@@ -25,7 +25,7 @@ interface TestDirectory {
 export async function makeTestDirectory({ mayBeBelowDev }: { mayBeBelowDev: boolean }): Promise<TestDirectory> {
   const isInMemory = process.env['TMPDIR'] === undefined && (await canUseMemoryDisk());
   const path = await mkdtemp(join(isInMemory && mayBeBelowDev ? MEMORY_DISK : tmpdir(), 'pxt-'));
-  const isMounted = isInMemory && !mayBeBelowDev && (await run(['mount', '-t', 'tmpfs', 'pxt', path])).exitCode === 0;
+  const isMounted = isInMemory && !mayBeBelowDev && (await mountMemory(path));
   await chmod(path, 0o755);
   await spreadDirectories(path);
   return {
@@ -35,6 +35,12 @@ export async function makeTestDirectory({ mayBeBelowDev }: { mayBeBelowDev: bool
       await rm(path, { recursive: true, force: true });
     },
   };
+}
+
+/** Returns whether it worked. The default size, half of the memory, may be less than the tests need. */
+async function mountMemory(path: string): Promise<boolean> {
+  const size = `size=${String(process.availableMemory())}`;
+  return (await run(['mount', '-t', 'tmpfs', '-o', size, 'proxpanel-test', path])).exitCode === 0;
 }
 
 async function canUseMemoryDisk(): Promise<boolean> {
