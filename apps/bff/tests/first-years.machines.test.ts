@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, assert, beforeAll, expect, test } from 'vitest';
 import { plainEnvironment, runChecked } from '@proxpanel/testbed/command';
 import { startDaemon } from '@proxpanel/testbed/daemon';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
@@ -72,7 +72,7 @@ async function joinAs(machine: SystemdMachine, mainSaid: string): Promise<string
 /** Runs each command of a printed set-up list on the server that it names. */
 async function follow(said: string, ...machines: SystemdMachine[]): Promise<void> {
   for (const [, name, command = ''] of said.matchAll(/→ on (\S+): (.+)/g)) {
-    await type(machines.find(({ host }) => host.name === name) ?? expect.fail(`no server ${name}`), command);
+    await type(machines.find(({ host }) => host.name === name) ?? assert.fail(`no server ${name}`), command);
   }
 }
 

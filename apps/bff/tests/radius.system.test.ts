@@ -87,6 +87,7 @@ async function addSubscriber(username: string, password: string, more: object = 
 async function accepts(radius: RadiusServer, username: string, password = `${username}-password`): Promise<boolean> {
   const { accepted, output } = await radius.radtest({ username, password }, secret);
   // A missing answer is no refusal, so expect a real Access-Reject.
+  // eslint-disable-next-line vitest/no-conditional-expect -- the caller checks `accepted`
   if (!accepted) expect(output).toContain('Received Access-Reject');
   return accepted;
 }

@@ -53,6 +53,7 @@ async function expectToldAndRefused(
     );
     const notice = notices.find((each) => each.code === code);
     expect(notice?.sentence).toMatch(words);
+    // eslint-disable-next-line vitest/no-conditional-expect -- the command is for the secondary
     if (server === secondary) expect(notice?.command).toMatch(cure);
     expect(promote.allowed).toBe(false);
     expect(promote.reasons.map((reason) => reason.code)).toContain(code);

@@ -123,6 +123,7 @@ async function expectAlike({ query, owner, limits }: Case, pages: number): Promi
       what,
     ).toEqual(names);
     if (limits.fewAtMost === undefined)
+      // eslint-disable-next-line vitest/no-conditional-expect -- with this limit, the count is not exact
       expect(reply.matches, what).toEqual({ count: Math.min(COUNTED, wanted.length), more: wanted.length > COUNTED });
     expect(reply.next !== null, what).toBe(wanted.length > from + query.limit);
     if (reply.next === null) return;

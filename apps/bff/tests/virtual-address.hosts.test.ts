@@ -49,6 +49,7 @@ function expectOnlyMains(): void {
   };
   let holder = 'nobody';
   for (const { server, hasIt, atMs } of virtual.changes()) {
+    // eslint-disable-next-line vitest/no-conditional-expect -- a server may give up the address at any time
     if (hasIt) expect({ holder, main: mainAt(atMs) }).toEqual({ holder: 'nobody', main: server });
     holder = hasIt ? server : 'nobody';
   }

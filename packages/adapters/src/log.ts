@@ -53,7 +53,7 @@ export function createLogger(level: LevelWithSilent, destination: DestinationStr
   const options = {
     level,
     base: null,
-    // eslint-disable-next-line no-restricted-syntax -- a log line has the time at which it is written, so it needs no clock from its caller
+    // eslint-disable-next-line proxpanel/no-restricted-syntax -- a log line has the time at which it is written, so it needs no clock from its caller
     timestamp: () => `,"time":"${new Date().toISOString()}"`,
     formatters: { level: (label: string) => ({ level: label }) },
     redact: { paths: SECRET_PATHS, censor: '[hidden]' },

@@ -11,7 +11,7 @@ export interface SourceText {
   readonly text: string;
 }
 
-/** ESLint checks these files too. So the checks here look only for what ESLint does not find. */
+/** Oxlint checks these files too. So the checks here look only for what it does not find. */
 export const SCRIPT = /\.(ts|tsx|js|cjs|mjs)$/;
 
 export function describeFinding({ path, line, message }: Finding): string {

@@ -3,7 +3,7 @@ import { SCRIPT, type Finding, type SourceText } from './finding.ts';
 interface ForbiddenText {
   readonly pattern: RegExp;
   readonly message: string;
-  /** ESLint finds this in scripts. */
+  /** Oxlint finds this in scripts. */
   readonly isLinted?: true;
 }
 

@@ -38,7 +38,7 @@ interface Switch {
 const mutantSwitch: Switch = { activeMutant: undefined, hitCount: 0, hitLimit: Infinity };
 Object.assign(globalThis, { __stryker__: mutantSwitch });
 
-// eslint-disable-next-line no-restricted-syntax -- Vitest takes the default export of this file.
+// eslint-disable-next-line proxpanel/no-restricted-syntax -- Vitest takes the default export of this file.
 export default class RunWithMutants extends TestRunner {
   readonly #journalFile = inject('journalFile');
   readonly #reach = JSON.parse(readFileSync(inject('reachFile'), 'utf8')) as Reach;

@@ -5,7 +5,12 @@ import { waitFor } from './wait-for.ts';
 
 /** Kinds of PostgreSQL's processes, as `pg_stat_activity.backend_type` names them. */
 type BackendType =
-  'autovacuum launcher' | 'background writer' | 'checkpointer' | 'startup' | 'walreceiver' | 'walsender';
+  | 'autovacuum launcher'
+  | 'background writer'
+  | 'checkpointer'
+  | 'startup'
+  | 'walreceiver'
+  | 'walsender';
 
 /** A paused process. With `using`, it also goes on if the test fails. So it cannot block the later tests of the file. */
 export interface Paused extends Disposable {

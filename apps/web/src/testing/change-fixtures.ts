@@ -10,7 +10,14 @@ import type {
 import { agoIso } from './node-fixtures.ts';
 
 type ChangeAction =
-  'hold' | 'end_hold' | 'acknowledge_failover' | 'claim_main' | 'demote' | 'allow_async' | 'rehearse' | 'rejoin';
+  | 'hold'
+  | 'end_hold'
+  | 'acknowledge_failover'
+  | 'claim_main'
+  | 'demote'
+  | 'allow_async'
+  | 'rehearse'
+  | 'rejoin';
 
 /** Returns the same answer for each action that concerns a change of main. */
 export function changeActions(availability: Availability): Pick<ClusterStatus['actions'], ChangeAction> {

@@ -24,7 +24,8 @@ export interface TimeChartProps {
    * one `group` report the same moment.
    */
   axes?:
-    { group: string; valueText: (value: number) => string; onPoint: (point: ChartPoint | null) => void } | undefined;
+    | { group: string; valueText: (value: number) => string; onPoint: (point: ChartPoint | null) => void }
+    | undefined;
 }
 
 export interface ChartPoint {

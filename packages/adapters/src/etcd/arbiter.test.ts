@@ -10,7 +10,7 @@ import type { LeaseResult } from '@proxpanel/cluster/ports/arbiter-ports';
 import { recordingLog, temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
 import { messageOf } from '@proxpanel/contracts/fault';
-import { expect, test, vi } from 'vitest';
+import { assert, expect, test, vi } from 'vitest';
 import { createArbiter, readAuthority, sentenceOf } from './arbiter.ts';
 import { checkEndpoints } from './check-endpoints.ts';
 import { EtcdRefusal } from './etcd-client.ts';
@@ -19,7 +19,7 @@ import { etcdInMemory, Refused, serveEtcd } from './testing/etcd-in-memory.ts';
 const ID = 'c1';
 
 function leaseOf(result: LeaseResult): string {
-  return result.taken ? result.leaseId : expect.fail(result.sentence);
+  return result.taken ? result.leaseId : assert.fail(result.sentence);
 }
 const nobody = { username: null, password: null, caPath: null };
 const own = { clock: testClock({ bootSeconds: () => 7 }), log: recordingLog(), timeoutMs: 20_000 };

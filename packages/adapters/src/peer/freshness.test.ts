@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterTokenClaims } from '@proxpanel/contracts/cluster/signed-calls';
-import { expect, onTestFinished, test } from 'vitest';
+import { assert, expect, onTestFinished, test } from 'vitest';
 import { recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
 import { createFreshness } from './freshness.ts';
@@ -49,10 +49,10 @@ async function aServer(newestBefore: Record<string, number> = {}) {
     const claims = { iss: 'node:2', aud: 'a', body_sha256: '', jti: randomUUID(), iat, exp: iat + 60, ...changes };
     return freshness.admit(claims, { jti: claims.jti, secret: 's' }, false).then(
       () => null,
-      (error: unknown) => (error instanceof Fault ? error : expect.fail('That is no fault.')),
+      (error: unknown) => (error instanceof Fault ? error : assert.fail('That is no fault.')),
     );
   };
-  const askForNonce = async () => (await admit(0))?.details.nonce ?? expect.fail('There is no nonce.');
+  const askForNonce = async () => (await admit(0))?.details.nonce ?? assert.fail('There is no nonce.');
   return { time, admit, askForNonce };
 }
 

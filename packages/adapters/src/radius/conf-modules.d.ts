@@ -1,6 +1,6 @@
 /** The build and the tests import a configuration file as its text. */
 declare module '*.conf' {
   const text: string;
-  // eslint-disable-next-line no-restricted-syntax -- this is how the build gives it
+  // eslint-disable-next-line proxpanel/no-restricted-syntax -- this is how the build gives it
   export default text;
 }

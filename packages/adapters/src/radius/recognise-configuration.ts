@@ -2,7 +2,7 @@
  * Reads back a generated configuration. `released/` has the files of the releases that kept no copy of what they generated:
  * only with them can hand edits be told from old text. Never edit them.
  */
-// eslint-disable-next-line @typescript-eslint/triple-slash-reference -- other packages find the ambient module only so
+// eslint-disable-next-line typescript/triple-slash-reference -- other packages find the ambient module only so
 /// <reference path="./conf-modules.d.ts" />
 import type { RadiusSettings } from './radius-settings.ts';
 import queries2 from './released/0b98d8ba/queries.conf';
@@ -46,8 +46,9 @@ export function readLayout(directory: string, radiusdText: string, serversText: 
   };
   const authenticationPort = portOf('auth', 1812);
   const accountingPort = portOf('acct', 1813);
-  const spoolDirectory = (/filename\s*=\s*"?(\/\S+)\/0\/detail/.exec(text) ??
-    /radacctdir\s*=\s*"?([^\s"]+)/.exec(text))?.[1];
+  const spoolDirectory = (
+    /filename\s*=\s*"?(\/\S+)\/0\/detail/.exec(text) ?? /radacctdir\s*=\s*"?([^\s"]+)/.exec(text)
+  )?.[1];
   if (authenticationPort === null || accountingPort === null || spoolDirectory === undefined) return null;
   return { directory, spoolDirectory, authenticationPort, accountingPort };
 }

@@ -1,5 +1,5 @@
 /** Makes all files of a FreeRADIUS 3.2 configuration for this server. A pure function. */
-// eslint-disable-next-line @typescript-eslint/triple-slash-reference -- other packages find the ambient module only so
+// eslint-disable-next-line typescript/triple-slash-reference -- other packages find the ambient module only so
 /// <reference path="./conf-modules.d.ts" />
 import { Fault } from '@proxpanel/contracts/fault';
 import modules from './conf/modules.conf';

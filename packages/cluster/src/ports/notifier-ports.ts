@@ -22,7 +22,8 @@ export interface OutgoingMessage {
 
 /** `cause` never quotes the receiver. `afterMs` is the pause that the receiver asks for. */
 export type Failure = (
-  { readonly outcome: 'retry'; readonly afterMs: number | null } | { readonly outcome: 'final' }
+  | { readonly outcome: 'retry'; readonly afterMs: number | null }
+  | { readonly outcome: 'final' }
 ) & {
   readonly cause: Reason;
   /** The recipients of an e-mail for whom this attempt has succeeded. */

@@ -41,6 +41,7 @@ test.each([
     clock.pass(1_000);
     const taken = takeLeaseStep(server.context, { ...way, from_node_id: 1 } as Operation, noLimit);
     // Without the arbiter, this server asks it once more, and then hears that it answers.
+    // eslint-disable-next-line vitest/valid-expect -- both branches are awaited
     await (way.without_arbiter ? expect(taken).rejects.toThrow('The arbiter answers') : taken);
     expect(server.context.nodeFile.get().membership?.term).toBe(2);
   },

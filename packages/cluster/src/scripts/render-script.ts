@@ -2,7 +2,7 @@
  * Builds the text of setup_replica.sh or rejoin.sh from values and shell fragments. The fragments are in `sh/`, where
  * shellcheck checks them.
  */
-// eslint-disable-next-line @typescript-eslint/triple-slash-reference -- without it, other packages do not find these types
+// eslint-disable-next-line typescript/triple-slash-reference -- without it, other packages do not find these types
 /// <reference path="./shell-modules.d.ts" />
 import { Shescape } from 'shescape';
 import type { PostgresControl } from '../ports/postgres-control.ts';

@@ -160,6 +160,7 @@ test.each([
   const { context, outside, calls } = server;
   outside.arbiter = arbiterWith({}, { main: null });
   context.memory.lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs - leaseAgeMs, lost: false };
+  // eslint-disable-next-line vitest/valid-expect -- both branches are awaited
   await (state === 'writable' ? promote() : expect(promote()).rejects.toThrow('The lease does not last'));
   expect([outside.database.state, calls.includes('replication.promote')]).toEqual([state, state === 'writable']);
 });

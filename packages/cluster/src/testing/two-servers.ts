@@ -63,7 +63,9 @@ export async function twoServersInMemory({ control = 'pg_ctl', membership, ...po
   for (const name of ['bootMs', 'wallMs', 'arbiter'] as const) {
     Object.defineProperty(second.outside, name, {
       get: () => main.outside[name],
-      set: (value: never) => (main.outside[name] = value),
+      set: (value: never) => {
+        main.outside[name] = value;
+      },
     });
   }
   const facts = { systemIdentifier: 'one', versionNum: 170_000, sentence: 'It answers.' };

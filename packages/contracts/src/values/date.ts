@@ -66,7 +66,8 @@ function dayOf({ year = '', month = '', day = '' }: Partial<Record<string, strin
 }
 
 function clockOf([, hours, minutes = '', seconds = '00', fraction = '', half, ...zone]: RegExpExecArray):
-  string | null {
+  | string
+  | null {
   let hour = Number(hours);
   if (hour > (half === undefined ? 23 : 12)) return null;
   if (half !== undefined) hour = (hour % 12) + (['pm', 'م'].includes(half) ? 12 : 0);

@@ -171,6 +171,7 @@ const named = (situations: readonly Situation[]) =>
 function expectDecision(changes: Changes, rules: readonly number[], actions: readonly ActionKind[], said?: string) {
   const decision = asSecondary(changes);
   expect([decision.rules, kinds(decision)]).toEqual([rules, actions]);
+  // eslint-disable-next-line vitest/no-conditional-expect -- only some rows name a sentence
   if (said !== undefined) expect(decision.sentence).toBe(said);
 }
 

@@ -9,7 +9,16 @@ import type { Said } from '@proxpanel/contracts/messages/say';
 export type Side = 'main' | 'candidate';
 
 type ChangeStepName =
-  'check' | 'shut' | 'receive' | 'grant' | 'promote' | 'record' | 'checkpoint' | 'redis' | 'announce' | 'follow';
+  | 'check'
+  | 'shut'
+  | 'receive'
+  | 'grant'
+  | 'promote'
+  | 'record'
+  | 'checkpoint'
+  | 'redis'
+  | 'announce'
+  | 'follow';
 
 /** `unknown`: the server that does this step has not reported its state. */
 type ChangeStepState = 'pending' | 'running' | 'completed' | 'failed' | 'skipped' | 'unknown';

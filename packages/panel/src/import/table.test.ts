@@ -27,10 +27,7 @@ test.each(
     'a title and empty rows': `Subscribers\nUser,admin\n\n${CLEAN.replaceAll('\n', '\n,,,,\n\n')}`,
     'a separator after each row but the header': HEADER + CLEAN.slice(HEADER.length).replaceAll('\n', ',\n'),
     'a repeated header': CLEAN.replace('omar', `${HEADER}omar`),
-    'other headings and case': CLEAN.replace(HEADER, 'User Name,PASSWORD,Plan,Expiry,ملاحظات\n').replace(
-      'Home',
-      'HOME',
-    ),
+    'other headings and case': CLEAN.replace(HEADER, 'User Name,PASSWORD,Plan,Expiry,ملاحظات\n').replace('Home', 'HOME'),
     'quotes and padding': CLEAN.replaceAll(/[^,\n]+/g, ' "$&" '),
     'a formula that keeps leading zeros': CLEAN.replace('007', '="007"'),
     'NULL for nothing': CLEAN.replace(',,', ',NULL,'),

@@ -7,18 +7,10 @@ interface Check {
   command: () => Promise<string[]> | string[];
 }
 
-/** The caches compare contents, so they stay valid after a change of branch. */
-const cacheOf = (tool: string): string[] => [
-  '--cache',
-  '--cache-strategy=content',
-  `--cache-location=node_modules/.cache/${tool}/results`,
-];
-
 /** The slowest first, so that both cores are busy until the end. */
 const checks: readonly Check[] = [
-  { name: 'eslint', command: () => ['eslint', '.', '--max-warnings', '0', ...cacheOf('eslint')] },
+  { name: 'lint', command: () => ['oxlint', '--threads=1'] },
   { name: 'types', command: () => ['tsc', '--build', '--singleThreaded'] },
-  { name: 'prettier', command: () => ['prettier', '--check', '--log-level=warn', ...cacheOf('prettier'), '.'] },
   { name: 'translations', command: () => ['turbo', 'run', 'check:translations', '--output-logs=errors-only'] },
   {
     name: 'imports',
@@ -26,6 +18,7 @@ const checks: readonly Check[] = [
   },
   { name: 'unused', command: () => ['knip', '--no-progress'] },
   { name: 'shellcheck', command: async () => ['shellcheck', '.ci/run', ...(await shellScripts())] },
+  { name: 'format', command: () => ['oxfmt', '--check'] },
 ];
 
 /** Runs all checks, two at a time, and prints each result. Returns the names of those that failed. */

@@ -101,7 +101,7 @@ export interface Answer {
   readonly headers: Headers;
   readonly text: string;
   /** The body as JSON. */
-  readonly json: any; // eslint-disable-line @typescript-eslint/no-explicit-any -- a test says what it expects of it
+  readonly json: any; // eslint-disable-line typescript/no-explicit-any -- a test says what it expects of it
 }
 
 /** `good` proves membership, `removed` a former one; a reply's signature says what it was made over. */

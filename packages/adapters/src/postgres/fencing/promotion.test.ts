@@ -1,5 +1,5 @@
 /** Tests what a promotion changes in PostgreSQL, and what it restores (docs/safety.md#promotion). PostgreSQL is in memory. */
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { movingClock } from '@proxpanel/cluster/testing/moving-clock';
 import type { DatabasePool } from '../connections/pool.ts';
 import { prepareCandidate, promote, restoreAfterPromotion, restoreDelays, switchWal } from './promotion.ts';
@@ -59,7 +59,7 @@ function aStandby(settings: Record<string, string> = {}) {
     if (text.startsWith('COPY')) return (runProgram(text), []);
     if (text.startsWith('ALTER SYSTEM')) return (alter(text), []);
     const [, answer] = Object.entries(answers).find(([part]) => text.includes(part)) ?? [];
-    return answer?.(values) ?? expect.fail(`PostgreSQL does not understand: ${text}`);
+    return answer?.(values) ?? assert.fail(`PostgreSQL does not understand: ${text}`);
   };
   const session = (work: (session: object) => Promise<unknown>) => work({ query, clock });
   return { server, clock, pool: { clock, query, session, processIds: () => [] } as unknown as DatabasePool };

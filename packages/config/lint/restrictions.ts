@@ -1,4 +1,5 @@
-// Forbidden syntax, imports and properties. ESLint prints the sentence when code breaks the rule.
+// Forbidden syntax, imports and properties. The linter prints the sentence when code breaks the rule.
+import type { DummyRuleMap } from 'oxlint';
 
 export const restrictedSyntax = [
   {
@@ -36,10 +37,6 @@ export const conditionalTests = {
 };
 
 export const restrictedImports = [
-  {
-    regex: '^\\.{1,2}(/(?!.*\\.(ts|tsx|js|cjs|mjs|json|css|svg|png|woff2|txt|sql|sh|conf|po)(\\?[a-z]+)?$).*)?$',
-    message: 'Write the extension (.ts): Node runs these files as they are.',
-  },
   { regex: '/index\\.[jt]sx?$', message: 'No barrels: import from the file that says it.' },
   {
     regex: '^@proxpanel/[a-z-]+$',
@@ -58,22 +55,25 @@ const namedLikeVariable = {
   message: 'A constant of the module is written in capitals: LIMIT_MS.',
 };
 
-export const restrictedEnvironment = {
-  'no-restricted-properties': ['error', { object: 'process', property: 'env', message: ENVIRONMENT_MESSAGE }],
-  'no-restricted-syntax': [
-    'error',
-    ...restrictedSyntax,
-    { selector: "ImportSpecifier[imported.name='env']", message: ENVIRONMENT_MESSAGE },
-    namedLikeVariable,
-  ],
+const processEnv = { object: 'process', property: 'env', message: ENVIRONMENT_MESSAGE };
+
+const syntaxOfTheProduct = [
+  ...restrictedSyntax,
+  { selector: "ImportSpecifier[imported.name='env']", message: ENVIRONMENT_MESSAGE },
+  namedLikeVariable,
+];
+
+export const restrictedEnvironment: DummyRuleMap = {
+  'no-restricted-properties': ['error', processEnv],
+  'proxpanel/no-restricted-syntax': ['error', ...syntaxOfTheProduct],
 };
 
 const PORTS_MESSAGE =
   'Take it from a port (ClockPort, RandomPort): then a test or the simulator decides what time it is. host/ alone reads the machine.';
 
 /** Time, waits and randomness around the ports: all three can be asked for in other ways, so each way has its line. */
-export const restrictedAroundThePorts = {
-  '@typescript-eslint/no-restricted-imports': [
+export const restrictedAroundThePorts: DummyRuleMap = {
+  'no-restricted-imports': [
     'error',
     {
       patterns: [
@@ -84,13 +84,14 @@ export const restrictedAroundThePorts = {
       ],
     },
   ],
-  'no-restricted-syntax': [
-    ...restrictedEnvironment['no-restricted-syntax'],
+  'proxpanel/no-restricted-syntax': [
+    'error',
+    ...syntaxOfTheProduct,
     { selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: PORTS_MESSAGE },
   ],
   'no-restricted-properties': [
     'error',
-    ...restrictedEnvironment['no-restricted-properties'].slice(1),
+    processEnv,
     { object: 'Date', property: 'now', message: PORTS_MESSAGE },
     { object: 'performance', property: 'now', message: PORTS_MESSAGE },
     { object: 'crypto', property: 'randomUUID', message: PORTS_MESSAGE },
@@ -99,8 +100,8 @@ export const restrictedAroundThePorts = {
 
 const PURE_MESSAGE = 'The core is pure: time and chance come in as data, so that a decision can be replayed.';
 
-/** `Date` and `Math` are part of JavaScript, so TypeScript cannot hide them. ESLint must forbid them. */
-export const restrictedInTheCore = {
+/** `Date` and `Math` are part of JavaScript, so TypeScript cannot hide them. The linter must forbid them. */
+export const restrictedInTheCore: DummyRuleMap = {
   'no-restricted-globals': ['error', { name: 'Date', message: PURE_MESSAGE }],
   'no-restricted-properties': ['error', { object: 'Math', property: 'random', message: PURE_MESSAGE }],
 };
@@ -115,10 +116,10 @@ const FIXED_SIDES = [
 ];
 
 /** Forbids Tailwind's classes that name the left or the right side, in texts and in templates. */
-export const restrictedSides = {
-  'no-restricted-syntax': [
+export const restrictedSides: DummyRuleMap = {
+  'proxpanel/no-restricted-syntax': [
     'error',
-    ...restrictedEnvironment['no-restricted-syntax'].slice(1),
+    ...syntaxOfTheProduct,
     ...['Literal[value=', 'TemplateElement[value.raw='].map((part) => ({
       selector: `${part}/${BEFORE}(${FIXED_SIDES.join('|')})/]`,
       message: SIDES_MESSAGE,
@@ -131,7 +132,7 @@ const LIKE_A_SENTENCE = String.raw`[A-Z][a-z’'-]+[.,:;!?…]*$`;
 const CLASS = String.raw`([^\sA-Z]*[-:/[][^\sA-Z]*|flex|grid|border|hidden)`;
 
 /** Every text of the page must be in the catalogs. A text at module level would be read before they are loaded. */
-export const translatedTexts = {
+export const translatedTexts: DummyRuleMap = {
   'lingui/t-call-in-function': 'error',
   'lingui/no-unlocalized-strings': [
     'error',
