@@ -10,7 +10,6 @@ import type { HostPanel } from '@proxpanel/cli/open-panel';
 
 const { runCommandLine } = await import('@proxpanel/cli/program');
 // The panel is the larger half of the program, and a command needs it only while the panel is stopped.
-const runPanelInProcess: HostPanel = async (environment, verbose) =>
-  (await import('./context/hosted-panel.ts')).runPanelInProcess(environment, verbose);
+const loadPanel = async (): Promise<HostPanel> => (await import('./context/hosted-panel.ts')).runPanelInProcess;
 // Open sockets may still keep the process alive, but no work is left.
-process.exit(await runCommandLine(runPanelInProcess));
+process.exit(await runCommandLine(loadPanel));

@@ -25,7 +25,7 @@ import { runStatus } from './cluster/status.ts';
 import { runTls } from './cluster/tls.ts';
 import { createTerminal } from './terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { actorOfHost, switchToOwnerOf, readCliEnvironment } from './cli-environment.ts';
+import { actorOfHost, ownerOf, switchToOwnerOf, readCliEnvironment } from './cli-environment.ts';
 import { openPanel, type HostPanel } from './open-panel.ts';
 import { runArbiterCheck } from './commands/arbiter-check.ts';
 import { runBackup } from './commands/backup.ts';
@@ -52,7 +52,8 @@ const REFUSED = 1;
 const UNUSABLE = 3;
 
 const terminal = createTerminal();
-let hostPanel: HostPanel;
+let loadPanel: () => Promise<HostPanel>;
+const hostPanel: HostPanel = async (...given) => (await loadPanel())(...given);
 let exitCode = 0;
 /** True for a command that only looks: its exit codes 1 and 2 say what it has found. */
 let onlyLooks = false;
@@ -73,6 +74,8 @@ async function withPanel<Result>(
   const { envFile, verbose } = program.opts<{ envFile?: string; verbose: boolean }>();
   const actor = actorOfHost();
   const environment = readCliEnvironment(envFile);
+  // The other account may not be allowed to read the program.
+  if (ownerOf(environment.stateDir).uid !== process.getuid?.()) await loadPanel();
   switchToOwnerOf(environment.stateDir);
   const panel = await openPanel({ environment, actor, program: `proxpanel-cluster ${name}`, verbose, hostPanel });
   let done = false;
@@ -376,8 +379,8 @@ function explain(error: unknown): void {
 }
 
 /** Runs the command that this process was started with, and returns its exit code. */
-export async function runCommandLine(host: HostPanel): Promise<number> {
-  hostPanel = host;
+export async function runCommandLine(load: typeof loadPanel): Promise<number> {
+  loadPanel = load;
   await program.parseAsync().catch(explain);
   return exitCode;
 }

@@ -1,0 +1,24 @@
+/** A command of root goes on as the owner of STATE_DIR. */
+import { chmod, cp, mkdtemp, rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { builtBffPath } from '@proxpanel/testbed/bff-process';
+import { plainEnvironment, runChecked } from '@proxpanel/testbed/command';
+import { createTestbed } from '@proxpanel/testbed/testbed';
+
+test('with the panel stopped, it works although only root can read the program', async () => {
+  await using testbed = await createTestbed();
+  const server = await testbed.addServer('main');
+  await server.bff.stop();
+  await runChecked(['chown', '-R', 'nobody', server.stateDirectory]);
+  // Beside the build, so that it finds the same libraries.
+  const copy = await mkdtemp(`${dirname(builtBffPath)}.`);
+  onTestFinished(() => rm(copy, { recursive: true }));
+  await cp(dirname(builtBffPath), copy, { recursive: true, filter: (path) => !path.endsWith('.map') });
+  await chmod(copy, 0o700);
+  const environment = { ...plainEnvironment, ...server.bff.environment };
+  const { stdout, stderr } = await server.run([process.execPath, join(copy, 'cli.js'), 'status', '--json'], {
+    environment,
+  });
+  expect(stdout, stderr).toContain('"standalone"');
+}, 120_000);
