@@ -45,8 +45,8 @@ test('the story of the README is its scenario', () => {
     '28.20  Tripoli   [61]',
     '28.21  Tripoli   took the lease',
     '28.47  Tripoli   takes writes',
-    '60.22  Beirut    ! "Beirut" must rejoin',
-    '60.43  Beirut    the rows that only this server has are kept',
+    '60.03  Beirut    ! "Beirut" must rejoin',
+    '60.23  Beirut    the rows that only this server has are kept',
   ]) {
     expect(transcript).toContain(moment);
   }
