@@ -140,7 +140,6 @@ export const LOOPS: readonly Loop[] = [
     name: 'uploads',
     intervalMs: 1_000,
     create: createUploadsTask,
-    restsWhile: notSecondary,
     notSimulated: 'It copies images, and there are none here.',
   },
   // An admin watches the page, for example after changing the DNS name.
