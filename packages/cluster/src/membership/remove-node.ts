@@ -147,8 +147,7 @@ async function dropSlotFirst({ replication, log }: MembershipContext, row: Clust
  */
 async function closeAccess(context: MembershipContext, row: ClusterNodeRow): Promise<void> {
   await context.replication.endSessionsOf(databaseUsersOf(row.id));
-  // The panel regularly creates missing slots of members (`ensureSlotsOfMembers`). It may have created this slot again while
-  // the node was still a member. So drop the slot once more.
+  // The node may have held on to its slot, or `ensureSlotsOfMembers` was creating it when the removal began.
   await context.replication.dropSlot(row.slot_name ?? slotNameOf(row.id));
   await copyMemberRows(context);
   const { membership } = context.nodeFile.get();

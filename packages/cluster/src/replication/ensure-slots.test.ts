@@ -2,7 +2,8 @@
 import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
-import { requireMembership, withPeers } from '../state/membership.ts';
+import { requireMembership } from '../state/membership.ts';
+import { withoutMember } from '../state/shared-values.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { dropIdleSlots, ensureSlotsOfMembers, makeSlotsOfOthers, markSlotsOfFormerReign } from './ensure-slots.ts';
@@ -78,17 +79,29 @@ test('safety.md#slots: a candidate’s slots are not dropped before the old main
 });
 
 test('safety.md#slots: a member that is removed meanwhile leaves no slot that keeps WAL for ever', async () => {
-  const { server, context, names } = await aServerWith({});
+  const { server, context, made, names } = await aServerWith({ replica_2: true });
+  await using _ = server;
+  server.takesMs['replication.createSlot'] = 1_000;
+  const ensured = ensureSlotsOfMembers(context, requireMembership(context.nodeFile.get()));
+  await server.clock.runFor(500);
+  await changeMembership(context, (now) => withoutMember(now, 3, 0));
+  await ensured;
+  expect(made).toEqual(['replica_3']);
+  expect(names()).toEqual(['replica_2']);
+});
+
+test('safety.md#leavers: the slot that a removal has dropped is not made again', async () => {
+  const { server, context, held, made } = await aServerWith({ replica_2: true, replica_3: true });
   await using _ = server;
   const before = requireMembership(context.nodeFile.get());
-  await changeMembership(context, (now) =>
-    withPeers(
-      now,
-      now.peers.filter((peer) => peer.node_id !== 3),
-    ),
-  );
+  const ensured = ensureSlotsOfMembers(context, before);
+  await context.lock.run(say('the removal of a node'), async () => {
+    held.delete('replica_3');
+    await ensured;
+    await changeMembership(context, (now) => withoutMember(now, 3, 0));
+  });
   await ensureSlotsOfMembers(context, before);
-  expect(names()).toEqual(['replica_2']);
+  expect(made).toEqual([]);
 });
 
 test('safety.md#slots: main makes only the slots that are missing, and one that leaves its cluster keeps none', async () => {

@@ -22,10 +22,11 @@ export async function ensureSlotsOfMembers(context: ReplicationContext, membersh
   const known = new Set(slots.map((slot) => slot.name));
   for (const peer of otherPeers(membership)) {
     const name = slotNameOf(peer.node_id);
-    if (known.has(name)) continue;
+    // A removal drops the slot before it locks the member's logins. A new slot would replicate that lock to the member.
+    if (context.lock.running() !== null) return;
+    if (known.has(name) || !isMember(context, peer.node_id)) continue;
     await context.replication.createSlot(name);
-    // A removal first deletes the member from the list, and then drops its slot. If this call made the slot after that drop,
-    // it must drop the slot itself.
+    // A whole removal may have run meanwhile, and nobody else would drop this slot.
     if (!isMember(context, peer.node_id)) await context.replication.dropSlot(name);
   }
 }

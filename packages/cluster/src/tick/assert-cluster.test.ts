@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import type { DatabaseView } from '../ports/ports.ts';
 import { checkStillMainsCopy, compareWithMain } from '../observing/own-standing.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import { recordingLog } from '../testing/node-file.ts';
 import { seenByMain } from '../testing/seen-cluster.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
@@ -78,4 +80,20 @@ test('safety.md#promotions: the first main of a cluster notices that somebody ha
   expect(compareWithMain(context, [], 0x4000000n, history)).toMatchObject({ code: 'own_promotion_unrecorded' });
   await assertCluster(context);
   expect(promoted()).toEqual([2]);
+});
+
+test.each<[string, (context: ClusterContext, round: Promise<void>) => Promise<unknown>, boolean]>([
+  ['goes on while nothing changes', (_, round) => round, true],
+  ['ends when an operation begins', ({ lock }, round) => lock.run(say('a join'), () => round), false],
+  ['ends with the membership', ({ nodeFile }) => nodeFile.update((file) => ({ ...file, membership: null })), false],
+  ['ends with the role', (context) => changeMembership(context, (now) => ({ ...now, main_node_id: 2 })), false],
+])('a round of main’s repairs %s', async (_, meanwhile, goesOn) => {
+  const replication = { keepTls: () => undefined, clearStandbySource: () => false };
+  await using main = await aServerInMemory({}, { replication });
+  main.takesMs['replication.keepTls'] = 1_000;
+  main.outside.seeDatabase('writable');
+  const round = assertCluster(main.context);
+  await Promise.all([round, meanwhile(main.context, round)]);
+  expect(main.calls).toContain('replication.keepTls');
+  expect(main.calls.includes('replication.clearStandbySource')).toBe(goesOn);
 });

@@ -91,7 +91,12 @@ export async function assertCluster(context: TickContext): Promise<void> {
   // After a change of role some checks no longer run. Delete their faults, so that the page does not show an old notice.
   const notices = new Set(rows.map(({ notice }) => notice));
   for (const { notice } of SERVER_UPKEEP) if (!notices.has(notice)) context.memory.standingFaults.delete(notice);
-  for (const row of rows) await attempt(context, row, () => work[row.task](context, membership));
+  for (const row of rows) {
+    // An operation or a role change may have begun during the last task. A repair by the older facts would undo its work.
+    const { membership: now } = context.nodeFile.get();
+    if (now === null || context.lock.running() !== null) return;
+    if (row.when(factsOf(context, now))) await attempt(context, row, () => work[row.task](context, now));
+  }
 }
 
 function factsOf({ database, nodeFile }: TickContext, membership: Membership): ServerFacts {
