@@ -48,7 +48,8 @@ test('safety.md#reports: a report that runs too long is ended, and other clients
   );
   await clients[0]?.query('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
   expect(await replication.endLongReports(60_000)).toBe(0);
-  await waitFor(() => replication.endLongReports(10), { describe: 'the report to end', until: (count) => count === 1 });
+  // The panel's own statement is older than this limit too.
+  expect(await replication.endLongReports(0)).toBe(1);
   await expect(clients[0]?.query('SELECT 1')).rejects.toThrow();
   await clients[1]?.query('SELECT 1');
   expect(await pair.main.replication.endLongReports(0)).toBe(0);

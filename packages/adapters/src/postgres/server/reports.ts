@@ -53,7 +53,7 @@ export async function endLongReports(pool: DatabasePool, limitMs: number): Promi
     `WITH long AS MATERIALIZED (
        SELECT pid FROM pg_stat_activity
         WHERE pg_is_in_recovery() AND backend_type = 'client backend' AND backend_xmin IS NOT NULL
-          AND xact_start < clock_timestamp() - $1 * interval '1 ms')
+          AND pid <> pg_backend_pid() AND xact_start < clock_timestamp() - $1 * interval '1 ms')
      SELECT pg_terminate_backend(pid) FROM long`,
     [limitMs],
   );
