@@ -10,15 +10,26 @@ import { runBackupScript } from './nightly-backup.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
 import { readRecorded, recordedPath, releases, releasesWith } from './releases.ts';
 
+/** No release stores the start of the quota period: it is the first of the present month, which may end during the test. */
+function withPresentPeriod(key: string, value: unknown): unknown {
+  if (key !== 'began_on') return value;
+  const startOfMonth = (atMs: number) => `${new Date(atMs).toISOString().slice(0, 7)}-01`;
+  return expect.toBeOneOf([Date.now(), Date.now() + 120_000].map(startOfMonth));
+}
+
 test.each(releases)('the rows of %s are read whole, before and after the migration', async (release) => {
-  const { password, token, replies } = JSON.parse(readRecorded(release, 'replies.json')) as {
+  const { password, token, replies } = JSON.parse(readRecorded(release, 'replies.json'), withPresentPeriod) as {
     password: string;
     token?: string;
     replies: object;
   };
   const paths = Object.keys(replies);
   await using testbed = await createTestbed({ timers: 'long' });
-  const server = await testbed.addServer('updated', { adminPassword: password, start: { bff: false } });
+  const server = await testbed.addServer('updated', {
+    adminPassword: password,
+    postgresSettings: { timezone: 'UTC' },
+    start: { bff: false },
+  });
   const { postgres, bff } = server;
   await postgres.query(readRecorded(release, 'database.sql.gz'));
   // The record outlasts its token.
