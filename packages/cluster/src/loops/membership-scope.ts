@@ -18,7 +18,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'runningActions',
   'fencing',
   'following',
-  'slotDrop',
+  'slotChange',
   'keepingRows',
   'listingRows',
   'durabilityTurn',

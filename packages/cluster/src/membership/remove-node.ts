@@ -132,7 +132,8 @@ async function takeOut(context: MembershipContext, row: ClusterNodeRow, event: L
  * too, and the node could not sign in to its own PostgreSQL. If the node still uses its slot after 1 s, the removal
  * continues without this step.
  */
-async function dropSlotFirst({ replication, log }: MembershipContext, row: ClusterNodeRow): Promise<void> {
+async function dropSlotFirst({ replication, memory, log }: MembershipContext, row: ClusterNodeRow): Promise<void> {
+  await memory.slotChange;
   try {
     await replication.dropSlot(row.slot_name ?? slotNameOf(row.id), SLOT_LIMIT_MS);
   } catch (error) {
@@ -147,7 +148,7 @@ async function dropSlotFirst({ replication, log }: MembershipContext, row: Clust
  */
 async function closeAccess(context: MembershipContext, row: ClusterNodeRow): Promise<void> {
   await context.replication.endSessionsOf(databaseUsersOf(row.id));
-  // The node may have held on to its slot, or `ensureSlotsOfMembers` was creating it when the removal began.
+  // The node may have held on to its slot until now.
   await context.replication.dropSlot(row.slot_name ?? slotNameOf(row.id));
   await copyMemberRows(context);
   const { membership } = context.nodeFile.get();

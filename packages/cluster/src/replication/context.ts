@@ -18,8 +18,8 @@ export interface ReplicationMemory {
   readonly idleSlots: Map<string, BootMs>;
   /** On main: the slots of members that are away. The value is the time from which main has seen that (boot clock, ms). */
   readonly unreadSlots: Map<string, BootMs>;
-  /** The last call that drops an unused slot. This call may still run. Never rejects. */
-  slotDrop: Promise<void> | null;
+  /** The regular repairs' last call that makes or drops a slot. It may still run. Never rejects. */
+  slotChange: Promise<void> | null;
   /** Boot clock, ms: when the panel last tried to repair a stopped replay. */
   replayMendedMs: BootMs;
   /** The running attempt to keep the rows that only this server has. */
@@ -41,7 +41,7 @@ export function createReplicationMemory(): ReplicationMemory {
     following: null,
     idleSlots: new Map(),
     unreadSlots: new Map(),
-    slotDrop: null,
+    slotChange: null,
     replayMendedMs: -Infinity,
     keepingRows: null,
     durabilityTurn: null,

@@ -25,10 +25,17 @@ export async function ensureSlotsOfMembers(context: ReplicationContext, membersh
     // A removal drops the slot before it locks the member's logins. A new slot would replicate that lock to the member.
     if (context.lock.running() !== null) return;
     if (known.has(name) || !isMember(context, peer.node_id)) continue;
-    await context.replication.createSlot(name);
-    // A whole removal may have run meanwhile, and nobody else would drop this slot.
+    await trackChange(context, context.replication.createSlot(name));
+    // The member may have gone meanwhile, and nobody else would drop this slot.
     if (!isMember(context, peer.node_id)) await context.replication.dropSlot(name);
   }
+}
+
+/** Lets an operation wait for this call before it does the opposite. */
+function trackChange({ memory }: SlotKeeping, change: Promise<void>): Promise<void> {
+  // The caller reports a failure; the operation only needs the call to have ended.
+  memory.slotChange = change.catch(() => undefined);
+  return change;
 }
 
 function isMember(context: ReplicationContext, nodeId: number): boolean {
@@ -44,7 +51,7 @@ function isMember(context: ReplicationContext, nodeId: number): boolean {
 export async function makeSlotsOfOthers(context: SlotKeeping, membership: Membership): Promise<void> {
   const names = otherPeers(membership).map((peer) => slotNameOf(peer.node_id));
   for (const name of names) context.memory.idleSlots.set(name, bootMs(context));
-  await context.memory.slotDrop;
+  await context.memory.slotChange;
   for (const name of names) await context.replication.createSlot(name);
 }
 
@@ -68,11 +75,7 @@ export async function dropIdleSlots(context: SlotKeeping, membership: Membership
     memory.idleSlots.set(name, sinceMs);
     if (nowMs - sinceMs < GRACE_MS || context.lock.running() !== null) continue;
     memory.idleSlots.delete(name);
-    const drop = context.replication.dropSlot(name);
-    // `makeSlotsOfOthers` waits for this drop before it makes the slot, even if the drop fails. The panel's regular loop
-    // reports the failure.
-    memory.slotDrop = drop.catch(() => undefined);
-    await drop;
+    await trackChange(context, context.replication.dropSlot(name));
   }
 }
 
