@@ -103,3 +103,18 @@ test('a postmaster.pid whose number belongs to another process is not taken for 
   await postgres.kill();
   expect(await postgres.stop()).toBeUndefined();
 });
+
+test('when a reload returns, connections that were open have the new settings, also if it is slow', async () => {
+  await using postgres = await startPostgres();
+  const open = new pg.Client({ connectionString: postgres.url(), connectionTimeoutMillis: 20_000 });
+  await open.connect();
+  try {
+    // PostgreSQL reads all these comments before it tells the open connections.
+    const slowly = '#\n'.repeat(10_000_000);
+    await appendFile(join(postgres.dataDirectory, 'postgresql.conf'), `${slowly}work_mem = 7MB\n`);
+    await postgres.query('SELECT pg_reload_conf()');
+    expect((await open.query('SHOW work_mem')).rows).toEqual([{ work_mem: '7MB' }]);
+  } finally {
+    await open.end();
+  }
+});

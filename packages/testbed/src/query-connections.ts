@@ -1,5 +1,6 @@
 import { Socket } from 'node:net';
 import pg from 'pg';
+import { waitFor } from './wait-for.ts';
 
 export interface QueryTarget {
   socketDirectory: string;
@@ -15,10 +16,11 @@ interface Connection {
   timer?: NodeJS.Timeout;
 }
 
-/**
- * SQL that reloads PostgreSQL's settings. An open connection gets the new settings a little later than a new one. So SQL
- * that contains this never uses an open connection.
- */
+interface QueryScope {
+  database: string;
+  timeoutMs: number;
+}
+
 const RELOADS = /pg_reload_conf/i;
 const KEPT_IDLE = 4;
 /**
@@ -41,13 +43,14 @@ export class QueryConnections {
     this.#target = target;
   }
 
-  /** Runs SQL and returns the rows of the last statement. Throws PostgreSQL's errors unchanged. */
-  async query<Row extends object>(
-    sql: string,
-    params: readonly unknown[],
-    { database, timeoutMs }: { database: string; timeoutMs: number },
-  ): Promise<Row[]> {
-    const shares = /^\s*SELECT\b[^;]*;?\s*$/i.test(sql) && !RELOADS.test(sql);
+  /**
+   * Runs SQL and returns the rows of the last statement. Throws PostgreSQL's errors unchanged. SQL that reloads the
+   * configuration returns when the new settings apply to the next statement of every connection.
+   */
+  async query<Row extends object>(sql: string, params: readonly unknown[], scope: QueryScope): Promise<Row[]> {
+    if (RELOADS.test(sql)) return this.#reload<Row>(sql, params, scope);
+    const { database, timeoutMs } = scope;
+    const shares = /^\s*SELECT\b[^;]*;?\s*$/i.test(sql);
     const idle = this.#idleFor(`${database} ${timeoutMs}`);
     const kept = shares ? takeUsable(idle) : undefined;
     if (kept !== undefined) {
@@ -70,6 +73,22 @@ export class QueryConnections {
       clearTimeout(timer);
       socket.destroy();
     }
+  }
+
+  /**
+   * pg_reload_conf() only signals the postmaster. That reads the files and signals its children before it accepts another
+   * connection. So a later load time on a new connection shows that all open ones have been told.
+   */
+  async #reload<Row extends object>(sql: string, params: readonly unknown[], scope: QueryScope): Promise<Row[]> {
+    const connect = (): Promise<Connection> => this.#connect(scope.database, scope.timeoutMs);
+    const loadTime = async (): Promise<string | undefined> => {
+      const query = 'SELECT pg_conf_load_time()::text AS at';
+      return (await this.#use<{ at: string }>(await connect(), undefined, query, []))[0]?.at;
+    };
+    const before = await loadTime();
+    const rows = await this.#use<Row>(await connect(), undefined, sql, params);
+    await waitFor(loadTime, { describe: 'PostgreSQL to reload its configuration', until: (at) => at !== before });
+    return rows;
   }
 
   async #use<Row extends object>(
