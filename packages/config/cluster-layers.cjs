@@ -14,4 +14,5 @@ module.exports = [
   ['switchover', 'heartbeat', 'checklist', 'notifications'],
   ['status', 'tick', 'retention'],
   ['loops'],
+  ['member-api'],
 ];

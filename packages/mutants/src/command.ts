@@ -40,7 +40,7 @@ async function main(): Promise<number> {
     process.stdout.write(`${USAGE}\nrooms: ${[...ROOMS.keys()].join(', ')}\n`);
     return values.help ? 0 : 2;
   }
-  const groups = rooms.map((room) => ({ name: room, mutate: [`${ROOMS.get(room) ?? ''}**/*.ts`] }));
+  const groups = rooms.map((room) => ({ name: room, mutate: (ROOMS.get(room) ?? []).map((path) => `${path}**/*.ts`) }));
   if (files.length > 0) groups.push({ name: 'these files', mutate: files });
   const scores: string[] = [];
   let findings = 0;
@@ -63,7 +63,7 @@ function changedFiles(): string[] {
     ...git('diff', '--name-only', '--diff-filter=d', 'HEAD'),
     ...git('ls-files', '--others', '--exclude-standard'),
   ];
-  const isInRoom = (file: string): boolean => [...ROOMS.values()].some((room) => file.startsWith(room));
+  const isInRoom = (file: string): boolean => [...ROOMS.values()].flat().some((room) => file.startsWith(room));
   return changed.filter((file) => isInRoom(file) && file.endsWith('.ts') && !file.endsWith('.test.ts'));
 }
 

@@ -1,5 +1,5 @@
 /** Routes for requests between servers. Requests and replies are signed (docs/api.md#servers, docs/safety.md#signatures). */
-import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
+import { memberAnswers } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import type { StatusCache } from '@proxpanel/cluster/status/status-cache';
 import type { Register } from '../http/endpoints/call.ts';

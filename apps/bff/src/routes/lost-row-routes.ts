@@ -1,5 +1,5 @@
 /** Routes for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
-import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
+import { memberAnswers } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { addAllRows } from '@proxpanel/cluster/replication/lost-rows/add-all-rows';
 import { addLostRow } from '@proxpanel/cluster/replication/lost-rows/add-lost-row';

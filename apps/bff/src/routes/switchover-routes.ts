@@ -2,7 +2,7 @@
  * Routes for a change of main. An admin may call `promote` and `rehearse` on any server. A secondary forwards
  * these calls to main, but it carries out an emergency promotion itself.
  */
-import { memberAnswers } from '@proxpanel/cluster/loops/answer-member';
+import { memberAnswers } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { configuredRole, requireMembership } from '@proxpanel/cluster/state/membership';
 import { promoteSecondary } from '@proxpanel/cluster/promotion/fail-over';

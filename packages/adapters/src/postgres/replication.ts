@@ -18,7 +18,7 @@ import {
   restoreAfterPromotion,
   restoreDelays,
   switchWal,
-} from './fencing/promotion.ts';
+} from './promotion/promotion.ts';
 import { raiseSettings } from './server/raise-settings.ts';
 import { readReceiverError } from './server/receiver-error.ts';
 import { readRecoverySettings } from './server/recovery-settings.ts';

@@ -6,7 +6,7 @@ import { changeMembership } from '../state/change-membership.ts';
 import { recordingLog } from '../testing/node-file.ts';
 import { testClock } from '../testing/test-clock.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
-import { memberAnswers } from './answer-member.ts';
+import { memberAnswers } from '../member-api/answer-member.ts';
 import { createExchangeTask } from './exchange-loop.ts';
 import { createTicker, startServices } from './service.ts';
 

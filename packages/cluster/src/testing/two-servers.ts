@@ -5,7 +5,7 @@
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { memberAnswers } from '../loops/answer-member.ts';
+import { memberAnswers } from '../member-api/answer-member.ts';
 import { attachToMain } from '../replication/attach-to-main.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { probePeers } from '../peers/probe-peers.ts';

@@ -1,5 +1,5 @@
 /** Calls between the panels of the simulated world. The real operations send them and answer them. */
-import { memberAnswers, type AnsweredName } from '@proxpanel/cluster/loops/answer-member';
+import { memberAnswers, type AnsweredName } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';

@@ -1,5 +1,5 @@
 /** The simulated world: machines with PostgreSQL and a panel, the network between them, and the arbiter. */
-import type { AnsweredName } from '@proxpanel/cluster/loops/answer-member';
+import type { AnsweredName } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { PeerCallOptions } from '@proxpanel/cluster/ports/peer-ports';

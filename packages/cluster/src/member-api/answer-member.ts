@@ -28,7 +28,7 @@ import { acceptPrepare } from '../switchover/accept-prepare.ts';
 import { answerDiscard } from '../switchover/answer-discard.ts';
 import { answerGrant } from '../switchover/answer-grant.ts';
 import { acceptGoBack } from '../switchover/go-back/accept-go-back.ts';
-import type { ClusterContext } from './cluster-context.ts';
+import type { ClusterContext } from '../loops/cluster-context.ts';
 
 /** Members also tell each other which sessions have begun and ended. The panel answers that itself. */
 export type AnsweredName = Exclude<PeerEndpointName, 'takeRevocations' | 'takeSignIns'>;

@@ -12,7 +12,7 @@ import { runOnServer } from '../server/server-files.ts';
 import { writeStandbySignal } from '../server/standby-signal.ts';
 import { writeSynchronousNodes } from '../server/synchronous.ts';
 import { readTimelineHistory } from '../server/timeline-history.ts';
-import { IS_OTHER_BACKEND } from './shutdown-clients.ts';
+import { IS_OTHER_BACKEND } from '../fencing/shutdown-clients.ts';
 
 const CHECKPOINT_TIMEOUT_MS = 600_000;
 const TERMINATE_LIMIT_MS = 10_000;
