@@ -24,7 +24,7 @@ import { switchSecret } from '@proxpanel/cluster/membership/rotation/take-rotati
 import { createPanel, describePanel, registerPanelRoutes, type Panel, type ClusterFactsForPanel } from './panel.ts';
 import { createPanelTasks } from './panel-tasks.ts';
 import { connectCoa, type Coa } from './coa.ts';
-import { connectForwarding } from './forwarding.ts';
+import { connectCallForwarding, connectWriteForwarding } from './forwarding.ts';
 import { openLostRowPorts } from './lost-rows.ts';
 import { createRadiusPort } from './radius-monitoring.ts';
 import { openReadinessPort } from './readiness.ts';
@@ -40,7 +40,7 @@ import { openOperationFiles } from '@proxpanel/adapters/host/state/operation-fil
 import { createGuardUnit } from '@proxpanel/adapters/host/postgres/guard-unit';
 import { createPostgresControl } from '@proxpanel/adapters/host/postgres/postgres-control';
 import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
-import { createRelay } from '../http/forwarding/relay.ts';
+import { createRelay } from '../http/forwarding/writes/relay.ts';
 import { createApp, type App } from '../http/app.ts';
 import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { createLoops, type ServerParts } from '@proxpanel/cluster/loops/loop';
@@ -54,7 +54,6 @@ import { describeOwnServer } from '@proxpanel/adapters/environment/own-server';
 import { ensureFirstAdmin } from '@proxpanel/panel/accounts/ensure-first-admin';
 import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
 import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
-import { createForwardToMain } from '@proxpanel/adapters/peer/forward-to-main';
 import { localAddressTowards } from '@proxpanel/adapters/peer/local-address';
 import { createPeerAuth } from '@proxpanel/adapters/peer/peer-auth';
 import { createPeerClient } from '@proxpanel/adapters/peer/peer-client';
@@ -79,7 +78,6 @@ import { registerClusterPeopleRoutes } from '../routes/cluster-people-routes.ts'
 import { registerClusterScriptRoutes } from '../routes/cluster-script-routes.ts';
 import { registerClusterServerRoutes } from '../routes/cluster-server-routes.ts';
 import { registerCoaRoutes } from '../routes/coa-routes.ts';
-import { forwardCall } from '../routes/forward-call.ts';
 import { registerLostRowRoutes } from '../routes/lost-row-routes.ts';
 import { withMetrics } from '../metrics/with-metrics.ts';
 import { registerRetentionRoutes } from '../routes/retention-routes.ts';
@@ -261,8 +259,8 @@ function createRoutes(
   panel: Panel,
 ): App['app'] {
   const roleView = () => ({ ...balancerView(cluster), connectionsTimeOut: ownReadiness(cluster).connections_time_out });
-  const forward = createForwardToMain({ http: outside.peerHttp });
-  const forwarding = connectForwarding(cluster, panel, outside.connections.panel);
+  const forwardCall = connectCallForwarding(cluster, outside.peerHttp);
+  const writeForwarding = connectWriteForwarding(cluster, panel, outside.connections.panel);
   const { app, register, registeredNames } = createApp({
     log,
     random,
@@ -273,8 +271,8 @@ function createRoutes(
     keyedWrites: panel.keyedWrites,
     peerAuth: withCopyCheck(withCurrentMemberList(outside.peerAuth, cluster), cluster),
     isSecondary: () => cluster.roles.view().configured === 'secondary',
-    forwardToMain: (call) => forwardCall(cluster, forward, call),
-    relay: createRelay(forwarding),
+    forwardToMain: forwardCall,
+    relay: createRelay(writeForwarding),
     webDist: environment.webDist,
     trustedProxies: environment.trustedProxies,
     logHasRoom: createLogSpaceCheck(),
@@ -292,7 +290,7 @@ function createRoutes(
   registerPanelRoutes(
     register,
     panel,
-    panelsView(cluster, () => forwarding.route() !== 'off'),
+    panelsView(cluster, () => writeForwarding.route() !== 'off'),
   );
   registerChannelRoutes(register, panel, (channel, message) => logTestMessage(cluster, channel, message));
   registerRouterRoutes(register, cluster, panel.devices);
@@ -304,8 +302,8 @@ function createRoutes(
   registerLostRowRoutes(register, cluster);
   registerRetentionRoutes(register, outside.retention);
   registerChangeOfMainRoutes(register, cluster, status);
-  registerSwitchoverRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
-  registerBackupRoutes(register, cluster, status, (call) => forwardCall(cluster, forward, call));
+  registerSwitchoverRoutes(register, cluster, status, forwardCall);
+  registerBackupRoutes(register, cluster, status, forwardCall);
   return withMetrics(app, register, cluster);
 }
 

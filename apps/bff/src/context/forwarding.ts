@@ -1,20 +1,33 @@
-/** Connects write forwarding to the cluster's state, the database and the other members. */
+/** Connects call forwarding and write forwarding to the cluster's state, the database and the other members. */
+import { createForwardToMain } from '@proxpanel/adapters/peer/forward-to-main';
 import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
-import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
+import { createPeerHttp, type PeerHttp } from '@proxpanel/adapters/peer/peer-http';
 import { createRelayClient } from '@proxpanel/adapters/peer/relay-client';
 import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
 import { readFlushLsn, readReplayLsn } from '@proxpanel/adapters/postgres/server/visible-position';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { pullAfterUpload } from '@proxpanel/cluster/parity/pull-uploads';
-import { isAttached } from '@proxpanel/cluster/state/membership';
+import { isLinkEncrypted } from '@proxpanel/cluster/ports/forwarding-ports';
+import { isAttached, mainPeer } from '@proxpanel/cluster/state/membership';
 import type { RoleView } from '@proxpanel/cluster/state/role-state';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import type { RelayDeps } from '../http/forwarding/relay.ts';
-import { MAX_WAIT_MS } from '../http/forwarding/wait-queue.ts';
+import { forwardCall, type Forward } from '../http/forwarding/calls/forward-call.ts';
+import type { RelayDeps } from '../http/forwarding/writes/relay.ts';
+import { MAX_WAIT_MS } from '../http/forwarding/writes/wait-queue.ts';
 import { writeRouteOf } from '@proxpanel/cluster/state/write-route';
 import type { Panel } from './panel.ts';
 
-export function connectForwarding(cluster: ClusterContext, panel: Panel, pool: DatabasePool): RelayDeps {
+export function connectCallForwarding({ nodeFile }: ClusterContext, http: PeerHttp): Forward {
+  const forward = createForwardToMain({ http });
+  return (call) => {
+    const { membership } = nodeFile.get();
+    const main = membership === null ? null : mainPeer(membership);
+    const link = membership === null || main === null ? null : { main, isEncrypted: isLinkEncrypted(membership, main) };
+    return forwardCall(link, forward, call);
+  };
+}
+
+export function connectWriteForwarding(cluster: ClusterContext, panel: Panel, pool: DatabasePool): RelayDeps {
   const { clock, nodeFile, roles, log } = cluster;
   // Connections of its own: a heartbeat or a grant must never queue behind forwarded writes.
   const http = createPeerHttp(clock, createPanelTls({ nodeFile, clock, log }));

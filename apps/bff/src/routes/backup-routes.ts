@@ -4,7 +4,7 @@ import { configuredRole } from '@proxpanel/cluster/state/membership';
 import { recordBackup, recordNightlyBackup } from '@proxpanel/cluster/state/record-backup';
 import type { StatusCache } from '@proxpanel/cluster/status/status-cache';
 import type { Register } from '../http/endpoints/call.ts';
-import { passedOn, type Forward } from './forward-call.ts';
+import { passedOn, type Forward } from '../http/forwarding/calls/forward-call.ts';
 
 export function registerBackupRoutes(
   register: Register,

@@ -15,7 +15,7 @@ import { goBack } from '@proxpanel/cluster/switchover/go-back/go-back';
 import { changePlacement } from '@proxpanel/cluster/switchover/placement/change-placement';
 import { readPlacement } from '@proxpanel/cluster/status/status-placement';
 import type { Register } from '../http/endpoints/call.ts';
-import { passedOn, type Forward } from './forward-call.ts';
+import { passedOn, type Forward } from '../http/forwarding/calls/forward-call.ts';
 
 export function registerSwitchoverRoutes(
   register: Register,

@@ -15,7 +15,7 @@ import type { ForwardedCall, Register, RegisterOptions } from './call.ts';
 import { compressReply, mayCompress } from './compress-reply.ts';
 import type { EndpointRegistry } from './endpoint-registry.ts';
 import { markAuthenticated } from '../connections/connections.ts';
-import type { Relay } from '../forwarding/relay.ts';
+import type { Relay } from '../forwarding/writes/relay.ts';
 import { RawReply, StreamReply } from './raw-reply.ts';
 import { readPeerBytes, readPeopleBody, readScriptBody, readUploadedBytes, runMiddleware } from './read-body.ts';
 import { beginStream, sendReply, sendStream, signRepliesFor } from './send.ts';

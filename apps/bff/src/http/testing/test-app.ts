@@ -39,7 +39,7 @@ import { startHttpServer, type HttpServer } from '../connections/server.ts';
 import { createSessions, type Sessions } from '@proxpanel/panel/sessions/session';
 import { fakeNodeFile, nothing, revocationStore, signInStore } from './test-ports.ts';
 import type { ApiTokens } from '@proxpanel/panel/tokens/api-tokens';
-import { createRelay, type RelayDeps } from '../forwarding/relay.ts';
+import { createRelay, type RelayDeps } from '../forwarding/writes/relay.ts';
 import { relayDeps } from './test-relay.ts';
 import { memoryTokens } from './test-tokens.ts';
 

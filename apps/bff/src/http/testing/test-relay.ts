@@ -1,6 +1,6 @@
 /** For tests: the ports of write forwarding, which is off by default. */
 import { createClock, random } from '@proxpanel/adapters/host/clock';
-import type { RelayDeps } from '../forwarding/relay.ts';
+import type { RelayDeps } from '../forwarding/writes/relay.ts';
 
 export function relayDeps(changes: Partial<RelayDeps> = {}): RelayDeps {
   return {

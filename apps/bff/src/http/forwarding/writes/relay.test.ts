@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { FORWARDED_HEADER } from '@proxpanel/contracts/api/endpoint';
 import { Fault } from '@proxpanel/contracts/fault';
-import { startTestApp } from '../testing/test-app.ts';
+import { startTestApp } from '../../testing/test-app.ts';
 import type { RelayDeps } from './relay.ts';
 import type { WriteRoute } from '@proxpanel/cluster/ports/forwarding-ports';
 

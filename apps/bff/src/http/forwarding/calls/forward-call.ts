@@ -1,13 +1,19 @@
-/** Forwards a call for main that arrived on a secondary (docs/api.md#where-it-runs). */
+/**
+ * Call forwarding: a secondary passes on a call that only main can carry out (docs/api.md#where-it-runs). Unlike write
+ * forwarding, it is always on, and neither waits nor retries.
+ */
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
-import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
-import { mainPeer } from '@proxpanel/cluster/state/membership';
 import type { ForwardReply, ForwardToMain } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { Call, ForwardedCall } from '../http/endpoints/call.ts';
-import { RawReply } from '../http/endpoints/raw-reply.ts';
+import type { Call, ForwardedCall } from '../../endpoints/call.ts';
+import { RawReply } from '../../endpoints/raw-reply.ts';
 
 export type Forward = (call: ForwardedCall) => Promise<RawReply>;
+
+interface LinkToMain {
+  readonly main: Peer;
+  readonly isEncrypted: boolean;
+}
 
 const FORWARD_TIMEOUT_MS = 30_000;
 const answersWithSecret: readonly string[] = ['rotateSecret', 'removeNode'];
@@ -19,14 +25,12 @@ const answersWithSecret: readonly string[] = ['rotateSecret', 'removeNode'];
  * hold a secret and would come in clear.
  */
 export async function forwardCall(
-  cluster: Pick<ClusterContext, 'nodeFile'>,
+  link: LinkToMain | null,
   forward: ForwardToMain,
   call: ForwardedCall,
 ): Promise<RawReply> {
-  const { membership } = cluster.nodeFile.get();
-  const main = membership === null ? null : mainPeer(membership);
-  if (main === null) throw new Fault('NOT_MAIN', 'This is done on the main server, which this one does not know.');
-  const isEncrypted = main.api_url.startsWith('https:') || membership?.settings.tls === 'on';
+  if (link === null) throw new Fault('NOT_MAIN', 'This is done on the main server, which this one does not know.');
+  const { main, isEncrypted } = link;
   if (answersWithSecret.includes(call.name) && !isEncrypted) {
     const where = `do it on the page of "${main.display_name}", ${main.api_url}`;
     throw new Fault(

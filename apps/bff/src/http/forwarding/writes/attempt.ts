@@ -2,8 +2,8 @@
 import { TempFile } from '@proxpanel/adapters/temp-file';
 import type { RelayedReply, RelayedRequest, RelayPort } from '@proxpanel/cluster/ports/forwarding-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { RawReply, type StreamReply } from '../endpoints/raw-reply.ts';
-import { faultOf, READ_ONLY_SENTENCE } from '../error-mapping.ts';
+import { RawReply, type StreamReply } from '../../endpoints/raw-reply.ts';
+import { faultOf, READ_ONLY_SENTENCE } from '../../error-mapping.ts';
 
 export type Reply = RawReply | StreamReply;
 

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
 import type { ForwardReply } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { membershipOf, peerOf } from '@proxpanel/cluster/testing/node-file';
-import { fakeNodeFile } from '../http/testing/test-ports.ts';
+import { peerOf } from '@proxpanel/cluster/testing/node-file';
 import { forwardCall } from './forward-call.ts';
 
-const nodeFile = fakeNodeFile({ membership: membershipOf({ node_id: 2, main_node_id: 1, peers: [peerOf(1)] }) });
+const link = { main: peerOf(1), isEncrypted: false };
 const call = {
   name: 'endHold',
   method: 'DELETE',
@@ -15,9 +14,8 @@ const call = {
 } as const;
 
 function ask(main: () => Promise<Partial<ForwardReply>>) {
-  const cluster = { nodeFile } as unknown as Parameters<typeof forwardCall>[0];
   const signal = new AbortController().signal;
-  return forwardCall(cluster, main as () => Promise<ForwardReply>, { ...call, signal });
+  return forwardCall(link, main as () => Promise<ForwardReply>, { ...call, signal });
 }
 
 test("main's reply is the caller's, refusals too", async () => {

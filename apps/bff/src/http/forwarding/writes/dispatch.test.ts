@@ -3,8 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { TempFile } from '@proxpanel/adapters/temp-file';
 import type { RelayedReply, WriteRoute } from '@proxpanel/cluster/ports/forwarding-ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { RawReply } from '../endpoints/raw-reply.ts';
-import { relayDeps } from '../testing/test-relay.ts';
+import { RawReply } from '../../endpoints/raw-reply.ts';
+import { relayDeps } from '../../testing/test-relay.ts';
 import type { Job } from './attempt.ts';
 import { createDispatcher, MAX_WAITING, type DispatchDeps } from './dispatch.ts';
 
