@@ -303,7 +303,7 @@ function createRoutes(
   registerRetentionRoutes(register, outside.retention);
   registerChangeOfMainRoutes(register, cluster, status);
   registerSwitchoverRoutes(register, cluster, status, forwardCall);
-  registerBackupRoutes(register, cluster, status, forwardCall);
+  registerBackupRoutes(register, cluster, status);
   return withMetrics(app, register, cluster);
 }
 

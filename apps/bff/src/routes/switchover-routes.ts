@@ -1,6 +1,6 @@
 /**
- * Routes for a change of main. An admin may call `promote` and `rehearse` on any server. A secondary forwards
- * these calls to main, but it carries out an emergency promotion itself.
+ * Routes for a role change. `promote` cannot be declared `runsOn: 'main'`: a secondary forwards a switchover, but carries out
+ * an emergency promotion itself.
  */
 import { memberAnswers } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
@@ -40,10 +40,9 @@ export function registerSwitchoverRoutes(
     const operation = await status.after(() => promote(context, body, user.username));
     return { operation_id: operation.id };
   });
-  register('rehearse', async (call) => {
-    if (isMain(context)) return rehearseSwitchover(context, call.user.username, await readLastGapMs(context));
+  register('rehearse', async ({ user }) => {
     requireMembership(context.nodeFile.get());
-    return forward({ ...passedOn(call), name: 'rehearse', method: 'POST', path: '/api/cluster/rehearse', body: {} });
+    return rehearseSwitchover(context, user.username, await readLastGapMs(context));
   });
   register('previewGoBack', async ({ params, user }) => ({
     reasons: await checkGoBack(context, params.id, user.username),

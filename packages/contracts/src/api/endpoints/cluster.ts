@@ -194,7 +194,7 @@ export const clusterEndpoints = {
     reply: okReplySchema,
   },
   rehearse: {
-    ...people,
+    ...onMain,
     method: 'POST',
     path: '/api/cluster/rehearse',
     summary: 'Check everything that a switchover would, and change nothing',
@@ -202,7 +202,7 @@ export const clusterEndpoints = {
     reply: change.rehearseReplySchema,
   },
   backupDone: {
-    ...people,
+    ...onMain,
     method: 'POST',
     path: '/api/cluster/backup-done',
     summary: 'Remember that a tool has made a backup of the database',
@@ -210,7 +210,7 @@ export const clusterEndpoints = {
     reply: okReplySchema,
   },
   nightlyBackup: {
-    ...people,
+    ...onMain,
     method: 'POST',
     path: '/api/cluster/nightly-backup',
     summary: 'Record the result of a nightly backup',
