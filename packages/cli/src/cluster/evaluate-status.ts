@@ -1,5 +1,5 @@
 /** Tells an admin whether all is well, and what to do next. A pure function. */
-import { alarmsOf } from '@proxpanel/contracts/health/alarms';
+import { problemsOf } from '@proxpanel/contracts/health/problems';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
@@ -32,8 +32,8 @@ export function evaluateStatus(facts: StatusFacts): StatusJudgement {
 }
 
 function exitCodeOf({ status, panelRuns }: StatusFacts): StatusJudgement['exitCode'] {
-  const alarms = alarmsOf(status, panelRuns);
-  if (alarms.some(({ severity }) => severity === 'critical')) return 2;
+  const problems = problemsOf(status, panelRuns);
+  if (problems.some(({ severity }) => severity === 'critical')) return 2;
   // A stopped panel has no verdict.
   return panelRuns ? worstOf<Finding>(status.verdict).exitCode : 1;
 }
@@ -44,7 +44,7 @@ function isSomebodyWritable({ status, mainTakesWrites }: StatusFacts): boolean {
 }
 
 function faultsOf({ status, panelRuns }: StatusFacts): string[] {
-  const faults = alarmsOf(status, panelRuns).map(({ sentence }) => withLocalTimes(sentence));
+  const faults = problemsOf(status, panelRuns).map(({ sentence }) => withLocalTimes(sentence));
   return panelRuns ? faults : ['The panel is stopped on this server: nothing here acts by itself.', ...faults];
 }
 

@@ -1,5 +1,5 @@
 /** Judges what the panel itself knows: its status has been measured already (docs/api.md#the-status). */
-import { alarmsOf, type Alarm } from '@proxpanel/contracts/health/alarms';
+import { problemsOf, type Problem } from '@proxpanel/contracts/health/problems';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { setupTitles, stepsOf } from '@proxpanel/contracts/health/setup-list';
@@ -31,7 +31,7 @@ export function evaluateStatus(status: ClusterStatus, panelRuns: boolean): Findi
       : fault('panel', 'It is stopped: nothing on this server acts by itself.', commands.restart_panel),
     // A stopped panel has no verdict.
     ...(panelRuns ? [evaluateVerdict(status)] : []),
-    ...alarmsOf(status, panelRuns).map((alarm) => findingOf(alarm, status)),
+    ...problemsOf(status, panelRuns).map((problem) => findingOf(problem, status)),
     ...evaluateListeners(status),
     ...listServices(status),
     ...listLinks(status),
@@ -50,10 +50,10 @@ function evaluateVerdict({ verdict }: ClusterStatus): Finding {
 }
 
 function findingOf(
-  { code, subject, severity, sentence, consequence = '', command }: Alarm,
+  { code, subject, severity, sentence, consequence = '', command }: Problem,
   { server, conditions = [] }: ClusterStatus,
 ): Finding {
-  // A stopped panel's alarms are notices, which have codes of their own.
+  // A stopped panel's problems are notices, which have codes of their own.
   const source = conditions.find(({ notice }) => notice === code)?.code ?? code;
   const topic = (code === 'parity_differs' ? PARITY_TOPICS[subject ?? ''] : traitsOf(source).doctorTopic) ?? 'cluster';
   const run = command ?? (topic === 'arbiter' ? panelCommand(server.commands, 'arbiter-check') : '');

@@ -2,7 +2,7 @@ import type { DatabaseState, NodeStatus } from '@proxpanel/contracts/roles';
 import {
   readinessIndicators,
   type IndicatorName,
-  type ReadinessFacts,
+  type IndicatorFacts,
   type ReadinessIndicator,
 } from '../health/indicators.ts';
 import type { FailoverBlockerCode } from '../decision/decision.ts';
@@ -47,7 +47,7 @@ export type PromotionWarningCode =
 export type MainContact = 'answers' | 'refuses' | 'silent';
 
 /** What the candidate (the secondary to be promoted) knows about itself and about main. */
-export interface PromotionFacts extends Omit<ReadinessFacts, 'secondaryInRecovery'> {
+export interface PromotionFacts extends Omit<IndicatorFacts, 'secondaryInRecovery'> {
   /** The result of `whatBlocks` for the asker `emergency`. */
   readonly blockers: readonly Reason[];
   /** The result of `whatWarnsAdmin`, and the warning of another order of text. */

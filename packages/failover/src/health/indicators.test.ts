@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readinessIndicators, type IndicatorName, type ReadinessFacts } from './indicators.ts';
+import { readinessIndicators, type IndicatorName, type IndicatorFacts } from './indicators.ts';
 
-const good: ReadinessFacts = {
+const good: IndicatorFacts = {
   lateAfterMs: 60_000,
   mainHeartbeatAgeMs: 2_000,
   secondaryHeartbeatAgeMs: 59_999,
@@ -12,7 +12,7 @@ const good: ReadinessFacts = {
   secondaryVersion: '1.0.0',
 };
 
-function judge(facts: Partial<ReadinessFacts>): Map<IndicatorName, boolean | null> {
+function judge(facts: Partial<IndicatorFacts>): Map<IndicatorName, boolean | null> {
   return new Map(readinessIndicators({ ...good, ...facts }).map(({ name, ok }) => [name, ok]));
 }
 
@@ -34,7 +34,7 @@ test('a heartbeat is late after the time that the admin has set', () => {
   expect(judge({ lateAfterMs: 5_000 }).get('main_heartbeat')).toBe(true);
 });
 
-const OFF: readonly [name: IndicatorName, facts: Partial<ReadinessFacts>, ok: boolean | null][] = [
+const OFF: readonly [name: IndicatorName, facts: Partial<IndicatorFacts>, ok: boolean | null][] = [
   ['main_heartbeat', { mainHeartbeatAgeMs: 60_000 }, false],
   ['main_heartbeat', { mainHeartbeatAgeMs: null }, null],
   ['secondary_heartbeat', { secondaryHeartbeatAgeMs: 60_000 }, false],
@@ -57,7 +57,7 @@ test.each(OFF)('%s, and no other, is off with %j', (name, facts, ok) => {
   expect([...judged.values()]).toEqual(Array.from({ length: 5 }, () => true));
 });
 
-test.each<[IndicatorName, Partial<ReadinessFacts>, string]>([
+test.each<[IndicatorName, Partial<IndicatorFacts>, string]>([
   ['replication_lag', { replayLagSeconds: 0 }, 'The secondary has replayed all that main has written.'],
   ['replication_lag', { replayLagSeconds: 12 }, 'The secondary is 12 s behind.'],
   ['slot_active', { slotActive: null }, 'Replication slot: unknown.'],
@@ -75,7 +75,7 @@ test('every sentence is one', () => {
   }
 });
 
-test.each<readonly [name: IndicatorName, facts: Partial<ReadinessFacts>, sentence: string]>([
+test.each<readonly [name: IndicatorName, facts: Partial<IndicatorFacts>, sentence: string]>([
   ['replication_lag', { replayLagSeconds: 0 }, 'The secondary has replayed all that main has written.'],
   ['replication_lag', { replayLagSeconds: 3 }, 'The secondary is 3 s behind.'],
   ['slot_active', { slotActive: null }, 'Replication slot: unknown.'],

@@ -13,7 +13,7 @@ export interface ReadinessIndicator extends Sentence {
 }
 
 /** In every field, null means "not known now". */
-export interface ReadinessFacts {
+export interface IndicatorFacts {
   /** The setting `late_after_ms`: a heartbeat that is as old as this is late. */
   readonly lateAfterMs: number;
   readonly mainHeartbeatAgeMs: number | null;
@@ -29,7 +29,7 @@ export interface ReadinessFacts {
  * Returns all six indicators, always in this order. If `ok` is not `true` for one of them, the admin should find out why
  * before a failover.
  */
-export function readinessIndicators(facts: ReadinessFacts): readonly ReadinessIndicator[] {
+export function readinessIndicators(facts: IndicatorFacts): readonly ReadinessIndicator[] {
   return [
     mainHeartbeat(facts.mainHeartbeatAgeMs, facts.lateAfterMs),
     secondaryHeartbeat(facts.secondaryHeartbeatAgeMs, facts.lateAfterMs),
