@@ -14,7 +14,7 @@ export interface NotificationsMemory {
   failingChannels: ComponentFacts['failingChannels'];
   /** null: not read yet. */
   enabledChannels: readonly { readonly name: string; readonly hasDelivered: boolean }[] | null;
-  sightings: { readonly view: View; readonly since: ReadonlyMap<string, number>; readonly uptimeMs: number };
+  ownConditions: { readonly view: View; readonly since: ReadonlyMap<string, number>; readonly uptimeMs: number };
   heartbeatUrl: ComponentFacts['heartbeatUrl'];
   /** By node id, of the members that answered the last call. */
   readonly notificationReports: Map<number, NotificationReport>;
@@ -26,7 +26,11 @@ export function createNotificationsMemory(): NotificationsMemory {
     deliveryCounts: { delivered: 0, retry: 0, final: 0, queued: 0 },
     failingChannels: [],
     enabledChannels: null,
-    sightings: { view: { due: [], present: [], is_complete: false, situation: null }, since: new Map(), uptimeMs: 0 },
+    ownConditions: {
+      view: { due: [], present: [], is_complete: false, situation: null },
+      since: new Map(),
+      uptimeMs: 0,
+    },
     heartbeatUrl: { lastCall: null, isUnused: false },
     notificationReports: new Map(),
   };

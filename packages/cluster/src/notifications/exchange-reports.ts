@@ -13,7 +13,7 @@ const LEDGER_LIMIT_MS = 5_000;
 
 export function ownNotificationReport({ memory, own }: NotificationsContext): NotificationReport {
   const revision = `${own.startId} ${String(memory.outbox.revision)}`;
-  return { ...memory.sightings.view, hears: [...memory.notificationReports.keys()], revision };
+  return { ...memory.ownConditions.view, hears: [...memory.notificationReports.keys()], revision };
 }
 
 /** The lowest id sends, whatever its role. A server leaves its messages only to a member that hears it. */

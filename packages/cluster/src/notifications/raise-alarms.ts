@@ -3,7 +3,7 @@ import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { planMessages } from '@proxpanel/failover/notifications/messages';
 import { situationOf } from '@proxpanel/failover/notifications/situation';
-import { viewConditions } from '@proxpanel/failover/notifications/sightings';
+import { viewConditions } from '@proxpanel/failover/notifications/report-conditions';
 import { otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationsContext } from './context.ts';
@@ -12,12 +12,12 @@ import { changeLedger, enqueue, identityOf, scopeOf } from './ledger.ts';
 export function observeConditions(context: NotificationsContext): void {
   const { memory, nodeFile, clock, own } = context;
   const { membership } = nodeFile.get();
-  const { sightings: before, conditions } = memory;
+  const { ownConditions: before, conditions } = memory;
   const uptimeMs = bootMs(context) - own.startedMs;
   const isHeld = isInForce(membership?.hold ?? null, clock.nowMs());
   const { view, since } = viewConditions(conditions, before.since, { uptimeMs, isHeld });
   const last = { situation: before.view.situation ?? null, agoMs: uptimeMs - before.uptimeMs };
-  memory.sightings = {
+  memory.ownConditions = {
     view: { ...view, situation: situationOf(conditions, membership?.term ?? 0, last) },
     since,
     uptimeMs,
@@ -25,7 +25,7 @@ export function observeConditions(context: NotificationsContext): void {
 }
 
 export function planAlarms(context: NotificationsContext): ReturnType<typeof planMessages> {
-  const { sightings, notificationReports: reports, outbox, probes } = context.memory;
+  const { ownConditions, notificationReports: reports, outbox, probes } = context.memory;
   const { membership } = context.nodeFile.get();
   const self = identityOf(context);
   const peers = membership?.is_active === true ? otherPeers(membership) : [];
@@ -38,7 +38,7 @@ export function planAlarms(context: NotificationsContext): ReturnType<typeof pla
     scope: scopeOf(context),
     losslessFailoverMs: losslessFailoverMs(context),
     nowMs: context.clock.nowMs(),
-    views: [{ ...sightings.view, ...self }, ...views],
+    views: [{ ...ownConditions.view, ...self }, ...views],
     memberIds: [self.nodeId, ...peerIds],
     // An older panel gives no report, but answers probes.
     silentIds: peerIds.filter((id) => !reports.has(id) && probes.get(id)?.lastFailedAtMs !== null),

@@ -6,7 +6,8 @@ import { severitySchema } from '../roles.ts';
 
 const nodeIdsSchema = z.array(z.int()).readonly();
 
-const sightingSchema = z.object({
+/** A condition as one member reports it to the others. */
+const reportedConditionSchema = z.object({
   /** The same on every server, and for every stage of one problem. */
   key: z.string(),
   code: z.string(),
@@ -16,10 +17,10 @@ const sightingSchema = z.object({
   title: sentenceSchema,
   text: sentenceSchema,
 });
-export type Sighting = z.infer<typeof sightingSchema>;
+export type ReportedCondition = z.infer<typeof reportedConditionSchema>;
 
 const alarmSchema = z.object({
-  sighting: sightingSchema,
+  sighting: reportedConditionSchema,
   /** Rises with each change, so that a merge needs no clock. */
   version: z.int(),
   began_ms: z.number(),
@@ -39,7 +40,7 @@ export type Alarm = z.infer<typeof alarmSchema>;
 const rankSchema = z.enum(ranks).catch('paperwork');
 
 /** Who takes writes and who could take over, as one server sees it. */
-const situationSchema = sightingSchema.extend({
+const situationSchema = reportedConditionSchema.extend({
   state: z.enum(['trouble', 'changing', 'paused', 'calm']),
   rank: rankSchema,
   level: z.enum(verdictLevels),
@@ -103,7 +104,7 @@ export type Ledger = z.infer<typeof ledgerSchema>;
 
 export const notificationReportSchema = z.object({
   /** The conditions that have lasted long enough for a message. */
-  due: z.array(sightingSchema).readonly(),
+  due: z.array(reportedConditionSchema).readonly(),
   /** The keys of all true conditions, because a suppressed one has not ended. */
   present: z.array(z.string()).readonly(),
   /** False: a condition may be absent only because its facts are unknown. */

@@ -1,8 +1,8 @@
 /** Decides when an alarm begins and ends, from the views of all servers that answer (docs/notifications.md#messages). */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
-import type { Alarm, Sighting, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Alarm, ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import { FLAP_WINDOW_MS, flapsAfter, isFlapping, sayFlapping } from './flapping.ts';
-import { groupOf, isOutage } from './sightings.ts';
+import { groupOf, isOutage } from './report-conditions.ts';
 
 export interface AlarmFacts {
   readonly nowMs: number;
@@ -36,7 +36,7 @@ export function decideAlarms(before: readonly Alarm[], facts: AlarmFacts): { ala
     if (step.change !== undefined) changes.push({ ...step.change, alarm: step.alarm });
   };
   for (const { due, name } of facts.views) {
-    for (const sighting of due) apply(begin(alarms.get(sighting.key), sighting, name, facts.nowMs));
+    for (const condition of due) apply(begin(alarms.get(condition.key), condition, name, facts.nowMs));
   }
   for (const step of [rearm, follow]) {
     for (const alarm of alarms.values()) if (alarm.ended_ms === null) apply(step(alarm, facts));
@@ -44,23 +44,23 @@ export function decideAlarms(before: readonly Alarm[], facts: AlarmFacts): { ala
   return { alarms: mergeAlarms([...alarms.values()], []), changes };
 }
 
-function begin(known: Alarm | undefined, sighting: Sighting, name: string, nowMs: number): Step | null {
-  const open = known?.ended_ms === null ? known : reopen(known, sighting, nowMs);
-  const isWorse = sighting.severity === 'critical' && !open.announced.includes(sighting.code);
+function begin(known: Alarm | undefined, condition: ReportedCondition, name: string, nowMs: number): Step | null {
+  const open = known?.ended_ms === null ? known : reopen(known, condition, nowMs);
+  const isWorse = condition.severity === 'critical' && !open.announced.includes(condition.code);
   if (open === known && !isWorse) return null;
-  const alarm = { ...open, sighting, announced: isWorse ? [...open.announced, sighting.code] : [] };
-  const title = sayAlert({ title: sighting.title, severity: isWorse ? 'critical' : 'warning' });
-  const text = inTurn(sighting.text, sayFlapping(alarm), say('Reported by {name}.', { name }));
+  const alarm = { ...open, sighting: condition, announced: isWorse ? [...open.announced, condition.code] : [] };
+  const title = sayAlert({ title: condition.title, severity: isWorse ? 'critical' : 'warning' });
+  const text = inTurn(condition.text, sayFlapping(alarm), say('Reported by {name}.', { name }));
   return { alarm, change: { type: 'condition.began', title, text } };
 }
 
-export function sayAlert({ title, severity }: Pick<Sighting, 'title' | 'severity'>): Sentence {
+export function sayAlert({ title, severity }: Pick<ReportedCondition, 'title' | 'severity'>): Sentence {
   return say(severity === 'critical' ? 'Critical: {title}' : 'Warning: {title}', { title });
 }
 
-function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Alarm {
+function reopen(known: Alarm | undefined, condition: ReportedCondition, nowMs: number): Alarm {
   return {
-    sighting,
+    sighting: condition,
     version: known?.version ?? 0,
     began_ms: nowMs,
     absent_since_ms: null,
@@ -73,15 +73,16 @@ function reopen(known: Alarm | undefined, sighting: Sighting, nowMs: number): Al
 
 /** The end of an alarm waits for certainty and for quiet. The next outage must not wait for that end. */
 function rearm(alarm: Alarm, facts: AlarmFacts): Step | null {
-  const isCritical = ({ key, severity }: Sighting): boolean => key === alarm.sighting.key && severity === 'critical';
+  const isCritical = ({ key, severity }: ReportedCondition): boolean =>
+    key === alarm.sighting.key && severity === 'critical';
   if (!alarm.announced.some(isOutage) || facts.views.some(({ due }) => due.some(isCritical))) return null;
   return viewsOfObservers(alarm, facts).length === 0 ? null : { alarm: { ...alarm, announced: [] } };
 }
 
 function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
   const { nowMs, views } = facts;
-  const { sighting, absent_since_ms: absentMs } = alarm;
-  const seenBy = views.filter(({ present }) => present.includes(sighting.key)).map(({ nodeId }) => nodeId);
+  const { sighting: condition, absent_since_ms: absentMs } = alarm;
+  const seenBy = views.filter(({ present }) => present.includes(condition.key)).map(({ nodeId }) => nodeId);
   if (seenBy.length > 0 || !isAbsenceKnown(alarm, facts)) {
     const witnesses = [...new Set([...alarm.witnesses, ...seenBy])];
     const isSame = absentMs === null && witnesses.length === alarm.witnesses.length;
@@ -89,7 +90,7 @@ function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
   }
   if (absentMs === null || absentMs > nowMs) return { alarm: { ...alarm, absent_since_ms: nowMs } };
   if (nowMs - absentMs < (isFlapping(alarm) ? FLAP_WINDOW_MS : END_AFTER_MS)) return null;
-  const title = say('Resolved: {title}', { title: endTitleOf(sighting) });
+  const title = say('Resolved: {title}', { title: endTitleOf(condition) });
   const text = say('It ended {lasted_ms} after the first message.', {
     lasted_ms: Math.max(0, absentMs - alarm.began_ms),
   });
@@ -97,7 +98,7 @@ function follow(alarm: Alarm, facts: AlarmFacts): Step | null {
 }
 
 /** After a takeover, the first title would suggest that the old main is back. */
-function endTitleOf({ key, title }: Sighting): Sighting['title'] {
+function endTitleOf({ key, title }: ReportedCondition): ReportedCondition['title'] {
   return key === 'main_lost' ? say('The cluster has a main server again.') : title;
 }
 

@@ -1,11 +1,18 @@
 /** Makes the messages of one moment: events for programs, and few messages for people (docs/notifications.md#messages). */
-import type { Alarm, Incident, Ledger, Message, Situation } from '@proxpanel/contracts/cluster/notification-ledger';
+import type {
+  Alarm,
+  Incident,
+  Ledger,
+  Message,
+  ReportedCondition,
+  Situation,
+} from '@proxpanel/contracts/cluster/notification-ledger';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { compareRanks } from '../health/harm.ts';
 import { decideAlarms, sayAlert, type AlarmChange, type AlarmFacts } from './alarms.ts';
 import { sayFlapping } from './flapping.ts';
 import { decideIncident } from './incident.ts';
-import { groupOf, isOutage } from './sightings.ts';
+import { groupOf, isOutage } from './report-conditions.ts';
 import { commonSituation } from './situation.ts';
 
 /** `programs` are standard webhooks. `people` are all other channels. */
@@ -21,21 +28,21 @@ export interface MessageFacts extends AlarmFacts {
 
 type Plan = Pick<Ledger, 'alarms' | 'incident'> & { readonly messages: PlannedMessage[] };
 
-const isAboutWrites = ({ sighting }: Pick<Alarm, 'sighting'>): boolean => groupOf(sighting) === 'availability';
+const isAboutWrites = (condition: ReportedCondition): boolean => groupOf(condition) === 'availability';
 
 export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts: MessageFacts): Plan {
   const { nowMs, scope, views } = facts;
   const { changes, ...decided } = decideAlarms(ledger.alarms, facts);
   const situation = commonSituation(views);
   const due = views.flatMap((view) => view.due);
-  const isOwn = ({ key, code }: Alarm['sighting']): boolean => key === situation?.key && code === situation.code;
+  const isOwn = ({ key, code }: ReportedCondition): boolean => key === situation?.key && code === situation.code;
   const { incident, tells } = decideIncident(ledger.incident, {
     ...{ nowMs, scope, situation },
-    hasAlert: due.some((sighting) => isAboutWrites({ sighting })),
+    hasAlert: due.some(isAboutWrites),
     isDue: due.some(isOwn),
     isNewOutage: changes.some(
-      ({ type, alarm: { sighting } }) =>
-        type === 'condition.began' && isOwn(sighting) && sighting.severity === 'critical' && isOutage(sighting.code),
+      ({ type, alarm: { sighting: condition } }) =>
+        type === 'condition.began' && isOwn(condition) && condition.severity === 'critical' && isOutage(condition.code),
     ),
   });
   const idOf = (alarm: Alarm): string => alarm.incident_id ?? newIdOf(alarm, decided.alarms, incident);
@@ -45,7 +52,9 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
   const messages = changes.map((change): PlannedMessage => {
     const { key, code, node_id: nodeId, subject, severity } = change.alarm.sighting;
     const data = { key, code, node_id: nodeId, subject, severity, incident_id: idOf(change.alarm) };
-    const words = isAboutWrites(change.alarm) ? eventAboutWrites(change, situation) : eventOfComponent(change, alarms);
+    const words = isAboutWrites(change.alarm.sighting)
+      ? eventAboutWrites(change, situation)
+      : eventOfComponent(change, alarms);
     return { type: change.type, at_ms: nowMs, data, ...words };
   });
   if (tells && incident !== undefined && situation !== null) {
@@ -69,16 +78,16 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
 
 /** An alarm of a component joins the incident of its oldest open relative. */
 function newIdOf(alarm: Alarm, alarms: readonly Alarm[], incident: Incident | undefined): string {
-  if (isAboutWrites(alarm) && incident !== undefined) return incident.id;
+  if (isAboutWrites(alarm.sighting) && incident !== undefined) return incident.id;
   const [first = alarm] = relativesOf(alarm, alarms).filter(({ began_ms: beganMs }) => beganMs <= alarm.began_ms);
   return first.incident_id ?? `${groupOf(first.sighting)}-${String(Math.floor(first.began_ms))}`;
 }
 
 /** Returns the other open alarms into which this one can turn, the oldest first. */
-function relativesOf({ sighting }: Alarm, alarms: readonly Alarm[]): Alarm[] {
+function relativesOf({ sighting: condition }: Alarm, alarms: readonly Alarm[]): Alarm[] {
   return alarms.filter(
     (other) =>
-      other.ended_ms === null && other.sighting.key !== sighting.key && groupOf(other.sighting) === groupOf(sighting),
+      other.ended_ms === null && other.sighting.key !== condition.key && groupOf(other.sighting) === groupOf(condition),
   );
 }
 
@@ -98,8 +107,8 @@ function eventOfComponent({ type, title, text, alarm }: AlarmChange, alarms: rea
   return { audience: 'all', title, text: inTurn(text, say('Still open: {title}', newest.sighting)) };
 }
 
-function turnedInto(title: Sentence, { sighting }: Alarm): Omit<Words, 'audience'> {
-  return { title: say('Update: {title}', { title }), text: say('The earlier alert said: {title}', sighting) };
+function turnedInto(title: Sentence, { sighting: condition }: Alarm): Omit<Words, 'audience'> {
+  return { title: say('Update: {title}', { title }), text: say('The earlier alert said: {title}', condition) };
 }
 
 /** @param incident with what was told before. */

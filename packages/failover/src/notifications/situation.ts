@@ -4,7 +4,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { traitsOf } from '../health/conditions.ts';
 import { compareHarm } from '../health/harm.ts';
-import { sightingOf } from './sightings.ts';
+import { reportCondition } from './report-conditions.ts';
 
 /** What the message about a failover has told. */
 export const STAGE_AFTER_FAILOVER = stageOf('no_spare', 'spare_away', null);
@@ -41,14 +41,14 @@ export function situationOf(
   const { code, level, rank = 'paperwork' } = first;
   const stage = stageOf(rank, state === 'paused' ? state : (traitsOf(code).stage ?? code), resumesAt);
   const isSame = before.situation?.stage === stage && before.situation.term === term;
-  const sighting = sightingOf(first);
+  const reported = reportCondition(first);
   const ends =
     resumesAt === null
       ? null
       : say('Automatic failover is paused until {at}, or until you press Resume.', { at: resumesAt });
   return {
-    ...sighting,
-    ...(goodNewsOf(first, state, ends) ?? { text: inTurn(sighting.text, ends) }),
+    ...reported,
+    ...(goodNewsOf(first, state, ends) ?? { text: inTurn(reported.text, ends) }),
     ...{ state, rank, level, term, stage },
     lasted_ms: isSame ? before.situation.lasted_ms + before.agoMs : 0,
   };

@@ -1,7 +1,7 @@
 /** How each condition is alerted. Programs depend on keys and delays, so a change here is a change of the interface. */
 import { expect, test } from 'vitest';
 import { conditionCodeSchema, type Condition } from '@proxpanel/contracts/health/conditions';
-import { isOutage, viewConditions } from './sightings.ts';
+import { isOutage, viewConditions } from './report-conditions.ts';
 
 const HOUR_MS = 3_600_000;
 const CODES = conditionCodeSchema.options;

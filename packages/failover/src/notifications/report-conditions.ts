@@ -1,5 +1,5 @@
 /** Turns one server's conditions into what it reports to the sender (docs/notifications.md#messages). */
-import type { Sighting, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inTurn } from '@proxpanel/contracts/messages/say';
 import { traitsOf } from '../health/conditions.ts';
@@ -16,10 +16,10 @@ export function isOutage(code: string): boolean {
 }
 
 /** Returns what a condition shares with those into which it can turn. */
-export function groupOf(sighting: Pick<Sighting, 'key' | 'code' | 'node_id'>): string {
-  const { incident } = traitsOf(sighting.code);
-  if (incident === undefined) return sighting.key;
-  return incident === 'availability' ? incident : [incident, sighting.node_id].join(':');
+export function groupOf(condition: Pick<ReportedCondition, 'key' | 'code' | 'node_id'>): string {
+  const { incident } = traitsOf(condition.code);
+  if (incident === undefined) return condition.key;
+  return incident === 'availability' ? incident : [incident, condition.node_id].join(':');
 }
 
 function keyOf({ code, node_id: nodeId, subject }: Condition): string {
@@ -36,7 +36,7 @@ function isAlarm({ code, severity, suppressed_by: cause }: Condition, isHeld: bo
   return severity === 'critical' || !isHeld || traitsOf(code).ignoresPause === true;
 }
 
-export function sightingOf(condition: Condition): Sighting {
+export function reportCondition(condition: Condition): ReportedCondition {
   const { code, node_id: nodeId, subject, severity } = condition;
   // The command stays on the page, because it can contain a token.
   const text = consequenceOf(condition);
@@ -57,7 +57,7 @@ export function viewConditions(
   return {
     since: new Map(alarms.map((alarm) => [keyOf(alarm), sinceMs(alarm)])),
     view: {
-      due: alarms.filter(isDue).map(sightingOf),
+      due: alarms.filter(isDue).map(reportCondition),
       pending: pending.map((condition) => groupOf({ ...condition, key: keyOf(condition) })),
       present: conditions.map(keyOf),
       is_complete: uptimeMs >= WARM_UP_MS && !conditions.some(({ code }) => traitsOf(code).hidesFacts),
