@@ -16,7 +16,7 @@ test('both pages are right within two polls after each change, with no false ala
   const watches = [watchPolls(firstPage), watchPolls(secondPage)];
   const expectOnBoth = async (code: string, words: string) => {
     const statuses = await Promise.all(watches.map((watch) => watch.expectVerdict(code, words)));
-    expect.soft(watches.flatMap(({ alarms }) => alarms.splice(0))).toEqual([]);
+    expect.soft(watches.flatMap(({ alerts }) => alerts.splice(0))).toEqual([]);
     return statuses;
   };
   const expectProtected = async (main: string) => {

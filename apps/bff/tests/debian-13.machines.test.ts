@@ -60,7 +60,7 @@ test('set-up corrects a wrong address until a second server has joined', async (
   expect(await bash(main, 'cat /etc/proxpanel/panel.env /var/lib/proxpanel/node.json')).not.toContain(WRONG_ADDRESS);
 });
 
-test('the first set-up has switched on TLS, and no set-up has raised an alarm about RADIUS', async () => {
+test('the first set-up has switched on TLS, and no set-up has raised an alert about RADIUS', async () => {
   expect(await bash(main, 'proxpanel-cluster tls')).toBe('TLS between the servers is on.');
   expect(await sql(main, 'SELECT client_dn FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)')).toContain(
     'ProxPanel',

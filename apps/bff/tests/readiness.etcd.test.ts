@@ -58,10 +58,11 @@ test('a full arbiter is named on both pages, then as the cause of the failing ta
   const alarm = (action: string) =>
     arbiter.client.call('/v3/maintenance/alarm', { action, memberID: header.member_id, alarm: 'NOSPACE' });
   await alarm('ACTIVATE');
-  const alarmOf = ({ verdict }: ClusterStatus) => [verdict, ...verdict.also].find(({ code }) => code === 'not_ready');
-  for (const status of await onBoth('the alarm', (each) => alarmOf(each) !== undefined)) {
+  const notReadyOf = ({ verdict }: ClusterStatus) =>
+    [verdict, ...verdict.also].find(({ code }) => code === 'not_ready');
+  for (const status of await onBoth('the alarm', (each) => notReadyOf(each) !== undefined)) {
     expect(status.verdict.level).toBe('at_risk');
-    expect(alarmOf(status)?.consequence).toContain('NOSPACE');
+    expect(notReadyOf(status)?.consequence).toContain('NOSPACE');
   }
 
   await one.kill();

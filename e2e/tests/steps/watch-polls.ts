@@ -7,25 +7,25 @@ const REGULAR_POLL_MS = 5_000;
 const MAX_POLLS = 2;
 
 export interface PollWatch {
-  /** Everything alarming in the polls so far. */
-  readonly alarms: string[];
+  /** Every alert in the polls so far. */
+  readonly alerts: string[];
   /** Expects this verdict, on the page too, by the second poll from now. */
   expectVerdict(code: string, words: string): Promise<ClusterStatus>;
 }
 
 /** `page` must stay on the Overview, untouched: a click could cause a poll. */
 export function watchPolls(page: Page): PollWatch {
-  const alarms: string[] = [];
+  const alerts: string[] = [];
   page.on('requestfinished', (request) => {
     // The body is gone once the page is closed.
     if (isPoll(request))
       statusOf(request).then(
-        (status) => alarms.push(...alarmsOf(status)),
+        (status) => alerts.push(...alertsOf(status)),
         () => undefined,
       );
   });
   return {
-    alarms,
+    alerts,
     async expectVerdict(code, words) {
       const next = async (): Promise<ClusterStatus> => statusOf(await page.waitForRequest(isPoll));
       let status = await next();
@@ -47,7 +47,7 @@ async function statusOf(request: Request): Promise<ClusterStatus> {
   return (await (await request.response())?.json()) as ClusterStatus;
 }
 
-function alarmsOf({
+function alertsOf({
   as_of: at,
   server,
   verdict,
@@ -69,5 +69,5 @@ function alarmsOf({
   return [
     ...[...findings, ...warnings].map(({ code, sentence }) => `${code}: ${sentence}`),
     ...(verdict.level === 'protected' ? contradictions : []),
-  ].map((alarm) => `${at} ${server.display_name ?? ''} (${verdict.code}) ${alarm}`);
+  ].map((alert) => `${at} ${server.display_name ?? ''} (${verdict.code}) ${alert}`);
 }

@@ -20,7 +20,7 @@ export async function loadRenderer(
   { timeZone, directory = builtPageDirectory() }: RendererOptions = {},
 ): Promise<(sentence: Sentence) => string> {
   const withTimes = (text: string): string => withZonedTimes(text, timeZone);
-  // Without a readable catalog the text stays English, because an alarm must still leave.
+  // Without a readable catalog the text stays English, because an alert must still leave.
   const lookUp = language === 'en' ? null : await loadCatalog(language, directory).catch(() => null);
   if (lookUp === null) return ({ sentence }) => withTimes(sentence);
   const translator: Translator = {

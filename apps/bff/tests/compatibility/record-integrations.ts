@@ -31,7 +31,7 @@ export async function storeIntegrationRows(server: TestServer, panel: PanelClien
   return (await panel.expectOk(panel.post<{ token: string }>('/api/cluster/tokens', body))).token;
 }
 
-/** The hook that fails raises an alarm. */
+/** The hook that fails raises an alert. */
 export function writeHooks({ bff }: TestServer): void {
   const directory = String(bff.environment['HOOKS_DIR']);
   mkdirSync(directory, { recursive: true, mode: 0o755 });
@@ -47,7 +47,7 @@ export async function sendNotificationsTo(panel: PanelClient, url: string): Prom
 export async function waitForFilledOutbox({ stateDirectory }: TestServer): Promise<void> {
   const path = join(stateDirectory, 'outbox.json');
   await waitFor(() => (existsSync(path) ? readFileSync(path, 'utf8') : ''), {
-    describe: 'an alarm, a switchover and a failed attempt in the outbox',
+    describe: 'an alert, a switchover and a failed attempt in the outbox',
     deadlineMs: 120_000,
     until: (text) => ['"sighting"', '"switchover.completed"', '"cause":{'].every((part) => text.includes(part)),
   });

@@ -192,7 +192,7 @@ export const LOOPS: readonly Loop[] = [
     create: (context, { notifications }) => createSendTask(context, notifications),
     notSimulated: ONLY_SENDS,
   },
-  // Apart from the alarms, which must not wait for the database.
+  // Apart from the alerts, which must not wait for the database.
   {
     name: 'promotion messages',
     intervalMs: 2_000,

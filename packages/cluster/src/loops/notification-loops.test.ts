@@ -101,7 +101,7 @@ test('a condition has not ended while it is suppressed, or its only witness is b
   expect(await sentIn(MINUTE)).toEqual(['1 Resolved: disk_full']);
 });
 
-test('a short warning, and an absent server under a hold, raise no alarm', async () => {
+test('a short warning, and an absent server under a hold, raise no alert', async () => {
   const { one, sentIn } = await aPair();
   one.see(condition('no_wal'));
   expect(await sentIn(20_000)).toEqual([]);
@@ -153,7 +153,7 @@ test.each([
   }
 });
 
-test('the old main tells the loss of the new one, whose alarm was still open', async () => {
+test('the old main tells the loss of the new one, whose alert was still open', async () => {
   const { one, two, sentIn } = await aPair();
   await one.stop();
   two.see(critical('main_lost_counting'));

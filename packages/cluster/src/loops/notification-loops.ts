@@ -7,7 +7,7 @@ import type { NotificationPorts, NotificationsContext } from '../notifications/c
 import { createCourier, reviewOutbox } from '../notifications/deliver-messages.ts';
 import { exchangeReports, isSender } from '../notifications/exchange-reports.ts';
 import { scopeLedger } from '../notifications/ledger.ts';
-import { observeConditions, planAlarms, raiseAlarms } from '../notifications/raise-alarms.ts';
+import { observeConditions, planAlerts, raiseAlerts } from '../notifications/raise-alerts.ts';
 import { createLedgerSaver } from '../notifications/save-ledger.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { Task } from './service.ts';
@@ -33,7 +33,7 @@ export function createSendTask(context: NotificationsContext, ports: Notificatio
   const save = createLedgerSaver(context, ports);
   let exchangedMs = -Infinity;
   const isDue = (channel: Channel): boolean =>
-    bootMs(context) - exchangedMs >= EXCHANGE_MS || courier.hasWork(channel) || planAlarms(context).messages.length > 0;
+    bootMs(context) - exchangedMs >= EXCHANGE_MS || courier.hasWork(channel) || planAlerts(context).messages.length > 0;
   const tick = async (signal: AbortSignal): Promise<void> => {
     const channels = enabledChannels(ports);
     scopeLedger(context, channels.length > 0);
@@ -46,7 +46,7 @@ export function createSendTask(context: NotificationsContext, ports: Notificatio
     if (signal.aborted) return;
     exchangedMs = bootMs(context);
     observeConditions(context);
-    if (isSender(context)) raiseAlarms(context, channels);
+    if (isSender(context)) raiseAlerts(context, channels);
     const ready = channels.filter((channel) => courier.hasWork(channel));
     await save();
     for (const channel of ready) courier.start(channel, signal);

@@ -1,7 +1,7 @@
 /** Members copy each other's ledger, so that any of them can go on where the sender stopped. */
 import type { NotificationReport } from '@proxpanel/contracts/cluster/notification-ledger';
 import { Fault } from '@proxpanel/contracts/fault';
-import { mergeAlarms } from '@proxpanel/failover/notifications/alarms';
+import { mergeAlerts } from '@proxpanel/failover/notifications/alerts';
 import { mergeIncidents } from '@proxpanel/failover/notifications/incident';
 import { otherPeers, targetOf } from '../state/membership.ts';
 import type { NotificationsContext } from './context.ts';
@@ -38,7 +38,7 @@ export async function exchangeReports(context: NotificationsContext, signal: Abo
           const { body } = await context.peers.call('notificationLedger', target, undefined, within(LEDGER_LIMIT_MS));
           if (body.cluster_id === membership.cluster_id) {
             changeLedger(context, {
-              alarms: mergeAlarms(outbox.ledger.alarms, body.alarms),
+              alarms: mergeAlerts(outbox.ledger.alarms, body.alarms),
               incident: mergeIncidents(outbox.ledger.incident, body.incident),
             });
             putEntries(context, body.entries);

@@ -1,4 +1,4 @@
-/** Reads and changes this server's copy of the alarms and the outbox. */
+/** Reads and changes this server's copy of the alerts and the outbox. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Entry, Ledger, Message } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, Delivery } from '@proxpanel/contracts/cluster/notifications';
@@ -23,7 +23,7 @@ export function identityOf({ nodeFile, own }: NotificationsContext): { nodeId: n
   return { nodeId: membership?.node_id ?? 0, name: membership?.display_name ?? own.address };
 }
 
-/** Alarms and terms belong to one cluster. Without a channel there are none, so that the first channel hears of all alarms. */
+/** Alerts and terms belong to one cluster. Without a channel there are none, so that the first channel hears of all alerts. */
 export function scopeLedger(context: NotificationsContext, hasChannels: boolean): void {
   const { membership } = context.nodeFile.get();
   const { ledger } = context.memory.outbox;

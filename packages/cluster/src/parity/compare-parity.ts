@@ -68,7 +68,7 @@ export interface ParitySide {
 
 const DAY_MS = 86_400_000;
 /** If a certificate is valid for fewer days than this, it is reported, because an admin has to renew it. */
-/** Below the 30 days at which certbot renews, so that an ordinary renewal is no alarm. */
+/** Below the 30 days at which certbot renews, so that an ordinary renewal raises no alert. */
 const CERTIFICATE_WARN_DAYS = 21;
 /**
  * A smaller difference between two clocks does not disturb the calls between servers, and a probe cannot measure it

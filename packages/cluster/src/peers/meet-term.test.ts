@@ -283,7 +283,7 @@ test('safety.md#terms: a candidate that still claims the term, or does not answe
   }
 });
 
-test('the return of a read-only old main is no alarm', async () => {
+test('the return of a read-only old main raises no alert', async () => {
   await using main = await aMain();
   main.finishFence();
   Object.assign(main.context.replication, { fence: () => Promise.resolve() });

@@ -58,7 +58,7 @@ test('a slot that nobody reads and that fills the disk is said beside the silenc
   expect(disk).toMatchObject({ code: 'wal_fills_disk', level: 'act_now', params: { full_in_ms: 1_800_000 } });
 });
 
-test('a slot that keeps little yet is no alarm, however much was written in the last hour', () => {
+test('a slot that keeps little yet raises no alert, however much was written in the last hour', () => {
   const main = seenByMain();
   const { memory } = main.context;
   const slots = [{ name: 'replica_2', active: false, restartLsn: 999_000_000n }];

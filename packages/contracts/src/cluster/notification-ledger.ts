@@ -19,7 +19,7 @@ const reportedConditionSchema = z.object({
 });
 export type ReportedCondition = z.infer<typeof reportedConditionSchema>;
 
-const alarmSchema = z.object({
+const alertSchema = z.object({
   sighting: reportedConditionSchema,
   /** Rises with each change, so that a merge needs no clock. */
   version: z.int(),
@@ -35,7 +35,7 @@ const alarmSchema = z.object({
   /** Missing: an older panel has raised or copied it. */
   incident_id: z.string().optional(),
 });
-export type Alarm = z.infer<typeof alarmSchema>;
+export type Alert = z.infer<typeof alertSchema>;
 
 const rankSchema = z.enum(ranks).catch('paperwork');
 
@@ -93,7 +93,7 @@ export const ledgerSchema = z.object({
   cluster_id: z.string().nullable(),
   /** Promotions up to this term need no more message. null: no channel is enabled. */
   term: z.int().nullable(),
-  alarms: z.array(alarmSchema),
+  alarms: z.array(alertSchema),
   entries: z.array(entrySchema),
   /** Missing, like the next: there is none, or an older panel has written this. */
   incident: incidentSchema.optional(),

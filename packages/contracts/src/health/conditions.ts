@@ -129,7 +129,7 @@ export const conditionSchema = findingSchema.extend({
   command: z.string().nullable(),
   /** Its code in `notices`. null: it is not listed there. */
   notice: z.string().nullable(),
-  /** The condition that explains this one. A suppressed condition raises no alarm. */
+  /** The condition that explains this one. A suppressed condition raises no alert. */
   suppressed_by: conditionCodeSchema.nullable(),
 });
 export type Condition = z.infer<typeof conditionSchema>;

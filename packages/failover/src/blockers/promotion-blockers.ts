@@ -16,7 +16,7 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
  * Above this lag, the warning before an emergency promotion has the code `lag_over_30_s`, not `lag_over_5_s`. It does not
  * block the promotion (docs/settings.md#the-clusters-settings).
  */
-export const LAG_ALARM_SECONDS = 30;
+export const LAG_ALERT_SECONDS = 30;
 
 export type PromotionWarningCode =
   | FailoverBlockerCode
@@ -187,7 +187,7 @@ function warningCode(
       return 'secondary_heartbeat_old';
     case 'replication_lag':
       if (replayLagSeconds === null) return 'lag_unknown';
-      return replayLagSeconds > LAG_ALARM_SECONDS ? 'lag_over_30_s' : 'lag_over_5_s';
+      return replayLagSeconds > LAG_ALERT_SECONDS ? 'lag_over_30_s' : 'lag_over_5_s';
     case 'slot_active':
       return ok === null ? 'slot_unknown' : 'slot_inactive';
     case 'versions_equal':

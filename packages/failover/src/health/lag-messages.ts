@@ -1,5 +1,5 @@
 /** Sentences of the verdict about how far a copy is behind main, and what would be lost with main. */
-import { LAG_ALARM_SECONDS } from '../blockers/promotion-blockers.ts';
+import { LAG_ALERT_SECONDS } from '../blockers/promotion-blockers.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** `since`: when the copy last received WAL. null: not known. */
@@ -26,7 +26,7 @@ export function sayLag(lag: {
   lag_seconds: number;
   lag_bytes: number | null;
 }): Sentence {
-  const isFar = lag.lag_seconds > LAG_ALARM_SECONDS;
+  const isFar = lag.lag_seconds > LAG_ALERT_SECONDS;
   const { lag_bytes: bytes } = lag;
   if (bytes === null) return say(isFar ? '{other} is far behind: {lag_ms}.' : '{other} is behind: {lag_ms}.', lag);
   const values = { ...lag, bytes };

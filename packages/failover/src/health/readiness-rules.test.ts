@@ -56,7 +56,7 @@ test('a failed check is named, with no promise of a takeover beside it', () => {
   expect(verdictOn(mainFacts(factsOf('not_ready')))).toMatchObject({ consequence: 'The remedy.', also: [] });
 });
 
-test('a server that is being copied raises no alarm', () => {
+test('a server that is being copied raises no alert', () => {
   const copies = [copyFacts({ joining: 'copying' })];
   expect(verdictOn(mainFacts({ ...factsOf('not_ready'), copies }))).toMatchObject({ code: 'cloning', also: [] });
 });

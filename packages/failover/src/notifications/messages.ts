@@ -1,6 +1,6 @@
 /** Makes the messages of one moment: events for programs, and few messages for people (docs/notifications.md#messages). */
 import type {
-  Alarm,
+  Alert,
   Incident,
   Ledger,
   Message,
@@ -9,7 +9,7 @@ import type {
 } from '@proxpanel/contracts/cluster/notification-ledger';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { compareRanks } from '../health/harm.ts';
-import { decideAlarms, sayAlert, type AlarmChange, type AlarmFacts } from './alarms.ts';
+import { decideAlerts, sayAlert, type AlertChange, type AlertFacts } from './alerts.ts';
 import { sayFlapping } from './flapping.ts';
 import { decideIncident } from './incident.ts';
 import { groupOf, isOutage } from './report-conditions.ts';
@@ -19,7 +19,7 @@ import { commonSituation } from './situation.ts';
 export type Audience = 'people' | 'programs' | 'all';
 export type PlannedMessage = Omit<Message, 'id'> & { readonly audience: Audience };
 
-export interface MessageFacts extends AlarmFacts {
+export interface MessageFacts extends AlertFacts {
   /** Begins the id of a new incident. The same on all members. */
   readonly scope: string;
   /** When the last failover was made, if the old main has proved to have no row that main lacks. */
@@ -32,7 +32,7 @@ const isAboutWrites = (condition: ReportedCondition): boolean => groupOf(conditi
 
 export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts: MessageFacts): Plan {
   const { nowMs, scope, views } = facts;
-  const { changes, ...decided } = decideAlarms(ledger.alarms, facts);
+  const { changes, ...decided } = decideAlerts(ledger.alarms, facts);
   const situation = commonSituation(views);
   const due = views.flatMap((view) => view.due);
   const isOwn = ({ key, code }: ReportedCondition): boolean => key === situation?.key && code === situation.code;
@@ -41,20 +41,20 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
     hasAlert: due.some(isAboutWrites),
     isDue: due.some(isOwn),
     isNewOutage: changes.some(
-      ({ type, alarm: { sighting: condition } }) =>
+      ({ type, alert: { sighting: condition } }) =>
         type === 'condition.began' && isOwn(condition) && condition.severity === 'critical' && isOutage(condition.code),
     ),
   });
-  const idOf = (alarm: Alarm): string => alarm.incident_id ?? newIdOf(alarm, decided.alarms, incident);
-  const alarms = decided.alarms.map((alarm) =>
-    alarm.ended_ms === null ? { ...alarm, incident_id: idOf(alarm) } : alarm,
+  const idOf = (alert: Alert): string => alert.incident_id ?? newIdOf(alert, decided.alerts, incident);
+  const alerts = decided.alerts.map((alert) =>
+    alert.ended_ms === null ? { ...alert, incident_id: idOf(alert) } : alert,
   );
   const messages = changes.map((change): PlannedMessage => {
-    const { key, code, node_id: nodeId, subject, severity } = change.alarm.sighting;
-    const data = { key, code, node_id: nodeId, subject, severity, incident_id: idOf(change.alarm) };
-    const words = isAboutWrites(change.alarm.sighting)
+    const { key, code, node_id: nodeId, subject, severity } = change.alert.sighting;
+    const data = { key, code, node_id: nodeId, subject, severity, incident_id: idOf(change.alert) };
+    const words = isAboutWrites(change.alert.sighting)
       ? eventAboutWrites(change, situation)
-      : eventOfComponent(change, alarms);
+      : eventOfComponent(change, alerts);
     return { type: change.type, at_ms: nowMs, data, ...words };
   });
   if (tells && incident !== undefined && situation !== null) {
@@ -73,19 +73,19 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
       data: { incident_id: incident.id },
     });
   }
-  return { alarms, incident, messages };
+  return { alarms: alerts, incident, messages };
 }
 
-/** An alarm of a component joins the incident of its oldest open relative. */
-function newIdOf(alarm: Alarm, alarms: readonly Alarm[], incident: Incident | undefined): string {
-  if (isAboutWrites(alarm.sighting) && incident !== undefined) return incident.id;
-  const [first = alarm] = relativesOf(alarm, alarms).filter(({ began_ms: beganMs }) => beganMs <= alarm.began_ms);
+/** An alert of a component joins the incident of its oldest open relative. */
+function newIdOf(alert: Alert, alerts: readonly Alert[], incident: Incident | undefined): string {
+  if (isAboutWrites(alert.sighting) && incident !== undefined) return incident.id;
+  const [first = alert] = relativesOf(alert, alerts).filter(({ began_ms: beganMs }) => beganMs <= alert.began_ms);
   return first.incident_id ?? `${groupOf(first.sighting)}-${String(Math.floor(first.began_ms))}`;
 }
 
-/** Returns the other open alarms into which this one can turn, the oldest first. */
-function relativesOf({ sighting: condition }: Alarm, alarms: readonly Alarm[]): Alarm[] {
-  return alarms.filter(
+/** Returns the other open alerts into which this one can turn, the oldest first. */
+function relativesOf({ sighting: condition }: Alert, alerts: readonly Alert[]): Alert[] {
+  return alerts.filter(
     (other) =>
       other.ended_ms === null && other.sighting.key !== condition.key && groupOf(other.sighting) === groupOf(condition),
   );
@@ -94,20 +94,20 @@ function relativesOf({ sighting: condition }: Alarm, alarms: readonly Alarm[]): 
 type Words = Pick<PlannedMessage, 'audience' | 'title' | 'text'>;
 
 /** An end says "Resolved" only if the cluster is well. Otherwise it says what holds now. */
-function eventAboutWrites({ type, title, text, alarm }: AlarmChange, situation: Situation | null): Words {
+function eventAboutWrites({ type, title, text, alert }: AlertChange, situation: Situation | null): Words {
   if (type === 'condition.began' || situation?.level === 'protected') return { audience: 'programs', title, text };
   const now = situation?.title ?? say('The state is changing.');
-  return { audience: 'programs', ...turnedInto(now, alarm) };
+  return { audience: 'programs', ...turnedInto(now, alert) };
 }
 
-function eventOfComponent({ type, title, text, alarm }: AlarmChange, alarms: readonly Alarm[]): Words {
-  const newest = relativesOf(alarm, alarms).at(-1);
+function eventOfComponent({ type, title, text, alert }: AlertChange, alerts: readonly Alert[]): Words {
+  const newest = relativesOf(alert, alerts).at(-1);
   if (type === 'condition.began' || newest === undefined) return { audience: 'all', title, text };
-  if (newest.began_ms > alarm.began_ms) return { audience: 'programs', ...turnedInto(newest.sighting.title, alarm) };
+  if (newest.began_ms > alert.began_ms) return { audience: 'programs', ...turnedInto(newest.sighting.title, alert) };
   return { audience: 'all', title, text: inTurn(text, say('Still open: {title}', newest.sighting)) };
 }
 
-function turnedInto(title: Sentence, { sighting: condition }: Alarm): Omit<Words, 'audience'> {
+function turnedInto(title: Sentence, { sighting: condition }: Alert): Omit<Words, 'audience'> {
   return { title: say('Update: {title}', { title }), text: say('The earlier alert said: {title}', condition) };
 }
 

@@ -31,7 +31,7 @@ function delayMsOf({ code, severity }: Condition): number {
   return traitsOf(code).alertAfterMs ?? (severity === 'critical' ? DELAY_MS.critical : DELAY_MS.warning);
 }
 
-function isAlarm({ code, severity, suppressed_by: cause }: Condition, isHeld: boolean): boolean {
+function needsAlert({ code, severity, suppressed_by: cause }: Condition, isHeld: boolean): boolean {
   if (severity === 'info' || cause !== null) return false;
   return severity === 'critical' || !isHeld || traitsOf(code).ignoresPause === true;
 }
@@ -43,21 +43,21 @@ export function reportCondition(condition: Condition): ReportedCondition {
   return { key: keyOf(condition), code, node_id: nodeId, subject, severity, title: inTurn(condition), text };
 }
 
-/** @param before the last result's `since`: the uptime at which each alarm began. */
+/** @param before the last result's `since`: the uptime at which each alert began. */
 export function viewConditions(
   conditions: readonly Condition[],
   before: ReadonlyMap<string, number>,
   { uptimeMs, isHeld }: { readonly uptimeMs: number; readonly isHeld: boolean },
 ): { view: View; since: Map<string, number> } {
-  const alarms = conditions.filter((condition) => isAlarm(condition, isHeld));
+  const alerts = conditions.filter((condition) => needsAlert(condition, isHeld));
   const sinceMs = (condition: Condition): number => before.get(keyOf(condition)) ?? uptimeMs;
   const isDue = (condition: Condition): boolean =>
-    alarms.includes(condition) && uptimeMs - sinceMs(condition) >= delayMsOf(condition);
-  const pending = conditions.filter((condition) => isAlarm(condition, false) && !isDue(condition));
+    alerts.includes(condition) && uptimeMs - sinceMs(condition) >= delayMsOf(condition);
+  const pending = conditions.filter((condition) => needsAlert(condition, false) && !isDue(condition));
   return {
-    since: new Map(alarms.map((alarm) => [keyOf(alarm), sinceMs(alarm)])),
+    since: new Map(alerts.map((alert) => [keyOf(alert), sinceMs(alert)])),
     view: {
-      due: alarms.filter(isDue).map(reportCondition),
+      due: alerts.filter(isDue).map(reportCondition),
       pending: pending.map((condition) => groupOf({ ...condition, key: keyOf(condition) })),
       present: conditions.map(keyOf),
       is_complete: uptimeMs >= WARM_UP_MS && !conditions.some(({ code }) => traitsOf(code).hidesFacts),

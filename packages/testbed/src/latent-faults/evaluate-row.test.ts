@@ -7,8 +7,8 @@ import { selectFaults } from './select-faults.ts';
 const fault: LatentFault = { id: 'hba', title: 'a rule', namedBy: /pg_hba/, inject: () => Promise.resolve() };
 const lag = { code: 'behind', text: 'The secondary is 9 s behind.' };
 const green: Page = { level: 'protected', code: 'protected', findings: [] };
-const otherAlarm: Page = { level: 'at_risk', code: 'behind', findings: [lag] };
-const named: Page = { ...otherAlarm, findings: [lag, { code: 'no_login', text: 'pg_hba.conf rejects it.' }] };
+const otherAlert: Page = { level: 'at_risk', code: 'behind', findings: [lag] };
+const named: Page = { ...otherAlert, findings: [lag, { code: 'no_login', text: 'pg_hba.conf rejects it.' }] };
 
 function failed(main: Page | null, secondary: Page | null): Observation {
   return { pages: { main, secondary }, takeoverError: '503' };
@@ -26,7 +26,7 @@ test('a fault passes if both pages name it, or if the takeover succeeds', () => 
 
 test.each<[string, Page | null]>([
   ['a green page', green],
-  ['an alarm about something else', otherAlarm],
+  ['an alert about something else', otherAlert],
   ['a notice below "Protected"', { ...named, level: 'protected' }],
   ['a notice below "Changing"', { ...named, level: 'changing' }],
   ['a notice below "No news"', { ...named, level: 'no_news' }],
@@ -53,13 +53,13 @@ test('a fault can require one of the two outcomes', () => {
 test('a control must be protected and take over', () => {
   const control = { namedBy: null };
   expect(evaluateRow(control, succeeded(green, green))).toBeNull();
-  expect(evaluateRow(control, succeeded(green, otherAlarm))).toBe('false alarm');
-  expect(evaluateRow(control, succeeded(otherAlarm, green))).toBe('false alarm');
+  expect(evaluateRow(control, succeeded(green, otherAlert))).toBe('false alarm');
+  expect(evaluateRow(control, succeeded(otherAlert, green))).toBe('false alarm');
   expect(evaluateRow(control, failed(green, green))).toBe('no takeover');
 });
 
 test('the table tells the code that names the fault from any other, and a row that did not run fails', () => {
-  expect(formatRow(fault, failed(otherAlarm, named))).toBe(
+  expect(formatRow(fault, failed(otherAlert, named))).toBe(
     '| hba | a rule | no | (behind) | `no_login` | no | FAIL: not named on main |',
   );
   expect(formatRow(fault, null)).toContain('FAIL');
@@ -71,6 +71,6 @@ test('words select faults by their id', () => {
 });
 
 test('no fault counts as named by a general warning', () => {
-  const general: Page = { ...otherAlarm, findings: [lag, { code: 'not_armed', text: 'Nobody would take over.' }] };
+  const general: Page = { ...otherAlert, findings: [lag, { code: 'not_armed', text: 'Nobody would take over.' }] };
   expect(selectFaults([]).filter((each) => evaluateRow(each, failed(general, general)) === null)).toEqual([]);
 });

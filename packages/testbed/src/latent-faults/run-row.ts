@@ -52,7 +52,7 @@ export async function runRow(fault: LatentFault): Promise<Observation> {
   return { pages, takeoverError: await takeover.then(() => null, String) };
 }
 
-/** Polls until the fault is steadily named, a control raises an alarm, or the time is over. Returns the last reading. */
+/** Polls until the fault is steadily named, a control raises an alert, or the time is over. Returns the last reading. */
 async function watchPages(fault: LatentFault, read: () => Promise<Pages>): Promise<Pages> {
   const deadline = AbortSignal.timeout(fault.requires === 'takeover' ? SETTLE_MS : MAX_NAMING_MS);
   let namedPolls = 0;

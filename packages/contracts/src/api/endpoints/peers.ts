@@ -160,14 +160,14 @@ export const serverEndpoints = {
     ...servers,
     method: 'GET',
     path: '/api/cluster/notification-report',
-    summary: 'The alarms that a member sees',
+    summary: 'The alerts that a member sees',
     reply: notificationReportSchema,
   },
   notificationLedger: {
     ...servers,
     method: 'GET',
     path: '/api/cluster/notification-ledger',
-    summary: "A member's copy of the announced alarms and the outbox",
+    summary: "A member's copy of the announced alerts and the outbox",
     reply: ledgerSchema,
   },
   readinessReport: {

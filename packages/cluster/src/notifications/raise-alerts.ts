@@ -1,4 +1,4 @@
-/** Feeds the conditions to the alarm decisions, and queues their messages. */
+/** Feeds the conditions to the alert decisions, and queues their messages. */
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { planMessages } from '@proxpanel/failover/notifications/messages';
@@ -24,7 +24,7 @@ export function observeConditions(context: NotificationsContext): void {
   };
 }
 
-export function planAlarms(context: NotificationsContext): ReturnType<typeof planMessages> {
+export function planAlerts(context: NotificationsContext): ReturnType<typeof planMessages> {
   const { ownConditions, notificationReports: reports, outbox, probes } = context.memory;
   const { membership } = context.nodeFile.get();
   const self = identityOf(context);
@@ -51,8 +51,8 @@ function losslessFailoverMs({ memory: { newestChecklist: list } }: Notifications
   return bytes === 0 || (rows !== undefined && Object.keys(rows).length === 0) ? Date.parse(at) : null;
 }
 
-export function raiseAlarms(context: NotificationsContext, channels: readonly Channel[]): void {
-  const { messages, ...state } = planAlarms(context);
+export function raiseAlerts(context: NotificationsContext, channels: readonly Channel[]): void {
+  const { messages, ...state } = planAlerts(context);
   changeLedger(context, state);
   for (const { audience, ...message } of messages)
     enqueue(context, channels, { ...message, id: context.random.uuid() }, audience);
