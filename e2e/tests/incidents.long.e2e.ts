@@ -1,22 +1,22 @@
 /**
  * Two servers without an arbiter, at the default timers: a failover, and a split brain for each choice of the recovery page. Both
- * pages and the messages must tell the same short, true story.
+ * pages and the notifications must tell the same short, true story.
  */
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
-import { falseClaimsOf, openInbox, type Member, type Message } from './steps/inbox.ts';
+import { falseClaimsOf, openInbox, type Member, type Notification } from './steps/inbox.ts';
 import { card, openClusterTab } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
-/** For work on this test. The delays of notifications stay long, so the messages are only printed. */
+/** For work on this test. The delays of notifications stay long, so they are only printed. */
 const IS_SHORT = process.env['INCIDENT_TIMERS'] === 'short';
 const shortTimers = { AUTO_FAILOVER: 'true', FAILOVER_AFTER_MS: '25000' };
 const testbed = testbedOfFile({ mode: 'hosts', timers: IS_SHORT ? 'short' : 'product' }, ['beirut', 'tripoli'], {
   environment: IS_SHORT ? shortTimers : {},
 });
 
-const MAX_MESSAGES = { failover: 4, split: 6 };
+const MAX_NOTIFICATIONS = { failover: 4, split: 6 };
 const MAX_CLICKS = 5;
 /** Longer than the failover's two minutes. */
 const STEP_MS = 240_000;
@@ -45,10 +45,10 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   let printed = 0;
   let told: RegExp[] = [];
   let first = 0;
-  const forPeople = (): Message[] => inbox.messages.slice(first).filter(({ format }) => format === 'slack');
+  const forPeople = (): Notification[] => inbox.notifications.slice(first).filter(({ format }) => format === 'slack');
   const texts = (): string[] => forPeople().map(({ text }) => text);
 
-  /** Waits for both headlines and for the new messages, and then expects exactly the messages so far. */
+  /** Waits for both headlines and for the new notifications, and then expects exactly the notifications so far. */
   async function expectStory(title: string, sides: readonly [Side, Side], headlines: Headlines, news: RegExp[] = []) {
     await test.step(title, async () => {
       told = [...told, ...news];
@@ -57,7 +57,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
           const wanted = headlines[index] ?? null;
           if (wanted !== null) await expect(headlineOf(page), name).toHaveText(wanted, { timeout: STEP_MS });
         }
-        // Not only their number: a message too many would let the test outrun the one that it waits for.
+        // Not only their number: a notification too many would let the test outrun the one that it waits for.
         const awaited = IS_SHORT ? [] : news.map((text) => expect.stringMatching(text));
         await expect.poll(texts, { timeout: 90_000 }).toEqual(expect.arrayContaining(awaited));
       } finally {
@@ -70,10 +70,10 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
 
   async function record(title: string, sides: readonly Side[]): Promise<void> {
     steps += 1;
-    for (const { at, format, event, text } of inbox.messages.slice(printed)) {
+    for (const { at, format, event, text } of inbox.notifications.slice(printed)) {
       print(at, `${format} ${event?.type ?? ''} ${event?.incident_id ?? ''}`, text);
     }
-    printed = inbox.messages.length;
+    printed = inbox.notifications.length;
     print(new Date(), `step ${String(steps)}`, title);
     for (const { name, page } of sides) {
       print(new Date(), name, await card(page, 'State of the cluster').innerText());
@@ -83,21 +83,21 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   }
 
   /** Resumes automatic failover on `page`, and checks the incident as a whole. */
-  async function endIncident(sides: readonly [Side, Side], page: Page, maxMessages: number): Promise<void> {
+  async function endIncident(sides: readonly [Side, Side], page: Page, maxNotifications: number): Promise<void> {
     await page.getByRole('button', { name: 'Resume', exact: true }).click();
     await expectStory('resumed', sides, [PROTECTED, PROTECTED], [/Protected again/]);
-    const all = inbox.messages.slice(first);
-    print(new Date(), 'messages for people', String(forPeople().length));
+    const all = inbox.notifications.slice(first);
+    print(new Date(), 'notifications for people', String(forPeople().length));
     if (!IS_SHORT) {
-      expect.soft(forPeople().length).toBeLessThanOrEqual(maxMessages);
+      expect.soft(forPeople().length).toBeLessThanOrEqual(maxNotifications);
       expect.soft((await Promise.all(all.map(falseClaimsOf))).flat()).toEqual([]);
       expect.soft(all.filter(({ event }) => event !== undefined && event.incident_id === undefined)).toEqual([]);
       await expect
         .configure({ soft: true })
-        .poll(() => openKeys(inbox.messages), { timeout: 60_000 })
+        .poll(() => openKeys(inbox.notifications), { timeout: 60_000 })
         .toEqual([]);
     }
-    [first, told] = [inbox.messages.length, []];
+    [first, told] = [inbox.notifications.length, []];
     for (const side of sides) await side.page.goto('/settings/cluster');
   }
 
@@ -152,7 +152,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     await expectStory('the secondary took over', sides, [null, tookOver(tripoli)], [becameMain(tripoli)]);
     await beirut.server.start();
     await expectStory('the old main is back', sides, [PAUSED, PAUSED], [follows(beirut, tripoli)]);
-    await endIncident(sides, tripoli.page, MAX_MESSAGES.failover);
+    await endIncident(sides, tripoli.page, MAX_NOTIFICATIONS.failover);
   });
 
   await test.step('a split brain, after which the new main stays', async () => {
@@ -161,7 +161,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     await openRecovery(beirut, tripoli, 'Recommended: keep Beirut.');
     await addAndRejoin(beirut, beirut, tripoli);
     await expectOnBoth([beirut, tripoli], sales);
-    await endIncident([beirut, tripoli], beirut.page, MAX_MESSAGES.split);
+    await endIncident([beirut, tripoli], beirut.page, MAX_NOTIFICATIONS.split);
   });
 
   await test.step('a split brain, after which the admin goes back to the old main', async () => {
@@ -176,7 +176,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     await expectStory('gone back', [beirut, tripoli], [onlyOn(tripoli), onlyOn(tripoli)]);
     await addAndRejoin(beirut, beirut, tripoli);
     await expectOnBoth([beirut, tripoli], sales);
-    await endIncident([beirut, tripoli], page, MAX_MESSAGES.split);
+    await endIncident([beirut, tripoli], page, MAX_NOTIFICATIONS.split);
   });
 });
 
@@ -199,8 +199,8 @@ function print(at: Date, who: string, text: string): void {
 }
 
 /** Returns the conditions that have begun and not ended, except those that say that they stay open because they flap. */
-function openKeys(messages: readonly Message[]): (string | undefined)[] {
-  const last = new Map(messages.map((message) => [message.event?.key, message]));
+function openKeys(notifications: readonly Notification[]): (string | undefined)[] {
+  const last = new Map(notifications.map((notification) => [notification.event?.key, notification]));
   return [...last.values()]
     .filter(({ event, text }) => event?.type === 'condition.began' && !text.includes('This comes and goes.'))
     .map(({ event }) => event?.key);

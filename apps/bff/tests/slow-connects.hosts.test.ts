@@ -36,14 +36,14 @@ import { startSmtpReceiver, startTelegramStandIn, startHttpReceiver } from '@pro
 
 const [http, telegram, smtp] = await Promise.all([startHttpReceiver(), startTelegramStandIn('1:a'), startSmtpReceiver()]);
 const signal = AbortSignal.timeout(30_000);
-const message = { id: 'm', type: 'test', at: '', title: 'a', text: 'b', link: null, data: {} };
+const notification = { id: 'm', type: 'test', at: '', title: 'a', text: 'b', link: null, data: {} };
 const mail = { port: smtp.port, security: 'none', username: '', from: 'a@isp.test', to: ['b@isp.test'] };
 const at = (host, { url }) => url.replace('127.0.0.1', host);
 const channels = ['far.test', 'dead.test'].flatMap((host) => [
   callMonitor(at(host, http), signal),
-  sendWebhook({ url: at(host, http), nowMs: 0, format: 'standard' }, message, signal),
-  sendTelegram({ apiUrl: at(host, telegram), token: '1:a', chatId: '1' }, message, signal),
-  sendEmail({ ...mail, host }, message, signal),
+  sendWebhook({ url: at(host, http), nowMs: 0, format: 'standard' }, notification, signal),
+  sendTelegram({ apiUrl: at(host, telegram), token: '1:a', chatId: '1' }, notification, signal),
+  sendEmail({ ...mail, host }, notification, signal),
 ]);
 console.log(JSON.stringify(await Promise.all([
   ...channels.map(async (sending) => (await sending).outcome),

@@ -19,7 +19,7 @@ interface Truth {
   readonly subscribers: ReadonlyMap<string, readonly string[]>;
 }
 
-export interface Message {
+export interface Notification {
   readonly format: 'slack' | 'standard';
   readonly at: Date;
   readonly text: string;
@@ -30,11 +30,11 @@ export interface Message {
 
 interface Inbox extends AsyncDisposable {
   /** A repeated delivery of a standard event is left out, as its id allows. People see a repeat, so theirs count. */
-  readonly messages: Message[];
+  readonly notifications: Notification[];
 }
 
 export async function openInbox(members: readonly [Member, Member]): Promise<Inbox> {
-  const messages: Message[] = [];
+  const notifications: Notification[] = [];
   const ids = new Set<string | undefined>();
   const [{ server, panel }] = members;
   // The bridge has the first address of the hosts' network, and no cut between two hosts affects it.
@@ -42,11 +42,16 @@ export async function openInbox(members: readonly [Member, Member]): Promise<Inb
   const receiver = await startHttpReceiver(({ path, headers, body }) => {
     const arrival = { at: new Date(), truth: readTruth(members) };
     if (path === '/slack') {
-      messages.push({ ...arrival, format: 'slack', text: (JSON.parse(body) as { text: string }).text });
+      notifications.push({ ...arrival, format: 'slack', text: (JSON.parse(body) as { text: string }).text });
     } else if (!ids.has(headers['webhook-id'])) {
       ids.add(headers['webhook-id']);
       const { type, data } = JSON.parse(body) as { type: string; data: { title: string; text: string } };
-      messages.push({ ...arrival, format: 'standard', text: `${data.title}\n${data.text}`, event: { ...data, type } });
+      notifications.push({
+        ...arrival,
+        format: 'standard',
+        text: `${data.title}\n${data.text}`,
+        event: { ...data, type },
+      });
     }
     return [200, {}];
   }, bridge);
@@ -54,7 +59,7 @@ export async function openInbox(members: readonly [Member, Member]): Promise<Inb
     const channel = { kind: 'webhook', name: format, format, url: `${receiver.url}/${format}` };
     await panel.expectOk(panel.post('/api/cluster/notifications/channels', channel));
   }
-  return { messages, [Symbol.asyncDispose]: () => receiver.stop() };
+  return { notifications, [Symbol.asyncDispose]: () => receiver.stop() };
 }
 
 const FACTS = `SELECT pg_is_in_recovery() AS "isReplica", ARRAY(SELECT username::text FROM subscribers) AS names,
@@ -78,7 +83,7 @@ async function readTruth(members: readonly Member[]): Promise<Truth> {
   };
 }
 
-/** What a message may claim, and when that is true. `names` are the pattern's groups. */
+/** What a notification may claim, and when that is true. `names` are the pattern's groups. */
 const CLAIMS: readonly (readonly [RegExp, (truth: Truth, ...names: string[]) => boolean])[] = [
   [/Protected again/, ({ writers, spares, isPaused }) => writers.length === 1 && spares.length === 1 && !isPaused],
   [/(Beirut|Tripoli)"? (?:took over|became the main)/, ({ writers }, name = '') => writers.includes(name)],
@@ -104,8 +109,8 @@ function hasOwnSubscribers({ subscribers }: Truth, name: string): boolean {
   return subscribers.get(name)?.some((each) => !others.includes(each)) === true;
 }
 
-/** Returns each claim of the message that was false when it arrived. */
-export async function falseClaimsOf({ text, truth }: Message): Promise<string[]> {
+/** Returns each claim of the notification that was false when it arrived. */
+export async function falseClaimsOf({ text, truth }: Notification): Promise<string[]> {
   const facts = await truth;
   // The end of an alert quotes its beginning.
   const [present = ''] = text.split('The earlier alert said:');

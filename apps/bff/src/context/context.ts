@@ -13,7 +13,7 @@ import { addressOfMain } from '@proxpanel/cluster/state/membership';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { RadiusPort } from '@proxpanel/cluster/ports/radius-ports';
 import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
-import { logTestMessage } from '@proxpanel/cluster/notifications/ledger';
+import { logTestNotification } from '@proxpanel/cluster/notifications/ledger';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
 import { withCurrentMemberList, holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
 import { withCopyCheck } from '@proxpanel/cluster/peers/refuse-copies';
@@ -292,7 +292,7 @@ function createRoutes(
     panel,
     panelsView(cluster, () => writeForwarding.route() !== 'off'),
   );
-  registerChannelRoutes(register, panel, (channel, message) => logTestMessage(cluster, channel, message));
+  registerChannelRoutes(register, panel, (channel, sent) => logTestNotification(cluster, channel, sent));
   registerRouterRoutes(register, cluster, panel.devices);
   registerCoaRoutes(register, outside.coa);
   registerClusterPeopleRoutes(register, cluster, status);

@@ -1,7 +1,7 @@
 /** Routes for notification channels and the heartbeat URL (docs/notifications.md). */
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { NotifierPort } from '@proxpanel/cluster/ports/notifier-ports';
-import type { Message } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Notification } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, ChannelBody, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -24,7 +24,7 @@ export interface ChannelDeps extends Pick<Ports, 'clock' | 'random'> {
 export function registerChannelRoutes(
   register: Register,
   { channels, notifier, loadRenderer, ownUrl, clock, random }: ChannelDeps,
-  logTestMessage: (channel: Channel, message: Message) => void,
+  logTestNotification: (channel: Channel, notification: Notification) => void,
 ): void {
   register('readNotifications', () => channels.read());
   register('createChannel', ({ body, user }) => channels.save(null, body, user.username));
@@ -48,12 +48,18 @@ export function registerChannelRoutes(
     const title = say('Test message from ProxPanel');
     const text = say('The channel "{name}" works.', channel);
     const atMs = clock.nowMs();
-    const message = { id: random.uuid(), type: 'test', data: {} };
+    const notification = { id: random.uuid(), type: 'test', data: {} };
     const link = `${ownUrl}/settings/cluster/notifications`;
-    const outgoing = { ...message, at: new Date(atMs).toISOString(), title: render(title), text: render(text), link };
+    const outgoing = {
+      ...notification,
+      at: new Date(atMs).toISOString(),
+      title: render(title),
+      text: render(text),
+      link,
+    };
     const result = await notifier.send(channel.id, outgoing, signal);
     if (result.outcome !== 'delivered') return { delivered: false, cause: result.cause };
-    logTestMessage(channel, { ...message, at_ms: atMs, title, text });
+    logTestNotification(channel, { ...notification, at_ms: atMs, title, text });
     return { delivered: true, cause: null };
   });
 }

@@ -1,5 +1,5 @@
-/** Hands a message to the sender of its channel. Senders with a library are loaded at their first use. */
-import type { NotifierPort, OutgoingMessage, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
+/** Hands a notification to the sender of its channel. Senders with a library are loaded at their first use. */
+import type { NotifierPort, OutgoingNotification, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import type { HeartbeatCall, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import { say } from '@proxpanel/contracts/messages/say';
 import { callMonitor } from './call-monitor.ts';
@@ -12,23 +12,27 @@ const TIMEOUT_MS = 15_000;
 const removed = (): SendResult => final('removed', say('The channel was removed.'));
 
 export function createNotifier(store: ChannelStore, telegramApiUrl: string, nowMs: () => number): NotifierPort {
-  const send = async (id: string, message: OutgoingMessage, signal: AbortSignal): Promise<SendResult> => {
+  const send = async (id: string, notification: OutgoingNotification, signal: AbortSignal): Promise<SendResult> => {
     const channel = store.settings().channels.find((candidate) => candidate.id === id);
     if (channel === undefined) return removed();
     const { credential, signing_secret: signingSecret } = store.secretsOf(id);
     if (channel.kind === 'telegram') {
-      return sendTelegram({ apiUrl: telegramApiUrl, token: credential, chatId: channel.chat_id }, message, signal);
+      return sendTelegram({ apiUrl: telegramApiUrl, token: credential, chatId: channel.chat_id }, notification, signal);
     }
     if (channel.kind === 'email') {
       const { sendEmail } = await import('./email/send-email.ts');
-      return sendEmail({ ...channel, password: credential }, message, signal);
+      return sendEmail({ ...channel, password: credential }, notification, signal);
     }
     const { sendWebhook } = await import('./webhook/send-webhook.ts');
-    return sendWebhook({ url: credential, format: channel.format, nowMs: nowMs(), signingSecret }, message, signal);
+    return sendWebhook(
+      { url: credential, format: channel.format, nowMs: nowMs(), signingSecret },
+      notification,
+      signal,
+    );
   };
   return {
     ...createHeartbeatCalls(store, nowMs),
-    send: (id, message, signal) => attempt(signal, (limited) => send(id, message, limited)),
+    send: (id, notification, signal) => attempt(signal, (limited) => send(id, notification, limited)),
   };
 }
 

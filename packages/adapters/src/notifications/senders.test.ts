@@ -13,7 +13,7 @@ import { sendWebhook } from './webhook/send-webhook.ts';
 
 const { signal } = new AbortController();
 const at = '2026-01-01T00:00:00Z';
-const message = { id: 'm1', type: 'test', at, title: '<!channel> & co', text: 'بيروت', link: null, data: {} };
+const notification = { id: 'm1', type: 'test', at, title: '<!channel> & co', text: 'بيروت', link: null, data: {} };
 const stored = { id: randomUUID(), updated_at: at };
 const mail = {
   ...stored,
@@ -32,7 +32,7 @@ const mail = {
 test('a webhook verifies with the reference library', async () => {
   await using receiver = await startHttpReceiver();
   const signingSecret = `whsec_${randomBytes(32).toString('base64')}`;
-  await sendWebhook({ nowMs: Date.now(), url: receiver.url, format: 'standard', signingSecret }, message, signal);
+  await sendWebhook({ nowMs: Date.now(), url: receiver.url, format: 'standard', signingSecret }, notification, signal);
   const verified = receiver.requests.map(({ body, headers }) => new Webhook(signingSecret).verify(body, headers));
   expect(verified).toMatchObject([{ type: 'test', timestamp: at, data: { id: 'm1', text: 'بيروت' } }]);
 });
@@ -47,7 +47,7 @@ test.each([
   receiver.answerWith(status, { 'retry-after': '9', location: receiver.url });
   const result = await sendWebhook(
     { nowMs: Date.now(), url: receiver.url, format: 'slack', signingSecret: undefined },
-    message,
+    notification,
     signal,
   );
   expect(result).toMatchObject(expected);
@@ -64,25 +64,25 @@ test.each([
   ['1:a', '5', { outcome: 'final', cause: { code: 'bad_chat' } }],
 ])('a long Telegram message with token %s to chat %s is %o', async (token, chatId, expected) => {
   await using telegram = await startTelegramStandIn('1:a');
-  const long = { ...message, text: '😀'.repeat(5_000) };
+  const long = { ...notification, text: '😀'.repeat(5_000) };
   expect(await sendTelegram({ apiUrl: telegram.url, token, chatId }, long, signal)).toMatchObject(expected);
 });
 
 test('STARTTLS never falls back to clear text, and a title adds no header', async () => {
   await using relay = await startSmtpReceiver();
   const target = { ...mail, port: relay.port, password: 'secret' };
-  expect(await sendEmail(target, message, signal)).toMatchObject({ cause: { code: 'tls' } });
-  await sendEmail({ ...target, security: 'none', username: '' }, { ...message, title: 'a\r\nX-Added: 1' }, signal);
+  expect(await sendEmail(target, notification, signal)).toMatchObject({ cause: { code: 'tls' } });
+  await sendEmail({ ...target, security: 'none', username: '' }, { ...notification, title: 'a\r\nX-Added: 1' }, signal);
   const headers = relay.mails[0]?.split('\r\n\r\n')[0];
   expect(headers).toContain('Message-ID: <m1@isp.test>');
   expect(headers).not.toMatch(/^X-Added/m);
 });
 
-test('a deferred recipient is retried alone, and a refused one ends the message', async () => {
+test('a deferred recipient is retried alone, and a refused one ends the notification', async () => {
   await using relay = await startSmtpReceiver();
   const to = ['b@isp.test', 'grey@ISP.test', 'gone@isp.test'];
   const target = { ...mail, to, port: relay.port, security: 'none' as const, username: '', password: '' };
-  const send = (...reached: string[]) => sendEmail(target, { ...message, reached }, signal);
+  const send = (...reached: string[]) => sendEmail(target, { ...notification, reached }, signal);
   relay.refusals.set('grey@isp.test', 450).set('gone@isp.test', 550);
   expect(await send()).toMatchObject({ outcome: 'retry', reached: ['b@isp.test'] });
   expect(await send('b@isp.test')).toMatchObject({ outcome: 'retry' });
@@ -105,7 +105,7 @@ test.each([
 test('a text for Discord fits its limit after escaping, and keeps its link', async () => {
   await using receiver = await startHttpReceiver();
   const target = { nowMs: 0, url: `${receiver.url}/1/slack`, format: 'slack', signingSecret: undefined } as const;
-  await sendWebhook(target, { ...message, text: 'a & b '.repeat(500), link: 'http://panel.test/' }, signal);
+  await sendWebhook(target, { ...notification, text: 'a & b '.repeat(500), link: 'http://panel.test/' }, signal);
   const { text } = JSON.parse(receiver.requests[0]?.body ?? '') as { text: string };
   expect(text).toMatch(/^.{1700,1982}http:\/\/panel\.test\/$/s);
 });

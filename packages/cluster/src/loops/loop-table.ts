@@ -45,7 +45,7 @@ import { createHeartbeatUrlTask } from './heartbeat-url-loop.ts';
 import { createHookTask } from './hook-loop.ts';
 import { checkOtherPaths, checkWitnesses } from './isolation-loops.ts';
 import type { Loop } from './loop.ts';
-import { createSendTask, sendPromotionMessages } from './notification-loops.ts';
+import { createSendTask, sendPromotionNotifications } from './notification-loops.ts';
 import { createOldMainTask } from './old-main-loop.ts';
 import { checkPlacement } from './placement-loop.ts';
 import { createPrepareTask } from './prepare-loop.ts';
@@ -196,7 +196,7 @@ export const LOOPS: readonly Loop[] = [
   {
     name: 'promotion messages',
     intervalMs: 2_000,
-    tick: (context, _, { notifications }) => sendPromotionMessages(context, notifications),
+    tick: (context, _, { notifications }) => sendPromotionNotifications(context, notifications),
     notSimulated: ONLY_SENDS,
   },
   {

@@ -1,4 +1,4 @@
-/** What a standard webhook gets, and how messages are delivered. */
+/** What a standard webhook gets, and how notifications are delivered. */
 import { expect, test } from 'vitest';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { listDeliveries } from '../notifications/ledger.ts';
@@ -182,7 +182,7 @@ test('an outage is not repeated while it lasts, nor a risk that wavers', async (
 test.each([
   ['full', () => Promise.reject(new Error('ENOSPC'))],
   ['hanging', () => new Promise<undefined>(() => undefined)],
-])('a %s disk stops no message', async (_, save) => {
+])('a %s disk stops no notification', async (_, save) => {
   const { one, sentIn } = await aPair();
   one.file.save = save;
   one.see(DISK);
@@ -203,8 +203,8 @@ test('a failing channel is reported, and its bounded outbox survives a restart',
   expect(one.context.memory.failingChannels).toEqual([]);
 });
 
-test('a deferred recipient holds up no other message, and gets all of them later, from any server', async () => {
-  const { one, two, sentIn, messagesIn, bothSee } = await aPair();
+test('a deferred recipient holds up no other notification, and gets all of them later, from any server', async () => {
+  const { one, two, sentIn, notificationsIn, bothSee } = await aPair();
   one.outside.greylists = two.outside.greylists = true;
   bothSee(DISK);
   expect(await sentIn(5 * MINUTE)).toEqual(['1 Warning: disk_full']);
@@ -216,6 +216,6 @@ test('a deferred recipient holds up no other message, and gets all of them later
   await one.stop();
   two.outside.greylists = false;
   const late = { nodeId: 2, reached: ['day@isp.test'] };
-  expect(await messagesIn(6 * MINUTE)).toMatchObject([late, late]);
+  expect(await notificationsIn(6 * MINUTE)).toMatchObject([late, late]);
   expect(listDeliveries(two.context)).toMatchObject([{ state: 'delivered' }, { state: 'delivered' }]);
 });

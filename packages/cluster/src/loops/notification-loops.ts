@@ -4,7 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { announceDepartures } from '../notifications/announce-departures.ts';
 import { announcePromotions } from '../notifications/announce-promotions.ts';
 import type { NotificationPorts, NotificationsContext } from '../notifications/context.ts';
-import { createCourier, reviewOutbox } from '../notifications/deliver-messages.ts';
+import { createCourier, reviewOutbox } from '../notifications/deliver-notifications.ts';
 import { exchangeReports, isSender } from '../notifications/exchange-reports.ts';
 import { scopeLedger } from '../notifications/ledger.ts';
 import { observeConditions, planAlerts, raiseAlerts } from '../notifications/raise-alerts.ts';
@@ -14,7 +14,10 @@ import type { Task } from './service.ts';
 
 const EXCHANGE_MS = 5_000;
 
-export async function sendPromotionMessages(context: NotificationsContext, ports: NotificationPorts): Promise<void> {
+export async function sendPromotionNotifications(
+  context: NotificationsContext,
+  ports: NotificationPorts,
+): Promise<void> {
   try {
     await announcePromotions(context, enabledChannels(ports));
   } catch (error) {
@@ -33,7 +36,9 @@ export function createSendTask(context: NotificationsContext, ports: Notificatio
   const save = createLedgerSaver(context, ports);
   let exchangedMs = -Infinity;
   const isDue = (channel: Channel): boolean =>
-    bootMs(context) - exchangedMs >= EXCHANGE_MS || courier.hasWork(channel) || planAlerts(context).messages.length > 0;
+    bootMs(context) - exchangedMs >= EXCHANGE_MS ||
+    courier.hasWork(channel) ||
+    planAlerts(context).notifications.length > 0;
   const tick = async (signal: AbortSignal): Promise<void> => {
     const channels = enabledChannels(ports);
     scopeLedger(context, channels.length > 0);
@@ -41,7 +46,7 @@ export function createSendTask(context: NotificationsContext, ports: Notificatio
     announceDepartures(context, channels);
     reviewOutbox(context, channels);
     if (!channels.some(isDue)) return save();
-    // Ask before each message, because another member may have sent it.
+    // Ask before each notification, because another member may have sent it.
     await exchangeReports(context, signal);
     if (signal.aborted) return;
     exchangedMs = bootMs(context);

@@ -1,5 +1,5 @@
-/** Queues one message for each failover or switchover. It has the id of the replicated event, so all members make the same. */
-import type { Message } from '@proxpanel/contracts/cluster/notification-ledger';
+/** Queues one notification for each failover or switchover. It has the id of the replicated event, so all members make the same. */
+import type { Notification } from '@proxpanel/contracts/cluster/notification-ledger';
 import { z } from 'zod';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
@@ -8,13 +8,13 @@ import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say'
 import { saidSchema } from '@proxpanel/contracts/primitives';
 import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/own-blockers';
 import { afterFailover, afterSwitchover, isOpen } from '@proxpanel/failover/notifications/incident';
-import { MAX_MESSAGE_AGE_MS } from '@proxpanel/failover/notifications/outbox';
+import { MAX_NOTIFICATION_AGE_MS } from '@proxpanel/failover/notifications/outbox';
 import { ownPromotions } from '../observing/promotions.ts';
 import type { NotificationsContext } from './context.ts';
 import { changeLedger, enqueue, isQueued, scopeOf } from './ledger.ts';
 
 const MAX_EVENTS = 10;
-/** The pause after a failover is recorded after its event, and the message tells of it. A later step may hang, though. */
+/** The pause after a failover is recorded after its event, and the notification tells of it. A later step may hang, though. */
 const MAX_OPERATION_WAIT_MS = 10_000;
 const detailsSchema = z.object({
   term: z.int().catch(0),
@@ -42,7 +42,7 @@ export async function announcePromotions(context: NotificationsContext, channels
     const ageMs = context.clock.nowMs() - Date.parse(event.at);
     if (context.lock.running() !== null && Math.abs(ageMs) < MAX_OPERATION_WAIT_MS) break;
     newest = Math.max(newest, details.term);
-    if (ageMs < MAX_MESSAGE_AGE_MS && !isQueued(context, event.id)) announce(context, channels, event, details);
+    if (ageMs < MAX_NOTIFICATION_AGE_MS && !isQueued(context, event.id)) announce(context, channels, event, details);
   }
   changeLedger(context, { term: newest });
 }
@@ -62,7 +62,7 @@ function announce(
     ? afterSwitchover(before, term)
     : { incident: afterFailover(before, term, { nowMs: Date.parse(event.at), scope: scopeOf(context) }), tells: true };
   changeLedger(context, { incident });
-  const message: Message = {
+  const notification: Notification = {
     id: event.id,
     type: isPlanned ? 'switchover.completed' : 'failover.completed',
     at_ms: Date.parse(event.at),
@@ -74,10 +74,10 @@ function announce(
       incident_id: isOpen(incident) ? incident.id : null,
     },
   };
-  enqueue(context, channels, message, tells ? 'all' : 'programs');
+  enqueue(context, channels, notification, tells ? 'all' : 'programs');
 }
 
-type Words = Pick<Message, 'title' | 'text'>;
+type Words = Pick<Notification, 'title' | 'text'>;
 
 function saySwitchover({ message, actor }: ClusterEvent, { said, reason, goes_back: goesBack }: Details): Words {
   const [title] = headlineAndRest({ sentence: message, said });

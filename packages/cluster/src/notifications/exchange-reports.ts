@@ -7,7 +7,7 @@ import { otherPeers, targetOf } from '../state/membership.ts';
 import type { NotificationsContext } from './context.ts';
 import { changeLedger, identityOf, putEntries } from './ledger.ts';
 
-/** Short, because the message about a lost main waits for the call to it. */
+/** Short, because the notification about a lost main waits for the call to it. */
 const REPORT_LIMIT_MS = 1_500;
 const LEDGER_LIMIT_MS = 5_000;
 
@@ -16,7 +16,7 @@ export function ownNotificationReport({ memory, own }: NotificationsContext): No
   return { ...memory.ownConditions.view, hears: [...memory.notificationReports.keys()], revision };
 }
 
-/** The lowest id sends, whatever its role. A server leaves its messages only to a member that hears it. */
+/** The lowest id sends, whatever its role. A server leaves its notifications only to a member that hears it. */
 export function isSender(context: NotificationsContext): boolean {
   const { nodeId } = identityOf(context);
   return ![...context.memory.notificationReports].some(([id, { hears }]) => id < nodeId && hears.includes(nodeId));

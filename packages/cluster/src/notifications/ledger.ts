@@ -1,8 +1,8 @@
 /** Reads and changes this server's copy of the alerts and the outbox. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Entry, Ledger, Message } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Entry, Ledger, Notification } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, Delivery } from '@proxpanel/contracts/cluster/notifications';
-import type { Audience } from '@proxpanel/failover/notifications/messages';
+import type { Audience } from '@proxpanel/failover/notifications/plan-notifications';
 import { mergeEntries } from '@proxpanel/failover/notifications/outbox';
 import type { NotificationsContext } from './context.ts';
 
@@ -45,8 +45,8 @@ export function scopeOf({ nodeFile }: NotificationsContext): string {
   return `${membership?.cluster_id.slice(0, 8) ?? 'standalone'}-${String(membership?.term ?? 0)}`;
 }
 
-export function isQueued({ memory }: NotificationsContext, messageId: string): boolean {
-  return memory.outbox.ledger.entries.some(({ message }) => message.id === messageId);
+export function isQueued({ memory }: NotificationsContext, notificationId: string): boolean {
+  return memory.outbox.ledger.entries.some(({ message: notification }) => notification.id === notificationId);
 }
 
 function audienceOf(channel: Channel): Audience {
@@ -56,28 +56,28 @@ function audienceOf(channel: Channel): Audience {
 export function enqueue(
   context: NotificationsContext,
   channels: readonly Channel[],
-  message: Message,
+  notification: Notification,
   audience: Audience = 'all',
 ): void {
   const addressed = channels.filter((channel) => audience === 'all' || audienceOf(channel) === audience);
   putEntries(
     context,
-    addressed.map((channel) => newEntry(context, channel, message)),
+    addressed.map((channel) => newEntry(context, channel, notification)),
   );
 }
 
-/** Puts a delivered test message into the delivery log, where every member sees that the channel works. */
-export function logTestMessage(context: NotificationsContext, channel: Channel, message: Message): void {
+/** Puts a delivered test notification into the delivery log, where every member sees that the channel works. */
+export function logTestNotification(context: NotificationsContext, channel: Channel, notification: Notification): void {
   // The test came after the channel's last change, also if that was stamped by a clock that is ahead.
   const atMs = Math.max(context.clock.nowMs(), Date.parse(channel.updated_at));
   putEntries(context, [
-    { ...newEntry(context, channel, message), state: 'delivered', attempts: 1, last_attempt_ms: atMs },
+    { ...newEntry(context, channel, notification), state: 'delivered', attempts: 1, last_attempt_ms: atMs },
   ]);
 }
 
-function newEntry(context: NotificationsContext, { id, name }: Channel, message: Message): Entry {
+function newEntry(context: NotificationsContext, { id, name }: Channel, notification: Notification): Entry {
   return {
-    message,
+    message: notification,
     channel_id: id,
     channel_name: name,
     server_name: identityOf(context).name,
@@ -90,16 +90,18 @@ function newEntry(context: NotificationsContext, { id, name }: Channel, message:
 }
 
 export function listDeliveries({ memory }: NotificationsContext): Delivery[] {
-  return memory.outbox.ledger.entries.toReversed().map(({ message, last_attempt_ms: lastMs, ...entry }) => ({
-    message_id: message.id,
-    channel_id: entry.channel_id,
-    channel_name: entry.channel_name,
-    server_name: entry.server_name,
-    title: message.title,
-    state: entry.state,
-    attempts: entry.attempts,
-    created_at: new Date(message.at_ms).toISOString(),
-    last_attempt_at: lastMs === null ? null : new Date(lastMs).toISOString(),
-    cause: entry.cause,
-  }));
+  return memory.outbox.ledger.entries
+    .toReversed()
+    .map(({ message: notification, last_attempt_ms: lastMs, ...entry }) => ({
+      message_id: notification.id,
+      channel_id: entry.channel_id,
+      channel_name: entry.channel_name,
+      server_name: entry.server_name,
+      title: notification.title,
+      state: entry.state,
+      attempts: entry.attempts,
+      created_at: new Date(notification.at_ms).toISOString(),
+      last_attempt_at: lastMs === null ? null : new Date(lastMs).toISOString(),
+      cause: entry.cause,
+    }));
 }

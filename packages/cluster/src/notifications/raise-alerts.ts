@@ -1,7 +1,7 @@
-/** Feeds the conditions to the alert decisions, and queues their messages. */
+/** Feeds the conditions to the alert decisions, and queues their notifications. */
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { planMessages } from '@proxpanel/failover/notifications/messages';
+import { planNotifications } from '@proxpanel/failover/notifications/plan-notifications';
 import { situationOf } from '@proxpanel/failover/notifications/situation';
 import { viewConditions } from '@proxpanel/failover/notifications/report-conditions';
 import { otherPeers } from '../state/membership.ts';
@@ -24,7 +24,7 @@ export function observeConditions(context: NotificationsContext): void {
   };
 }
 
-export function planAlerts(context: NotificationsContext): ReturnType<typeof planMessages> {
+export function planAlerts(context: NotificationsContext): ReturnType<typeof planNotifications> {
   const { ownConditions, notificationReports: reports, outbox, probes } = context.memory;
   const { membership } = context.nodeFile.get();
   const self = identityOf(context);
@@ -34,7 +34,7 @@ export function planAlerts(context: NotificationsContext): ReturnType<typeof pla
     const report = reports.get(nodeId);
     return report === undefined ? [] : [{ ...report, nodeId, name }];
   });
-  return planMessages(outbox.ledger, {
+  return planNotifications(outbox.ledger, {
     scope: scopeOf(context),
     losslessFailoverMs: losslessFailoverMs(context),
     nowMs: context.clock.nowMs(),
@@ -52,8 +52,8 @@ function losslessFailoverMs({ memory: { newestChecklist: list } }: Notifications
 }
 
 export function raiseAlerts(context: NotificationsContext, channels: readonly Channel[]): void {
-  const { messages, ...state } = planAlerts(context);
+  const { notifications, ...state } = planAlerts(context);
   changeLedger(context, state);
-  for (const { audience, ...message } of messages)
-    enqueue(context, channels, { ...message, id: context.random.uuid() }, audience);
+  for (const { audience, ...notification } of notifications)
+    enqueue(context, channels, { ...notification, id: context.random.uuid() }, audience);
 }

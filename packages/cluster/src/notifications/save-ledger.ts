@@ -5,7 +5,7 @@ import type { NotificationPorts, NotificationsContext } from './context.ts';
 const MAX_WAIT_MS = 500;
 const RETRY_AFTER_MS = 10_000;
 
-/** Returns a function that stores the ledger if it has changed. A full or hanging disk must not stop the message about it. */
+/** Returns a function that stores the ledger if it has changed. A full or hanging disk must not stop the notification about it. */
 export function createLedgerSaver(context: NotificationsContext, { file }: NotificationPorts): () => Promise<void> {
   const { outbox } = context.memory;
   let saved = outbox.revision;

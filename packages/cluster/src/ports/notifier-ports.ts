@@ -4,7 +4,7 @@ import type { HeartbeatCall, NotificationSettings } from '@proxpanel/contracts/c
 import type { Reason } from '@proxpanel/contracts/primitives';
 
 /** Plain text in the channel's language. Each sender escapes and shortens it for its own format. */
-export interface OutgoingMessage {
+export interface OutgoingNotification {
   /** The same in every attempt. Letters, digits, `-` and `_`. */
   readonly id: string;
   /** A webhook's `type`. */
@@ -35,7 +35,7 @@ export interface NotifierPort {
   /** From memory. Includes disabled channels. */
   settings(): NotificationSettings;
   /** One attempt with a time limit. Never throws. */
-  send(channelId: string, message: OutgoingMessage, signal: AbortSignal): Promise<SendResult>;
+  send(channelId: string, notification: OutgoingNotification, signal: AbortSignal): Promise<SendResult>;
   /** Calls the heartbeat URL once, and keeps the result for `settings`. null: there is no URL. Never throws. */
   pingHeartbeat(signal: AbortSignal): Promise<HeartbeatCall | null>;
 }

@@ -8,7 +8,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { startLoops } from './start-loops.ts';
 import { createNotificationsMemory, type NotificationPorts } from '../notifications/context.ts';
 import { ownNotificationReport } from '../notifications/exchange-reports.ts';
-import type { OutgoingMessage, SendResult } from '../ports/notifier-ports.ts';
+import type { OutgoingNotification, SendResult } from '../ports/notifier-ports.ts';
 import { movingClock } from './moving-clock.ts';
 import { recordingLog } from './node-file.ts';
 import { BOOT_MS, NOW_MS, seenByMain } from './seen-cluster.ts';
@@ -23,7 +23,7 @@ const channel = (settings: object): Channel =>
 export const WEBHOOK = channel({ kind: 'webhook', url_host: 'example.com', signed: false });
 export const TELEGRAM = channel({ kind: 'telegram', chat_id: '1' });
 
-type Sent = OutgoingMessage & { readonly nodeId: number; readonly channelId: string };
+type Sent = OutgoingNotification & { readonly nodeId: number; readonly channelId: string };
 
 function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: Sent[], channels: Channel[]) {
   const { context, membership } = seenByMain([{}], { node_id: nodeId, cluster_id: CLUSTER_ID });
@@ -44,12 +44,12 @@ function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: Se
     notifier: {
       settings: () => ({ channels, heartbeat: null }),
       pingHeartbeat: () => Promise.resolve(null),
-      send(channelId, message) {
+      send(channelId, notification) {
         if (outside.greylists) {
-          if (message.reached === undefined) sent.push({ ...message, nodeId, channelId });
-          return Promise.resolve({ ...DEFERRED, reached: message.reached === undefined ? ['day@isp.test'] : [] });
+          if (notification.reached === undefined) sent.push({ ...notification, nodeId, channelId });
+          return Promise.resolve({ ...DEFERRED, reached: notification.reached === undefined ? ['day@isp.test'] : [] });
         }
-        if (outside.result === UP) sent.push({ ...message, nodeId, channelId });
+        if (outside.result === UP) sent.push({ ...notification, nodeId, channelId });
         return Promise.resolve(outside.result);
       },
     },
@@ -91,9 +91,10 @@ export async function notifyingPair(channels: Channel[]) {
     Object.assign(server.context, { peers: { call } });
     server.start();
   }
-  const messagesIn = (ms: number) => clock.runFor(ms).then(() => sent.splice(0));
-  const sentIn = async (ms: number) => (await messagesIn(ms)).map(({ nodeId, title }) => `${String(nodeId)} ${title}`);
+  const notificationsIn = (ms: number) => clock.runFor(ms).then(() => sent.splice(0));
+  const sentIn = async (ms: number) =>
+    (await notificationsIn(ms)).map(({ nodeId, title }) => `${String(nodeId)} ${title}`);
   const bothSee = (...conditions: Condition[]) => [one, two].map((server) => server.see(...conditions));
   await sentIn(MINUTE);
-  return { one, two, clock, messagesIn, sentIn, bothSee };
+  return { one, two, clock, notificationsIn, sentIn, bothSee };
 }

@@ -30,7 +30,7 @@ const alertSchema = z.object({
   flaps: z.int(),
   /** The servers that have seen it. Only they can tell that it has ended. Not the witnesses of the isolation checks. */
   witnesses: nodeIdsSchema,
-  /** The critical codes that have had their message. That of an outage counts only while the outage lasts. */
+  /** The critical codes that have had their notification. That of an outage counts only while the outage lasts. */
   announced: z.array(z.string()).readonly(),
   /** Missing: an older panel has raised or copied it. */
   incident_id: z.string().optional(),
@@ -45,7 +45,7 @@ const situationSchema = reportedConditionSchema.extend({
   rank: rankSchema,
   level: z.enum(verdictLevels),
   term: z.int(),
-  /** The same as long as people need no new message. */
+  /** The same as long as people need no new notification. */
   stage: z.string(),
   lasted_ms: z.number(),
 });
@@ -60,7 +60,7 @@ const incidentSchema = z.object({
   began_ms: z.number(),
   ended_ms: z.number().nullable(),
   flaps: z.int(),
-  /** What the last message to people has said. null: there was none yet. */
+  /** What the last notification to people has said. null: there was none yet. */
   told: z.object({ stage: z.string(), rank: rankSchema, term: z.int() }).nullable(),
 });
 export type Incident = z.infer<typeof incidentSchema>;
@@ -87,11 +87,11 @@ const entrySchema = z.object({
   reached: z.array(z.string()).readonly().optional(),
 });
 export type Entry = z.infer<typeof entrySchema>;
-export type Message = Entry['message'];
+export type Notification = Entry['message'];
 
 export const ledgerSchema = z.object({
   cluster_id: z.string().nullable(),
-  /** Promotions up to this term need no more message. null: no channel is enabled. */
+  /** Promotions up to this term need no more notification. null: no channel is enabled. */
   term: z.int().nullable(),
   alarms: z.array(alertSchema),
   entries: z.array(entrySchema),
@@ -103,7 +103,7 @@ export const ledgerSchema = z.object({
 export type Ledger = z.infer<typeof ledgerSchema>;
 
 export const notificationReportSchema = z.object({
-  /** The conditions that have lasted long enough for a message. */
+  /** The conditions that have lasted long enough for a notification. */
   due: z.array(reportedConditionSchema).readonly(),
   /** The keys of all true conditions, because a suppressed one has not ended. */
   present: z.array(z.string()).readonly(),

@@ -1,4 +1,4 @@
-/** Decides when people get a message about writes and failover, and when that incident ends (docs/notifications.md#incidents). */
+/** Decides when people get a notification about writes and failover, and when that incident ends (docs/notifications.md#incidents). */
 import type { Incident, Situation } from '@proxpanel/contracts/cluster/notification-ledger';
 import { compareRanks } from '../health/harm.ts';
 import { FLAP_WINDOW_MS, flapsAfter, isFlapping } from './flapping.ts';
@@ -54,7 +54,7 @@ export function decideIncident(
     told: { stage, rank, term },
     ended_ms: state === 'calm' ? nowMs : null,
   };
-  // Nobody has heard of the beginning; or the message about a departure has said that no spare is left.
+  // Nobody has heard of the beginning; or the notification about a departure has said that no spare is left.
   return { incident: next, tells: state !== 'calm' || (incident.told !== null && level !== 'unprotected') };
 }
 
@@ -72,7 +72,7 @@ function isNews(incident: Incident, situation: Situation, { isDue, isNewOutage }
   return situation.lasted_ms >= (isGood && isFlapping(incident) ? FLAP_WINDOW_MS : SETTLE_MS[state]);
 }
 
-/** A failover has a message of its own, and is an incident even if no alert came before it. */
+/** A failover has a notification of its own, and is an incident even if no alert came before it. */
 export function afterFailover(
   before: Incident | undefined,
   term: number,
@@ -84,7 +84,7 @@ export function afterFailover(
   return { ...incident, version: incident.version + 1, flaps: 0, told };
 }
 
-/** `tells` is false for going back to an old main: that is one step of a repair, and the next message names the new main. */
+/** `tells` is false for going back to an old main: that is one step of a repair, and the next notification names the new main. */
 export function afterSwitchover(
   before: Incident | undefined,
   term: number,

@@ -1,9 +1,9 @@
-/** The outbox, which is also the delivery log: one entry for each message and channel (docs/notifications.md#delivery). */
+/** The outbox, which is also the delivery log: one entry for each notification and channel (docs/notifications.md#delivery). */
 import type { Entry } from '@proxpanel/contracts/cluster/notification-ledger';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Reason } from '@proxpanel/contracts/primitives';
 
-export const MAX_MESSAGE_AGE_MS = 3 * 86_400_000;
+export const MAX_NOTIFICATION_AGE_MS = 3 * 86_400_000;
 const MAX_PENDING_PER_CHANNEL = 100;
 const MAX_FINISHED = 200;
 /** After this time every server tries, because the sender alone may be unable to reach the receiver. */
@@ -34,7 +34,7 @@ export function expireEntries(entries: readonly Entry[], nowMs: number): Entry[]
     if (entry.state !== 'pending') return entry;
     const count = (counts.get(entry.channel_id) ?? 0) + 1;
     counts.set(entry.channel_id, count);
-    if (count <= MAX_PENDING_PER_CHANNEL && nowMs - entry.message.at_ms < MAX_MESSAGE_AGE_MS) return entry;
+    if (count <= MAX_PENDING_PER_CHANNEL && nowMs - entry.message.at_ms < MAX_NOTIFICATION_AGE_MS) return entry;
     const cause = { code: 'expired', ...say('The message waited too long, or the outbox was full.') };
     return { ...entry, state: 'failed', cause };
   };
@@ -50,9 +50,9 @@ export function nextEntry(
   channelId: string,
   { nodeId, isSender, nowMs }: { readonly nodeId: number; readonly isSender: boolean; readonly nowMs: number },
 ): Entry | undefined {
-  const open = entries.filter(({ channel_id: id, state, refused, message }) => {
+  const open = entries.filter(({ channel_id: id, state, refused, message: notification }) => {
     if (id !== channelId || state === 'delivered') return false;
-    const ageMs = nowMs - message.at_ms;
+    const ageMs = nowMs - notification.at_ms;
     if (state === 'pending') return isSender || ageMs >= HELP_AFTER_MS;
     // A mail relay may refuse one server's address and accept another's.
     return refused.length > 0 && !refused.includes(nodeId) && ageMs < HELP_AFTER_MS;

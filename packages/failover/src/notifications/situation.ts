@@ -1,4 +1,4 @@
-/** Sums up who takes writes and who could take over. Messages to people tell this, and not each condition (docs/notifications.md#incidents). */
+/** Sums up who takes writes and who could take over. Notifications to people tell this, and not each condition (docs/notifications.md#incidents). */
 import type { Situation, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -6,7 +6,7 @@ import { traitsOf } from '../health/conditions.ts';
 import { compareHarm } from '../health/harm.ts';
 import { reportCondition } from './report-conditions.ts';
 
-/** What the message about a failover has told. */
+/** What the notification about a failover has told. */
 export const STAGE_AFTER_FAILOVER = stageOf('no_spare', 'spare_away', null);
 
 function stageOf(rank: Situation['rank'], name: string, resumesAt: string | null): string {

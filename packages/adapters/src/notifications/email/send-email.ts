@@ -1,5 +1,5 @@
 /** Sends a plain-text e-mail by SMTP. */
-import type { Failure, OutgoingMessage, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
+import type { Failure, OutgoingNotification, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import { plainText } from '../plain-text.ts';
 import { once } from 'node:events';
 import { connect } from 'node:net';
@@ -22,11 +22,11 @@ const recipientsSchema = z.object({
 
 export async function sendEmail(
   target: EmailTarget,
-  message: OutgoingMessage,
+  notification: OutgoingNotification,
   signal: AbortSignal,
 ): Promise<SendResult> {
   const { host, port, security, username, password, from } = target;
-  const to = target.to.filter((address) => message.reached?.includes(address) !== true);
+  const to = target.to.filter((address) => notification.reached?.includes(address) !== true);
   // The recipient who was waiting has been removed from the channel.
   if (to.length === 0) return DELIVERED;
   refuseLinkLocal(host);
@@ -47,9 +47,9 @@ export async function sendEmail(
       from,
       to: target.to,
       envelope: { from, to },
-      subject: message.title,
-      text: plainText(message),
-      messageId: `<${message.id}${from.slice(from.indexOf('@'))}>`,
+      subject: notification.title,
+      text: plainText(notification),
+      messageId: `<${notification.id}${from.slice(from.indexOf('@'))}>`,
       headers: { 'Auto-Submitted': 'auto-generated' },
     });
     const { data } = recipientsSchema.safeParse(await untilAborted(signal, sending));

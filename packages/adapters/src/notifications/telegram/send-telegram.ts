@@ -1,5 +1,5 @@
 /** Sends through Telegram's Bot API. Without a parse mode, names are never markup. */
-import type { OutgoingMessage, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
+import type { OutgoingNotification, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import { plainText } from '../plain-text.ts';
 import { z } from 'zod';
 import { chunksOf, readBody } from '@proxpanel/cluster/ports/shared/http-request';
@@ -22,10 +22,10 @@ interface TelegramTarget {
 
 export function sendTelegram(
   target: TelegramTarget,
-  message: OutgoingMessage,
+  notification: OutgoingNotification,
   signal: AbortSignal,
 ): Promise<SendResult> {
-  const text = plainText(message, MAX_LENGTH);
+  const text = plainText(notification, MAX_LENGTH);
   const body = JSON.stringify({ chat_id: target.chatId, text, link_preview_options: { is_disabled: true } });
   const url = `${target.apiUrl}/bot${target.token}/sendMessage`;
   return callReceiver(url, { method: 'POST', headers: {}, body, signal }, async (reply) => {
@@ -39,7 +39,7 @@ export function sendTelegram(
     if (parameters.migrate_to_chat_id !== undefined && target.hasMigrated === undefined) {
       return sendTelegram(
         { ...target, chatId: String(parameters.migrate_to_chat_id), hasMigrated: true },
-        message,
+        notification,
         signal,
       );
     }

@@ -25,7 +25,7 @@ const AWAY = { answers: false, streams: false, silentMs: 20_000 };
 async function aCluster() {
   const pair = await notifyingPair([TELEGRAM, WEBHOOK]);
   const servers = [pair.one, pair.two];
-  const events: Awaited<ReturnType<typeof pair.messagesIn>> = [];
+  const events: Awaited<ReturnType<typeof pair.notificationsIn>> = [];
   /** Server `self` sees these facts, while it takes `main` for main. */
   const see = (self: number, main: number, facts: Partial<VerdictFacts> = {}, copy: Partial<CopyFacts> = {}) => {
     const copies = [copyFacts({ nodeId: 3 - main, name: NAMES[3 - main] ?? '', ...copy })];
@@ -66,9 +66,9 @@ async function aCluster() {
     }
   };
   const told = async (ms: number) => {
-    const messages = await pair.messagesIn(ms);
-    events.push(...messages.filter(({ channelId }) => channelId === WEBHOOK.id));
-    return messages.filter(({ channelId }) => channelId === TELEGRAM.id);
+    const notifications = await pair.notificationsIn(ms);
+    events.push(...notifications.filter(({ channelId }) => channelId === WEBHOOK.id));
+    return notifications.filter(({ channelId }) => channelId === TELEGRAM.id);
   };
   const titles = async (ms: number) => (await told(ms)).map(({ title }) => title);
   bothSee(1);
@@ -79,7 +79,7 @@ const LOST = { loss: lossFacts({ takesOverAt: AT }) };
 const TOOK_OVER = { ...PAUSED, checklist: checklistFacts({ awaitedNodeId: 1 }) };
 const QUESTION = expect.stringMatching(/^Critical: Is Beirut still serving customers\?/);
 
-test('a failover and a harmless return are four messages, and the last two tell of the pause and its end', async () => {
+test('a failover and a harmless return are four notifications, and the last two tell of the pause and its end', async () => {
   const { one, two, clock, see, bothSee, promote, setLink, told, titles, events } = await aCluster();
   await one.stop();
   see(2, 1, LOST);
@@ -116,7 +116,7 @@ test('a failover and a harmless return are four messages, and the last two tell 
 test.each([
   ['stays', 2],
   ['goes back', 1],
-])('a split brain after which the new main %s is six messages of one incident', async (_, main) => {
+])('a split brain after which the new main %s is six notifications of one incident', async (_, main) => {
   const { see, bothSee, diverge, promote, setLink, titles, events } = await aCluster();
   setLink(false);
   see(1, 1, {}, AWAY);
@@ -222,7 +222,7 @@ test('a fault of a component that turns into another has one "Resolved"', async 
   expect(new Set(events.map(({ data }) => data['incident_id'])).size).toBe(1);
 });
 
-test('the removal of a lost secondary is the last message of its incident', async () => {
+test('the removal of a lost secondary is the last notification of its incident', async () => {
   const { one, two, see, told, titles } = await aCluster();
   await two.stop();
   see(1, 1, {}, AWAY);

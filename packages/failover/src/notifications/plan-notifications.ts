@@ -1,9 +1,9 @@
-/** Makes the messages of one moment: events for programs, and few messages for people (docs/notifications.md#messages). */
+/** Makes the notifications of one moment: events for programs, and few notifications for people (docs/notifications.md#messages). */
 import type {
   Alert,
   Incident,
   Ledger,
-  Message,
+  Notification,
   ReportedCondition,
   Situation,
 } from '@proxpanel/contracts/cluster/notification-ledger';
@@ -17,20 +17,20 @@ import { commonSituation } from './situation.ts';
 
 /** `programs` are standard webhooks. `people` are all other channels. */
 export type Audience = 'people' | 'programs' | 'all';
-export type PlannedMessage = Omit<Message, 'id'> & { readonly audience: Audience };
+export type PlannedNotification = Omit<Notification, 'id'> & { readonly audience: Audience };
 
-export interface MessageFacts extends AlertFacts {
+export interface NotificationFacts extends AlertFacts {
   /** Begins the id of a new incident. The same on all members. */
   readonly scope: string;
   /** When the last failover was made, if the old main has proved to have no row that main lacks. */
   readonly losslessFailoverMs: number | null;
 }
 
-type Plan = Pick<Ledger, 'alarms' | 'incident'> & { readonly messages: PlannedMessage[] };
+type Plan = Pick<Ledger, 'alarms' | 'incident'> & { readonly notifications: PlannedNotification[] };
 
 const isAboutWrites = (condition: ReportedCondition): boolean => groupOf(condition) === 'availability';
 
-export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts: MessageFacts): Plan {
+export function planNotifications(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts: NotificationFacts): Plan {
   const { nowMs, scope, views } = facts;
   const { changes, ...decided } = decideAlerts(ledger.alarms, facts);
   const situation = commonSituation(views);
@@ -49,7 +49,7 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
   const alerts = decided.alerts.map((alert) =>
     alert.ended_ms === null ? { ...alert, incident_id: idOf(alert) } : alert,
   );
-  const messages = changes.map((change): PlannedMessage => {
+  const notifications = changes.map((change): PlannedNotification => {
     const { key, code, node_id: nodeId, subject, severity } = change.alert.sighting;
     const data = { key, code, node_id: nodeId, subject, severity, incident_id: idOf(change.alert) };
     const words = isAboutWrites(change.alert.sighting)
@@ -64,7 +64,7 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
       facts,
     );
     const text = inTurn(words.text, say('Reported by {name}.', situation.by));
-    messages.push({
+    notifications.push({
       audience: 'people',
       type: 'incident.changed',
       at_ms: nowMs,
@@ -73,7 +73,7 @@ export function planMessages(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts:
       data: { incident_id: incident.id },
     });
   }
-  return { alarms: alerts, incident, messages };
+  return { alarms: alerts, incident, notifications };
 }
 
 /** An alert of a component joins the incident of its oldest open relative. */
@@ -91,7 +91,7 @@ function relativesOf({ sighting: condition }: Alert, alerts: readonly Alert[]): 
   );
 }
 
-type Words = Pick<PlannedMessage, 'audience' | 'title' | 'text'>;
+type Words = Pick<PlannedNotification, 'audience' | 'title' | 'text'>;
 
 /** An end says "Resolved" only if the cluster is well. Otherwise it says what holds now. */
 function eventAboutWrites({ type, title, text, alert }: AlertChange, situation: Situation | null): Words {
@@ -112,7 +112,11 @@ function turnedInto(title: Sentence, { sighting: condition }: Alert): Omit<Words
 }
 
 /** @param incident with what was told before. */
-function tell(situation: Situation, incident: Incident, { losslessFailoverMs }: MessageFacts): Omit<Words, 'audience'> {
+function tell(
+  situation: Situation,
+  incident: Incident,
+  { losslessFailoverMs }: NotificationFacts,
+): Omit<Words, 'audience'> {
   const { state, level, title, text } = situation;
   const { told } = incident;
   const isBetter = told !== null && compareRanks(situation, told) > 0;

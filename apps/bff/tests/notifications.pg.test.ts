@@ -46,7 +46,7 @@ function waitForLog(server: TestServer, describe: string, until: (log: Delivery[
 
 const isDelivered = ({ state }: Delivery): boolean => state === 'delivered';
 
-test('five good switchovers give five messages and no alert', async () => {
+test('five good switchovers give five notifications and no alert', async () => {
   for (let round = 0; round < 5; round += 1) {
     const { secondary } = await waitUntilSettled(pair);
     await waitForOperation(pair, secondary, await askToSwitch(pair, secondary));

@@ -9,7 +9,7 @@ import {
   retryPauseMs,
   whyChannelFails,
 } from '@proxpanel/failover/notifications/outbox';
-import type { OutgoingMessage } from '../ports/notifier-ports.ts';
+import type { OutgoingNotification } from '../ports/notifier-ports.ts';
 import { ownEndpoints } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationPorts, NotificationsContext } from './context.ts';
@@ -42,7 +42,7 @@ export function createCourier(context: NotificationsContext, ports: Notification
     const attempts = entry.attempts + 1;
     context.memory.deliveryCounts[result.outcome] += 1;
     const reached = result.outcome === 'delivered' ? [] : [...(entry.reached ?? []), ...(result.reached ?? [])];
-    // A deferred recipient must not keep the next messages from the others.
+    // A deferred recipient must not keep the next notifications from the others.
     if (result.outcome === 'retry' && reached.length === 0) {
       const untilMs = bootMs(context) + retryPauseMs(attempts, result.afterMs);
       pauses.set(channel.id, { untilMs, updatedAt: channel.updated_at });
@@ -78,7 +78,7 @@ async function render(
   { loadRenderer }: NotificationPorts,
   { language }: Channel,
   { message: { id, type, title, text, data, at_ms: atMs }, reached }: Entry,
-): Promise<OutgoingMessage> {
+): Promise<OutgoingNotification> {
   const inWords = await loadRenderer(language);
   const at = new Date(atMs).toISOString();
   // The sender is the one server that is known to answer.
