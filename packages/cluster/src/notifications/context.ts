@@ -9,7 +9,7 @@ import type { NotifierPort } from '../ports/notifier-ports.ts';
 export interface NotificationsMemory {
   /** Outlasts a membership. */
   readonly outbox: { ledger: Ledger; revision: number };
-  /** Attempts by outcome since the panel's start, and the pending entries. */
+  /** Attempts by outcome since the panel's start, and the pending deliveries. */
   readonly deliveryCounts: { delivered: number; retry: number; final: number; queued: number };
   failingChannels: ComponentFacts['failingChannels'];
   /** null: not read yet. */

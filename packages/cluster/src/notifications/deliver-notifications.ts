@@ -1,11 +1,11 @@
 /** Sends the outbox. Each channel has one attempt at a time, and none waits for another. */
-import type { Entry } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { StoredDelivery } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import {
-  expireEntries,
+  expireDeliveries,
   hasDelivered,
-  nextEntry,
+  nextDelivery,
   retryPauseMs,
   whyChannelFails,
 } from '@proxpanel/failover/notifications/outbox';
@@ -14,7 +14,7 @@ import { ownEndpoints } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationPorts, NotificationsContext } from './context.ts';
 import { isSender } from './exchange-reports.ts';
-import { identityOf, putEntries } from './ledger.ts';
+import { identityOf, putDeliveries } from './ledger.ts';
 
 const STATES = { delivered: 'delivered', retry: 'pending', final: 'failed' } as const;
 
@@ -28,43 +28,43 @@ interface Courier {
 export function createCourier(context: NotificationsContext, ports: NotificationPorts): Courier {
   const running = new Map<string, Promise<unknown>>();
   const pauses = new Map<string, { untilMs: number; updatedAt: string }>();
-  const next = ({ id, updated_at: updatedAt }: Channel): Entry | undefined => {
+  const next = ({ id, updated_at: updatedAt }: Channel): StoredDelivery | undefined => {
     const pause = pauses.get(id);
     // A corrected channel is tried at once.
     if (running.has(id) || (pause?.updatedAt === updatedAt && bootMs(context) < pause.untilMs)) return undefined;
     const facts = { ...identityOf(context), isSender: isSender(context), nowMs: context.clock.nowMs() };
-    return nextEntry(context.memory.outbox.ledger.entries, id, facts);
+    return nextDelivery(context.memory.outbox.ledger.entries, id, facts);
   };
-  const attempt = async (channel: Channel, entry: Entry, signal: AbortSignal): Promise<void> => {
-    const result = await ports.notifier.send(channel.id, await render(context, ports, channel, entry), signal);
+  const attempt = async (channel: Channel, delivery: StoredDelivery, signal: AbortSignal): Promise<void> => {
+    const result = await ports.notifier.send(channel.id, await render(context, ports, channel, delivery), signal);
     if (signal.aborted && result.outcome !== 'delivered') return;
     const { nodeId, name } = identityOf(context);
-    const attempts = entry.attempts + 1;
+    const attempts = delivery.attempts + 1;
     context.memory.deliveryCounts[result.outcome] += 1;
-    const reached = result.outcome === 'delivered' ? [] : [...(entry.reached ?? []), ...(result.reached ?? [])];
+    const reached = result.outcome === 'delivered' ? [] : [...(delivery.reached ?? []), ...(result.reached ?? [])];
     // A deferred recipient must not keep the next notifications from the others.
     if (result.outcome === 'retry' && reached.length === 0) {
       const untilMs = bootMs(context) + retryPauseMs(attempts, result.afterMs);
       pauses.set(channel.id, { untilMs, updatedAt: channel.updated_at });
     }
-    const tried: Entry = {
-      ...entry,
+    const tried: StoredDelivery = {
+      ...delivery,
       attempts,
       server_name: name,
       state: STATES[result.outcome],
       last_attempt_ms: context.clock.nowMs(),
       cause: result.outcome === 'delivered' ? null : result.cause,
-      refused: result.outcome === 'final' ? [...entry.refused, nodeId] : entry.refused,
+      refused: result.outcome === 'final' ? [...delivery.refused, nodeId] : delivery.refused,
       ...(reached.length === 0 ? {} : { reached }),
     };
-    putEntries(context, [tried]);
+    putDeliveries(context, [tried]);
   };
   return {
     hasWork: (channel) => next(channel) !== undefined,
     start(channel, signal) {
-      const entry = next(channel);
-      if (entry === undefined) return;
-      const run = attempt(channel, entry, signal)
+      const delivery = next(channel);
+      if (delivery === undefined) return;
+      const run = attempt(channel, delivery, signal)
         .catch((error: unknown) => context.log.error({ err: error }, 'a notification could not be sent'))
         .finally(() => running.delete(channel.id));
       running.set(channel.id, run);
@@ -77,7 +77,7 @@ async function render(
   context: NotificationsContext,
   { loadRenderer }: NotificationPorts,
   { language }: Channel,
-  { message: { id, type, title, text, data, at_ms: atMs }, reached }: Entry,
+  { message: { id, type, title, text, data, at_ms: atMs }, reached }: StoredDelivery,
 ): Promise<OutgoingNotification> {
   const inWords = await loadRenderer(language);
   const at = new Date(atMs).toISOString();
@@ -102,11 +102,13 @@ export function reviewOutbox(context: NotificationsContext, channels: readonly C
   memory.deliveryCounts.queued = pending.length;
   if (pending.length > 0) {
     // A secondary may only not know the channel yet.
-    const isOff = (entry: Entry): boolean =>
-      !channels.some(({ id }) => id === entry.channel_id) && (channels.length === 0 || roles.view().writesAllowed);
+    const isOff = (delivery: StoredDelivery): boolean =>
+      !channels.some(({ id }) => id === delivery.channel_id) && (channels.length === 0 || roles.view().writesAllowed);
     const cause = { code: 'channel_off', ...say('The channel was removed or switched off.') };
-    const cancelled = pending.filter(isOff).map((entry): Entry => ({ ...entry, state: 'failed', cause }));
-    putEntries(context, [...expireEntries(pending, clock.nowMs()), ...cancelled]);
+    const cancelled = pending
+      .filter(isOff)
+      .map((delivery): StoredDelivery => ({ ...delivery, state: 'failed', cause }));
+    putDeliveries(context, [...expireDeliveries(pending, clock.nowMs()), ...cancelled]);
   }
   memory.enabledChannels = channels.map(({ id, name, updated_at: updatedAt }) => ({
     name,

@@ -5,7 +5,7 @@ import { mergeAlerts } from '@proxpanel/failover/notifications/alerts';
 import { mergeIncidents } from '@proxpanel/failover/notifications/incident';
 import { otherPeers, targetOf } from '../state/membership.ts';
 import type { NotificationsContext } from './context.ts';
-import { changeLedger, identityOf, putEntries } from './ledger.ts';
+import { changeLedger, identityOf, putDeliveries } from './ledger.ts';
 
 /** Short, because the notification about a lost main waits for the call to it. */
 const REPORT_LIMIT_MS = 1_500;
@@ -41,7 +41,7 @@ export async function exchangeReports(context: NotificationsContext, signal: Abo
               alarms: mergeAlerts(outbox.ledger.alarms, body.alarms),
               incident: mergeIncidents(outbox.ledger.incident, body.incident),
             });
-            putEntries(context, body.entries);
+            putDeliveries(context, body.entries);
           }
         }
         reports.set(peer.node_id, report.body);

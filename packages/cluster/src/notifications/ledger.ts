@@ -1,9 +1,9 @@
 /** Reads and changes this server's copy of the alerts and the outbox. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Entry, Ledger, Notification } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { StoredDelivery, Ledger, Notification } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel, Delivery } from '@proxpanel/contracts/cluster/notifications';
 import type { Audience } from '@proxpanel/failover/notifications/plan-notifications';
-import { mergeEntries } from '@proxpanel/failover/notifications/outbox';
+import { mergeDeliveries } from '@proxpanel/failover/notifications/outbox';
 import type { NotificationsContext } from './context.ts';
 
 export function changeLedger({ memory: { outbox } }: NotificationsContext, changes: Partial<Ledger>): void {
@@ -13,8 +13,8 @@ export function changeLedger({ memory: { outbox } }: NotificationsContext, chang
   outbox.revision += 1;
 }
 
-export function putEntries(context: NotificationsContext, entries: readonly Entry[]): void {
-  changeLedger(context, { entries: mergeEntries(context.memory.outbox.ledger.entries, entries) });
+export function putDeliveries(context: NotificationsContext, deliveries: readonly StoredDelivery[]): void {
+  changeLedger(context, { entries: mergeDeliveries(context.memory.outbox.ledger.entries, deliveries) });
 }
 
 /** A standalone server has the id 0. */
@@ -60,9 +60,9 @@ export function enqueue(
   audience: Audience = 'all',
 ): void {
   const addressed = channels.filter((channel) => audience === 'all' || audienceOf(channel) === audience);
-  putEntries(
+  putDeliveries(
     context,
-    addressed.map((channel) => newEntry(context, channel, notification)),
+    addressed.map((channel) => newDelivery(context, channel, notification)),
   );
 }
 
@@ -70,12 +70,12 @@ export function enqueue(
 export function logTestNotification(context: NotificationsContext, channel: Channel, notification: Notification): void {
   // The test came after the channel's last change, also if that was stamped by a clock that is ahead.
   const atMs = Math.max(context.clock.nowMs(), Date.parse(channel.updated_at));
-  putEntries(context, [
-    { ...newEntry(context, channel, notification), state: 'delivered', attempts: 1, last_attempt_ms: atMs },
+  putDeliveries(context, [
+    { ...newDelivery(context, channel, notification), state: 'delivered', attempts: 1, last_attempt_ms: atMs },
   ]);
 }
 
-function newEntry(context: NotificationsContext, { id, name }: Channel, notification: Notification): Entry {
+function newDelivery(context: NotificationsContext, { id, name }: Channel, notification: Notification): StoredDelivery {
   return {
     message: notification,
     channel_id: id,
@@ -92,16 +92,16 @@ function newEntry(context: NotificationsContext, { id, name }: Channel, notifica
 export function listDeliveries({ memory }: NotificationsContext): Delivery[] {
   return memory.outbox.ledger.entries
     .toReversed()
-    .map(({ message: notification, last_attempt_ms: lastMs, ...entry }) => ({
+    .map(({ message: notification, last_attempt_ms: lastMs, ...delivery }) => ({
       message_id: notification.id,
-      channel_id: entry.channel_id,
-      channel_name: entry.channel_name,
-      server_name: entry.server_name,
+      channel_id: delivery.channel_id,
+      channel_name: delivery.channel_name,
+      server_name: delivery.server_name,
       title: notification.title,
-      state: entry.state,
-      attempts: entry.attempts,
+      state: delivery.state,
+      attempts: delivery.attempts,
       created_at: new Date(notification.at_ms).toISOString(),
       last_attempt_at: lastMs === null ? null : new Date(lastMs).toISOString(),
-      cause: entry.cause,
+      cause: delivery.cause,
     }));
 }

@@ -1,4 +1,7 @@
-/** What members store and exchange about notifications. Codes are plain strings, because a newer member may know more. */
+/**
+ * What members store and exchange about notifications. Codes are plain strings, because a newer member may know more.
+ * Older members read the keys `sighting` (condition), `alarms` (alerts), `message` (notification) and `entries` (deliveries).
+ */
 import { z } from 'zod';
 import { ranks, verdictLevels } from '../health/verdict-levels.ts';
 import { reasonSchema, sentenceSchema } from '../primitives.ts';
@@ -65,7 +68,8 @@ const incidentSchema = z.object({
 });
 export type Incident = z.infer<typeof incidentSchema>;
 
-const entrySchema = z.object({
+/** One notification for one channel. */
+const storedDeliverySchema = z.object({
   message: z.object({
     id: z.string(),
     type: z.string(),
@@ -86,15 +90,15 @@ const entrySchema = z.object({
   /** The recipients of an e-mail who have it, although others do not. Missing: nobody, or an older panel has copied this. */
   reached: z.array(z.string()).readonly().optional(),
 });
-export type Entry = z.infer<typeof entrySchema>;
-export type Notification = Entry['message'];
+export type StoredDelivery = z.infer<typeof storedDeliverySchema>;
+export type Notification = StoredDelivery['message'];
 
 export const ledgerSchema = z.object({
   cluster_id: z.string().nullable(),
   /** Promotions up to this term need no more notification. null: no channel is enabled. */
   term: z.int().nullable(),
   alarms: z.array(alertSchema),
-  entries: z.array(entrySchema),
+  entries: z.array(storedDeliverySchema),
   /** Missing, like the next: there is none, or an older panel has written this. */
   incident: incidentSchema.optional(),
   /** The other members when this server last looked, so that main notices a departure. */
