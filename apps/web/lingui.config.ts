@@ -1,7 +1,7 @@
 import { defineConfig } from '@lingui/cli';
 import pageTexts from '@lingui/cli/api/extractors/babel';
 import { formatter } from '@lingui/format-po';
-import { serverTexts } from './server-texts.ts';
+import { retiredTexts, serverTexts } from './server-texts.ts';
 
 /** What the servers say, the page translates. */
 const servers = [
@@ -24,7 +24,7 @@ export default defineConfig({
       exclude: ['**/*.test.*', '**/testing/**'],
     },
   ],
-  extractors: [serverTexts, pageTexts],
+  extractors: [retiredTexts, serverTexts, pageTexts],
   // Without line numbers: otherwise each change of a file would also change the catalogs.
   format: formatter({ lineNumbers: false, printLinguiId: false }),
 });

@@ -22,6 +22,16 @@ export const serverTexts: Extractor = {
   },
 };
 
+/** Keeps the translations of texts that no code says any more, because stored events and older members still use them. */
+export const retiredTexts: Extractor = {
+  match: (file) => relative(repository, file) === 'packages/contracts/src/messages/retired-texts.json',
+  extract(file, json, found) {
+    for (const message of JSON.parse(json) as string[]) {
+      found({ id: String(generateMessageId(message)), message, origin: [file, 1] });
+    }
+  },
+};
+
 /** A part of a program's syntax tree. The names of its fields are those of ESTree. */
 type Syntax = Readonly<Record<string, unknown>>;
 

@@ -5,11 +5,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { registerHooks } from 'node:module';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describeInterface } from './describe-interface.ts';
 import { recordStoredData } from './record-stored-data.ts';
 import { buildRelease, recordedPath, releases } from './releases.ts';
+import { ARABIC_CATALOG, translatedServerTexts } from './server-texts.ts';
 
 // The sources import these files as text, as the build does it.
 registerHooks({
@@ -30,6 +31,10 @@ for (const release of named.length > 0 ? named : releases.filter((each) => !exis
   for (const [name, content] of Object.entries(files)) {
     await mkdir(dirname(recordedPath(release, name)), { recursive: true });
     await writeFile(recordedPath(release, name), content);
+  }
+  if (existsSync(join(tree, ARABIC_CATALOG))) {
+    const texts = gzipSync(JSON.stringify(translatedServerTexts(tree)), { level: 9 });
+    await writeFile(recordedPath('texts', `${release}.json.gz`), texts);
   }
   process.stdout.write(`Recorded ${release}: ${Object.keys(files).join(', ')}\n`);
 }

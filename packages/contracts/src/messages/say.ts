@@ -41,6 +41,8 @@ type ValuesOf<Text extends string> = Readonly<{ [Name in NameIn<Text>]: ValueOf<
  *
  * Write the text directly into the call. The page's build finds all these calls, and fails if a text has no translation
  * (apps/web/server-texts.ts). If a sentence differs from case to case, write a whole text for each case.
+ *
+ * Stored events keep the text as the key of its translation. If you reword or remove one, list it in `retired-texts.json`.
  */
 export function say<const Text extends string>(
   text: Text,
