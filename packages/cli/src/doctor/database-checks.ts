@@ -37,7 +37,7 @@ export function evaluateDisk(what: string, usage: DiskUsage | null): Finding {
   const { usedPercent, freeBytes } = usage;
   const sentence = `The disk of ${what} is ${String(Math.floor(usedPercent))} % full; ${bytesInWords(freeBytes)} are free.`;
   if (usedPercent < WARN_PERCENT) return ok('disk', sentence);
-  const fix = 'Free some room, or make the disk larger. A full disk ends PostgreSQL.';
+  const fix = 'Free some space, or make the disk larger. A full disk ends PostgreSQL.';
   return usedPercent < FULL_PERCENT ? warning('disk', sentence, fix) : fault('disk', sentence, fix);
 }
 

@@ -91,7 +91,7 @@ test('a repair that the panel began keeps only the WAL of the lost rows, so that
   const { bavail, bsize } = await statfs(own.dataDirectory);
   const requiredBytes = (bavail * bsize) / 1.8;
   const result = await fixture.run(await parted.write({ keepWalFrom: lsn, keepsOldData: true, requiredBytes }));
-  expect(result.output).toContain('too little room to keep the old data');
+  expect(result.output).toContain('too little free space to keep the old data');
   expect(result.output).toContain('only the WAL is kept');
   expect(result.exitCode).toBe(0);
   const saved = (await keptBeside(own)).find((name) => name.includes('.before-rejoin-')) ?? 'none';

@@ -37,7 +37,7 @@ test('a spent token: exit 3 before anything is changed', async ({ standing }) =>
 
 test.for([
   ['a slot that main does not have', { slotName: 'replica_77' }, 'no replication slot replica_77: main'],
-  ['a disk too small', { requiredBytes: 1e15 }, 'make room'],
+  ['a disk too small', { requiredBytes: 1e15 }, 'free some space'],
   ['a main that is not there', { mainPort: 1 }, 'cannot be reached from here'],
 ] as const)('%s is refused before anything is changed', async ([, changes, words], { standing }) => {
   const { fixture } = standing;

@@ -57,7 +57,7 @@ test.for([
 );
 
 test.for([
-  ['a disk too small', { requiredBytes: 1e15 }, 'make room'],
+  ['a disk too small', { requiredBytes: 1e15 }, 'free some space'],
   ['another major version', { postgresMajor: 99 }, 'both must have the same major version'],
   ['a slot that main does not have', { slotName: 'replica_77' }, 'Main has no replication slot replica_77'],
   ['a main that is not there', { mainPort: 1 }, 'cannot be reached from here'],

@@ -65,7 +65,7 @@ function diskOfPeer({ id, name, disk_percent: percent, is_self: isSelf }: NodeFa
     name,
     percent: Math.floor(percent),
   });
-  return { nodeId: id, subject: 'data', message, remedy: say('Free some room there, or make the disk larger.') };
+  return { nodeId: id, subject: 'data', message, remedy: say('Free some space there, or make the disk larger.') };
 }
 
 /** A slot whose program keeps up is no problem. The page of its server lists it. */

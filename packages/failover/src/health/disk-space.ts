@@ -57,5 +57,5 @@ export function sayHowFull({ name, usedPercent, freeBytes, lastsMs }: DiskRoom):
     state: say("The disk of the panel's own files is {percent} % full: {free_bytes} are left.", values),
   }[name];
   const end = lastsMs === null ? null : say('At the present rate, it is full in {left_ms}.', { left_ms: lastsMs });
-  return inTurn(full, end, say('Free some room there, or make the disk larger.'));
+  return inTurn(full, end, say('Free some space there, or make the disk larger.'));
 }

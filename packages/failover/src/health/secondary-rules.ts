@@ -147,7 +147,9 @@ const away: readonly VerdictRow[] = [
         released === 1
           ? say('{main} goes on.', { main })
           : say('{main} goes on, and keeps the WAL that {other} misses.', { main, other }),
-        fullInMs === null ? null : say('Its disk has room for about {full_in_ms} of it.', { full_in_ms: fullInMs }),
+        fullInMs === null
+          ? null
+          : say('Its disk has free space for about {full_in_ms} of it.', { full_in_ms: fullInMs }),
       ),
     ],
   }),

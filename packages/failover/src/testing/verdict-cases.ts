@@ -187,7 +187,7 @@ const OF_COPIES: Readonly<Record<string, Case>> = {
     facts: mainFacts({ ...copy({ ...away, diskFullInMs: 9 * 86_400_000 }), ...takeOver({ isOn: false }) }),
     level: 'at_risk',
     act: 'look_at_server',
-    says: /^Nobody can take over: .* silent for at least 3 min 20 s.*room for about 9 days of it\.$/,
+    says: /^Nobody can take over: .* silent for at least 3 min 20 s.*free space for about 9 days of it\.$/,
   },
   copy_away: {
     facts: mainFacts({ copies: [copyFacts(away), copyFacts({ nodeId: 3, name: 'Sidon' })] }),

@@ -53,7 +53,7 @@ export function createReserve(options: ReserveOptions): Reserve {
       }
       isWhole = true;
     } catch (error) {
-      log.warn({ reason: messageOf(error) }, 'no room could be kept for a full disk');
+      log.warn({ reason: messageOf(error) }, 'no space could be reserved for a full disk');
     }
   }
 

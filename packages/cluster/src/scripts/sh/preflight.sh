@@ -107,7 +107,7 @@ check_disk_room() {
   local needed
   needed=$(needed_kb)
   if [[ -n $AVAILABLE_KB ]] && ((AVAILABLE_KB < needed)); then
-    fail 2 "The disk of $DATA_DIR has $((AVAILABLE_KB / 1024)) MB free, and the clone needs $((needed / 1024)) MB beside the old data: make room."
+    fail 2 "The disk of $DATA_DIR has $((AVAILABLE_KB / 1024)) MB free, and the clone needs $((needed / 1024)) MB beside the old data: free some space."
   fi
 }
 

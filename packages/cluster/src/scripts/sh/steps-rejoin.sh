@@ -210,7 +210,7 @@ keep_only_wal() {
   [[ -n $KEEP_WAL_FROM ]] || return 0
   if [[ $KEEP_OLD_DATA == yes ]]; then
     if has_room_for_old_data; then return 0; fi
-    warn "The disk has too little room to keep the old data as a whole."
+    warn "The disk has too little free space to keep the old data as a whole."
   fi
   local segment_bytes first
   segment_bytes=$(control_datum 'Bytes per WAL segment')
