@@ -142,7 +142,7 @@ test('safety.md#replay: a restart that fails is said, and tried again only after
   await using secondary = await secondaryWith({ startFails: true });
   await expect(mendReplay(secondary.context)).rejects.toThrow(/did not start/);
   expect(inTurn(...secondary.context.memory.standingFaults.values()).sentence).toMatch(
-    /could not be mended.*did not start/,
+    /could not be fixed.*did not start/,
   );
   secondary.pass(50_000);
   await mendReplay(secondary.context);

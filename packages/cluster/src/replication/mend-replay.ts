@@ -45,7 +45,7 @@ export async function mendReplay(context: ReplicationContext): Promise<void> {
   } catch (error) {
     memory.standingFaults.set(
       FAULT,
-      say("The replay of main's WAL could not be mended: {fault}", { fault: messageOf(error) }),
+      say("The replay of main's WAL could not be fixed: {fault}", { fault: messageOf(error) }),
     );
     throw error;
   }

@@ -167,7 +167,7 @@ test('safety.md#replay: the fault of an interrupted restart stays until PostgreS
   await context.nodeFile.update((file) => ({ ...file, restarting_postgres_since: '2026-01-01T00:00:00.000Z' }));
   see(null);
   context.memory.replayMendedMs = 100_000;
-  context.memory.standingFaults.set('replay_restart', 'It could not be mended.');
+  context.memory.standingFaults.set('replay_restart', 'It could not be fixed.');
   await mendReplay(context);
   expect(context.memory.standingFaults.has('replay_restart')).toBe(true);
 });

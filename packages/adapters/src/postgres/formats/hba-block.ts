@@ -53,7 +53,7 @@ function withoutBlock(file: Buffer): Buffer {
     else if (!inside) kept.push(line);
   }
   if (inside) {
-    throw new Fault('HOST_FAULT', `pg_hba.conf holds a line "${BEGIN_PREFIX}" without its "${END}": mend it by hand.`);
+    throw new Fault('HOST_FAULT', `pg_hba.conf holds a line "${BEGIN_PREFIX}" without its "${END}": fix it by hand.`);
   }
   return Buffer.from(kept.join(''), 'latin1');
 }
