@@ -255,7 +255,9 @@ program
 
 program
   .command('arbiter-check')
-  .description('whether this server can use the arbiter, and whether strangers can; exit codes as for `doctor`')
+  .description(
+    'whether this server can use the arbiter, and whether unauthenticated clients can; exit codes as for `doctor`',
+  )
   .action(async () => {
     onlyLooks = true;
     exitCode = await runArbiterCheck(readCliEnvironment(givenEnvFile()), terminal);
