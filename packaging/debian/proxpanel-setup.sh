@@ -30,7 +30,7 @@ ADDRESS is the address at which the other server reaches this one. Repeat the fi
   --replace-data   joins although this server has subscribers of its own
   --key-is-lost    goes on although the passwords in the database cannot be decrypted
   --no-radius      does not set up FreeRADIUS, now or when the command is repeated
-  --radius         takes --no-radius back
+  --radius         undoes --no-radius
   --no-tls         the first set-up does not switch on TLS between the servers
 USAGE
 }

@@ -32,7 +32,7 @@ export async function answerDiscard(
     return hearCandidate(context, id, callerNodeId, givenUp);
   }
   if (callerNodeId !== membership.main_node_id && configuredRole(membership) !== 'main') {
-    throw new Fault('BAD_TOKEN', 'Only main may take back what it granted.');
+    throw new Fault('BAD_TOKEN', 'Only main may roll back a switchover that it granted.');
   }
   return discardOwn(context, id);
 }

@@ -140,7 +140,7 @@ export const askGrant =
     // new deadline here, before the request.
     if (remainingGrantMs(context, asked) < ASK_ANEW_MS) await askAnew(context, operation.id);
     if (requireHandover(context, 'candidate', operation.id).state !== 'asked') {
-      throw new Fault('GRANT_REFUSED', say('Main has taken it back.'));
+      throw new Fault('GRANT_REFUSED', say('Main has rolled the switchover back.'));
     }
     // All of main's WAL is here, so PostgreSQL needs its source no more. If it crashes before its promotion is recorded, it must
     // follow nobody: main may have the same timeline number by then, and other rows (docs/safety.md#histories).
@@ -226,7 +226,7 @@ const promoteWithinGrant: RunStep<SwitchoverContext> = async (context, operation
   // There must be no `await` between this check and `promotingId`. The answer to "discard" checks `promotingId` in the same
   // way, so only one of the two can continue.
   if (handover.state !== 'granted' || live.discardingId === operation.id) {
-    throw new Fault('GRANT_REFUSED', say('Main has taken it back.'));
+    throw new Fault('GRANT_REFUSED', say('Main has rolled the switchover back.'));
   }
   if (leftMs < LEAST_MS) throw new Fault('GRANT_REFUSED', say('The grant has run out.'));
   live.promotingId = operation.id;
