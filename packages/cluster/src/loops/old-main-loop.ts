@@ -30,7 +30,7 @@ export function createOldMainTask(context: ClusterContext): Task {
         if (signal.aborted) return;
         if (!(error instanceof Fault)) throw error;
         hasFailed = true;
-        context.log.warn({ code: error.code, reason: error.message }, 'this old main could not come back now');
+        context.log.warn({ code: error.code, reason: error.message }, 'this old main could not rejoin now');
       }
     },
   };

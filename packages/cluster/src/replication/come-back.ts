@@ -64,7 +64,7 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   if (!context.arbiter.configured && !(await isConfirmedNow(context, membership, rejoin, list, signal))) return;
   await observeReplication(context);
   if (whyListIsOutdated(context) !== null) return compareAgain(context);
-  context.log.info({ list_id: list.id, bytes: membership.divergence.bytes_past_fork }, 'this old main comes back');
+  context.log.info({ list_id: list.id, bytes: membership.divergence.bytes_past_fork }, 'this old main rejoins');
   await beginRejoin(context, (rejoin?.attempt ?? 0) + 1);
 }
 
