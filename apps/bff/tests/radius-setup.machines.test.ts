@@ -61,7 +61,7 @@ beforeAll(async () => {
   await panel.expectOk(
     panel.post('/api/subscribers', { username: 'anna', password: 'anna-password', service_id: service.id }),
   );
-  const [byHand = '', ...others] = await shellBlocksOf('radius-setup.md');
+  const [byHand = '', ...others] = await shellBlocksOf('radius-setup.md#by-hand');
   expect(others).toEqual([]);
   await bash(first, byHand.replace('radius --directory', 'radius --port 1645 --spool /var/spool/own --directory'));
 });
