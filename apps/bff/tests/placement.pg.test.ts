@@ -1,9 +1,9 @@
 /** The main role moves by itself on a real pair (docs/placement.md). */
-import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { cli } from './support/command-line.ts';
+import { readDocument } from './support/documents.ts';
 import { readNodeFile, waitForStatus } from './support/panel-status.ts';
 import {
   expectNothingLost,
@@ -54,9 +54,13 @@ test('after unattended updates, the role returns when the hold ends, and no row 
 
 test('a member that is never promoted automatically says so, and a scheduled switchover makes it main', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  const page = await readFile(new URL('../../../docs/placement.md', import.meta.url), 'utf8');
+  const sections = await Promise.all([
+    readDocument('failover.md#preferred-main'),
+    readDocument('failover.md#scheduled-switchover'),
+    readDocument('failover.md#never-promote-automatically'),
+  ]);
   let said = '';
-  for (const [, line = ''] of page.matchAll(/^proxpanel-cluster (.*)/gm)) {
+  for (const [, line = ''] of sections.join('').matchAll(/^proxpanel-cluster (.*)/gm)) {
     said += await run(secondary, ...(line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', '')));
   }
   expect(said).toMatch(/preferred main is "DC1 Primary".*is scheduled for.*is never promoted automatically/s);
