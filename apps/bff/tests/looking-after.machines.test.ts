@@ -89,7 +89,7 @@ const faultsOf = async (machine: SystemdMachine) => {
 };
 
 test('network.md: the two servers reach each other through the firewall, and strangers do not', async () => {
-  const [firewall = '', ...others] = await shellBlocksOf('network.md');
+  const [firewall = '', ...others] = await shellBlocksOf('security.md#ports');
   expect(others).toEqual([]);
   const isReached = async () => {
     const knock = ['timeout', '5', 'bash', '-c', `</dev/tcp/${main.host.address}/5432`];
@@ -382,6 +382,6 @@ test('500 subscribers that SQL has deleted come back from an encrypted backup, w
 }, 600_000);
 
 test('drill.md: each command can be run', async () => {
-  const [before = '', after = '', ...others] = await shellBlocksOf('drill.md');
+  const [before = '', after = '', ...others] = await shellBlocksOf('failover.md#failover-drill');
   expect([before.trim(), after.trim(), others]).toEqual(['proxpanel-cluster doctor', 'proxpanel-cluster status', []]);
 });

@@ -51,7 +51,7 @@ const AS_PANEL = 'setpriv --reuid=proxpanel --regid=proxpanel --clear-groups';
 
 test("https.md: each command works without a restart, and a renewal in certbot's files is followed", async () => {
   const [{ machine: main }] = await waitUntilProtected(pair);
-  const [block = ''] = await shellBlocksOf('https.md');
+  const [block = ''] = await shellBlocksOf('security.md#https');
   const [selfSigned = '', fromFiles = '', off = ''] = block.split(/(?<!\\)\n/);
   const pid = await bash(main, 'systemctl show --property=MainPID proxpanel');
   const redirect = 'curl -s -o /dev/null -w "%{redirect_url}" -H "Accept: text/html" http://127.0.0.1/login';
