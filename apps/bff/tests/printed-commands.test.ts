@@ -14,6 +14,7 @@ import {
 } from '@proxpanel/contracts/messages/host-commands';
 import { readRepository, repositoryRoot } from '@proxpanel/config/tidy/repository-files.ts';
 import { installedBy, PACKAGED_PROGRAMS } from '@proxpanel/adapters/installed-by';
+import { readDocument } from './support/documents.ts';
 import { printedCommands } from './support/printed-commands.ts';
 
 const debianCluster = 'pg_ctlcluster:15/main';
@@ -71,8 +72,8 @@ test('by hand: the PostgreSQL of POSTGRES_CONTROL, and the panel of docs/install
   expect(manual).toContain('/usr/local/bin/proxpanel-cluster');
 });
 
-test('without-the-panel.md has the same commands', () => {
-  const page = textOf('docs/without-the-panel.md');
+test('troubleshooting.md#without-the-panel has the same commands', async () => {
+  const page = await readDocument('troubleshooting.md#without-the-panel');
   for (const kind of ['debian', 'docker'] as const) {
     const commands = commandsOf(kind);
     const { restart_postgres, postgres_log, restart_panel, panel_log } = commands;
