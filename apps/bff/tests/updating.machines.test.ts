@@ -3,7 +3,6 @@
  * version, Debian's own updates, and back to the first release. The clients' acknowledgements show for how long no client could
  * write.
  */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { plainEnvironment, runChecked } from '@proxpanel/testbed/command';
@@ -15,6 +14,7 @@ import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-ma
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { readDocument } from './support/documents.ts';
 import { withHigherVersion } from './support/packages.ts';
 
 const LIMIT_MS = 240_000;
@@ -64,8 +64,12 @@ beforeAll(async () => {
 afterAll(() => workspace.dispose());
 
 async function readCommands() {
-  const page = await readFile(join(import.meta.dirname, '../../../docs/updating.md'), 'utf8');
-  const blocks = [...page.matchAll(/^```\w+\n(.*?)^```/gms)].map(([, block = '']) => block);
+  const sections = await Promise.all([
+    readDocument('updating.md#a-new-version-of-the-panel'),
+    readDocument('updating.md#back-to-the-version-before'),
+    readDocument('updating.md#debians-own-updates'),
+  ]);
+  const blocks = [...sections.join('').matchAll(/^```\w+\n(.*?)^```/gms)].map(([, block = '']) => block);
   const [update = '', index = '', updateAll = '', downgrade = '', updateDebian = '', ...others] = blocks;
   expect(others).toEqual([]);
   return { update, index, updateAll, downgrade, updateDebian };

@@ -38,7 +38,7 @@ let commands: Record<'install' | 'upgrade' | 'analyze' | 'joinAgain' | 'dropOld'
 
 beforeAll(async () => {
   workspace = await openWorkspace();
-  const blocks = await shellBlocksOf('upgrade-postgresql.md');
+  const blocks = await shellBlocksOf('updating.md#upgrading-postgresql');
   const [install = '', upgrade = '', analyze = '', joinAgain = '', dropOld = '', back = '', ...more] = blocks;
   const [saveSecond = '', ...others] = more;
   expect(others).toEqual([]);

@@ -33,6 +33,7 @@ import { root } from '@proxpanel/testbed/paths';
 import { CHANNEL_SECRETS, SUBSCRIBER_PASSWORD } from './boundary-values.ts';
 import { runBackupScript } from './nightly-backup.ts';
 import { readRecorded, recordedPath, releases, releasesWith } from './releases.ts';
+import { readDocument } from '../support/documents.ts';
 
 type Json = Record<string, unknown>;
 
@@ -244,7 +245,7 @@ describe('a newer format is refused, and stays as it is', () => {
   });
 });
 
-test('docs/formats.md names the last migration', () => {
-  const page = readFileSync(new URL('../../../../docs/formats.md', import.meta.url), 'utf8');
+test('docs/updating.md#stored-formats names the last migration', async () => {
+  const page = await readDocument('updating.md#stored-formats');
   expect(page).toContain(Object.keys(migrations).at(-1));
 });
