@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { RoleView } from './load-balancer.ts';
 import { startTestApp } from './testing/test-app.ts';
 
@@ -57,17 +58,32 @@ test.each(Object.entries(states).map(([state, view], index) => ({ state, view, i
   },
 );
 
-test('what is no name of ours is 404 by every method, on main and on a secondary', async () => {
-  const { ask, state } = await startTestApp();
+/** Has every route of a real server. No request of these tests may reach an added handler. */
+async function startWithAllRoutes() {
+  const started = await startTestApp();
+  const { register, registeredNames } = started.app;
+  for (const name of Object.keys(endpoints) as EndpointName[]) {
+    if (!registeredNames().includes(name)) register(name, () => Promise.reject(new Error(`${name} was called`)));
+  }
+  return started;
+}
+
+test('an unknown path is 404 by every method, and /metrics needs a token, on main and on a secondary', async () => {
+  const { ask, state } = await startWithAllRoutes();
+  const unknown = ['/sync', '/async', '/healthz', '/cluster', '/patroni', '/primary/x', '/primaryx', '/%', '/nothing'];
   for (const view of [states['main'], states['secondary, streaming']] as RoleView[]) {
     state.role = view;
-    for (const path of ['/metrics', '/healthz', '/cluster', '/patroni', '/primary/x', '/primaryx', '/%', '/nothing']) {
+    for (const path of unknown) {
       for (const method of ['GET', 'HEAD', 'OPTIONS', 'POST']) {
         const answer = await ask(method, path);
         expect([method, path, answer.status]).toEqual([method, path, 404]);
       }
     }
-    expect((await ask('GET', '/metrics')).json.code).toBe('NOT_FOUND');
+    expect((await ask('GET', '/sync')).json.code).toBe('NOT_FOUND');
+    // Express answers OPTIONS for every route, so docs/load-balancers.md warns of it.
+    for (const [method, status] of Object.entries({ GET: 401, HEAD: 401, OPTIONS: 200 })) {
+      expect([method, (await ask(method, '/metrics')).status]).toEqual([method, status]);
+    }
   }
 });
 
