@@ -20,6 +20,8 @@ import { withIdempotencyKey } from './idempotency.ts';
 
 /** Longer than the server holds a write during a switchover. */
 const PANEL_WRITE_MS = 60_000;
+/** Longer than a secondary waits for main. */
+export const ON_MAIN_MS = 35_000;
 
 type PathOf<Name extends EndpointName> = (typeof endpoints)[Name]['path'];
 type ParamIn<Path extends string> = Path extends `${string}:${infer Rest}`
@@ -37,15 +39,15 @@ type QueryPart<Name extends EndpointName> = [QueryInputOf<Name>] extends [never]
   ? Without
   : { query?: QueryInputOf<Name> };
 
+export type RequestOf<Name extends EndpointName> = ParamsPart<Name> & BodyPart<Name> & QueryPart<Name>;
+
 export type CallOptions<Name extends EndpointName> = {
   signal?: AbortSignal;
   /** How long to wait for the reply. Default: 15 000 ms, and `PANEL_WRITE_MS` for a write of the panel's data. */
   timeout_ms?: number;
-} & ParamsPart<Name> &
-  BodyPart<Name> &
-  QueryPart<Name>;
+} & RequestOf<Name>;
 
-type CallArguments<Name extends EndpointName> =
+export type CallArguments<Name extends EndpointName> =
   Without extends CallOptions<Name> ? [options?: CallOptions<Name>] : [options: CallOptions<Name>];
 
 interface LooseOptions {

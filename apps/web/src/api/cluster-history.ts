@@ -1,8 +1,10 @@
-/** Events, metric history and generated scripts. They are read only when a part of the page shows them. */
+/** Events, operations, metric history and generated scripts. They are read only when a part of the page shows them. */
 import type { EventFilters, EventListReply } from '@proxpanel/contracts/cluster/events';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { FiguresReply } from '@proxpanel/contracts/health/metrics';
 import { keepPreviousData, useInfiniteQuery, useQuery, useQueryClient } from '@tanstack/react-query';
 import { addressOf, call, callText } from './client.ts';
+import { isRunning } from './cluster-status.ts';
 import { queryKeys } from './query-keys.ts';
 
 const EVENTS_PAGE_SIZE = 50;
@@ -84,5 +86,15 @@ export function useScript(file: keyof typeof scriptCalls, madeFor: string) {
     queryKey: queryKeys.script(`${file} ${madeFor}`),
     queryFn: ({ signal }) => callText(scriptCalls[file], { signal }),
     staleTime: Infinity,
+  });
+}
+
+/** Reads one operation each second until it has ended on all its servers. Reads nothing while `id` is null. */
+export function useOperation(id: string | null) {
+  return useQuery<ShownOperation>({
+    queryKey: queryKeys.operation(id ?? 'none'),
+    queryFn: ({ signal }) => call('operation', { params: { id: id ?? '' }, signal }),
+    enabled: id !== null,
+    refetchInterval: ({ state: { data } }) => (data === undefined || isRunning(data) ? 1_000 : false),
   });
 }

@@ -1,8 +1,7 @@
 /** Disconnect and CoA (docs/routers.md#disconnect-and-coa). */
-import type { SettleHeldBody, SubscriberSessions } from '@proxpanel/contracts/radius/coa';
+import type { SubscriberSessions } from '@proxpanel/contracts/radius/coa';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
-import { usePanelChange } from './panel-changes.ts';
 import { queryKeys } from './query-keys.ts';
 
 const POLL_MS = 5_000;
@@ -14,14 +13,6 @@ export function useCoaStatus({ poll }: { poll: boolean }) {
     queryFn: ({ signal }) => call('coaStatus', { signal }),
     refetchInterval: poll ? POLL_MS : false,
   });
-}
-
-export function useSettleHeld(onSuccess: (reply: { count: number }) => void) {
-  return usePanelChange((body: SettleHeldBody) => call('settleHeldDisconnects', { body }), onSuccess);
-}
-
-export function useTestCoa() {
-  return usePanelChange((id: number) => call('testCoa', { params: { id } }));
 }
 
 function awaitsAnswer(reply: SubscriberSessions | undefined): boolean {
@@ -36,8 +27,4 @@ export function useSubscriberSessions(id: number) {
     queryFn: ({ signal }) => call('subscriberSessions', { params: { id }, signal }),
     refetchInterval: ({ state }) => (awaitsAnswer(state.data) ? QUEUED_POLL_MS : POLL_MS),
   });
-}
-
-export function useDisconnect(onSuccess: () => void) {
-  return usePanelChange((id: number) => call('disconnectSubscriber', { params: { id } }), onSuccess);
 }

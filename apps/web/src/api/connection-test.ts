@@ -35,8 +35,6 @@ export function useConnectionTest(): ConnectionTest {
   const [main, setMain] = useState<TestConnectionReply['main']>(null);
   const running = useRef<AbortController | null>(null);
   const test = useMutation({
-    // When this component is removed from the page, the browser also forgets the secret.
-    gcTime: 0,
     mutationFn: async ({ body, signal }: { body: BodyInputOf<'connectionChecks'>; signal: AbortSignal }) => {
       const take = (reply: TestConnectionReply): void => {
         if (signal.aborted) return;

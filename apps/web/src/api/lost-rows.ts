@@ -3,15 +3,8 @@ import { t } from '@lingui/core/macro';
 import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
-import {
-  keepPreviousData,
-  queryOptions,
-  useMutation,
-  useQuery,
-  useQueryClient,
-  type QueryClient,
-} from '@tanstack/react-query';
-import { addressOf, call } from './client.ts';
+import { queryOptions, useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
+import { addressOf, call, ON_MAIN_MS } from './client.ts';
 import { sentenceOf } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
 import { saidText } from './said.ts';
@@ -25,16 +18,6 @@ export function useLostRowLists() {
     queryFn: ({ signal }) => call('lostRowLists', { signal }),
     refetchInterval: REFETCH_MS,
     refetchIntervalInBackground: false,
-  });
-}
-
-/** @param after the `next` of the page before; undefined: the first page. */
-export function useLostRows(id: string, table: string, after: string | undefined) {
-  return useQuery({
-    queryKey: queryKeys.lostRows(id, table, after ?? ''),
-    queryFn: ({ signal }) => call('lostRows', { signal, params: { id }, query: { table, after: after ?? 0 } }),
-    placeholderData: keepPreviousData,
-    staleTime: Infinity,
   });
 }
 
@@ -104,9 +87,6 @@ export function useAddLostRow(id: string) {
   });
 }
 
-/** Longer than a secondary waits for main. */
-const ON_MAIN_MS = 35_000;
-
 async function callAddAll(client: QueryClient, id: string, body: BodyInputOf<'addAllRows'>): Promise<AddAllResult> {
   // An older main refuses the field.
   const { offers_changes: offersChanges } = await client.ensureQueryData(addedRowsQuery(id));
@@ -169,13 +149,6 @@ export function useGoBackReasons(list: LostRowList | null): string[] {
   });
   if (error !== null) return [sentenceOf(error)];
   return data?.reasons.map((reason) => saidText(reason)) ?? [t`Checking…`];
-}
-
-/** On main: rejoins the server whose rows are in the list with this id. */
-export function useRejoinMember() {
-  return useMutation({
-    mutationFn: (id: string) => call('rejoinMember', { params: { id }, body: {}, timeout_ms: ON_MAIN_MS }),
-  });
 }
 
 export function lostRowsAddress(format: 'csv' | 'sql', { id }: LostRowList): string {

@@ -2,7 +2,6 @@
 import type { ChannelBody } from '@proxpanel/contracts/cluster/notifications';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';
-import { usePanelChange } from './panel-changes.ts';
 import { queryKeys } from './query-keys.ts';
 
 const POLL_MS = 5_000;
@@ -27,16 +26,4 @@ export function useDeliveries() {
 /** Without an id, it adds a channel. */
 export function saveChannel(id: string | undefined, body: ChannelBody) {
   return id === undefined ? call('createChannel', { body }) : call('changeChannel', { params: { id }, body });
-}
-
-export function useRemoveChannel(onSuccess: () => void) {
-  return usePanelChange((id: string) => call('removeChannel', { params: { id } }), onSuccess);
-}
-
-export function useTestChannel() {
-  return usePanelChange((id: string) => call('testChannel', { params: { id }, body: {} }));
-}
-
-export function setHeartbeatUrl(body: { url: string | null }) {
-  return call('setHeartbeatUrl', { body });
 }

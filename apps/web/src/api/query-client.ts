@@ -23,7 +23,8 @@ export function makeQueryClient(): QueryClient {
     mutationCache: new MutationCache({ onError }),
     defaultOptions: {
       queries: { retry: false, networkMode: 'always', staleTime: 2_000 },
-      mutations: { retry: false, networkMode: 'always' },
+      // A request or its reply may contain a secret, so the browser forgets both when their component is removed.
+      mutations: { retry: false, networkMode: 'always', gcTime: 0 },
     },
   });
   return client;

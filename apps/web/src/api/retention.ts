@@ -1,14 +1,12 @@
 /** How long old rows are kept, and how large their tables are. */
-import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import {
   byKind,
   type RetentionPeriods,
   type RetentionPreview,
   type RetentionSettings,
 } from '@proxpanel/contracts/panel/retention';
-import { useQuery, type UseQueryResult } from '@tanstack/react-query';
 import { call } from './client.ts';
-import { queryKeys } from './query-keys.ts';
 
 /** A count reads large tables from the disk. */
 const COUNT_LIMIT_MS = 60_000;
@@ -18,28 +16,13 @@ export type Retention = ReplyOf<'readRetention'>;
 /** New periods, and what they would delete. */
 export type RetentionPlan = RetentionSettings & RetentionPreview;
 
-export function readRetention(): Promise<Retention> {
-  return call('readRetention');
-}
-
-export function useRetention(): UseQueryResult<Retention> {
-  return useQuery({
-    queryKey: [...queryKeys.settings, 'retention'],
-    queryFn: ({ signal }) => call('readRetention', { signal }),
-  });
-}
-
 /** Applies the changes to the newest periods, so that the confirmation shows all that will be saved. */
 export async function planRetention(changes: Partial<RetentionPeriods>): Promise<RetentionPlan> {
-  const { keep_days: stored, row_version: rowVersion } = await readRetention();
+  const { keep_days: stored, row_version: rowVersion } = await call('readRetention');
   const periods = { ...stored, ...changes };
   const preview = await call('previewRetention', {
     query: byKind((kind) => periods[kind] ?? undefined),
     timeout_ms: COUNT_LIMIT_MS,
   });
   return { keep_days: periods, row_version: rowVersion, ...preview };
-}
-
-export function changeRetention(body: BodyInputOf<'changeRetention'>): Promise<RetentionSettings> {
-  return call('changeRetention', { body });
 }

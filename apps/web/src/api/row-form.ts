@@ -10,7 +10,8 @@ import { ApiError, wholeTextOf } from './errors.ts';
 import { isRowChanged, shownFault } from './faults.ts';
 import { forgetUnconfirmedWrite } from './idempotency.ts';
 import { inputResolver } from './input-faults.ts';
-import { usePanelChange } from './panel-changes.ts';
+import { queryKeys } from './query-keys.ts';
+import { useChange } from './use-api-action.ts';
 import { useWrites } from './writes.ts';
 
 interface RowFormOptions<Row, Values extends FieldValues, Body extends object, Reply> {
@@ -46,11 +47,12 @@ export function useRowForm<Row, Values extends FieldValues, Body extends object,
   });
   useEffect(() => forgetUnconfirmedWrite, []);
   const { isDirty, dirtyFields } = form.formState;
-  const save = usePanelChange(
+  const save = useChange(
+    queryKeys.panel,
     (body: Body) => (row === null ? options.add(body) : options.change(row, onlyNamed(body, dirtyFields))),
     options.onSaved,
   );
-  const newer = usePanelChange(options.readNewer, (found) => {
+  const newer = useChange(queryKeys.panel, options.readNewer, (found) => {
     const now = valuesOf(found);
     const nowSaid = new Map(said(now));
     const lost = said(form.getValues()).map(([label, typed]) => ({ label, typed, now: nowSaid.get(label) ?? '' }));

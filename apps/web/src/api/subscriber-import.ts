@@ -5,7 +5,8 @@ import type { ImportOptions, ImportProgress, ImportReport } from '@proxpanel/con
 import { useEffect, useRef, useState } from 'react';
 import { callLines, errorOfReply, keepSignedIn } from './client.ts';
 import { ApiError } from './errors.ts';
-import { usePanelChange } from './panel-changes.ts';
+import { queryKeys } from './query-keys.ts';
+import { useChange } from './use-api-action.ts';
 
 /** For the largest file on a slow line. The server ends an upload that stalls. */
 const IMPORT_TIMEOUT_MS = 6 * 60 * 60_000;
@@ -44,11 +45,15 @@ export function useImport(onReport: (report: ImportReport) => void) {
   const running = useRef<AbortController>(null);
   const [progress, setProgress] = useState<ImportProgress | null>(null);
   useEffect(() => () => running.current?.abort(), []);
-  const request = usePanelChange((input: ImportRequest) => {
-    running.current?.abort();
-    running.current = new AbortController();
-    setProgress(null);
-    return sendFile(input, running.current.signal, setProgress);
-  }, onReport);
+  const request = useChange(
+    queryKeys.panel,
+    (input: ImportRequest) => {
+      running.current?.abort();
+      running.current = new AbortController();
+      setProgress(null);
+      return sendFile(input, running.current.signal, setProgress);
+    },
+    onReport,
+  );
   return { request, progress };
 }

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { Link, useParams } from 'react-router';
-import { useOperation } from '../api/cluster-actions.ts';
+import { useOperation } from '../api/cluster-history.ts';
 import { isRunning } from '../api/cluster-status.ts';
 import { notLoaded } from '../api/not-loaded.ts';
 import { ChangeCard } from '../features/cluster/change/change-card.tsx';

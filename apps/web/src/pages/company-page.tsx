@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { notLoaded } from '../api/not-loaded.ts';
-import { usePanelSettings } from '../api/panel-settings.ts';
+import { useApiQuery } from '../api/use-api-query.ts';
 import { CompanyCard } from '../features/panel/company/company-card.tsx';
 import { RadiusCard } from '../features/panel/company/radius-card.tsx';
 import { RetentionCard } from '../features/panel/retention/retention-card.tsx';
@@ -10,7 +10,7 @@ import { useTitle } from '../ui/use-title.ts';
 /** Settings → Company. */
 export function CompanyPage() {
   useTitle(t`Company`);
-  const settings = usePanelSettings();
+  const settings = useApiQuery('readPanelSettings');
   if (settings.data === undefined) return <NotLoaded {...notLoaded(settings)} />;
   return (
     <div className="flex flex-col gap-4">

@@ -1,9 +1,8 @@
 import { t } from '@lingui/core/macro';
 import { Link, useParams } from 'react-router';
-import { useInvoice } from '../api/invoices.ts';
 import { notLoaded } from '../api/not-loaded.ts';
-import { usePanelSettings } from '../api/panel-settings.ts';
 import { rowIdOf } from '../api/row-id.ts';
+import { useApiQuery } from '../api/use-api-query.ts';
 import { InvoiceSheet } from '../features/panel/invoices/invoice-sheet.tsx';
 import { Button } from '../ui/button.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
@@ -16,9 +15,9 @@ export function InvoicePage() {
 }
 
 function Shown({ id }: { id: number }) {
-  const invoice = useInvoice(id);
+  const invoice = useApiQuery('readInvoice', { params: { id } });
   // Without the settings, the amount would be printed without its currency.
-  const company = usePanelSettings();
+  const company = useApiQuery('readPanelSettings');
   const isLoaded = invoice.data !== undefined && company.data !== undefined;
   useTitle(invoice.data?.number ?? t`Invoice`);
   return (

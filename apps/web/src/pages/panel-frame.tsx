@@ -16,8 +16,8 @@ import { Suspense, useState } from 'react';
 import { Link, NavLink, Outlet, useLocation } from 'react-router';
 import { useLastReply } from '../api/cluster-status.ts';
 import { wholeTextOf } from '../api/errors.ts';
-import { usePanelSettings } from '../api/panel-settings.ts';
 import { canSeeAll, useMe, useSignOut } from '../api/session.ts';
+import { useApiQuery } from '../api/use-api-query.ts';
 import { userRoleText } from '../api/user-role.ts';
 import { Brand } from '../features/panel/branding/brand.tsx';
 import { ServerSign } from '../features/cluster/verdict/server-sign.tsx';
@@ -89,7 +89,7 @@ export function PanelFrame() {
  * a button that opens the menu. The menu closes after a click on a link.
  */
 function Head({ me, isClusterTab }: { me: MeReply | null; isClusterTab: boolean }) {
-  const company = usePanelSettings().data?.settings.company_name ?? '';
+  const company = useApiQuery('readPanelSettings').data?.settings.company_name ?? '';
   const panelName = company === '' ? 'ProxPanel' : company;
   const seesAll = canSeeAll(me);
   const { pathname } = useLocation();

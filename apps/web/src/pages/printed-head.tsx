@@ -1,13 +1,13 @@
 import { t } from '@lingui/core/macro';
-import { usePanelSettings } from '../api/panel-settings.ts';
 import { useMe } from '../api/session.ts';
+import { useApiQuery } from '../api/use-api-query.ts';
 import { ownOrder } from '../stores/language.ts';
 import { exactTimeText } from '../ui/format.ts';
 import { useServerTime } from '../ui/server-time.tsx';
 
 /** Shown only on paper, above every page of the Cluster tab: the cluster, the server, the time, and who printed the page. */
 export function PrintedHead({ server }: { server: string }) {
-  const company = usePanelSettings().data?.settings.company_name ?? '';
+  const company = useApiQuery('readPanelSettings').data?.settings.company_name ?? '';
   const person = useMe().data?.user.username ?? '';
   const minute = useServerTime((nowMs) => nowMs - (nowMs % 60_000));
   const cluster = company === '' ? t`Cluster` : t`${company} cluster`;

@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import { Link, useNavigate, useParams } from 'react-router';
 import { notLoaded } from '../api/not-loaded.ts';
 import { rowIdOf } from '../api/row-id.ts';
-import { useSubscriber } from '../api/subscribers.ts';
+import { useApiQuery } from '../api/use-api-query.ts';
 import { SubscriberDetails } from '../features/panel/subscribers/subscriber-details.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useTitle } from '../ui/use-title.ts';
@@ -14,7 +14,7 @@ export function SubscriberPage() {
 }
 
 function Shown({ id }: { id: number }) {
-  const subscriber = useSubscriber(id);
+  const subscriber = useApiQuery('readSubscriber', { params: { id } });
   const navigate = useNavigate();
   const name = subscriber.data?.username ?? t`Subscriber`;
   useTitle(name);

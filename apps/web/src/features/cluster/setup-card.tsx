@@ -8,10 +8,10 @@ import {
 } from '@proxpanel/contracts/health/setup-list';
 import { CircleCheck, CircleDashed, CircleHelp, CircleMinus } from 'lucide-react';
 import { Link } from 'react-router';
-import { useChangeSettings } from '../../api/cluster-actions.ts';
 import { useStatus } from '../../api/cluster-status.ts';
 import { shownFault } from '../../api/faults.ts';
 import { blockedOnAnyMember } from '../../api/reasons.ts';
+import { useApiAction } from '../../api/use-api-action.ts';
 import { useOpenDialog, type SettingChoice } from '../../stores/cluster-address.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { Button, buttonClass } from '../../ui/button.tsx';
@@ -39,7 +39,7 @@ export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
           mayChange: blockedOnAnyMember(actions.change_settings).length === 0,
         },
   );
-  const change = useChangeSettings(() => undefined);
+  const change = useApiAction('changeSettings');
   if (list === null) return null;
   const { lines, declined, mayChange } = list;
   const left = lines.filter(({ state }) => state === 'open');
@@ -59,7 +59,7 @@ export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
             mayChange={mayChange}
             onDecline={(isDeclined) => {
               if (change.isPending) return;
-              change.mutate({ setup_declined: withDeclined(declined, [line.name], isDeclined) });
+              change.mutate({ body: { setup_declined: withDeclined(declined, [line.name], isDeclined) } });
             }}
           />
         ))}

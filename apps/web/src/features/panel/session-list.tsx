@@ -4,7 +4,8 @@ import { toast } from 'sonner';
 import { shownFault } from '../../api/faults.ts';
 import { notLoaded } from '../../api/not-loaded.ts';
 import { endSessionOf, useOpenSessions } from '../../api/open-sessions.ts';
-import { usePanelChange } from '../../api/panel-changes.ts';
+import { queryKeys } from '../../api/query-keys.ts';
+import { useChange } from '../../api/use-api-action.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { FormFault } from '../../ui/form-fault.tsx';
 import { dateTimeText } from '../../ui/format.ts';
@@ -21,7 +22,7 @@ interface SessionListProps {
 /** Lists the browsers and programs in which a person is signed in. Each session can be ended. */
 export function SessionList({ username, reasons }: SessionListProps) {
   const list = useOpenSessions(username);
-  const end = usePanelChange(endSessionOf(username), () => {
+  const end = useChange(queryKeys.panel, endSessionOf(username), () => {
     toast.success(t`The session has ended.`);
   });
   if (list.data === undefined) return <NotLoaded {...notLoaded(list)} />;

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { SubscriberSessions } from '@proxpanel/contracts/radius/coa';
 import { useSubscriberSessions } from '../../api/coa.ts';
-import { useNasList } from '../../api/nas.ts';
+import { useApiQuery } from '../../api/use-api-query.ts';
 
 type Share = SubscriberSessions['coa_routers'];
 type Change = 'edit' | 'removal' | 'speed';
@@ -36,7 +36,7 @@ export function WhenItApplies({ change, subscriberId }: { change: Change; subscr
 }
 
 export function WhenSpeedsApply() {
-  const routers = useNasList().data?.devices;
+  const routers = useApiQuery('listNas').data?.devices;
   if (routers === undefined) return null;
   const count = routers.filter((router) => router.coa_enabled).length;
   return <Note change="speed" share={count === 0 ? 'none' : count === routers.length ? 'all' : 'some'} />;

@@ -1,9 +1,9 @@
 import { t } from '@lingui/core/macro';
 import { isInForce, WAITS_FOR_ADMIN_MS } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { useAcknowledgeFailover, useEndHold } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
@@ -11,7 +11,7 @@ import { localTime } from '../said.tsx';
 
 /** Ends the pause after a failover and an admin's pause, with one click. Not shown while automatic failover is not paused. */
 export function ResumeStep({ title, status, isNext }: { title: string; status: ClusterStatus; isNext: boolean }) {
-  const [acknowledge, endHold] = [useAcknowledgeFailover(), useEndHold()];
+  const [acknowledge, endHold] = [useApiAction('acknowledgeFailover'), useApiAction('endHold')];
   const { hold = null, last_failover: last = null } = status.failover ?? {};
   const nowMs = Date.parse(status.as_of);
   const afterFailoverMs = last === null || last.acknowledged ? 0 : Date.parse(last.at) + WAITS_FOR_ADMIN_MS;

@@ -2,9 +2,9 @@ import { t } from '@lingui/core/macro';
 import type { SettingsPatch } from '@proxpanel/contracts/cluster/settings';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { toast } from 'sonner';
-import { useChangeSettings } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy, blockedOnAnyMember } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog, type SettingChoice } from '../../../stores/cluster-address.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 
@@ -175,7 +175,7 @@ export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: Settin
   const { title, patch, meaning, effects } = choices(status)[to];
   // The end of a join and the set-up list offer these on a secondary too.
   const reasonsOf = 'forward_writes' in patch || patch.tls === 'on' ? blockedOnAnyMember : blockedBy;
-  const change = useChangeSettings(() => {
+  const change = useApiAction('changeSettings', () => {
     toast.success(t`The setting is saved.`);
     close();
   });
@@ -188,7 +188,7 @@ export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: Settin
       reasons={reasonsOf(status.actions.change_settings)}
       fault={shownFault(change.error)}
       onConfirm={() => {
-        change.mutate(patch);
+        change.mutate({ body: patch });
       }}
       onClose={close}
     >

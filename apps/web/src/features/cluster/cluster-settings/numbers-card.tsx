@@ -4,10 +4,10 @@ import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useId } from 'react';
 import { toast } from 'sonner';
-import { useChangeSettings } from '../../../api/cluster-actions.ts';
 import { ApiError } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useTypedSettings } from '../../../stores/cluster-page.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -36,7 +36,7 @@ export function NumbersCard({ status }: { status: ClusterStatus }) {
 
 function Numbers({ status, saved }: { status: ClusterStatus; saved: ClusterSettings }) {
   const { typed, setTyped } = useTypedSettings();
-  const change = useChangeSettings(() => {
+  const change = useApiAction('changeSettings', () => {
     toast.success(t`The settings are saved.`);
     setTyped({});
   });
@@ -85,7 +85,7 @@ function Numbers({ status, saved }: { status: ClusterStatus; saved: ClusterSetti
             setTyped({});
           }}
           onSave={() => {
-            change.mutate(patch);
+            change.mutate({ body: patch });
           }}
         />
       )}

@@ -5,9 +5,9 @@ import { inputResolver } from '../../../api/input-faults.ts';
 import { useForm } from 'react-hook-form';
 import { Link } from 'react-router';
 import { z } from 'zod';
-import { useSetupMain } from '../../../api/cluster-actions.ts';
 import { ApiError } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
@@ -28,7 +28,7 @@ interface NameStepProps {
 /** Step 1: the name and the address of main. The new cluster secret is shown in a separate dialog. */
 export function NameStep({ address, reasons }: NameStepProps) {
   const showSecret = useClusterPage((state) => state.showSecret);
-  const setup = useSetupMain(({ cluster_secret: secret, secret_fingerprint: fingerprint }) => {
+  const setup = useApiAction('setupMain', ({ cluster_secret: secret, secret_fingerprint: fingerprint }) => {
     const sentence = t`This server is now the main server. A second server joins it with this secret.`;
     showSecret({ secret, fingerprint, sentence });
   });
@@ -38,13 +38,16 @@ export function NameStep({ address, reasons }: NameStepProps) {
   });
   const submit = handleSubmit(({ display_name, address: typed }) => {
     const body = { address: typed, ...(display_name === undefined ? {} : { display_name }) };
-    setup.mutate(body, {
-      onError: (error) => {
-        if (!(error instanceof ApiError)) return;
-        if (error.field === 'address' || error.field === 'display_name')
-          setError(error.field, { message: error.message });
+    setup.mutate(
+      { body },
+      {
+        onError: (error) => {
+          if (!(error instanceof ApiError)) return;
+          if (error.field === 'address' || error.field === 'display_name')
+            setError(error.field, { message: error.message });
+        },
       },
-    });
+    );
   });
   return (
     <form noValidate className="flex flex-col gap-5" onSubmit={(event) => void submit(event)}>

@@ -2,11 +2,11 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
-import { useClaimMain, useGoBack } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useGoBackReasons } from '../../../api/lost-rows.ts';
 import { haveVersionsThatDiffer } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -30,7 +30,7 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
   const close = (): void => {
     setAsked(false);
   };
-  const [claim, goBack] = [useClaimMain(close), useGoBack(close)];
+  const [claim, goBack] = [useApiAction('claimMain', close), useApiAction('goBack', close)];
   const [typed, setTyped] = useState('');
   // An older main does not know the question.
   const isMixed = haveVersionsThatDiffer(status);
@@ -88,8 +88,8 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
           reasons={[...reasons, ...(isSameName(typed, name) ? [] : [t`Type the display name first.`])]}
           fault={shownFault(claim.error ?? goBack.error)}
           onConfirm={() => {
-            if (old === undefined) claim.mutate({ confirm: name });
-            else if (old.list !== null) goBack.mutate({ listId: old.list.id, confirm: name });
+            if (old === undefined) claim.mutate({ body: { confirm: name } });
+            else if (old.list !== null) goBack.mutate({ params: { id: old.list.id }, body: { confirm: name } });
           }}
           onClose={close}
         >

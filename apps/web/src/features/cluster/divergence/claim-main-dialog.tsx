@@ -2,9 +2,9 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
-import { useClaimMain } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -18,7 +18,7 @@ import { isShutByAdmin } from '../shown-findings.ts';
 export function ClaimMainDialog({ status }: { status: ClusterStatus }) {
   const close = useCloseDialog();
   // On success this starts an operation. The top of the page shows its progress, so the dialog closes.
-  const claim = useClaimMain(close);
+  const claim = useApiAction('claimMain', close);
   const [name, setName] = useState('');
   const [reason, setReason] = useState('');
   const wanted = status.server.display_name ?? '';
@@ -32,7 +32,7 @@ export function ClaimMainDialog({ status }: { status: ClusterStatus }) {
       reasons={[...blockedBy(status.actions.claim_main), ...missing]}
       fault={shownFault(claim.error)}
       onConfirm={() => {
-        claim.mutate({ confirm: name.trim(), ...(reason.trim() === '' ? {} : { reason: reason.trim() }) });
+        claim.mutate({ body: { confirm: name.trim(), ...(reason.trim() === '' ? {} : { reason: reason.trim() }) } });
       }}
       onClose={close}
     >

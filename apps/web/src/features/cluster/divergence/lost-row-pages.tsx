@@ -10,7 +10,8 @@ import {
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useAddedRows, useLostRows } from '../../../api/lost-rows.ts';
+import { useAddedRows } from '../../../api/lost-rows.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Button } from '../../../ui/button.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
@@ -34,7 +35,10 @@ interface LostRowPagesProps {
 /** The rows of one table, newest first. */
 export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
   const pages = useCursorPages(`${list.id} ${table.name}`);
-  const rows = useLostRows(list.id, table.name, pages.cursor);
+  const rows = useApiQuery('lostRows', {
+    params: { id: list.id },
+    query: { table: table.name, after: pages.cursor ?? 0 },
+  });
   const added = useAddedRows(list.id, canAdd);
   const [adding, setAdding] = useState<NumberedRow | null>(null);
   if (rows.data === undefined) return <NotLoaded {...notLoaded(rows)} skeleton={null} />;

@@ -1,16 +1,16 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Navigate } from 'react-router';
-import { useRejoin } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { CLUSTER_TAB, useCloseDialog } from '../../../stores/cluster-address.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 
 /** Rejoins a server that is fenced or lacks WAL. A server with rows of its own goes through the recovery page instead. */
 export function RejoinDialog({ status }: { status: ClusterStatus }) {
   const close = useCloseDialog();
-  const rejoin = useRejoin(close);
+  const rejoin = useApiAction('rejoin', close);
   if (status.divergence !== null) return <Navigate to={`${CLUSTER_TAB}/repair`} replace />;
   return (
     <ConfirmDialog
@@ -21,7 +21,7 @@ export function RejoinDialog({ status }: { status: ClusterStatus }) {
       reasons={blockedBy(status.actions.rejoin)}
       fault={shownFault(rejoin.error)}
       onConfirm={() => {
-        rejoin.mutate({ without_list: false });
+        rejoin.mutate({ body: { without_list: false } });
       }}
       onClose={close}
     >

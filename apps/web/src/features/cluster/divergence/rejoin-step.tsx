@@ -1,10 +1,10 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
-import { useRejoin } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { useMissingRows, useRejoinMember } from '../../../api/lost-rows.ts';
+import { useMissingRows } from '../../../api/lost-rows.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
@@ -24,7 +24,7 @@ interface RejoinStepProps {
 export function RejoinStep({ title, status, old: { node, list }, main }: RejoinStepProps) {
   const { display_name: name, is_self: isSelf } = node;
   const [isTicked, tick] = useState(false);
-  const [here, there] = [useRejoin(), useRejoinMember()];
+  const [here, there] = [useApiAction('rejoin'), useApiAction('rejoinMember')];
   const missing = useMissingRows(list);
   const isSafe = list !== null && lacksNothing(list, missing);
   const link = <a href={repairPageOf(node)} className="text-accent underline">{t`Open ${name}`}</a>;
@@ -69,8 +69,8 @@ export function RejoinStep({ title, status, old: { node, list }, main }: RejoinS
           busy={here.isPending || there.isPending}
           reasons={[...(isSelf ? blockedBy(status.actions.rejoin) : listReasons), ...tickReasons]}
           onClick={() => {
-            if (isSelf) here.mutate({ without_list: list === null && isTicked });
-            else if (list !== null) there.mutate(list.id);
+            if (isSelf) here.mutate({ body: { without_list: list === null && isTicked } });
+            else if (list !== null) there.mutate({ params: { id: list.id }, body: {} });
           }}
         >
           {t`Rejoin`}

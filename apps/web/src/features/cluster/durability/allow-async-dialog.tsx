@@ -3,9 +3,9 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
 import { toast } from 'sonner';
-import { useAllowAsync } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -17,7 +17,7 @@ import { NameField } from '../../../ui/confirm-fields.tsx';
  */
 export function AllowAsyncDialog({ status }: { status: ClusterStatus }) {
   const close = useCloseDialog();
-  const allow = useAllowAsync(() => {
+  const allow = useApiAction('allowAsync', () => {
     toast.success(t`Writes go on without the secondary.`);
     close();
   });
@@ -34,7 +34,7 @@ export function AllowAsyncDialog({ status }: { status: ClusterStatus }) {
       reasons={[...blockedBy(status.actions.allow_async), ...missing]}
       fault={shownFault(allow.error)}
       onConfirm={() => {
-        allow.mutate({ confirm: name.trim() });
+        allow.mutate({ body: { confirm: name.trim() } });
       }}
       onClose={close}
     >

@@ -1,9 +1,9 @@
 import { t } from '@lingui/core/macro';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus, FailoverStatus } from '@proxpanel/contracts/health/status';
-import { useAcknowledgeFailover, useEndHold } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow, ActRows } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
@@ -123,7 +123,7 @@ function Obstacles({ failover }: { failover: FailoverStatus }) {
 
 function Hold({ status, hold }: FailoverProps) {
   const open = useOpenDialog();
-  const end = useEndHold();
+  const end = useApiAction('endHold');
   return (
     <ActRow
       title={t`Maintenance pause`}
@@ -175,7 +175,7 @@ function holdText({ until, actor, reason }: NonNullable<FailoverStatus['hold']>,
 }
 
 function LastFailover({ status }: Pick<FailoverProps, 'status'>) {
-  const acknowledge = useAcknowledgeFailover();
+  const acknowledge = useApiAction('acknowledgeFailover');
   const last = status.failover?.last_failover ?? null;
   if (last === null) return null;
   return (

@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { toast } from 'sonner';
-import { useHold } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { ReasonField } from '../../../ui/confirm-fields.tsx';
@@ -23,7 +23,7 @@ const endOf = (durationMs: number, nowMs: number): string => new Date(nowMs + du
 export function HoldDialog() {
   const toServerMs = useServerClock();
   const close = useCloseDialog();
-  const hold = useHold(() => {
+  const hold = useApiAction('hold', () => {
     toast.success(t`Automatic failover is paused.`);
     close();
   });
@@ -38,7 +38,7 @@ export function HoldDialog() {
       busy={hold.isPending}
       fault={shownFault(hold.error)}
       onConfirm={() => {
-        hold.mutate({ until: endOf(durationMs, toServerMs(Date.now())), reason: reason.trim() });
+        hold.mutate({ body: { until: endOf(durationMs, toServerMs(Date.now())), reason: reason.trim() } });
       }}
       onClose={close}
     >

@@ -4,10 +4,10 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useForm } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { useChangeSettings } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { inputResolver } from '../../../api/input-faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
@@ -24,7 +24,7 @@ const formSchema = z.object({
 /** Sets the addresses that replace the gateway and the routers as witnesses. */
 export function WitnessesDialog({ status }: { status: ClusterStatus }) {
   const close = useCloseDialog();
-  const change = useChangeSettings(() => {
+  const change = useApiAction('changeSettings', () => {
     toast.success(t`The setting is saved.`);
     close();
   });
@@ -32,7 +32,7 @@ export function WitnessesDialog({ status }: { status: ClusterStatus }) {
     resolver: inputResolver(formSchema),
     defaultValues: { witness_addresses: status.cluster?.settings.witness_addresses.join(', ') ?? '' },
   });
-  const submit = handleSubmit((body) => change.mutate(body));
+  const submit = handleSubmit((body) => change.mutate({ body }));
   return (
     <FormDialog
       title={t`Choose witnesses`}

@@ -1,9 +1,9 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { useState } from 'react';
-import type { useSetupSecondary } from '../../../api/cluster-actions.ts';
 import type { ConnectionTest } from '../../../api/connection-test.ts';
 import { shownFault } from '../../../api/faults.ts';
+import type { ApiAction } from '../../../api/use-api-action.ts';
 import { Button, ReasonedButton } from '../../../ui/button.tsx';
 import { Fact } from '../../../ui/card.tsx';
 import { CheckField } from '../../../ui/field.tsx';
@@ -19,7 +19,7 @@ interface ConfirmStepProps {
   test: ConnectionTest;
   ownSubscriberCount: number | null;
   reasons: readonly string[];
-  join: ReturnType<typeof useSetupSecondary>;
+  join: ApiAction<'setupSecondary'>;
   onBack: () => void;
 }
 
@@ -34,7 +34,7 @@ export function ConfirmStep({ input, test, ownSubscriberCount, reasons, join, on
     const { main_address, cluster_secret, display_name } = input;
     // If the setting RUN_SCRIPTS is on, the panel can run the script itself. The next step first asks the admin.
     const body = { main_address, cluster_secret, run_script: false };
-    join.mutate(display_name === undefined ? body : { ...body, display_name });
+    join.mutate({ body: display_name === undefined ? body : { ...body, display_name } });
   };
   return (
     <>

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus, JoinProgress } from '@proxpanel/contracts/health/status';
-import { useRenewScript } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
@@ -19,7 +19,7 @@ interface CopyStepProps {
 
 /** Step 4 of a join: how far the script is, or why it failed. */
 export function CopyStep({ join, databaseState }: CopyStepProps) {
-  const renew = useRenewScript();
+  const renew = useApiAction('renewScript');
   const failure = failedRun(join);
   return (
     <>
@@ -37,7 +37,7 @@ export function CopyStep({ join, databaseState }: CopyStepProps) {
               {t`Then run it again: it first puts back what the last run had moved. Once its token is spent, make a new one.`}
             </p>
             <CommandLine command={join.script_command} />
-            <ScriptToken join={join} renew={renew} />
+            <ScriptToken join={join} renew={renew} onRenew={() => renew.mutate(undefined)} />
           </div>
         </details>
       ) : (

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { useSetupSecondary } from '../../../api/cluster-actions.ts';
 import { useConnectionTest } from '../../../api/connection-test.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { Wizard } from '../../../ui/wizard.tsx';
 import { AddressForm, type JoinInput } from './address-form.tsx';
 import { ConfirmStep } from './confirm-step.tsx';
@@ -25,7 +25,7 @@ export function JoinWizard({ ownSubscriberCount, reasons }: JoinWizardProps) {
   const [isTesting, setIsTesting] = useState(false);
   const [isConfirming, setIsConfirming] = useState(false);
   const test = useConnectionTest();
-  const join = useSetupSecondary();
+  const join = useApiAction('setupSecondary');
   const startTest = (input: JoinInput): void => {
     const { main_address, cluster_secret } = input;
     setTyped(input);

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { JoinProgress } from '@proxpanel/contracts/health/status';
-import { useRenewRejoin } from '../../../api/cluster-actions.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { PhaseList } from '../../../ui/phase-list.tsx';
@@ -18,7 +18,9 @@ interface RejoinCardProps {
 
 /** The script that repairs an old main, and its progress (docs/failover.md#the-old-main-returns). */
 export function RejoinCard({ join, runsAgain }: RejoinCardProps) {
-  const renew = useRenewRejoin();
+  const renew = useApiAction('rejoin');
+  // The admin has decided about this server's rows already.
+  const onRenew = (): void => renew.mutate({ body: { without_list: true } });
   const started = join.phases.length > 0;
   const failure = failedRun(join);
   const isByPanel = join.runs === 'running';
@@ -37,7 +39,7 @@ export function RejoinCard({ join, runsAgain }: RejoinCardProps) {
             <Said of={sentenceIn(join, 'old_database_note')} />
           </p>
         </div>
-        {isByPanel ? null : <ScriptToken join={join} renew={renew} />}
+        {isByPanel ? null : <ScriptToken join={join} renew={renew} onRenew={onRenew} />}
         {failure === null ? null : (
           <FailureReport failure={failure} runsAgain={runsAgain} command={join.script_command} />
         )}

@@ -1,10 +1,10 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { JoinProgress } from '@proxpanel/contracts/health/status';
-import type { useRenewScript } from '../../../api/cluster-actions.ts';
 import { useScript } from '../../../api/cluster-history.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
+import type { ApiAction } from '../../../api/use-api-action.ts';
 import { Button, buttonClass } from '../../../ui/button.tsx';
 import { CommandLine, CopyButton } from '../../../ui/copy.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
@@ -16,14 +16,15 @@ import { isRejoin } from './script-steps.tsx';
 interface ScriptTokenProps {
   join: JoinProgress;
   /** Creates the script again, with a new token. */
-  renew: ReturnType<typeof useRenewScript>;
+  onRenew: () => void;
+  renew: ApiAction<'renewScript'> | ApiAction<'rejoin'>;
 }
 
 /**
  * Says how long the script can still fetch its password. Its button creates the script again, with a new token
  * (docs/joining.md#the-script).
  */
-export function ScriptToken({ join, renew }: ScriptTokenProps) {
+export function ScriptToken({ join, onRenew, renew }: ScriptTokenProps) {
   const untilMs = join.credential_expires_at === null ? 0 : Date.parse(join.credential_expires_at);
   const left = useServerTime((nowMs) => (untilMs > nowMs ? minutesText(untilMs - nowMs) : null));
   return (
@@ -34,12 +35,7 @@ export function ScriptToken({ join, renew }: ScriptTokenProps) {
             ? t`The script’s one-time token is spent or has run out. A running script does not need it any more.`
             : t`The script fetches its password with a one-time token, good for another ${left}.`}
         </p>
-        <Button
-          busy={renew.isPending}
-          onClick={() => {
-            renew.mutate(undefined);
-          }}
-        >
+        <Button busy={renew.isPending} onClick={onRenew}>
           {t`Make a new script`}
         </Button>
       </div>

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { JoinProgress } from '@proxpanel/contracts/health/status';
-import { useRenewScript } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { Button, Spinner } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
@@ -13,7 +13,7 @@ import { ScriptText, ScriptToken } from './script-parts.tsx';
 
 /** Step 3 of a join: the command that copies main's data (docs/joining.md#the-script). */
 export function ScriptStep({ join }: { join: JoinProgress }) {
-  const renew = useRenewScript();
+  const renew = useApiAction('renewScript');
   const open = useOpenDialog();
   const isOffered = join.runs === 'offered';
   return (
@@ -25,7 +25,7 @@ export function ScriptStep({ join }: { join: JoinProgress }) {
         </p>
         <CommandLine command={join.script_command} />
       </div>
-      {isOffered ? null : <ScriptToken join={join} renew={renew} />}
+      {isOffered ? null : <ScriptToken join={join} renew={renew} onRenew={() => renew.mutate(undefined)} />}
       <div className="flex flex-col gap-2">
         <p className="text-sm text-muted">{t`To try it first, without changing anything:`}</p>
         <CommandLine command={`${join.script_command} --dry-run`} what={t`the command for a try`} />

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import { useDisband } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -11,7 +11,7 @@ import { Said } from '../said.tsx';
 
 /** Ends the cluster after a confirmation. Then lists the replication slots that still exist (docs/joining.md#leaving). */
 export function DisbandDialog() {
-  const disband = useDisband();
+  const disband = useApiAction('disband');
   const close = useCloseDialog();
   if (disband.data !== undefined) return <Disbanded reply={disband.data} onClose={close} />;
   return (

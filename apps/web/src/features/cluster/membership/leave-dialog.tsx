@@ -2,9 +2,9 @@ import { t } from '@lingui/core/macro';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { routerRemovalLine } from '@proxpanel/contracts/radius/router-recipe';
 import { useState } from 'react';
-import { useLeave } from '../../../api/cluster-actions.ts';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -19,7 +19,7 @@ type DatabaseFate = 'promote' | 'keep' | null;
 
 /** Removes this secondary from the cluster. First asks whether to promote its PostgreSQL (docs/joining.md#leaving). */
 export function LeaveDialog() {
-  const leave = useLeave();
+  const leave = useApiAction('leave');
   const close = useCloseDialog();
   const [fate, setFate] = useState<DatabaseFate>(null);
   // Kept from before the leave, after which the status has no members.
@@ -46,7 +46,7 @@ export function LeaveDialog() {
       reasons={fate === null ? [t`Choose what becomes of the database first.`] : []}
       fault={shownFault(leave.error)}
       onConfirm={() => {
-        leave.mutate({ promote_database: fate === 'promote' });
+        leave.mutate({ body: { promote_database: fate === 'promote' } });
       }}
       onClose={close}
     >

@@ -3,9 +3,9 @@ import { Trans } from '@lingui/react/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { routerRemovalLine } from '@proxpanel/contracts/radius/router-recipe';
 import { toast } from 'sonner';
-import { useRemoveNode } from '../../../api/cluster-actions.ts';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { Banner } from '../../../ui/banner.tsx';
@@ -23,7 +23,7 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
   const isLast = useStatus(({ nodes }) =>
     nodes.every((each) => each.is_main || each.id === node.id || each.status === 'removed'),
   );
-  const remove = useRemoveNode((reply) => {
+  const remove = useApiAction('removeNode', (reply) => {
     close();
     const secret = reply.cluster_secret;
     const sentence = saidText(reply);
@@ -40,7 +40,7 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
       busy={remove.isPending}
       fault={shownFault(remove.error)}
       onConfirm={() => {
-        remove.mutate(node.id);
+        remove.mutate({ params: { id: node.id } });
       }}
       onClose={close}
     >

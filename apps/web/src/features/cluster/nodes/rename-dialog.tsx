@@ -4,11 +4,11 @@ import { displayNameSchema } from '@proxpanel/contracts/primitives';
 import { useForm } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { useRenameNode } from '../../../api/cluster-actions.ts';
 import { ApiError, wholeTextOf } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { inputResolver } from '../../../api/input-faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
@@ -24,7 +24,7 @@ interface RenameDialogProps {
 /** Gives a server another name. */
 export function RenameDialog({ node, change }: RenameDialogProps) {
   const close = useCloseDialog();
-  const rename = useRenameNode(() => {
+  const rename = useApiAction('renameNode', () => {
     toast.success(t`The server has its new name.`);
     close();
   });
@@ -34,7 +34,7 @@ export function RenameDialog({ node, change }: RenameDialogProps) {
   });
   const submit = handleSubmit((body) => {
     rename.mutate(
-      { nodeId: node.id, body },
+      { params: { id: node.id }, body },
       {
         onError: (error) => {
           if (isAboutName(error)) {

@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
-import { useRemoveChannel, useTestChannel } from '../../../api/notifications.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { languageNames } from '../../../stores/language.ts';
 import { ActRows } from '../../../ui/act-row.tsx';
@@ -57,7 +57,7 @@ function targetText(channel: Channel): string {
 
 function ChannelRow({ channel, onOpen }: { channel: Channel; onOpen: (dialog: OpenDialog) => void }) {
   const reasons = useViewerReasons();
-  const test = useTestChannel();
+  const test = useApiAction('testChannel');
   const open = (kind: OpenDialog['kind']) => (): void => {
     // The last result says nothing about the changed channel.
     test.reset();
@@ -81,7 +81,7 @@ function ChannelRow({ channel, onOpen }: { channel: Channel; onOpen: (dialog: Op
             reasons={reasons}
             busy={test.isPending}
             onClick={() => {
-              test.mutate(channel.id);
+              test.mutate({ params: { id: channel.id }, body: {} });
             }}
           >{t`Send test`}</WriteButton>
           <WriteButton compact reasons={reasons} onClick={open('edit')}>{t`Edit`}</WriteButton>
@@ -99,7 +99,7 @@ function ChannelRow({ channel, onOpen }: { channel: Channel; onOpen: (dialog: Op
 }
 
 function RemoveChannel({ channel, onClose }: { channel: Channel; onClose: () => void }) {
-  const remove = useRemoveChannel(onClose);
+  const remove = useApiAction('removeChannel', onClose);
   return (
     <RemoveDialog
       what={channel.name}
@@ -108,7 +108,7 @@ function RemoveChannel({ channel, onClose }: { channel: Channel; onClose: () => 
       reasons={[]}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate(channel.id);
+        remove.mutate({ params: { id: channel.id } });
       }}
       onClose={onClose}
     />

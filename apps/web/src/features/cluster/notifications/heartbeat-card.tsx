@@ -2,10 +2,10 @@ import { t } from '@lingui/core/macro';
 import { heartbeatUrlBodySchema, type NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
+import { call } from '../../../api/client.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { setHeartbeatUrl } from '../../../api/notifications.ts';
-import { usePanelChange } from '../../../api/panel-changes.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge } from '../../../ui/badge.tsx';
@@ -84,7 +84,7 @@ function HeartbeatDialog({ onClose }: { onClose: () => void }) {
   const { form, dialog } = useNewRowForm({
     empty: { url: '' },
     schema: heartbeatUrlBodySchema,
-    add: setHeartbeatUrl,
+    add: (body) => call('setHeartbeatUrl', { body }),
     onSaved: onClose,
   });
   return (
@@ -108,7 +108,7 @@ function HeartbeatDialog({ onClose }: { onClose: () => void }) {
 }
 
 function RemoveHeartbeat({ onClose }: { onClose: () => void }) {
-  const remove = usePanelChange(setHeartbeatUrl, onClose);
+  const remove = useApiAction('setHeartbeatUrl', onClose);
   return (
     <RemoveDialog
       what={t`Heartbeat URL`}
@@ -117,7 +117,7 @@ function RemoveHeartbeat({ onClose }: { onClose: () => void }) {
       reasons={[]}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate({ url: null });
+        remove.mutate({ body: { url: null } });
       }}
       onClose={onClose}
     />

@@ -3,9 +3,9 @@ import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { PlacementPatch, PlacementStatus } from '@proxpanel/contracts/cluster/placement';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
-import { useChangePlacement } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedOnAnyMember } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { ActRow, ActRows } from '../../../ui/act-row.tsx';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -23,7 +23,7 @@ interface Shown {
 /** Which server should be main, and when (docs/placement.md). */
 export function PlacementCard({ status }: { status: ClusterStatus }) {
   const [dialog, setDialog] = useState<'prefer' | 'schedule' | null>(null);
-  const change = useChangePlacement();
+  const change = useApiAction('changePlacement');
   const { placement } = status;
   const nodes = status.nodes.filter((node) => node.status !== 'removed');
   if (placement === undefined || nodes.length < 2) return null;
@@ -41,7 +41,7 @@ export function PlacementCard({ status }: { status: ClusterStatus }) {
       reasons={reasons}
       onClick={() => {
         if (typeof does === 'string') setDialog(does);
-        else change.mutate(does);
+        else change.mutate({ body: does });
       }}
     >
       {label}

@@ -2,8 +2,8 @@ import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { PlacementStatus } from '@proxpanel/contracts/cluster/placement';
 import { useForm, useWatch } from 'react-hook-form';
-import { useChangePlacement } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { CheckField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 
@@ -26,16 +26,18 @@ function valuesOf({ preferred_node_id: preferred, window, healthy_for_ms: health
 }
 
 export function PreferDialog({ placement, nodes, reasons, onClose }: PreferDialogProps) {
-  const change = useChangePlacement(onClose);
+  const change = useApiAction('changePlacement', onClose);
   const { register, handleSubmit, control, formState } = useForm({ defaultValues: valuesOf(placement) });
   const hasWindow = useWatch({ control, name: 'hasWindow' });
   const submit = handleSubmit(({ node, window, minutes }) => {
     // null would also cancel a return after unattended updates.
     const none = placement.preferred_node_id === null ? undefined : null;
     change.mutate({
-      preferred_node_id: node === '' ? none : Number(node),
-      window: hasWindow ? window : null,
-      healthy_for_ms: Math.round(Number(minutes) * MINUTE_MS),
+      body: {
+        preferred_node_id: node === '' ? none : Number(node),
+        window: hasWindow ? window : null,
+        healthy_for_ms: Math.round(Number(minutes) * MINUTE_MS),
+      },
     });
   });
   const time = { validate: (text: string) => !hasWindow || text !== '' || t`Choose a time.` };

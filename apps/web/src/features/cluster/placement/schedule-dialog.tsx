@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useForm } from 'react-hook-form';
-import { useChangePlacement } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 
@@ -13,11 +13,11 @@ interface ScheduleDialogProps {
 }
 
 export function ScheduleDialog({ nodes, reasons, onClose }: ScheduleDialogProps) {
-  const change = useChangePlacement(onClose);
+  const change = useApiAction('changePlacement', onClose);
   const candidates = nodes.filter((node) => !node.is_main);
   const { register, handleSubmit, formState } = useForm({ defaultValues: { node: String(candidates[0]?.id), at: '' } });
   const submit = handleSubmit(({ node, at }) => {
-    change.mutate({ scheduled: { node_id: Number(node), at: new Date(at).toISOString() } });
+    change.mutate({ body: { scheduled: { node_id: Number(node), at: new Date(at).toISOString() } } });
   });
   return (
     <FormDialog

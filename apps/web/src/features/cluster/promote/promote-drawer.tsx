@@ -3,10 +3,10 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
 import { Navigate } from 'react-router';
-import { usePromote, useRehearse } from '../../../api/cluster-actions.ts';
 import { ApiError } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction, type ApiAction } from '../../../api/use-api-action.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { changeAddress, useCloseDialog } from '../../../stores/cluster-address.ts';
 import { Badge } from '../../../ui/badge.tsx';
@@ -34,7 +34,7 @@ interface DrawerProps {
  * opens.
  */
 export function PromoteDrawer({ status, isStale }: DrawerProps) {
-  const promote = usePromote();
+  const promote = useApiAction('promote');
   // Keep the mode from when the drawer was opened. A poll must not change a planned change into an emergency while the admin
   // still reads the old text.
   const [mode, setMode] = useState(status.promote.mode);
@@ -102,7 +102,7 @@ function Changed({ mode, onGoOn }: { mode: ClusterStatus['promote']['mode']; onG
 const noAnswer = () => [t`This server does not answer now.`];
 
 interface ConfirmProps extends DrawerProps {
-  promote: ReturnType<typeof usePromote>;
+  promote: ApiAction<'promote'>;
 }
 
 function Confirm({ status, isStale, promote }: ConfirmProps) {
@@ -110,7 +110,7 @@ function Confirm({ status, isStale, promote }: ConfirmProps) {
   const [name, setName] = useState('');
   const [reason, setReason] = useState('');
   const [ticked, setTicked] = useState<readonly Tick[]>([]);
-  const rehearse = useRehearse();
+  const rehearse = useApiAction('rehearse');
   const { promote: facts, actions } = status;
   const isPlanned = facts.mode === 'switchover';
   const ticks = ticksFor(status, promote.error);
@@ -137,7 +137,7 @@ function Confirm({ status, isStale, promote }: ConfirmProps) {
           whyNotRehearse={isStale ? noAnswer() : blockedBy(actions.rehearse)}
           onPromote={() => {
             const withoutArbiter = ticked.includes('no_arbiter') && ticks.includes('no_arbiter');
-            promote.mutate(bodyOf(facts, { reason, withoutArbiter }));
+            promote.mutate({ body: bodyOf(facts, { reason, withoutArbiter }) });
           }}
         />
       }
@@ -157,8 +157,8 @@ interface FooterProps {
   /** Why the change cannot start now. */
   missing: readonly string[];
   isPlanned: boolean;
-  promote: ReturnType<typeof usePromote>;
-  rehearse: ReturnType<typeof useRehearse>;
+  promote: ApiAction<'promote'>;
+  rehearse: ApiAction<'rehearse'>;
   whyNotRehearse: readonly string[];
   onPromote: () => void;
 }

@@ -3,9 +3,9 @@ import { Trans } from '@lingui/react/macro';
 import type { RehearseReply } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useEffect, useRef, type ComponentProps } from 'react';
-import { useRehearse } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction, type ApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog, useIsOpenedByButton } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button, ReasonedButton } from '../../../ui/button.tsx';
@@ -17,7 +17,7 @@ import { Sign } from '../../../ui/sign.tsx';
 import { Said, sentenceIn } from '../said.tsx';
 
 /** The result of a rehearsal. A rehearsal changes nothing (docs/safety.md#preflight). */
-export function RehearsalResult({ rehearse }: { rehearse: ReturnType<typeof useRehearse> }) {
+export function RehearsalResult({ rehearse }: { rehearse: ApiAction<'rehearse'> }) {
   if (rehearse.isError) return <FormFault fault={shownFault(rehearse.error)} />;
   return rehearse.data === undefined || rehearse.isPending ? null : <Outcome reply={rehearse.data} />;
 }
@@ -65,7 +65,7 @@ function worstFirst(checks: readonly Check[]): Check[] {
 /** Only rehearses a switchover, without starting it. */
 export function RehearseDialog({ status }: { status: ClusterStatus }) {
   const close = useCloseDialog();
-  const rehearse = useRehearse();
+  const rehearse = useApiAction('rehearse');
   const { mutate } = rehearse;
   const isWanted = useIsOpenedByButton() && status.actions.rehearse.allowed;
   const hasBegun = useRef(false);

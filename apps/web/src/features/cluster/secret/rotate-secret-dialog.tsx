@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { useRotateSecret } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -10,7 +10,7 @@ import { saidText } from '../said.tsx';
 export function RotateSecretDialog() {
   const close = useCloseDialog();
   const showSecret = useClusterPage((state) => state.showSecret);
-  const rotate = useRotateSecret((reply) => {
+  const rotate = useApiAction('rotateSecret', (reply) => {
     close();
     showSecret({ secret: reply.cluster_secret, fingerprint: reply.secret_fingerprint, sentence: saidText(reply) });
   });

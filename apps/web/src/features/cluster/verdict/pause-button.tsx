@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { toast } from 'sonner';
-import { useHold } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { useServerClock } from '../../../ui/server-time.tsx';
@@ -12,7 +12,7 @@ const PAUSE_MS = 8 * 3_600_000;
 /** Pauses automatic failover with one click, because a countdown leaves no time for a dialog. */
 export function PauseButton({ reasons }: { reasons: string[] }) {
   const toServerMs = useServerClock();
-  const pause = useHold(() => {
+  const pause = useApiAction('hold', () => {
     toast.success(t`Automatic failover is paused for 8 hours.`);
   });
   return (
@@ -22,7 +22,7 @@ export function PauseButton({ reasons }: { reasons: string[] }) {
         reasons={reasons}
         busy={pause.isPending}
         onClick={() => {
-          pause.mutate({ until: new Date(toServerMs(Date.now()) + PAUSE_MS).toISOString() });
+          pause.mutate({ body: { until: new Date(toServerMs(Date.now()) + PAUSE_MS).toISOString() } });
         }}
       >
         {t`Pause failover`}

@@ -2,10 +2,10 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { Link } from 'react-router';
-import { useAcknowledgeFailover, useEndHold } from '../../../api/cluster-actions.ts';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction, type ApiAction } from '../../../api/use-api-action.ts';
 import { CLUSTER_TAB, useOpenDialog, type ClusterDialog } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
@@ -135,17 +135,17 @@ function PageLink({ to, label, kind = 'plain' }: { to: string; label: string; ki
 }
 
 function Acknowledge({ actions }: Pick<ClusterStatus, 'actions'>) {
-  const acknowledge = useAcknowledgeFailover();
+  const acknowledge = useApiAction('acknowledgeFailover');
   return <RequestButton act={acknowledge} label={t`Resume`} reasons={blockedBy(actions.acknowledge_failover)} />;
 }
 
 function EndHold({ actions }: Pick<ClusterStatus, 'actions'>) {
-  const end = useEndHold();
+  const end = useApiAction('endHold');
   return <RequestButton act={end} label={t`Resume`} reasons={blockedBy(actions.end_hold)} />;
 }
 
 interface RequestButtonProps {
-  act: ReturnType<typeof useEndHold> | ReturnType<typeof useAcknowledgeFailover>;
+  act: ApiAction<'endHold'> | ApiAction<'acknowledgeFailover'>;
   label: string;
   reasons: string[];
 }

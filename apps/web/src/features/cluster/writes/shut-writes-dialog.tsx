@@ -2,9 +2,9 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
-import { useDemote } from '../../../api/cluster-actions.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -17,7 +17,7 @@ import { canBeHeld } from '../shown-findings.ts';
  */
 export function ShutWritesDialog({ status }: { status: ClusterStatus }) {
   const close = useCloseDialog();
-  const demote = useDemote(close);
+  const demote = useApiAction('demote', close);
   const [name, setName] = useState('');
   const [reason, setReason] = useState('');
   const wanted = status.server.display_name ?? '';
@@ -31,7 +31,7 @@ export function ShutWritesDialog({ status }: { status: ClusterStatus }) {
       reasons={[...blockedBy(status.actions.demote), ...missing]}
       fault={shownFault(demote.error)}
       onConfirm={() => {
-        demote.mutate({ confirm: name.trim(), ...(reason.trim() === '' ? {} : { reason: reason.trim() }) });
+        demote.mutate({ body: { confirm: name.trim(), ...(reason.trim() === '' ? {} : { reason: reason.trim() }) } });
       }}
       onClose={close}
     >

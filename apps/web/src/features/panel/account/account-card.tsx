@@ -2,9 +2,8 @@ import { t } from '@lingui/core/macro';
 import type { User } from '@proxpanel/contracts/accounts/auth';
 import { useState } from 'react';
 import { toast } from 'sonner';
-import { endOtherSessions } from '../../../api/account.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { usePanelChange } from '../../../api/panel-changes.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { userRoleText } from '../../../api/user-role.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
@@ -16,7 +15,7 @@ import { PasswordDialog } from './password-dialog.tsx';
 export function AccountCard({ user }: { user: User }) {
   const [isOpen, setIsOpen] = useState(false);
   const { ownReasons: reasons } = useWrites();
-  const end = usePanelChange(endOtherSessions, () => {
+  const end = useApiAction('endOtherSessions', () => {
     toast.success(t`You are signed out everywhere else.`);
   });
   return (

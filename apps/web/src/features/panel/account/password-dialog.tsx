@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { changePasswordBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { toast } from 'sonner';
-import { changePassword } from '../../../api/account.ts';
+import { call } from '../../../api/client.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
 import { SecretField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
@@ -11,7 +11,7 @@ export function PasswordDialog({ onClose }: { onClose: () => void }) {
   const rowForm = useNewRowForm({
     schema: changePasswordBodySchema,
     empty: { current_password: '', new_password: '' },
-    add: changePassword,
+    add: (body) => call('changePassword', { body }),
     isOwnAccount: true,
     onSaved: () => {
       toast.success(t`The password is changed. You are signed out everywhere else.`);

@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useSecondFactor } from '../../../api/second-factor.ts';
 import { useMe } from '../../../api/session.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -18,7 +18,7 @@ type OpenDialog = { kind: 'on' } | { kind: 'off' } | { kind: 'codes'; codes: rea
 /** Says whether the sign-in also needs a code of an app. The person turns this on and off here. */
 export function SecondFactorCard({ username }: { username: string }) {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const factor = useSecondFactor();
+  const factor = useApiQuery('readSecondFactor');
   const keepsSecrets = useMe().data?.keeps_secrets ?? true;
   const { ownReasons } = useWrites();
   const close = (): void => {

@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
 import { turnOffSecondFactorBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { toast } from 'sonner';
+import { call } from '../../../api/client.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
-import { turnOffSecondFactor } from '../../../api/second-factor.ts';
 import { SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 
@@ -11,7 +11,7 @@ export function TurnOffDialog({ onClose }: { onClose: () => void }) {
   const rowForm = useNewRowForm({
     schema: turnOffSecondFactorBodySchema,
     empty: { code: '', current_password: '' },
-    add: turnOffSecondFactor,
+    add: (body) => call('turnOffSecondFactor', { body }),
     isOwnAccount: true,
     onSaved: () => {
       toast.success(t`The second factor is off.`);

@@ -1,9 +1,9 @@
 import { t } from '@lingui/core/macro';
 import { turnOnSecondFactorBodySchema } from '@proxpanel/contracts/accounts/auth';
 import { useState } from 'react';
-import { usePanelSettings } from '../../../api/panel-settings.ts';
+import { call } from '../../../api/client.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
-import { turnOnSecondFactor } from '../../../api/second-factor.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CopyButton } from '../../../ui/copy.tsx';
 import { SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
@@ -20,11 +20,11 @@ interface TurnOnDialogProps {
 /** Shares a new secret with the person's app. A code of the app proves that this has worked. */
 export function TurnOnDialog({ username, onClose, onDone }: TurnOnDialogProps) {
   const [secret] = useState(newAppSecret);
-  const company = usePanelSettings().data?.settings.company_name ?? '';
+  const company = useApiQuery('readPanelSettings').data?.settings.company_name ?? '';
   const rowForm = useNewRowForm({
     schema: turnOnSecondFactorBodySchema,
     empty: { secret, code: '', current_password: '' },
-    add: turnOnSecondFactor,
+    add: (body) => call('turnOnSecondFactor', { body }),
     isOwnAccount: true,
     onSaved: ({ recovery_codes: codes }) => {
       onDone(codes);

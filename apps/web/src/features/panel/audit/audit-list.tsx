@@ -1,8 +1,8 @@
 import { t } from '@lingui/core/macro';
 import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
-import { useAuditLog } from '../../../api/audit.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Card } from '../../../ui/card.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
@@ -76,7 +76,7 @@ function Deed({ entry }: { entry: AuditEntry }) {
 export function AuditList() {
   const [limit, setLimit] = useState<number>(50);
   const pages = useCursorPages(`audit ${String(limit)}`);
-  const log = useAuditLog({ cursor: pages.cursor, limit });
+  const log = useApiQuery('listAudit', { query: { cursor: pages.cursor, limit } });
   return (
     <Card title={t`Newest first`}>
       {log.data === undefined ? (

@@ -3,7 +3,8 @@ import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { useId, useRef, useState } from 'react';
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';
-import { pictureAddress, usePicture, usePutUpload, useRemoveUpload } from '../../../api/uploads.ts';
+import { pictureAddress, usePicture, usePutUpload } from '../../../api/uploads.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { Failure } from '../../../ui/banner.tsx';
@@ -175,7 +176,7 @@ function FileChoice({ label, isShut, onChoose }: FileChoiceProps) {
 
 function RemovePicture({ kind, title, onClose }: { kind: UploadKind; title: string; onClose: () => void }) {
   const { reasons } = useWrites();
-  const remove = useRemoveUpload(() => {
+  const remove = useApiAction('removeUpload', () => {
     toast.success(t`${title}: the image is removed.`);
     onClose();
   });
@@ -187,7 +188,7 @@ function RemovePicture({ kind, title, onClose }: { kind: UploadKind; title: stri
       reasons={reasons}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate(kind);
+        remove.mutate({ params: { kind } });
       }}
       onClose={onClose}
     />

@@ -3,7 +3,8 @@ import { changePanelSettingsBodySchema } from '@proxpanel/contracts/panel/record
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { changePanelSettings, readPanelSettings, type SettingsRow } from '../../../api/panel-settings.ts';
+import { call } from '../../../api/client.ts';
+import { type SettingsRow } from '../../../api/panel-settings.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
@@ -76,9 +77,9 @@ function CompanyDialog({ row, onClose }: { row: SettingsRow; onClose: () => void
     valuesOf,
     said,
     // `add` is never used, because the row of settings always exists.
-    add: (body) => changePanelSettings({ ...body, row_version: row.row_version }),
-    change: (seen, body) => changePanelSettings({ ...body, row_version: seen.row_version }),
-    readNewer: readPanelSettings,
+    add: (body) => call('changePanelSettings', { body: { ...body, row_version: row.row_version } }),
+    change: (seen, body) => call('changePanelSettings', { body: { ...body, row_version: seen.row_version } }),
+    readNewer: () => call('readPanelSettings'),
     onSaved: () => {
       toast.success(t`The company is saved.`);
       onClose();

@@ -1,16 +1,13 @@
 import { t } from '@lingui/core/macro';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { changeRadiusSettingsBodySchema } from '@proxpanel/contracts/radius/settings';
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';
+import { call } from '../../../api/client.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import {
-  changeRadiusSettings,
-  readRadiusSettings,
-  useRadiusSettings,
-  type RadiusSettingsRow,
-} from '../../../api/radius-settings.ts';
 import { useRowForm } from '../../../api/row-form.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { TextField } from '../../../ui/field.tsx';
@@ -35,7 +32,7 @@ const radiusSchema = z.object({
 });
 type RadiusValues = z.input<typeof radiusSchema>;
 
-function valuesOf(row: RadiusSettingsRow | null): RadiusValues {
+function valuesOf(row: ReplyOf<'readRadiusSettings'> | null): RadiusValues {
   return {
     time_zone: row?.settings.time_zone ?? '',
     interim_interval_seconds: String(row?.settings.interim_interval_seconds ?? ''),
@@ -55,7 +52,7 @@ function said(values: RadiusValues): [string, string][] {
 export function RadiusCard() {
   const [isOpen, setIsOpen] = useState(false);
   const { reasons } = useWrites();
-  const settings = useRadiusSettings();
+  const settings = useApiQuery('readRadiusSettings');
   if (settings.data === undefined) return <NotLoaded {...notLoaded(settings)} />;
   return (
     <Card title={t`RADIUS`}>
@@ -86,15 +83,15 @@ export function RadiusCard() {
   );
 }
 
-function RadiusDialog({ row, onClose }: { row: RadiusSettingsRow; onClose: () => void }) {
+function RadiusDialog({ row, onClose }: { row: ReplyOf<'readRadiusSettings'>; onClose: () => void }) {
   const { form, dialog } = useRowForm({
     row,
     schema: radiusSchema,
     valuesOf,
     said,
-    add: (body) => changeRadiusSettings({ ...body, row_version: row.row_version }),
-    change: (seen, body) => changeRadiusSettings({ ...body, row_version: seen.row_version }),
-    readNewer: readRadiusSettings,
+    add: (body) => call('changeRadiusSettings', { body: { ...body, row_version: row.row_version } }),
+    change: (seen, body) => call('changeRadiusSettings', { body: { ...body, row_version: seen.row_version } }),
+    readNewer: () => call('readRadiusSettings'),
     onSaved: () => {
       toast.success(t`The RADIUS settings are saved.`);
       onClose();

@@ -5,11 +5,10 @@ import { useEffect, useRef, useState } from 'react';
 import type { UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { createInvoice } from '../../../api/invoices.ts';
+import { call } from '../../../api/client.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
-import { useServices } from '../../../api/services.ts';
-import { useSubscribers } from '../../../api/subscribers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { MONEY_DECIMALS, scaledText } from '../../../ui/amounts.ts';
 import { SelectField, TextField } from '../../../ui/field.tsx';
@@ -38,14 +37,14 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
   const [chosen, setChosen] = useState(subscriber);
   const [typed, setTyped] = useDebouncedText(search, setSearch);
   const query = { search: search.trim(), sort: 'username', limit: SHOWN_MATCHES } as const;
-  const matches = useSubscribers(query, query.search !== '');
+  const matches = useApiQuery('listSubscribers', { query, enabled: query.search !== '' });
   const found = query.search === '' ? [] : (matches.data?.subscribers ?? []);
   // The chosen subscriber stays in the list, whatever the search finds.
   const choices = chosen === null || found.some(({ id }) => id === chosen.id) ? found : [chosen, ...found];
   const rowForm = useNewRowForm({
     schema: invoiceSchema,
     empty: { subscriber_id: subscriber === null ? '' : String(subscriber.id), amount_minor: '', due_at: '' },
-    add: createInvoice,
+    add: (body) => call('createInvoice', { body }),
     onSaved: (saved) => {
       toast.success(
         t`Made the invoice ${{ number: leftToRight(saved.number) }} for ${{ name: saved.subscriber_name }}.`,
@@ -117,7 +116,7 @@ function useSuggestedPrice(
   { getValues, setValue, clearErrors }: UseFormReturn<InvoiceValues, unknown, z.output<typeof invoiceSchema>>,
   subscriber: Subscriber | null,
 ): void {
-  const service = useServices().data?.services.find(({ id }) => id === subscriber?.service_id);
+  const service = useApiQuery('listServices').data?.services.find(({ id }) => id === subscriber?.service_id);
   const price = service === undefined ? '' : scaledText(service.price_minor, MONEY_DECIMALS, MONEY_DECIMALS);
   const suggested = useRef('');
   useEffect(() => {

@@ -5,10 +5,10 @@ import { Link, useSearchParams } from 'react-router';
 import { toast } from 'sonner';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { useChangeInvoice, useInvoices } from '../../../api/invoices.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
 import { rowIdOf } from '../../../api/row-id.ts';
-import { useSubscriber } from '../../../api/subscribers.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { Card } from '../../../ui/card.tsx';
@@ -35,9 +35,9 @@ export function InvoiceList() {
   const subscriberId = rowIdOf(address.get('subscriber'));
   const [isOpen, setIsOpen] = useState(false);
   const pages = useCursorPages('invoices');
-  const list = useInvoices(pages.cursor);
+  const list = useApiQuery('listInvoices', { query: { cursor: pages.cursor, limit: 25 } });
   const { reasons } = useWrites();
-  const change = useChangeInvoice((invoice) => {
+  const change = useApiAction('changeInvoice', (invoice) => {
     toast.success(changedText(invoice));
   });
   const close = (): void => {
@@ -68,7 +68,13 @@ export function InvoiceList() {
           <p className="text-muted">{t`There is no invoice yet.`}</p>
         ) : (
           <>
-            <InvoiceTable rows={list.data.rows} busy={change.isPending} onChange={change.mutate} />
+            <InvoiceTable
+              rows={list.data.rows}
+              busy={change.isPending}
+              onChange={({ invoice: { id, row_version }, status }) => {
+                change.mutate({ params: { id }, body: { row_version, status } });
+              }}
+            />
             <Pager pages={pages} next={list.data.next} busy={list.isPlaceholderData} />
           </>
         )}
@@ -79,7 +85,7 @@ export function InvoiceList() {
 }
 
 function InvoiceFor({ id, onClose }: { id: number; onClose: () => void }) {
-  const subscriber = useSubscriber(id);
+  const subscriber = useApiQuery('readSubscriber', { params: { id } });
   if (subscriber.data === undefined) return <NotLoaded {...notLoaded(subscriber)} />;
   return <InvoiceDialog subscriber={subscriber.data} onClose={onClose} />;
 }

@@ -7,7 +7,7 @@ import { useNavigate } from 'react-router';
 import { toast } from 'sonner';
 import { useClusterStatus } from '../../../api/cluster-status.ts';
 import { membersOf } from '../../../api/members.ts';
-import { useSubscribers } from '../../../api/subscribers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CLUSTER_TAB, dialogPaths, serverAddress } from '../../../stores/cluster-address.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { copyText } from '../../../ui/clipboard.ts';
@@ -40,7 +40,10 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
   const [search, setSearch] = useState('');
   const [typed, setTyped] = useDebouncedText(search, setSearch);
   const isSearch = search.trim().length >= FEWEST_LETTERS;
-  const subscribers = useSubscribers({ search: search.trim(), limit: SHOWN_SUBSCRIBERS }, isSearch).data?.subscribers;
+  const subscribers = useApiQuery('listSubscribers', {
+    query: { search: search.trim(), limit: SHOWN_SUBSCRIBERS },
+    enabled: isSearch,
+  }).data?.subscribers;
   const found = isSearch ? (subscribers ?? []) : [];
   const open: Open = (name, address, hint) => ({
     name,

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { panelCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { shownFault } from '../../../api/faults.ts';
-import { useCheckForUpdates, useInstallUpdate } from '../../../api/updates.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Button, ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -19,14 +19,14 @@ interface UpdatesProps {
  * @param versions the version of each server, or `unknown`.
  */
 export function Updates({ versions, commands }: UpdatesProps) {
-  const check = useCheckForUpdates();
+  const check = useApiAction('checkForUpdates');
   return (
     <Card title={t`Updates`}>
       <div className="flex flex-col items-start gap-3">
         <Button
           busy={check.isPending}
           onClick={() => {
-            check.mutate();
+            check.mutate(undefined);
           }}
         >
           {t`Check for Updates`}
@@ -80,7 +80,7 @@ function WithoutIndex({ commands, isAlone }: { commands: HostCommands; isAlone: 
 }
 
 function Install({ version, isAlone }: { version: string; isAlone: boolean }) {
-  const install = useInstallUpdate();
+  const install = useApiAction('installUpdate');
   // An update can begin only on main. On other servers, the reasons say so.
   const { reasons } = useWrites();
   if (install.isSuccess) {
@@ -99,7 +99,7 @@ function Install({ version, isAlone }: { version: string; isAlone: boolean }) {
         reasons={reasons}
         busy={install.isPending}
         onClick={() => {
-          install.mutate(version);
+          install.mutate({ body: { version } });
         }}
       >
         {t`Install`}

@@ -8,8 +8,8 @@ import {
 } from '@proxpanel/contracts/radius/coa';
 import { useState } from 'react';
 import { toast } from 'sonner';
-import { useSettleHeld } from '../../../api/coa.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
@@ -95,7 +95,7 @@ export function HeldDisconnects({ held: { count, until, rows } }: { held: Held }
 function SettleDialog({ decision: { action, until, count }, onClose }: { decision: Decision; onClose: () => void }) {
   const isSend = action === 'send';
   const { reasons } = useWrites();
-  const settle = useSettleHeld((reply) => {
+  const settle = useApiAction('settleHeldDisconnects', (reply) => {
     const settled = countText(reply.count);
     toast.success(
       isSend ? t`Disconnects queued: ${{ count: settled }}` : t`Disconnects discarded: ${{ count: settled }}`,
@@ -120,7 +120,7 @@ function SettleDialog({ decision: { action, until, count }, onClose }: { decisio
       reasons={reasons}
       fault={shownFault(settle.error)}
       onConfirm={() => {
-        settle.mutate({ action, until });
+        settle.mutate({ body: { action, until } });
       }}
       onClose={onClose}
     >

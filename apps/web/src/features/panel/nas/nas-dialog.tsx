@@ -3,7 +3,8 @@ import { COA_DEFAULTS, createNasBodySchema, nasSchema, nasTypeSchema, type Nas }
 import { useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { changeNas, createNas, readNas } from '../../../api/nas.ts';
+import { call } from '../../../api/client.ts';
+import { readNas } from '../../../api/nas.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { useMe } from '../../../api/session.ts';
 import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
@@ -53,7 +54,7 @@ function valuesOf(nas: Nas | null): NasValues {
 /** Leaves out the defaults of Disconnect and CoA, because an older main refuses these fields. */
 function addNas({ secret = '', coa_enabled, coa_address, coa_port, ...body }: NasOutput): Promise<Nas> {
   const isDefault = !coa_enabled && coa_address === null && coa_port === COA_DEFAULTS.coa_port;
-  return createNas({ ...body, secret, ...(isDefault ? {} : { coa_enabled, coa_address, coa_port }) });
+  return call('createNas', { body: { ...body, secret, ...(isDefault ? {} : { coa_enabled, coa_address, coa_port }) } });
 }
 
 function said(values: NasValues): [string, string][] {
@@ -78,7 +79,8 @@ export function NasDialog({ nas, onClose }: { nas: Nas | null; onClose: () => vo
     valuesOf,
     said,
     add: addNas,
-    change: (row, body) => changeNas(row.id, { ...body, row_version: row.row_version }),
+    change: (row, body) =>
+      call('changeNas', { params: { id: row.id }, body: { ...body, row_version: row.row_version } }),
     readNewer: readNas,
     onSaved: (saved) => {
       toast.success(nas === null ? t`Added ${{ name: saved.name }}.` : t`Saved ${{ name: saved.name }}.`);

@@ -6,7 +6,9 @@ import { toast } from 'sonner';
 import { useCoaStatus } from '../../../api/coa.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { useHeardRouters, useNasList, useRemoveNas } from '../../../api/nas.ts';
+import { useHeardRouters } from '../../../api/nas.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -28,7 +30,7 @@ type OpenDialog = { kind: 'edit'; nas: Nas | null } | { kind: 'remove' | 'line';
 /** Lists the routers, and shows how to connect each of them to this panel. */
 export function NasList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const list = useNasList();
+  const list = useApiQuery('listNas');
   const { reasons } = useWrites();
   const devices = list.data?.devices ?? null;
   const usesCoa = devices?.some((nas) => nas.coa_enabled) ?? false;
@@ -96,7 +98,7 @@ function ShownDialog({ dialog, onClose }: { dialog: OpenDialog | null; onClose: 
 
 function RemoveNas({ nas, onClose }: { nas: Nas; onClose: () => void }) {
   const { reasons } = useWrites();
-  const remove = useRemoveNas(() => {
+  const remove = useApiAction('removeNas', () => {
     toast.success(t`Removed ${{ name: nas.name }}.`);
     onClose();
   });
@@ -108,7 +110,7 @@ function RemoveNas({ nas, onClose }: { nas: Nas; onClose: () => void }) {
       reasons={reasons}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate(nas);
+        remove.mutate({ params: { id: nas.id }, body: { row_version: nas.row_version } });
       }}
       onClose={onClose}
     />

@@ -2,8 +2,8 @@ import { t } from '@lingui/core/macro';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 import type { CoaStatus, CoaTest } from '@proxpanel/contracts/radius/coa';
 import { useState } from 'react';
-import { useTestCoa } from '../../../api/coa.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { Badge } from '../../../ui/badge.tsx';
@@ -42,10 +42,10 @@ export function RouterCoa({ nas, targets }: { nas: Nas; targets: CoaStatus['targ
 function TestButton({ nas }: { nas: Nas }) {
   const [isOpen, setIsOpen] = useState(false);
   const { reasons } = useWrites();
-  const test = useTestCoa();
+  const test = useApiAction('testCoa');
   const run = (): void => {
     setIsOpen(true);
-    test.mutate(nas.id);
+    test.mutate({ params: { id: nas.id } });
   };
   const close = (): void => {
     setIsOpen(false);

@@ -1,7 +1,8 @@
 import { t } from '@lingui/core/macro';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { routerScriptAddress, useRouterLine } from '../../../api/nas.ts';
+import { routerScriptAddress } from '../../../api/nas.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Button, buttonClass } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -9,7 +10,7 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 
 /** Shows the command that points a router with a single RADIUS entry to main (docs/routers.md). */
 export function RouterLineDialog({ nas, onClose }: { nas: Nas; onClose: () => void }) {
-  const line = useRouterLine(nas.id);
+  const line = useApiQuery('routerLine', { params: { id: nas.id } });
   return (
     <Dialog
       title={t`Single-entry line for ${{ name: nas.name }}`}

@@ -3,7 +3,7 @@ import type { Person } from '@proxpanel/contracts/accounts/staff';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { usePeople } from '../../../api/people.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { userRoleText } from '../../../api/user-role.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { useWrites } from '../../../api/writes.ts';
@@ -21,7 +21,7 @@ type OpenDialog = { kind: 'edit'; person: Person | null } | { kind: 'sessions'; 
 /** Lists everybody who may sign in. Admins add people here, and switch them off. */
 export function PeopleList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const list = usePeople();
+  const list = useApiQuery('listPeople');
   const { reasons } = useWrites();
   const people = list.data?.people ?? null;
   const close = (): void => {

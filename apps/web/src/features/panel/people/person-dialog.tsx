@@ -2,7 +2,8 @@ import { t } from '@lingui/core/macro';
 import { changePersonBodySchema, createPersonBodySchema, type Person } from '@proxpanel/contracts/accounts/staff';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { changePerson, createPerson, readPerson } from '../../../api/people.ts';
+import { call } from '../../../api/client.ts';
+import { readPerson } from '../../../api/people.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { userRoleText } from '../../../api/user-role.ts';
 import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
@@ -45,9 +46,10 @@ export function PersonDialog({ person, onClose }: { person: Person | null; onClo
     schema: (person === null ? newSchema : changedSchema) as z.ZodType<PersonOutput, PersonValues>,
     valuesOf,
     said,
-    add: ({ username, role, password = '', own_password }) => createPerson({ username, role, password, own_password }),
+    add: ({ username, role, password = '', own_password }) =>
+      call('createPerson', { body: { username, role, password, own_password } }),
     change: (row, { password, is_active, own_password = '' }) =>
-      changePerson(row, { password, is_active, own_password }),
+      call('changePerson', { params: { name: row.username }, body: { password, is_active, own_password } }),
     readNewer: readPerson,
     onSaved: (saved) => {
       toast.success(person === null ? t`Added ${{ name: saved.username }}.` : t`Saved ${{ name: saved.username }}.`);

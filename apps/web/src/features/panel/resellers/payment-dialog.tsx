@@ -3,7 +3,7 @@ import { createTransactionBodySchema, type PanelSettings } from '@proxpanel/cont
 import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { createTransaction } from '../../../api/resellers.ts';
+import { call } from '../../../api/client.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
 import { MONEY_DECIMALS } from '../../../ui/amounts.ts';
 import { Choice, TextField } from '../../../ui/field.tsx';
@@ -36,10 +36,12 @@ export function PaymentDialog({ reseller, currency, onClose }: PaymentDialogProp
     schema: paymentSchema,
     empty,
     add: ({ kind, amount_minor, note }) =>
-      createTransaction({
-        reseller_id: reseller.id,
-        amount_minor: kind === 'payment' ? amount_minor : -amount_minor,
-        note,
+      call('createTransaction', {
+        body: {
+          reseller_id: reseller.id,
+          amount_minor: kind === 'payment' ? amount_minor : -amount_minor,
+          note,
+        },
       }),
     onSaved: (saved) => {
       toast.success(

@@ -7,7 +7,8 @@ import {
 } from '@proxpanel/contracts/panel/resellers';
 import { toast } from 'sonner';
 import { z } from 'zod';
-import { changeReseller, createReseller, readReseller } from '../../../api/resellers.ts';
+import { call } from '../../../api/client.ts';
+import { readReseller } from '../../../api/resellers.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { CheckField, SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
@@ -52,8 +53,10 @@ export function ResellerDialog({ reseller, onClose }: { reseller: Reseller | nul
     schema: (reseller === null ? newSchema : changedSchema) as z.ZodType<ResellerOutput, ResellerValues>,
     valuesOf,
     said,
-    add: ({ username, display_name, password = '' }) => createReseller({ username, display_name, password }),
-    change: (row, { username: _, ...body }) => changeReseller(row.id, { ...body, row_version: row.row_version }),
+    add: ({ username, display_name, password = '' }) =>
+      call('createReseller', { body: { username, display_name, password } }),
+    change: (row, { username: _, ...body }) =>
+      call('changeReseller', { params: { id: row.id }, body: { ...body, row_version: row.row_version } }),
     readNewer: readReseller,
     onSaved: (saved) => {
       toast.success(reseller === null ? t`Added ${{ name: saved.username }}.` : t`Saved ${{ name: saved.username }}.`);

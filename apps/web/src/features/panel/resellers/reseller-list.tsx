@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
-import { useResellers } from '../../../api/resellers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -20,7 +20,7 @@ type OpenDialog = { kind: 'edit'; reseller: Reseller | null } | { kind: 'payment
 /** Lists the resellers, each with balance and number of subscribers. */
 export function ResellerList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const list = useResellers();
+  const list = useApiQuery('listResellers');
   const currency = useCurrency();
   const { reasons } = useWrites();
   const rows = list.data?.resellers ?? null;

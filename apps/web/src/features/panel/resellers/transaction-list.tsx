@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
-import { useTransactions } from '../../../api/resellers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Card } from '../../../ui/card.tsx';
 import { dateTimeText, moneyText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
@@ -14,7 +14,7 @@ type Transaction = ReplyOf<'createTransaction'>;
 /** Lists the payments and debts of all resellers, newest first. */
 export function TransactionList() {
   const pages = useCursorPages('transactions');
-  const list = useTransactions(pages.cursor);
+  const list = useApiQuery('listTransactions', { query: { cursor: pages.cursor, limit: 25 } });
   const currency = useCurrency();
   const columns: Column<Transaction>[] = [
     { key: 'at', title: t`When`, cell: ({ at }) => <time dateTime={at}>{dateTimeText(at)}</time> },

@@ -2,8 +2,9 @@ import { t } from '@lingui/core/macro';
 import { RETENTION_KINDS, type RetentionKind } from '@proxpanel/contracts/panel/retention';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useRetention, type Retention } from '../../../api/retention.ts';
+import { type Retention } from '../../../api/retention.ts';
 import { saidText } from '../../../api/said.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -31,7 +32,7 @@ const columnsOf = ({ keep_days: periods, sizes }: Retention): readonly Column<Re
 export function RetentionCard() {
   const [isOpen, setIsOpen] = useState(false);
   const { reasons } = useWrites();
-  const retention = useRetention();
+  const retention = useApiQuery('readRetention');
   if (retention.data === undefined) return <NotLoaded {...notLoaded(retention)} />;
   const { waiting } = retention.data;
   return (

@@ -9,11 +9,12 @@ import {
 import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';
+import { call } from '../../../api/client.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { usePanelChange } from '../../../api/panel-changes.ts';
-import { changeRetention, planRetention, readRetention, type RetentionPlan } from '../../../api/retention.ts';
+import { planRetention, type RetentionPlan } from '../../../api/retention.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { optionalAmount } from '../../../api/typed-fields.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { TextField } from '../../../ui/field.tsx';
@@ -36,7 +37,7 @@ export function RetentionDialog({ row, onClose }: { row: RetentionSettings; onCl
     said: (values) => RETENTION_KINDS.map((kind) => [kindText(kind), values[kind]] as const),
     add: planRetention,
     change: (_, changes) => planRetention(changes),
-    readNewer: readRetention,
+    readNewer: () => call('readRetention'),
     onSaved: setPlan,
   });
   const { errors } = form.formState;
@@ -78,7 +79,7 @@ const columnsOf = (plan: RetentionPlan): readonly Column<RetentionKind>[] => [
 function ConfirmPlan({ plan, onSaved, onBack }: { plan: RetentionPlan; onSaved: () => void; onBack: () => void }) {
   const { keep_days: periods, row_version: rowVersion, total } = plan;
   const { reasons } = useWrites();
-  const save = usePanelChange(changeRetention, () => {
+  const save = useApiAction('changeRetention', () => {
     toast.success(t`Retention is saved.`);
     onSaved();
   });
@@ -97,7 +98,7 @@ function ConfirmPlan({ plan, onSaved, onBack }: { plan: RetentionPlan; onSaved: 
       reasons={reasons}
       fault={shownFault(save.error)}
       onConfirm={() => {
-        save.mutate({ keep_days: periods, row_version: rowVersion, confirmed_rows: total });
+        save.mutate({ body: { keep_days: periods, row_version: rowVersion, confirmed_rows: total } });
       }}
       onClose={onBack}
     >

@@ -3,13 +3,13 @@ import type { BandwidthRule } from '@proxpanel/contracts/panel/records';
 import type { Service } from '@proxpanel/contracts/panel/services';
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';
-import { useRemoveRule, useRemoveService } from '../../../api/services.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 
 export function RemoveService({ service, onClose }: { service: Service; onClose: () => void }) {
   const { reasons } = useWrites();
-  const remove = useRemoveService(() => {
+  const remove = useApiAction('removeService', () => {
     toast.success(t`Removed ${{ name: service.name }}.`);
     onClose();
   });
@@ -21,7 +21,7 @@ export function RemoveService({ service, onClose }: { service: Service; onClose:
       reasons={reasons}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate(service);
+        remove.mutate({ params: { id: service.id }, body: { row_version: service.row_version } });
       }}
       onClose={onClose}
     />
@@ -30,7 +30,7 @@ export function RemoveService({ service, onClose }: { service: Service; onClose:
 
 export function RemoveRule({ rule, onClose }: { rule: BandwidthRule; onClose: () => void }) {
   const { reasons } = useWrites();
-  const remove = useRemoveRule(() => {
+  const remove = useApiAction('removeBandwidthRule', () => {
     toast.success(t`Removed ${{ name: rule.name }}.`);
     onClose();
   });
@@ -42,7 +42,7 @@ export function RemoveRule({ rule, onClose }: { rule: BandwidthRule; onClose: ()
       reasons={reasons}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate(rule);
+        remove.mutate({ params: { id: rule.id }, body: { row_version: rule.row_version } });
       }}
       onClose={onClose}
     />

@@ -3,8 +3,9 @@ import { bandwidthRuleSchema, type BandwidthRule } from '@proxpanel/contracts/pa
 import type { Service } from '@proxpanel/contracts/panel/services';
 import { toast } from 'sonner';
 import { z } from 'zod';
+import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { changeRule, createRule, readRule } from '../../../api/services.ts';
+import { readRule } from '../../../api/services.ts';
 import { scaledText, SPEED_DECIMALS } from '../../../ui/amounts.ts';
 import { CheckField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
@@ -59,8 +60,9 @@ export function RuleDialog({ service, rule, onClose }: RuleDialogProps) {
     schema: ruleFormSchema,
     valuesOf,
     said,
-    add: (body) => createRule({ ...body, service_id: service.id }),
-    change: (row, body) => changeRule(row.id, { ...body, row_version: row.row_version }),
+    add: (body) => call('createBandwidthRule', { body: { ...body, service_id: service.id } }),
+    change: (row, body) =>
+      call('changeBandwidthRule', { params: { id: row.id }, body: { ...body, row_version: row.row_version } }),
     readNewer: readRule,
     onSaved: (saved) => {
       toast.success(rule === null ? t`Added ${{ name: saved.name }}.` : t`Saved ${{ name: saved.name }}.`);

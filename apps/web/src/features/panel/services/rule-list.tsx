@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { BandwidthRule } from '@proxpanel/contracts/panel/records';
 import type { Service } from '@proxpanel/contracts/panel/services';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useBandwidthRules } from '../../../api/services.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -19,7 +19,7 @@ interface RuleListProps {
 
 /** Lists the bandwidth rules of each service. */
 export function RuleList({ services, onOpen }: RuleListProps) {
-  const rules = useBandwidthRules();
+  const rules = useApiQuery('listBandwidthRules');
   return (
     <Card title={t`Bandwidth rules`}>
       {rules.data === undefined ? (

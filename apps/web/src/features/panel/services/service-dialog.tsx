@@ -2,9 +2,10 @@ import { t } from '@lingui/core/macro';
 import { expiryUnitSchema, type Service } from '@proxpanel/contracts/panel/services';
 import type { UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
+import { call } from '../../../api/client.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { changeService, createService, readService } from '../../../api/services.ts';
+import { readService } from '../../../api/services.ts';
 import { SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { unitWords } from '../../../ui/format.ts';
@@ -25,8 +26,10 @@ export function ServiceDialog({ service, onClose }: ServiceDialogProps) {
     valuesOf,
     said,
     // An older main refuses the field, even if it is empty.
-    add: ({ port_limit, ...body }) => createService(port_limit === null ? body : { ...body, port_limit }),
-    change: (row, body) => changeService(row.id, { ...body, row_version: row.row_version }),
+    add: ({ port_limit, ...body }) =>
+      call('createService', { body: port_limit === null ? body : { ...body, port_limit } }),
+    change: (row, body) =>
+      call('changeService', { params: { id: row.id }, body: { ...body, row_version: row.row_version } }),
     readNewer: readService,
     onSaved: (saved) => {
       toast.success(service === null ? t`Added ${{ name: saved.name }}.` : t`Saved ${{ name: saved.name }}.`);

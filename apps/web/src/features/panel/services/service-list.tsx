@@ -3,7 +3,7 @@ import type { Service } from '@proxpanel/contracts/panel/services';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
-import { useServices } from '../../../api/services.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card } from '../../../ui/card.tsx';
 import { bytesText, moneyText, speedText } from '../../../ui/format.ts';
@@ -20,7 +20,7 @@ import { validityText } from './service-values.ts';
 /** Lists the services and their bandwidth rules. */
 export function ServiceList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const services = useServices();
+  const services = useApiQuery('listServices');
   const { reasons } = useWrites();
   const rows = services.data?.services ?? null;
   return (

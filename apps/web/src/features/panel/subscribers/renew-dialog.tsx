@@ -3,7 +3,8 @@ import type { Renewal, Subscriber } from '@proxpanel/contracts/panel/subscribers
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useRenewal, useRenewSubscriber } from '../../../api/subscribers.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Fact } from '../../../ui/card.tsx';
@@ -14,9 +15,9 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 /** Shows the expiry that a renewal gives, and saves it. */
 export function RenewDialog({ subscriber, onClose }: { subscriber: Subscriber; onClose: () => void }) {
   const { reasons } = useWrites();
-  const preview = useRenewal(subscriber.id);
+  const preview = useApiQuery('previewRenewal', { params: { id: subscriber.id } });
   const renewal = preview.data;
-  const renew = useRenewSubscriber(({ username }) => {
+  const renew = useApiAction('changeSubscriber', ({ username }) => {
     toast.success(t`Renewed ${{ name: username }}.`);
     onClose();
   });
@@ -30,7 +31,9 @@ export function RenewDialog({ subscriber, onClose }: { subscriber: Subscriber; o
       fault={shownFault(renew.error)}
       onSubmit={(event) => {
         event.preventDefault();
-        if (renewal !== undefined) renew.mutate(renewal);
+        if (renewal === undefined) return;
+        const { id, row_version } = renewal.subscriber;
+        renew.mutate({ params: { id }, body: { row_version, expires_at: renewal.expires_at } });
       }}
       onClose={onClose}
     >

@@ -2,9 +2,10 @@ import { t } from '@lingui/core/macro';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import type { SubscriberSessions } from '@proxpanel/contracts/radius/coa';
 import { useState } from 'react';
-import { useDisconnect, useSubscriberSessions } from '../../../api/coa.ts';
+import { useSubscriberSessions } from '../../../api/coa.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
@@ -118,7 +119,7 @@ interface DisconnectDialogProps {
 }
 
 function DisconnectDialog({ subscriber, reasons, onClose }: DisconnectDialogProps) {
-  const disconnect = useDisconnect(onClose);
+  const disconnect = useApiAction('disconnectSubscriber', onClose);
   return (
     <ConfirmDialog
       title={t`Disconnect ${{ name: subscriber.username }}?`}
@@ -129,7 +130,7 @@ function DisconnectDialog({ subscriber, reasons, onClose }: DisconnectDialogProp
       reasons={reasons}
       fault={shownFault(disconnect.error)}
       onConfirm={() => {
-        disconnect.mutate(subscriber.id);
+        disconnect.mutate({ params: { id: subscriber.id } });
       }}
       onClose={onClose}
     >

@@ -6,7 +6,7 @@ import { toast } from 'sonner';
 import { useSubscriberSessions } from '../../../api/coa.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
-import { useRemoveSubscriber } from '../../../api/subscribers.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { buttonClass } from '../../../ui/button.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
@@ -112,7 +112,7 @@ interface RemoveSubscriberProps {
 
 function RemoveSubscriber({ subscriber, onClose, onRemoved }: RemoveSubscriberProps) {
   const { reasons } = useWrites();
-  const remove = useRemoveSubscriber(() => {
+  const remove = useApiAction('removeSubscriber', () => {
     toast.success(t`Removed ${{ name: subscriber.username }}.`);
     onRemoved();
   });
@@ -124,7 +124,7 @@ function RemoveSubscriber({ subscriber, onClose, onRemoved }: RemoveSubscriberPr
       reasons={reasons}
       fault={shownFault(remove.error)}
       onRemove={() => {
-        remove.mutate(subscriber);
+        remove.mutate({ params: { id: subscriber.id }, body: { row_version: subscriber.row_version } });
       }}
       onClose={onClose}
     >

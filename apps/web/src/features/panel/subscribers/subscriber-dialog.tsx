@@ -2,11 +2,10 @@ import { t } from '@lingui/core/macro';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import type { UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
+import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { useResellers } from '../../../api/resellers.ts';
-import { useServices } from '../../../api/services.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
-import { changeSubscriber, createSubscriber, readSubscriber } from '../../../api/subscribers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { WhenItApplies } from '../when-it-applies.tsx';
@@ -45,8 +44,8 @@ function nameIn(choices: readonly Choice[], id: string): string {
 /** Adds or changes a subscriber. */
 export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps) {
   const seesAll = canSeeAll(useMe().data);
-  const allServices = useServices().data?.services ?? [];
-  const allResellers = useResellers(seesAll).data?.resellers ?? [];
+  const allServices = useApiQuery('listServices').data?.services ?? [];
+  const allResellers = useApiQuery('listResellers', { enabled: seesAll }).data?.resellers ?? [];
   const services = choicesWith(allServices, subscriber?.service_id ?? null, subscriber?.service_name ?? null);
   const resellers = choicesWith(
     allResellers.map(({ id, username }) => ({ id, name: username })),
@@ -69,9 +68,10 @@ export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps)
     schema: subscriberFormSchema,
     valuesOf,
     said,
-    add: (body) => createSubscriber(createBody(body, seesAll)),
-    change: (row, body) => changeSubscriber(row.id, { ...body, row_version: row.row_version }),
-    readNewer: (row) => readSubscriber(row.id),
+    add: (body) => call('createSubscriber', { body: createBody(body, seesAll) }),
+    change: (row, body) =>
+      call('changeSubscriber', { params: { id: row.id }, body: { ...body, row_version: row.row_version } }),
+    readNewer: (row) => call('readSubscriber', { params: { id: row.id } }),
     onSaved: (saved) => {
       toast.success(
         subscriber === null ? t`Added ${{ name: saved.username }}.` : t`Saved ${{ name: saved.username }}.`,

@@ -1,8 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { subscriberStateSchema } from '@proxpanel/contracts/panel/subscribers';
-import { useResellers } from '../../../api/resellers.ts';
-import { useServices } from '../../../api/services.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { SelectField, TextField } from '../../../ui/field.tsx';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
 import type { ListChange, ListView } from './list-address.ts';
@@ -23,8 +22,8 @@ interface SubscriberFiltersProps {
 /** Filters for the list of subscribers. */
 export function SubscriberFilters({ view, onChange }: SubscriberFiltersProps) {
   const seesAll = canSeeAll(useMe().data);
-  const services = useServices().data?.services ?? [];
-  const resellers = useResellers(seesAll).data?.resellers ?? [];
+  const services = useApiQuery('listServices').data?.services ?? [];
+  const resellers = useApiQuery('listResellers', { enabled: seesAll }).data?.resellers ?? [];
   const [search, setSearch, searchNow] = useDebouncedText(view.search, (text) => {
     onChange({ search: text });
   });

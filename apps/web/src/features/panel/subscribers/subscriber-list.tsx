@@ -5,7 +5,8 @@ import { useState } from 'react';
 import { Link, useSearchParams } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
-import { exportAddress, useSubscribers } from '../../../api/subscribers.ts';
+import { exportAddress } from '../../../api/subscribers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -25,7 +26,7 @@ export function SubscriberList() {
   const [edited, setEdited] = useState<Subscriber | 'new' | null>(null);
   const view = viewOf(address);
   const pages = useCursorPages(addressOf(view).toString());
-  const list = useSubscribers(queryOf(view, pages.cursor));
+  const list = useApiQuery('listSubscribers', { query: queryOf(view, pages.cursor) });
   const change = (changed: ListChange): void => {
     // Replace the entry in the browser's history. So "Back" leaves the list, and does not undo the search letter by letter.
     setAddress((now) => addressOf({ ...viewOf(now), ...changed } as ListView), { replace: true });

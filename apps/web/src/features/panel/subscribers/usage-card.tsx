@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { QuotaUse } from '@proxpanel/contracts/panel/records';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useUsage } from '../../../api/subscribers.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { bytesText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
@@ -17,7 +17,7 @@ const columns = (): readonly Column<DayOfUse>[] => [
 
 /** Shows a subscriber's traffic of the last days, as chart and table. */
 export function UsageCard({ id }: { id: number }) {
-  const usage = useUsage(id);
+  const usage = useApiQuery('subscriberUsage', { params: { id } });
   const days = usage.data?.days ?? null;
   const quota = usage.data?.quota ?? null;
   return (

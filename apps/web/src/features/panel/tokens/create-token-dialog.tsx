@@ -2,8 +2,8 @@ import { t } from '@lingui/core/macro';
 import { createTokenBodySchema, DEFAULT_TOKEN_DAYS, TOKEN_SCOPES } from '@proxpanel/contracts/accounts/api-tokens';
 import { useState } from 'react';
 import type { z } from 'zod';
+import { call } from '../../../api/client.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
-import { createToken } from '../../../api/tokens.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CopyButton } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -24,7 +24,7 @@ export function CreateTokenDialog({ onClose }: { onClose: () => void }) {
   const { form, dialog } = useNewRowForm({
     empty,
     schema: createTokenBodySchema,
-    add: createToken,
+    add: (body) => call('createToken', { body }),
     onSaved: (reply) => {
       setToken(reply.token);
     },

@@ -3,8 +3,8 @@ import type { ApiToken } from '@proxpanel/contracts/accounts/api-tokens';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { usePanelChange } from '../../../api/panel-changes.ts';
-import { revokeToken, useTokens } from '../../../api/tokens.ts';
+import { useApiAction } from '../../../api/use-api-action.ts';
+import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
@@ -20,7 +20,7 @@ import { scopeText } from './scope-text.ts';
 /** Lists the API tokens. Admins create them on main, and revoke them on any server. */
 export function TokenList() {
   const [dialog, setDialog] = useState<ApiToken | 'create' | null>(null);
-  const list = useTokens();
+  const list = useApiQuery('listTokens');
   const { reasons } = useWrites();
   const close = (): void => {
     setDialog(null);
@@ -92,7 +92,7 @@ function TokenTable({ tokens, onRevoke }: { tokens: readonly ApiToken[]; onRevok
 
 function RevokeDialog({ token, onClose }: { token: ApiToken; onClose: () => void }) {
   const reasons = useViewerReasons();
-  const revoke = usePanelChange(revokeToken, onClose);
+  const revoke = useApiAction('revokeToken', onClose);
   return (
     <RemoveDialog
       what={token.name}
@@ -101,7 +101,7 @@ function RevokeDialog({ token, onClose }: { token: ApiToken; onClose: () => void
       reasons={reasons}
       fault={shownFault(revoke.error)}
       onRemove={() => {
-        revoke.mutate(token.id);
+        revoke.mutate({ params: { id: token.id } });
       }}
       onClose={onClose}
     />

@@ -1,0 +1,64 @@
+/** Reads an endpoint of the table. A read that polls or selects has a hook of its own. */
+import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import { keepPreviousData, useQuery, type QueryKey, type UseQueryResult } from '@tanstack/react-query';
+import { call, type CallArguments, type RequestOf } from './client.ts';
+import { queryKeys } from './query-keys.ts';
+
+interface CachePolicy {
+  /** The start of the cache key. It decides which actions refresh the reply. */
+  prefix: QueryKey;
+  staleTime?: number | 'static';
+  gcTime?: number;
+  placeholderData?: typeof keepPreviousData;
+}
+
+const PANEL: CachePolicy = { prefix: queryKeys.panel };
+/** The last page stays visible while the next one loads. */
+const PAGED: CachePolicy = { ...PANEL, placeholderData: keepPreviousData };
+
+/** Declared here, so that all readers of an endpoint cache it alike. */
+const QUERIES = {
+  listAudit: PAGED,
+  listBandwidthRules: PANEL,
+  listInvoices: PAGED,
+  listNas: PANEL,
+  listPeople: PANEL,
+  listResellers: PANEL,
+  listServices: PANEL,
+  listSubscribers: PAGED,
+  listTokens: PANEL,
+  listTransactions: PAGED,
+  listUploads: { prefix: queryKeys.uploads, staleTime: 60_000 },
+  lostRows: { ...PAGED, prefix: queryKeys.lostRowLists, staleTime: Infinity },
+  // Read once for each dialog, so the confirmed date is the one that is saved. If it were read again after a renewal with an
+  // unknown outcome, the repeat would renew twice.
+  previewRenewal: { prefix: [], staleTime: 'static', gcTime: 0 },
+  readInvoice: PANEL,
+  readPanelSettings: { ...PANEL, staleTime: 60_000 },
+  readRadiusSettings: PANEL,
+  readRetention: PANEL,
+  readSecondFactor: PANEL,
+  readSubscriber: PANEL,
+  // It contains the address of the present main, so it is read each time it is shown.
+  routerLine: { ...PANEL, gcTime: 0 },
+  subscriberUsage: PANEL,
+} satisfies Partial<Record<EndpointName, CachePolicy>>;
+
+type QueryOptions<Name extends EndpointName> = RequestOf<Name> & { enabled?: boolean };
+type QueryArguments<Name extends EndpointName> =
+  [] extends CallArguments<Name> ? [options?: QueryOptions<Name>] : [options: QueryOptions<Name>];
+
+/** Components that send the same request share one reply. */
+export function useApiQuery<Name extends keyof typeof QUERIES>(
+  name: Name,
+  ...[options]: QueryArguments<Name>
+): UseQueryResult<ReplyOf<Name>> {
+  const { enabled = true, ...request }: { enabled?: boolean } = options ?? {};
+  const { prefix, ...caching }: CachePolicy = QUERIES[name];
+  return useQuery({
+    ...caching,
+    queryKey: [...prefix, name, request],
+    queryFn: ({ signal }) => call(name, ...([{ ...request, signal }] as CallArguments<Name>)),
+    enabled,
+  });
+}
