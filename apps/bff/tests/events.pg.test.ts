@@ -33,7 +33,7 @@ test('the filters of the address choose events, and the sentence of a change of 
   expect(await typesOf('group=settings&actor=admin')).toEqual(['settings_changed']);
   expect(await typesOf('q=beirut&node=1')).toEqual(['main_configured']);
   const { events } = await panel.expectOk(panel.get<EventListReply>(`${list}?group=settings`));
-  expect(events[0]?.message).toBe('admin changed "failover after" to 2 min 30 s and automatic failover to off.');
+  expect(events[0]?.message).toBe('admin changed the failover timeout to 2 min 30 s and automatic failover to off.');
 });
 
 test.each([

@@ -104,7 +104,7 @@ function lastDays(nowMs: number): ClusterEvent[] {
       type: 'settings_changed',
       node_id: null,
       actor: 'admin',
-      message: 'admin changed "failover after" to 2 min 30 s.',
+      message: 'admin changed the failover timeout to 2 min 30 s.',
       details: { failover_after_ms: 150_000 },
     }),
     past(3 * dayMs + hourMs, {

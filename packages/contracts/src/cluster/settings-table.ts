@@ -113,7 +113,7 @@ export const settingsTable = {
   failover_after_ms: setting(interval, {
     default: 120_000,
     isRequired: true,
-    event: (ms) => say('"failover after" to {value_ms}', { value_ms: ms }),
+    event: (ms) => say('the failover timeout to {value_ms}', { value_ms: ms }),
     field: { group: 'failover', label: say('Failover timeout'), unit: 'ms' },
   }),
   auto_failover: setting(z.boolean(), {
@@ -137,7 +137,7 @@ export const settingsTable = {
   db_down_after_ms: setting(interval, {
     default: 3_000,
     isRequired: true,
-    event: (ms) => say('"database down after" to {value_ms}', { value_ms: ms }),
+    event: (ms) => say('the database timeout to {value_ms}', { value_ms: ms }),
     field: { group: 'failover', label: say('Database timeout'), unit: 'ms' },
     help: (ms, { main, other, duration }) =>
       say(
@@ -169,7 +169,11 @@ export const settingsTable = {
   keep_old_data: setting(z.boolean(), {
     default: false,
     event: (isOn) =>
-      say(isOn ? 'what an old main keeps to all its old data' : 'what an old main keeps to its last WAL'),
+      say(
+        isOn
+          ? 'the data kept after a rejoin to the whole old database'
+          : 'the data kept after a rejoin to the last WAL',
+      ),
   }),
   /**
    * TLS between the servers (docs/security.md#tls). An admin asks for `on` or `off`. Main first sets `starting` or
@@ -205,8 +209,8 @@ export const settingsTable = {
     isRequired: true,
     event: (limit) =>
       limit === 'no_limit'
-        ? say('how much may be missing at a failover to no limit')
-        : say('how much may be missing at a failover to {value_bytes}', { value_bytes: limit }),
+        ? say('the maximum data loss to unlimited')
+        : say('the maximum data loss to {value_bytes}', { value_bytes: limit }),
     field: { group: 'limits', label: say('Maximum data loss'), unit: 'bytes', without: 'no_limit' },
     help: (limit, { main, otherCapitalized: other, mebibytes }) =>
       limit === 'no_limit'
@@ -220,8 +224,8 @@ export const settingsTable = {
     default: DEFAULT_FAILOVER_LAG_SECONDS,
     event: (limit) =>
       limit === 'no_limit'
-        ? say('how long it may be missing to no limit')
-        : say('how long it may be missing to {value_ms}', { value_ms: limit * 1_000 }),
+        ? say('the maximum lag to unlimited')
+        : say('the maximum lag to {value_ms}', { value_ms: limit * 1_000 }),
     field: { group: 'limits', label: say('Maximum lag'), unit: 'seconds', without: 'no_limit' },
     help: (limit, { otherCapitalized: other, duration }) =>
       limit === 'no_limit'
@@ -240,8 +244,8 @@ export const settingsTable = {
     isRequired: true,
     event: (ms) =>
       ms === null
-        ? say('when a returned main takes writes again to never by itself')
-        : say('when a returned main takes writes again to after {value_ms}', { value_ms: ms }),
+        ? say('self-promotion after a restart to off')
+        : say('self-promotion after a restart to a delay of {value_ms}', { value_ms: ms }),
     field: { group: 'failover', label: say('Self-promotion after restart'), unit: 'ms', without: null },
   }),
 };

@@ -89,7 +89,7 @@ function changesInWords(membership: Membership, patch: PlacementPatch): Sentence
     preferred != null && say('the preferred main to "{name}"', named(preferred)),
     window === null && say('the window to any time'),
     window != null && say('the window to {from}–{to} ({time_zone})', window),
-    healthyMs !== undefined && say('the healthy time before a return to {value_ms}', { value_ms: healthyMs }),
+    healthyMs !== undefined && say('the healthy time of the preferred main to {value_ms}', { value_ms: healthyMs }),
     scheduled === null && say('the scheduled switchover to none'),
     scheduled != null &&
       say('the scheduled switchover to "{name}" at {at}', {
