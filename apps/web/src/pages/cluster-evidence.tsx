@@ -47,7 +47,7 @@ export function ClusterEvidence() {
         <Notices />
         {isUrgent ? null : <ScheduledSwitchover />}
       </ErrorBoundary>
-      <ErrorBoundary part={t`The last change`}>
+      <ErrorBoundary part={t`The last role change`}>
         <Change />
       </ErrorBoundary>
       <ErrorBoundary part={t`What this server waits for`}>

@@ -73,7 +73,7 @@ async function beginSwitchover(
   const candidate = nodes.find((node) => node.id === promote.node_id);
   const whom = candidate === undefined ? 'The secondary' : `"${candidate.display_name}"`;
   terminal.say(`Planned switchover: ${whom} becomes main, nothing is lost, writes pause for a moment.`);
-  await confirmYes(terminal, 'Change main now?', options.yes === true);
+  await confirmYes(terminal, 'Switch over now?', options.yes === true);
   // During a switchover both servers call each other. If the panel is stopped here, this process has to answer these
   // calls.
   await panel.serveToOthers();

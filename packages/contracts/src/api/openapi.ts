@@ -52,7 +52,7 @@ const TAGS: readonly Tag[] = [
   { name: 'Sign-in', description: 'Sessions, and the own account.', has: under(/^\/api\/auth\//) },
   {
     name: 'Cluster',
-    description: 'The status, joining and leaving, and changes of main.',
+    description: 'The status, joining and leaving, switchovers and failovers.',
     has: under(/^\/api\/cluster\//),
   },
   { name: 'Subscribers', description: 'Subscribers, and what they have used.', has: under(/^\/api\/subscribers/) },

@@ -25,7 +25,7 @@ export function StoryDetails({ story: { head, events }, names }: StoryDetailsPro
       <Facts event={head} />
       {address === null ? null : (
         <Link to={address} className={`${CARD_LINK_CLASS} self-start print:hidden`}>
-          {t`All steps of this change`}
+          {t`All steps of this role change`}
         </Link>
       )}
     </div>

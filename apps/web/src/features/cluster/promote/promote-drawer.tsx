@@ -90,7 +90,7 @@ function Changed({ mode, onGoOn }: { mode: ClusterStatus['promote']['mode']; onG
       <Banner tone={planned ? 'info' : 'warn'} role="alert">
         <p>
           {planned
-            ? t`The main server answers again: it can now be changed as planned, without loss.`
+            ? t`The main server answers again: a switchover without loss is possible now.`
             : t`The main server no longer takes part: this would now be an emergency promotion, which may lose writes.`}
         </p>
       </Banner>
