@@ -209,7 +209,7 @@ wait_for_turn() { # reason
   local end=$((SECONDS + 3 * 3600)) holder
   until [[ $(fact "$MY_TURN") == true ]]; do
     holder=$(fact "$HOLD")
-    ((SECONDS < end)) || fail "Nothing was installed, because automatic failover is on hold: $holder"
+    ((SECONDS < end)) || fail "Nothing was installed, because automatic failover is paused: $holder"
     if [[ -z $holder ]]; then
       proxpanel-cluster hold --for 1h --reason "Debian's updates on $(fact status.server.address)" || true
     fi

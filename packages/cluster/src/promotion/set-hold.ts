@@ -85,13 +85,13 @@ async function spreadHold(context: PromotionContext, said: Omit<Hold, 'set_at'>)
   const { hold } = membership;
   // Equivalent mutant (CallExpression 1, ConditionalExpression 2): `withHold` always writes a hold. The line is there
   // for the compiler.
-  if (hold === null) throw new Error('The hold that was just written is gone.');
+  if (hold === null) throw new Error('The pause that was just written is gone.');
   await Promise.all(
     otherPeers(membership).map(async (peer) => {
       try {
         await context.peers.call('noteHold', targetOf(membership, peer), { hold }, { timeoutMs: PUSH_TIMEOUT_MS });
       } catch (error) {
-        context.log.warn({ node_id: peer.node_id, reason: messageOf(error) }, 'was not told of the hold at once');
+        context.log.warn({ node_id: peer.node_id, reason: messageOf(error) }, 'was not told of the pause at once');
       }
     }),
   );

@@ -115,7 +115,7 @@ export const serverEndpoints = {
     ...servers,
     method: 'POST',
     path: '/api/cluster/note-hold',
-    summary: 'A hold that an admin has set on another server',
+    summary: 'A failover pause that an admin has set on another server',
     body: change.noteHoldBodySchema,
     reply: okReplySchema,
   },
