@@ -36,7 +36,7 @@ export function ChannelDialog({ channel, onClose }: { channel: Channel | null; o
   return (
     <FormDialog
       title={channel === null ? t`Add channel` : t`Edit ${{ name: channel.name }}`}
-      description={t`Gets alarms, recoveries, failovers and switchovers.`}
+      description={t`Gets alerts, recoveries, failovers and switchovers.`}
       action={t`Save`}
       {...dialog}
       reasons={reasons}

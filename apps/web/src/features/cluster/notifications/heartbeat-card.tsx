@@ -112,7 +112,7 @@ function RemoveHeartbeat({ onClose }: { onClose: () => void }) {
   return (
     <RemoveDialog
       what={t`Heartbeat URL`}
-      description={t`Pause your monitor first, or it will raise an alarm.`}
+      description={t`Pause your monitor first, or it will raise an alert.`}
       busy={remove.isPending}
       reasons={[]}
       fault={shownFault(remove.error)}
