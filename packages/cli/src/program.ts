@@ -266,7 +266,7 @@ program
 program
   .command('backup')
   .argument('<file>', 'a new .tar.gz file')
-  .description('save what this server has beside its database: variables, node.json, pictures')
+  .description('save what this server has beside its database: variables, node.json, images')
   .action((file: string) => runBackup(terminal, file, givenEnvFile()));
 
 program

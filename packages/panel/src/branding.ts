@@ -50,7 +50,7 @@ export async function removePicture(
 ): Promise<void> {
   const kind = kindOfPath(kindText);
   await deps.pictures.change(kind, null, (before, switchOver) => {
-    if (before === null) throw new Fault('NOT_FOUND', 'There is no such picture.');
+    if (before === null) throw new Fault('NOT_FOUND', 'There is no such image.');
     const changes = { sha256: [before.sha256, null] };
     const act = { actor: user.username, action: 'remove', entity: 'picture', entityId: kind, changes };
     return deps.audit.around(act, switchOver);
@@ -65,6 +65,6 @@ export async function removePicture(
  */
 export function kindOfPath(text: string): UploadKind {
   const kind = uploadKindSchema.safeParse(text);
-  if (!kind.success) throw new Fault('NOT_FOUND', 'There is no such kind of picture.');
+  if (!kind.success) throw new Fault('NOT_FOUND', 'There is no such kind of image.');
   return kind.data;
 }

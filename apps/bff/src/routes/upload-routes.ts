@@ -11,7 +11,7 @@ export function registerUploadRoutes(register: Register, deps: PictureDeps): voi
   register('listUploads', async () => ({ uploads: [...((await pictures.list()) ?? [])] }));
   register('readUpload', async ({ params, query }) => {
     const found = await pictures.read(kindOfPath(params.kind));
-    if (found === null) throw new Fault('NOT_FOUND', 'There is no such picture.');
+    if (found === null) throw new Fault('NOT_FOUND', 'There is no such image.');
     const { upload, bytes } = found;
     // An address that contains the picture's hash always gives the same picture, so browsers may keep it for ever. Without
     // the hash, the picture may change.

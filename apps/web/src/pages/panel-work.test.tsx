@@ -176,7 +176,7 @@ test('a file that is no picture is refused before it is sent, and by the server 
     signedInAs('admin'),
     http.put('/api/uploads/logo', () => {
       sent += 1;
-      return refusal(415, 'NOT_AN_IMAGE', 'The content of this file is no PNG, JPEG or WebP picture.');
+      return refusal(415, 'NOT_AN_IMAGE', 'The content of this file is no PNG, JPEG or WebP image.');
     }),
   );
   const user = openPanel('/settings/branding');
@@ -191,7 +191,7 @@ test('a file that is no picture is refused before it is sent, and by the server 
   await user.upload(choice, new File(['not a picture'], 'logo.png', { type: 'image/png' }));
   expect(await card.findByRole('img', { name: 'Preview of logo.png' })).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Upload Logo' }));
-  expect(await card.findByText('The content of this file is no PNG, JPEG or WebP picture.')).toBeTruthy();
+  expect(await card.findByText('The content of this file is no PNG, JPEG or WebP image.')).toBeTruthy();
   expect(sent).toBe(1);
 });
 

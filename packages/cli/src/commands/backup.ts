@@ -42,7 +42,7 @@ export async function runBackup(terminal: Terminal, path: string, envFile: strin
     await refuseClearBackup(environment, path);
     await file.writeFile(await packArchive(files, clock.nowMs()));
   });
-  terminal.say(`${path} has this server's variables, node.json and pictures. It does not have the database.`);
+  terminal.say(`${path} has this server's variables, node.json and images. It does not have the database.`);
   terminal.say('It contains every key and password of this server: keep it where only admins can read it.');
 }
 

@@ -68,7 +68,7 @@ export async function runRestore(terminal: Terminal, path: string, options: Rest
   await asAccount(await openStateDirectory(stateDir), () => writeState({ stateDir, uploadsDir }, restored, files));
   // The panel may read this file itself, so its owner stays.
   await writeFileAtomically(envFile, merged, 0o600, own === '' ? null : await stat(envFile));
-  terminal.say(`Restored: ${envFile}, the pictures, and the logins for a restored database.`);
+  terminal.say(`Restored: ${envFile}, the images, and the logins for a restored database.`);
   const { hooks } = backup.manifest;
   if (hooks.length > 0)
     terminal.say(`A backup has no hooks. Put these into ${environment.hooksDir} again: ${hooks.join(', ')}`);

@@ -46,7 +46,7 @@ export async function pullBeforeTakingOver(context: ParityContext): Promise<void
   });
   // The signal stops only a fetch that begins here. A fetch that runs already is not stopped, and continues after the 3 s.
   await Promise.race([oneAtATime(context, () => pullFrom(context, main, signal)), timeIsUp]);
-  if (signal.aborted) context.log.warn({ main: main.target.apiUrl }, "not all of main's pictures have come in time");
+  if (signal.aborted) context.log.warn({ main: main.target.apiUrl }, "not all of main's images have come in time");
 }
 
 /** Fetches the image that this server has just forwarded to main. A slow fetch continues after the wait. */
@@ -129,7 +129,7 @@ async function takeOver(
     const { membership } = context.nodeFile.get();
     return configuredRole(membership) === 'secondary' && membership?.main_node_id === main.nodeId;
   });
-  context.log.info({ pictures: uploads.length }, "took over main's pictures");
+  context.log.info({ pictures: uploads.length }, "took over main's images");
 }
 
 /** Fetches one picture, from where an earlier fetch ended. Throws BAD_REPLY if the received bytes are not that picture. */
@@ -145,13 +145,13 @@ async function pullOne(context: ParityContext, target: PeerTarget, upload: Uploa
     const bytes = Buffer.from(body.chunk_base64, 'base64');
     const fits = bytes.length > 0 && offset + bytes.length <= upload.size_bytes;
     if (body.sha256 !== upload.sha256 || body.offset !== offset || !fits) {
-      throw new Fault('BAD_REPLY', `${target.apiUrl} answers with another piece of a picture than was asked for.`);
+      throw new Fault('BAD_REPLY', `${target.apiUrl} answers with another piece of an image than was asked for.`);
     }
     await context.uploads.appendPulled(upload, bytes);
     offset += bytes.length;
   }
   if (await context.uploads.finishPulled(upload)) return;
-  throw new Fault('BAD_REPLY', `What came from ${target.apiUrl} as the ${upload.kind} is not that picture.`);
+  throw new Fault('BAD_REPLY', `What came from ${target.apiUrl} as the ${upload.kind} is not that image.`);
 }
 
 /**
@@ -167,7 +167,7 @@ export async function answerUpload(
   offset: number,
 ): Promise<ReplyOf<'upload'>> {
   const chunk = await context.uploads.readChunk(sha256, offset, UPLOAD_CHUNK_BYTES);
-  if (chunk === null) throw new Fault('NOT_FOUND', 'This server has no such picture.');
+  if (chunk === null) throw new Fault('NOT_FOUND', 'This server has no such image.');
   return {
     sha256,
     offset,

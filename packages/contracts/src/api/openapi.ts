@@ -66,7 +66,7 @@ const TAGS: readonly Tag[] = [
     description: 'Resellers, their payments, and invoices.',
     has: under(/^\/api\/(reseller|invoices)/),
   },
-  { name: 'Panel', description: 'People, settings, pictures, the audit log, and this server itself.', has: () => true },
+  { name: 'Panel', description: 'People, settings, images, the audit log, and this server itself.', has: () => true },
 ];
 
 const tagOf = (endpoint: Endpoint): Tag | undefined => TAGS.find(({ has }) => has(endpoint));

@@ -26,7 +26,7 @@ export type Upload = z.infer<typeof uploadSchema>;
 export const uploadsSchema = z
   .array(uploadSchema)
   .max(uploadKindSchema.options.length)
-  .refine((uploads) => new Set(uploads.map(({ kind }) => kind)).size === uploads.length, 'One picture of each kind.');
+  .refine((uploads) => new Set(uploads.map(({ kind }) => kind)).size === uploads.length, 'One image of each kind.');
 export const uploadListReplySchema = z.object({ uploads: uploadsSchema });
 
 /** `v`: the SHA-256 of the picture that the caller expects. If it matches, the browser may cache the reply for ever. */

@@ -177,14 +177,14 @@ function evaluatePictures(isSame: boolean, oldMain: OldMainFacts | null): FoundL
     const found = say(
       isSame
         ? 'The new main has the images that the old main had.'
-        : 'The old main had another logo or sign-in picture when it was last heard. Look at Settings → Branding.',
+        : 'The old main had another logo or sign-in image when it was last heard. Look at Settings → Branding.',
     );
     return line(found, parts);
   }
   const found = say(
     isSame
       ? 'The new main has the images that {name} had.'
-      : '{name} had another logo or sign-in picture when it was last heard. Look at Settings → Branding.',
+      : '{name} had another logo or sign-in image when it was last heard. Look at Settings → Branding.',
     oldMain,
   );
   return line(found, parts);

@@ -21,7 +21,7 @@ const oneAtATime = pLimit(1);
 export function checkImage(bytes: Uint8Array, declaredType: string | null): Promise<Upload['media_type']> {
   return oneAtATime(() => {
     const entry = new URL('image-worker', import.meta.url);
-    const thread = startThread<ImageReader>({ entry, limits: LIMITS, remedy: 'Save the picture again.' });
+    const thread = startThread<ImageReader>({ entry, limits: LIMITS, remedy: 'Save the image again.' });
     return check(thread, bytes, declaredType).finally(() => thread.close());
   });
 }
@@ -33,16 +33,16 @@ async function check(
 ): Promise<Upload['media_type']> {
   const found = await thread.call((reader) => reader.typeOf(bytes));
   const type = IMAGE_TYPES.find((candidate) => candidate === found);
-  if (type === undefined) throw new Fault('NOT_AN_IMAGE', 'The file is no PNG, JPEG or WebP picture.');
+  if (type === undefined) throw new Fault('NOT_AN_IMAGE', 'The file is no PNG, JPEG or WebP image.');
   if (type !== declaredType) {
     const said = declaredType ?? 'nothing';
     throw new Fault('NOT_AN_IMAGE', `The file was sent as ${said}, and its content is ${type}.`);
   }
   const size = await thread.call((reader) => reader.sizeOf(bytes));
-  if (size === null) throw new Fault('NOT_AN_IMAGE', 'The file is damaged: it does not say how large the picture is.');
+  if (size === null) throw new Fault('NOT_AN_IMAGE', 'The file is damaged: it does not say how large the image is.');
   const { width, height } = size;
   if (width > 0 && height > 0 && Math.max(width, height) <= LONGEST_SIDE) return type;
   // A small file can become gigabytes in the browser of everybody who opens the sign-in page.
   const longest = String(LONGEST_SIDE);
-  throw new Fault('NOT_AN_IMAGE', `The picture may have at most ${longest} × ${longest} pixels.`);
+  throw new Fault('NOT_AN_IMAGE', `The image may have at most ${longest} × ${longest} pixels.`);
 }

@@ -28,7 +28,7 @@ const things = (): Readonly<Record<string, string>> => ({
   invoice: t`invoice`,
   transaction: t`transaction`,
   settings: t`settings`,
-  picture: t`picture`,
+  picture: t`image`,
   held_disconnects: t`waiting disconnects`,
   lost_row: t`row of an old main`,
 });
