@@ -1,4 +1,4 @@
-/** Tests API tokens on two servers, also without the database and through a failover (docs/tokens.md). */
+/** Tests API tokens on two servers, also without the database and through a failover (docs/api.md#api-tokens). */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

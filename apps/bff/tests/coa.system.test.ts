@@ -1,4 +1,4 @@
-/** Tests Disconnect and CoA against the strict router and FreeRADIUS' own listener (docs/routers.md#disconnect-and-coa). */
+/** Tests Disconnect and CoA against the strict router and FreeRADIUS' own listener (docs/radius-setup.md#disconnect-and-coa). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 import type { Service } from '@proxpanel/contracts/panel/services';

@@ -1,4 +1,4 @@
-/** Freezes a disk of main, at the default timers (docs/readiness.md#a-disk-that-hangs). */
+/** Freezes a disk of main, at the default timers (docs/verdict.md#a-disk-that-hangs). */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';

@@ -348,7 +348,7 @@ test('both panels add https with a key that only root can read, and nothing rest
   }
 });
 
-test('https.md#only-https: both panels move to port 443, and find each other again', async () => {
+test('security.md#only-https: both panels move to port 443, and find each other again', async () => {
   const move = String.raw`tar -ch https.crt https.key | docker exec -i proxpanel-api sh -ec 'cd /etc/proxpanel; umask 077; tar -x
     printf "%s\n" PORT=443 TLS_CERT_PATH=$PWD/https.crt TLS_KEY_PATH=$PWD/https.key |
       /usr/lib/proxpanel/env-file set panel.env >panel.env.new

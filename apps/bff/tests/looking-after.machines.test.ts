@@ -1,5 +1,5 @@
 /**
- * Runs the commands of docs/network.md, backup.md and drill.md on Debian machines: a cluster of two, and
+ * Runs the commands of docs/security.md#ports, backup.md and failover.md#failover-drill on Debian machines: a cluster of two, and
  * new servers that are made out of a backup after everything else was lost.
  */
 import { join } from 'node:path';
@@ -88,7 +88,7 @@ const faultsOf = async (machine: SystemdMachine) => {
   return stdout.split('\n').filter((line) => line.startsWith('FAULT'));
 };
 
-test('network.md: the two servers reach each other through the firewall, and strangers do not', async () => {
+test('security.md#ports: the two servers reach each other through the firewall, and strangers do not', async () => {
   const [firewall = '', ...others] = await shellBlocksOf('security.md#ports');
   expect(others).toEqual([]);
   const isReached = async () => {
@@ -381,7 +381,7 @@ test('500 subscribers that SQL has deleted come back from an encrypted backup, w
   expect(await signIn('drill', 'of-the-drill')).toContain('Received Access-Accept');
 }, 600_000);
 
-test('drill.md: each command can be run', async () => {
+test('failover.md#failover-drill: each command can be run', async () => {
   const [before = '', after = '', ...others] = await shellBlocksOf('failover.md#failover-drill');
   expect([before.trim(), after.trim(), others]).toEqual(['proxpanel-cluster doctor', 'proxpanel-cluster status', []]);
 });

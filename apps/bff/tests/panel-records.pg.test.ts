@@ -1,6 +1,6 @@
 /**
  * Tests the panel's records on two servers: the secondary shows what main's API wrote, and only to people who may see it
- * (docs/api.md#read-only-servers, docs/not-replicated.md).
+ * (docs/api.md#read-only-servers, docs/joining.md#what-postgresql-does-not-replicate).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { isForPeople } from '@proxpanel/contracts/api/endpoint';

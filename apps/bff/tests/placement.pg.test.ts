@@ -1,4 +1,4 @@
-/** The main role moves by itself on a real pair (docs/placement.md). */
+/** The main role moves by itself on a real pair (docs/failover.md#planning-the-main-role). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { TestServer } from '@proxpanel/testbed/server';

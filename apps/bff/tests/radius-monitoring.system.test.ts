@@ -1,4 +1,4 @@
-/** Tests what two joined servers notice of their FreeRADIUS (docs/radius-monitoring.md). */
+/** Tests what two joined servers notice of their FreeRADIUS (docs/radius.md#monitoring). */
 import { rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Main gives a member another name (docs/members.md#names). */
+/** Main gives a member another name (docs/joining.md#names). */
 import { judgeNodes } from '@proxpanel/cluster/heartbeat/judge-nodes';
 import { renameNode } from '@proxpanel/cluster/membership/rename-node';
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** Two servers get other names while clients write, and then change places (docs/members.md#names). */
+/** Two servers get other names while clients write, and then change places (docs/joining.md#names). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';

@@ -49,7 +49,7 @@ const CERTBOT = String.raw`LIVE=/etc/letsencrypt/live/panel.example.net ARCHIVE=
 const SHOWN_NAME = 'openssl s_client -connect 127.0.0.1:443 </dev/null 2>/dev/null | grep -o "^subject=.*" || true';
 const AS_PANEL = 'setpriv --reuid=proxpanel --regid=proxpanel --clear-groups';
 
-test("https.md: each command works without a restart, and a renewal in certbot's files is followed", async () => {
+test("security.md#https: each command works without a restart, and a renewal in certbot's files is followed", async () => {
   const [{ machine: main }] = await waitUntilProtected(pair);
   const [block = ''] = await shellBlocksOf('security.md#https');
   const [selfSigned = '', fromFiles = '', off = ''] = block.split(/(?<!\\)\n/);

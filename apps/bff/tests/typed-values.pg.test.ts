@@ -1,4 +1,4 @@
-/** Values as people type them, through the API and SQL of a real server (docs/values.md). */
+/** Values as people type them, through the API and SQL of a real server (docs/api.md#values). */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Runs each command of docs/upgrade-postgresql.md on two Debian machines: from PostgreSQL 15 to 17, back, and to 17 again.
+ * Runs each command of docs/updating.md#upgrading-postgresql on two Debian machines: from PostgreSQL 15 to 17, back, and to 17 again.
  * Clients write to main meanwhile, and no row may be lost.
  */
 import { dirname } from 'node:path';

@@ -1,4 +1,4 @@
-/** The refusal of data that a newer panel has stored (docs/formats.md). */
+/** The refusal of data that a newer panel has stored (docs/updating.md#stored-formats). */
 import { z } from 'zod';
 import { Fault } from './fault.ts';
 

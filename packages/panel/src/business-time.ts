@@ -1,4 +1,4 @@
-/** Places a typed time in the business time zone (docs/accounting.md#time-zone). */
+/** Places a typed time in the business time zone (docs/settings.md#time-zone). */
 import { parseInput } from '@proxpanel/contracts/api/parse-input';
 import { givenTimeSchema } from '@proxpanel/contracts/primitives';
 import { hasOffset } from '@proxpanel/contracts/values/time-zone';

@@ -1,4 +1,4 @@
-/** Main begins only those switchovers by itself that an admin has asked for, and forgets none (docs/placement.md). */
+/** Main begins only those switchovers by itself that an admin has asked for, and forgets none (docs/failover.md#planning-the-main-role). */
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { membershipOf } from './world/read-membership.ts';

@@ -19,12 +19,12 @@ export const SLIPS_OF_UPKEEP: Readonly<Record<string, Slip>> = {
     ],
   },
   cancelled_switchover: {
-    what: 'placement.md#scheduled-switchover: a switchover begins although an admin has cancelled it during its checks',
+    what: 'failover.md#scheduled-switchover: a switchover begins although an admin has cancelled it during its checks',
     plot: 'switchoverIsDue',
     edits: [cluster('switchover/placement/reconcile-placement.ts', 'isDeepStrictEqual(now, placement)', 'true')],
   },
   manual_only_promoted: {
-    what: 'placement.md#never-promote-automatically: a member takes over although an admin has forbidden that',
+    what: 'failover.md#never-promote-automatically: a member takes over although an admin has forbidden that',
     plot: 'manualOnlyMember',
     edits: [
       cluster(

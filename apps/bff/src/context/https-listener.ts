@@ -1,5 +1,5 @@
 /**
- * Opens and closes the listener of `proxpanel-cluster https`, and gives it each renewed certificate (docs/https.md). No failure
+ * Opens and closes the listener of `proxpanel-cluster https`, and gives it each renewed certificate (docs/security.md#https). No failure
  * here stops the panel or touches its own port.
  */
 import type { RequestListener } from 'node:http';

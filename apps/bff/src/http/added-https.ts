@@ -1,4 +1,4 @@
-/** What changes for requests once `proxpanel-cluster https on` has added its listener (docs/https.md#what-changes). */
+/** What changes for requests once `proxpanel-cluster https on` has added its listener (docs/security.md#what-https-changes). */
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import type { Request, RequestHandler } from 'express';
 import type { HttpsListenerState } from '@proxpanel/cluster/ports/https-listener';

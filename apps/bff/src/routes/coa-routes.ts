@@ -1,4 +1,4 @@
-/** Routes for Disconnect and CoA (docs/routers.md#disconnect-and-coa). */
+/** Routes for Disconnect and CoA (docs/radius-setup.md#disconnect-and-coa). */
 import { testRouter, type TestDeps } from '@proxpanel/panel/coa/test-router';
 import { idOfPath, ownerOf } from '@proxpanel/panel/ownership';
 import type { Register } from '../http/endpoints/call.ts';

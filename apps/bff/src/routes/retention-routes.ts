@@ -1,4 +1,4 @@
-/** Routes for the periods of retention (docs/accounting.md#retention). */
+/** Routes for the periods of retention (docs/settings.md#retention). */
 import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 import {

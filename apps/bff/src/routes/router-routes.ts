@@ -1,4 +1,4 @@
-/** Routes that relate the routers to the cluster's members (docs/routers.md). */
+/** Routes that relate the routers to the cluster's members (docs/radius-setup.md#routers). */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { readRadiusServers } from '@proxpanel/cluster/radius/read-radius';
 import { readStatus } from '@proxpanel/cluster/status/read-status';

@@ -1,4 +1,4 @@
-/** Routes with which an admin manages API tokens (docs/tokens.md). */
+/** Routes with which an admin manages API tokens (docs/api.md#api-tokens). */
 import { requirePassword } from '@proxpanel/panel/accounts/change-account';
 import type { SignInDeps } from '@proxpanel/panel/accounts/sign-in';
 import type { ApiTokens } from '@proxpanel/panel/tokens/api-tokens';

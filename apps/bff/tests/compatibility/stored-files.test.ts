@@ -1,4 +1,4 @@
-/** Opens the files that each release has written, and the same files with a higher format (docs/formats.md). */
+/** Opens the files that each release has written, and the same files with a higher format (docs/updating.md#stored-formats). */
 import { cpSync, existsSync, globSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

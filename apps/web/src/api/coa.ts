@@ -1,4 +1,4 @@
-/** Disconnect and CoA (docs/routers.md#disconnect-and-coa). */
+/** Disconnect and CoA (docs/radius-setup.md#disconnect-and-coa). */
 import type { SubscriberSessions } from '@proxpanel/contracts/radius/coa';
 import { useQuery } from '@tanstack/react-query';
 import { call } from './client.ts';

@@ -1,4 +1,4 @@
-/** Describes the variables that both servers of a cluster need, without showing a value (docs/not-replicated.md). */
+/** Describes the variables that both servers of a cluster need, without showing a value (docs/joining.md#what-postgresql-does-not-replicate). */
 import type { Environment } from './environment.ts';
 
 /**

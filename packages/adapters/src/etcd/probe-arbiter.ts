@@ -1,4 +1,4 @@
-/** Finds out whether the arbiter would give this server a lease (docs/readiness.md). */
+/** Finds out whether the arbiter would give this server a lease (docs/verdict.md#readiness). */
 import { isIP } from 'node:net';
 import { connect, type DetailedPeerCertificate } from 'node:tls';
 import type { ArbiterProbePort } from '@proxpanel/cluster/ports/readiness-ports';

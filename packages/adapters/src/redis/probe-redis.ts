@@ -1,4 +1,4 @@
-/** Measures whether the local Redis could be promoted, and would then take writes (docs/readiness.md). */
+/** Measures whether the local Redis could be promoted, and would then take writes (docs/verdict.md#readiness). */
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import type { RedisProbe } from '@proxpanel/cluster/ports/readiness-ports';
 import { Fault } from '@proxpanel/contracts/fault';

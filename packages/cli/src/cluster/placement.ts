@@ -1,4 +1,4 @@
-/** `proxpanel-cluster prefer`, `schedule` and `auto-promote` (docs/placement.md). */
+/** `proxpanel-cluster prefer`, `schedule` and `auto-promote` (docs/failover.md#planning-the-main-role). */
 import { Option, type Command } from 'commander';
 import { addDays } from 'date-fns/addDays';
 import { parse } from 'date-fns/parse';

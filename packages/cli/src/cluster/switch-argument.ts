@@ -1,4 +1,4 @@
-/** An argument that is `on` or `off`, and also takes the other words of a switch (docs/values.md). */
+/** An argument that is `on` or `off`, and also takes the other words of a switch (docs/api.md#values). */
 import { Argument, InvalidArgumentError } from 'commander';
 import { parseSwitch } from '@proxpanel/contracts/values/switch';
 

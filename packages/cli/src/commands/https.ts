@@ -1,4 +1,4 @@
-/** `proxpanel-cluster https`: adds or removes this server's https listener, or says what it serves (docs/https.md). */
+/** `proxpanel-cluster https`: adds or removes this server's https listener, or says what it serves (docs/security.md#https). */
 import { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { resolve } from 'node:path';

@@ -1,4 +1,4 @@
-/** `proxpanel-cluster token …`: API tokens for programs (docs/tokens.md). */
+/** `proxpanel-cluster token …`: API tokens for programs (docs/api.md#api-tokens). */
 import type { Command } from 'commander';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { random } from '@proxpanel/adapters/host/clock';

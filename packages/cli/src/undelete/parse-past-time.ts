@@ -1,4 +1,4 @@
-/** Reads the value of `--deleted-after`: a date as everywhere else (docs/values.md), a time of today or yesterday, or an age. */
+/** Reads the value of `--deleted-after`: a date as everywhere else (docs/api.md#values), a time of today or yesterday, or an age. */
 import { Fault } from '@proxpanel/contracts/fault';
 import { withZonedTimes } from '@proxpanel/contracts/messages/local-times';
 import { parseDate } from '@proxpanel/contracts/values/date';

@@ -67,7 +67,7 @@ export async function checkDisks(context: ClusterContext): Promise<void> {
   await ignoringFaults(context, () => releaseSlotsOfAbsent(context));
 }
 
-/** Measures what PostgreSQL does not replicate (docs/not-replicated.md). */
+/** Measures what PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). */
 export async function checkParity(context: ClusterContext): Promise<void> {
   await measureParity(context);
   await watchTimeZone(context);

@@ -1,4 +1,4 @@
-/** Changes the address at which other servers reach this one (docs/network.md#another-address-for-a-server). */
+/** Changes the address at which other servers reach this one (docs/joining.md#another-address-for-a-server). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { withAddress } from '../state/begin-and-end.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';

@@ -1,4 +1,4 @@
-/** Tests how a server is called that joins without a name (docs/members.md#names). */
+/** Tests how a server is called that joins without a name (docs/joining.md#names). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import { usualName } from '../ports/own-server.ts';

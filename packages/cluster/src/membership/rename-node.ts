@@ -1,6 +1,6 @@
 /**
  * Main gives a member another name. Only people use this name: PostgreSQL, Redis and the other servers know a member by its
- * number. So replication does not notice the change (docs/members.md#names).
+ * number. So replication does not notice the change (docs/joining.md#names).
  */
 import { Fault } from '@proxpanel/contracts/fault';
 import { visibleName } from '@proxpanel/contracts/messages/names';

@@ -1,4 +1,4 @@
-/** Finds out whether a disk of main's PostgreSQL hangs (docs/readiness.md#a-disk-that-hangs). */
+/** Finds out whether a disk of main's PostgreSQL hangs (docs/verdict.md#a-disk-that-hangs). */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DatabaseDisk, ReadinessPort } from '../ports/readiness-ports.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';

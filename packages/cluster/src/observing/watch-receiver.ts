@@ -1,4 +1,4 @@
-/** Finds out why this secondary gets no WAL although main works (docs/postgresql-replication.md#why-no-wal-arrives). */
+/** Finds out why this secondary gets no WAL although main works (docs/troubleshooting.md#why-no-wal-arrives). */
 import { isAttached } from '../state/membership.ts';
 import { isRejoinScript } from '../state/script-progress.ts';
 import type { ObservingContext } from './context.ts';

@@ -1,5 +1,5 @@
 /**
- * Measures what PostgreSQL does not replicate, and compares main with one other server (docs/not-replicated.md). Each line
+ * Measures what PostgreSQL does not replicate, and compares main with one other server (docs/joining.md#what-postgresql-does-not-replicate). Each line
  * of the result is about one thing, for example the uploads. It says: the same, different, or not known now.
  */
 import { hash } from 'node:crypto';

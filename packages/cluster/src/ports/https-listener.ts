@@ -1,4 +1,4 @@
-/** The listener that `proxpanel-cluster https on` adds (docs/https.md). */
+/** The listener that `proxpanel-cluster https on` adds (docs/security.md#https). */
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 export interface HttpsListenerState {

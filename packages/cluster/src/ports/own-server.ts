@@ -81,7 +81,7 @@ export function apiUrlAt(own: OwnServer, address: string): string {
 
 /**
  * Returns how a server is called if its admin gives it no name: by its host name, or by its address if the host has no name of
- * its own. Never by its role, because roles move (docs/members.md#names).
+ * its own. Never by its role, because roles move (docs/joining.md#names).
  */
 export function usualName({ hostName }: Pick<OwnServer, 'hostName'>, address: string): string {
   // Docker calls a container by the first digits of its id.

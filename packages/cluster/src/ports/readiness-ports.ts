@@ -1,4 +1,4 @@
-/** Measures what a takeover needs (docs/readiness.md). Each call uses connections of its own, changes no data, and may throw. */
+/** Measures what a takeover needs (docs/verdict.md#readiness). Each call uses connections of its own, changes no data, and may throw. */
 import type { DatabaseDisk } from '@proxpanel/failover/health/disk-space';
 import type { PostgresProbe, ProbeFailure, RedisProbe } from '@proxpanel/failover/health/readiness';
 

@@ -1,4 +1,4 @@
-/** Ends sessions whose Stop was lost, unless their records may only be delayed (docs/radius-monitoring.md#silent-sessions). */
+/** Ends sessions whose Stop was lost, unless their records may only be delayed (docs/radius.md#silent-sessions). */
 import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
 import type { RadiusPort } from '../ports/radius-ports.ts';
 import { bootMs } from '../state/peer-contact.ts';

@@ -1,4 +1,4 @@
-/** Describes the RADIUS of all servers from their last reports (docs/radius-monitoring.md). */
+/** Describes the RADIUS of all servers from their last reports (docs/radius.md#monitoring). */
 import type { RadiusReport, RadiusState, RadiusStatus } from '@proxpanel/contracts/radius/status';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { otherPeers } from '../state/membership.ts';

@@ -258,7 +258,7 @@ export function withMain(membership: Membership, mainNodeId: number, term: numbe
 /**
  * Returns the lines of pg_hba.conf for every other member. They let its replication, its pg_rewind and its FreeRADIUS
  * connect, and only with TLS if that is on. FreeRADIUS sends the routers' accounting data to the present main
- * (docs/joining.md#pg_hba, docs/not-replicated.md, docs/safety.md#signatures).
+ * (docs/joining.md#pg_hbaconf, docs/joining.md#what-postgresql-does-not-replicate, docs/safety.md#signatures).
  *
  * @param database the name of the panel's database, from DATABASE_URL.
  */

@@ -1,4 +1,4 @@
-/** Compares each secondary with main, for everything that PostgreSQL does not replicate (docs/not-replicated.md). */
+/** Compares each secondary with main, for everything that PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). */
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { NodeParity } from '@proxpanel/contracts/health/parity';
 import type { StatusContext } from './context.ts';

@@ -1,4 +1,4 @@
-/** API tokens, with which programs call the panel (docs/tokens.md). */
+/** API tokens, with which programs call the panel (docs/api.md#api-tokens). */
 import { z } from 'zod';
 import { displayNameSchema } from '../primitives.ts';
 import { loginBodySchema } from './auth.ts';

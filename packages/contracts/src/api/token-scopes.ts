@@ -1,5 +1,5 @@
 /**
- * Which endpoints an API token may call (docs/tokens.md#scopes). An endpoint that is not listed is closed to all tokens. Never
+ * Which endpoints an API token may call (docs/api.md#scopes). An endpoint that is not listed is closed to all tokens. Never
  * list one that makes a login or returns a secret: its caller would keep access beyond the token's scope and lifetime.
  */
 import { TOKEN_SCOPES, type TokenScope } from '../accounts/api-tokens.ts';

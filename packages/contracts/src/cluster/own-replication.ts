@@ -16,7 +16,7 @@ export type ForeignSlot = z.infer<typeof foreignSlotSchema>;
 
 export const RECEIVER_MESSAGE_LENGTH = 600;
 
-/** Why the PostgreSQL of a secondary gets no WAL from a main that works (docs/postgresql-replication.md#why-no-wal-arrives). */
+/** Why the PostgreSQL of a secondary gets no WAL from a main that works (docs/troubleshooting.md#why-no-wal-arrives). */
 export const receiverErrorSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('no_connection'),

@@ -1,4 +1,4 @@
-/** Which server should be main, and when (docs/placement.md). */
+/** Which server should be main, and when (docs/failover.md#planning-the-main-role). */
 import { z } from 'zod';
 import { givenTimeSchema, nodeIdSchema, sentenceSchema, termSchema, timestampSchema } from '../primitives.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Things that PostgreSQL does not replicate (docs/not-replicated.md). The panel compares them between servers, but never
+ * Things that PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). The panel compares them between servers, but never
  * copies them. This file has the facts of each server and the result of the comparison.
  */
 import { z } from 'zod';

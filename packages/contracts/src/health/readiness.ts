@@ -1,4 +1,4 @@
-/** Whether a server has all that a takeover needs (docs/readiness.md). */
+/** Whether a server has all that a takeover needs (docs/verdict.md#readiness). */
 import { z } from 'zod';
 import { nodeIdSchema, sentenceSchema } from '../primitives.ts';
 

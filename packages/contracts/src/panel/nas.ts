@@ -25,7 +25,7 @@ const typedAddressSchema = z
   .overwrite(normalizeAddress)
   .pipe(fields.shape.address);
 
-/** Disconnect and CoA (docs/routers.md#disconnect-and-coa). */
+/** Disconnect and CoA (docs/radius-setup.md#disconnect-and-coa). */
 const coaFields = {
   coa_enabled: z.boolean(),
   /** Where requests go, for a router behind NAT. null: to the source of the session's accounting. */

@@ -1,4 +1,4 @@
-/** How long the tables that only grow keep their rows (docs/accounting.md#retention). */
+/** How long the tables that only grow keep their rows (docs/settings.md#retention). */
 import { z } from 'zod';
 import { sentenceSchema } from '../primitives.ts';
 import { rowVersionSchema } from './primitives.ts';

@@ -1,4 +1,4 @@
-/** A time of a record, in any spelling that has one meaning (docs/values.md). */
+/** A time of a record, in any spelling that has one meaning (docs/api.md#values). */
 import { z } from 'zod';
 import { givenTimeSchema } from '../primitives.ts';
 import { parseDate } from '../values/date.ts';

@@ -1,4 +1,4 @@
-/** Disconnect and Change of Authorization (CoA), RFC 5176 (docs/routers.md#disconnect-and-coa). */
+/** Disconnect and Change of Authorization (CoA), RFC 5176 (docs/radius-setup.md#disconnect-and-coa). */
 import { z } from 'zod';
 import { timestampSchema } from '../primitives.ts';
 

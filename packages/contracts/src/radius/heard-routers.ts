@@ -1,4 +1,4 @@
-/** Which servers have heard each router (docs/routers.md#last-heard-by). */
+/** Which servers have heard each router (docs/radius-setup.md#last-heard-by). */
 import { z } from 'zod';
 import { timestampSchema } from '../primitives.ts';
 import { radiusStatusSchema } from './status.ts';

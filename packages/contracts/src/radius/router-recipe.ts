@@ -1,5 +1,5 @@
 /**
- * The RouterOS commands that give a router one RADIUS entry for each member (docs/routers.md). The page, the command line
+ * The RouterOS commands that give a router one RADIUS entry for each member (docs/radius-setup.md#routers). The page, the command line
  * and the API build them from the status, so no other server writes a command that an admin pastes.
  */
 import { acceptCoaLine } from './coa.ts';

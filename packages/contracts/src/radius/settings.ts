@@ -1,4 +1,4 @@
-/** What RADIUS reads from the database on every server (docs/accounting.md#settings). */
+/** What RADIUS reads from the database on every server (docs/settings.md#radius-settings). */
 import { z } from 'zod';
 import { lineSchema, rowVersionSchema } from '../panel/primitives.ts';
 import { subscriberNameSchema } from '../values/name.ts';

@@ -1,4 +1,4 @@
-/** What each server measures of its own FreeRADIUS (docs/radius-monitoring.md). */
+/** What each server measures of its own FreeRADIUS (docs/radius.md#monitoring). */
 import { z } from 'zod';
 import { nodeIdSchema, portSchema, sentenceSchema, timestampSchema } from '../primitives.ts';
 

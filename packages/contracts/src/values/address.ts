@@ -1,4 +1,4 @@
-/** Reads IP addresses, alone or in a network, a host:port or a URL (docs/values.md). */
+/** Reads IP addresses, alone or in a network, a host:port or a URL (docs/api.md#values). */
 import { z } from 'zod';
 import { normalizeTyped } from './text.ts';
 

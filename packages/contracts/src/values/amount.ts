@@ -1,4 +1,4 @@
-/** Reads decimal numbers (docs/values.md). It moves the point in the text, because 0.29 * 100 is not 29 in floating point. */
+/** Reads decimal numbers (docs/api.md#values). It moves the point in the text, because 0.29 * 100 is not 29 in floating point. */
 import { normalizeTyped } from './text.ts';
 
 /** A thousand in English, and one in German. */

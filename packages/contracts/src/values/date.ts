@@ -1,4 +1,4 @@
-/** Reads a date with an optional time of day (docs/values.md). It never guesses which number is the day. */
+/** Reads a date with an optional time of day (docs/api.md#values). It never guesses which number is the day. */
 import { normalizeTyped } from './text.ts';
 
 export type DateOrder = 'dmy' | 'mdy';

@@ -1,4 +1,4 @@
-/** Reads a subscriber's user name (docs/values.md). */
+/** Reads a subscriber's user name (docs/api.md#values). */
 import { z } from 'zod';
 import { missing } from '../panel/primitives.ts';
 import { normalizeTyped } from './text.ts';

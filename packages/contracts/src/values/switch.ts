@@ -1,4 +1,4 @@
-/** Reads a yes or a no (docs/values.md). */
+/** Reads a yes or a no (docs/api.md#values). */
 import { normalizeTyped } from './text.ts';
 
 const ON = new Set(['true', 't', '1', 'on', 'yes', 'y', 'enabled', 'active', 'نعم']);

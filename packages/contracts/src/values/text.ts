@@ -1,4 +1,4 @@
-/** What all parsers of typed values do first (docs/values.md). Passwords and free text never pass through here. */
+/** What all parsers of typed values do first (docs/api.md#values). Passwords and free text never pass through here. */
 
 /** Direction marks, zero-width spaces and the byte order mark. They come along unseen when a value is copied. */
 const INVISIBLE = /[\u00ad\u061c\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]/g;

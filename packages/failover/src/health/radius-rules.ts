@@ -1,4 +1,4 @@
-/** Conditions of each server's FreeRADIUS (docs/radius-monitoring.md). */
+/** Conditions of each server's FreeRADIUS (docs/radius.md#monitoring). */
 import { say } from '@proxpanel/contracts/messages/say';
 import { check, type Hit } from './check.ts';
 import type { RadiusFacts } from './component-facts.ts';

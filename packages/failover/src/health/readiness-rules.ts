@@ -1,4 +1,4 @@
-/** The conditions that follow from the readiness checks (docs/readiness.md#conditions). */
+/** The conditions that follow from the readiness checks (docs/verdict.md#readiness-codes). */
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
 import type { SecondaryReadiness } from './readiness.ts';

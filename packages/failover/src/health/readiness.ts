@@ -1,4 +1,4 @@
-/** Evaluates whether a server has all that a takeover needs (docs/readiness.md). No decision about main uses the result. */
+/** Evaluates whether a server has all that a takeover needs (docs/verdict.md#readiness). No decision about main uses the result. */
 import type { NodeReadiness } from '@proxpanel/contracts/health/readiness';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 

@@ -2,7 +2,7 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { check } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
-/** Also on a secondary, whose RADIUS answers by its own copy of the rules (docs/accounting.md#time-zone). */
+/** Also on a secondary, whose RADIUS answers by its own copy of the rules (docs/settings.md#time-zone). */
 export const ROW_OF_UNKNOWN_TIME_ZONE: VerdictRow = check({
   code: 'time_zone_unknown',
   doctorTopic: 'postgresql',

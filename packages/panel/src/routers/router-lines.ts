@@ -1,6 +1,6 @@
 /**
  * Creates the commands that point a router with a single RADIUS entry to the present main. They overwrite every entry, so
- * label them wherever they are shown (docs/routers.md#routers-with-a-single-entry).
+ * label them wherever they are shown (docs/radius-setup.md#routers-with-a-single-entry).
  */
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 

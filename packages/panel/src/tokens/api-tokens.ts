@@ -1,5 +1,5 @@
 /**
- * Checks, lists, creates and revokes API tokens (docs/tokens.md). A token is revoked like a session, so that works on every
+ * Checks, lists, creates and revokes API tokens (docs/api.md#api-tokens). A token is revoked like a session, so that works on every
  * member, without the database, and through a failover.
  */
 import type { ApiToken, NewToken, StoredToken } from '@proxpanel/contracts/accounts/api-tokens';

@@ -1,4 +1,4 @@
-/** An admin says which server should be main, and when (docs/placement.md). */
+/** An admin says which server should be main, and when (docs/failover.md#planning-the-main-role). */
 import { changePlacement } from '@proxpanel/cluster/switchover/placement/change-placement';
 import type { PlacementPatch } from '@proxpanel/contracts/cluster/placement';
 import type { PlacementFault } from '../schedule/placement-fault.ts';

@@ -1,4 +1,4 @@
-/** `npm start` and `proxpanel demo` (docs/demo.md): runs a main and a secondary on this machine until Ctrl-C. */
+/** `npm start` and `proxpanel demo` (docs/panel.md#the-demo): runs a main and a secondary on this machine until Ctrl-C. */
 import { Command } from 'commander';
 import { pageOf } from '../demo/controls.ts';
 import { playDemo } from '../demo/play.ts';

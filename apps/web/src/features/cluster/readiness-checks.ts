@@ -3,7 +3,7 @@ import type { NodeReadiness } from '@proxpanel/contracts/health/readiness';
 import type { ShownCheck } from '../../ui/counted-checks.tsx';
 import { saidText } from './said.tsx';
 
-/** One line for each failed check of a secondary, or one line for all of them (docs/readiness.md). */
+/** One line for each failed check of a secondary, or one line for all of them (docs/verdict.md#readiness). */
 export function readinessChecks({ node_id: nodeId, name, state, checks }: NodeReadiness): ShownCheck[] {
   const key = `readiness ${String(nodeId)}`;
   if (state === 'ready') return [{ key, ok: true, text: t`${name}: self-test passed` }];

@@ -1,5 +1,5 @@
 /**
- * The two files of `proxpanel-cluster https` in STATE_DIR (docs/formats.md). The command writes the setting, and the panel
+ * The two files of `proxpanel-cluster https` in STATE_DIR (docs/updating.md#stored-formats). The command writes the setting, and the panel
  * answers with the state, so each file has one writer. Neither is in node.json, which an older panel must be able to read.
  */
 import { X509Certificate } from 'node:crypto';

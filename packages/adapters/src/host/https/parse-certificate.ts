@@ -1,5 +1,5 @@
 /**
- * Finds the page's certificate, its chain and its key in an admin's files, however they were saved (docs/https.md#the-files).
+ * Finds the page's certificate, its chain and its key in an admin's files, however they were saved (docs/security.md#certificate-files).
  * No message quotes a file, because it may hold a key.
  */
 import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';

@@ -1,4 +1,4 @@
-/** Finds the successor of the page's certificate (docs/https.md#renewal). */
+/** Finds the successor of the page's certificate (docs/security.md#renewal). */
 import { hash, X509Certificate } from 'node:crypto';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';

@@ -1,4 +1,4 @@
-/** Finds out whether a promotion could write node.json and its own record (docs/readiness.md). */
+/** Finds out whether a promotion could write node.json and its own record (docs/verdict.md#readiness). */
 import { access, constants, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 

@@ -1,4 +1,4 @@
-/** Reads a directory that has one record in each `<id>.json`, with the version of its format (docs/formats.md). */
+/** Reads a directory that has one record in each `<id>.json`, with the version of its format (docs/updating.md#stored-formats). */
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { z } from 'zod';

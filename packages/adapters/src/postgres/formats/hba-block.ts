@@ -1,4 +1,4 @@
-/** Puts our marked block of lines into the bytes of a pg_hba.conf (docs/joining.md#pg_hba). A pure function. */
+/** Puts our marked block of lines into the bytes of a pg_hba.conf (docs/joining.md#pg_hbaconf). A pure function. */
 import { isIP } from 'node:net';
 import { Fault } from '@proxpanel/contracts/fault';
 import { HBA_WORDS } from '@proxpanel/contracts/primitives';

@@ -1,4 +1,4 @@
-/** Tests sessions whose Stop is lost or late (docs/accounting.md#lost-stops). */
+/** Tests sessions whose Stop is lost or late (docs/radius.md#lost-stops). */
 import pg from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { closeSilentSessions } from '../panel-store/close-silent-sessions.ts';

@@ -1,5 +1,5 @@
 /**
- * Closes sessions whose Stop was lost, and takes such a close back when the router knows better (docs/accounting.md#lost-stops).
+ * Closes sessions whose Stop was lost, and takes such a close back when the router knows better (docs/radius.md#lost-stops).
  * Triggers do this, so that it holds for every program's statements, in any order of the records.
  *
  * Locks are taken in this order: the reboot lock, `newest_sessions`, `radacct`, `subscribers`, `fup_counters`.

@@ -1,5 +1,5 @@
 /**
- * Tells apart the sessions for which a router has used one id (docs/accounting.md#reused-session-ids). The newest has the plain
+ * Tells apart the sessions for which a router has used one id (docs/radius.md#reused-session-ids). The newest has the plain
  * `acctuniqueid`, and each older one has its `radacctid` appended.
  */
 import { BY_INDEX, CORRECTIONS, INFERRED, REBOOT_LOCK } from './radius-lost-stops.ts';

@@ -1,5 +1,5 @@
 /**
- * The table `radius_settings`, and the views and functions that depend on it (docs/accounting.md#settings). The time zone is a
+ * The table `radius_settings`, and the views and functions that depend on it (docs/settings.md#radius-settings). The time zone is a
  * row and not a setting of PostgreSQL, so that replicas, backups and open connections all have the same one.
  */
 

@@ -1,4 +1,4 @@
-/** The dates and user names that other programs may write into `radcheck` (docs/values.md#in-sql). */
+/** The dates and user names that other programs may write into `radcheck` (docs/api.md#dates-in-sql). */
 import { WRITE_RADCHECK } from './radius-writes.ts';
 
 /**

@@ -1,4 +1,4 @@
-/** Stores the hashes of API tokens in PostgreSQL (docs/tokens.md). */
+/** Stores the hashes of API tokens in PostgreSQL (docs/api.md#api-tokens). */
 import { sql } from 'kysely';
 import type { TokenStore } from '@proxpanel/panel/ports';
 import type { DatabasePool } from '../connections/pool.ts';

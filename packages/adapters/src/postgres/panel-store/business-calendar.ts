@@ -1,4 +1,4 @@
-/** Days and months in the business time zone (docs/accounting.md#time-zone). PostgreSQL calculates them, as it does for RADIUS. */
+/** Days and months in the business time zone (docs/settings.md#time-zone). PostgreSQL calculates them, as it does for RADIUS. */
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
 import type { BusinessCalendar } from '@proxpanel/panel/ports';

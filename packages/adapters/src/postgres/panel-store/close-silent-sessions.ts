@@ -1,4 +1,4 @@
-/** Closes the sessions whose interims have stopped (docs/accounting.md#lost-stops). */
+/** Closes the sessions whose interims have stopped (docs/radius.md#lost-stops). */
 import type { DatabasePool } from '../connections/pool.ts';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 

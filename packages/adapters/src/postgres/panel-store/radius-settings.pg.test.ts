@@ -1,4 +1,4 @@
-/** Tests the settings of RADIUS, and that no result depends on a machine's time zone (docs/accounting.md#settings). */
+/** Tests the settings of RADIUS, and that no result depends on a machine's time zone (docs/settings.md#radius-settings). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { RADIUS_SETTINGS } from '../migrations/radius-settings.ts';

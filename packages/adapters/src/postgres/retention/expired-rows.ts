@@ -1,4 +1,4 @@
-/** Which rows a period of retention removes (docs/accounting.md#retention). The count and the deletion share these conditions. */
+/** Which rows a period of retention removes (docs/settings.md#retention). The count and the deletion share these conditions. */
 import type { RetentionKind } from '@proxpanel/contracts/panel/retention';
 
 interface GrowingTable {

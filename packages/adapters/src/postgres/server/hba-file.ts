@@ -1,4 +1,4 @@
-/** Writes pg_hba.conf so that a mistake can lock nobody out (docs/joining.md#pg_hba). */
+/** Writes pg_hba.conf so that a mistake can lock nobody out (docs/joining.md#pg_hbaconf). */
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { IS_IN_MAIN_HBA_FILE } from '@proxpanel/failover/versions/postgres-versions';

@@ -1,4 +1,4 @@
-/** Writes to a disk of PostgreSQL as a commit does: in place, and synced (docs/readiness.md#a-disk-that-hangs). */
+/** Writes to a disk of PostgreSQL as a commit does: in place, and synced (docs/verdict.md#a-disk-that-hangs). */
 import type { DatabaseDisk } from '@proxpanel/cluster/ports/readiness-ports';
 import type { Connections } from '../connections/connection.ts';
 import { runOnServer } from './server-files.ts';

@@ -1,5 +1,5 @@
 /**
- * Measures what a promotion needs from PostgreSQL (docs/readiness.md). It connects anew each time: pooled connections outlive a
+ * Measures what a promotion needs from PostgreSQL (docs/verdict.md#readiness). It connects anew each time: pooled connections outlive a
  * changed password, a changed pg_hba.conf and a hung postmaster.
  */
 import { posix } from 'node:path';

@@ -66,7 +66,7 @@ export async function letsIn(config: pg.ClientConfig): Promise<boolean> {
   }
 }
 
-/** Connects to the database `postgres`, because pg_hba.conf has a line for it (docs/joining.md#pg_hba). */
+/** Connects to the database `postgres`, because pg_hba.conf has a line for it (docs/joining.md#pg_hbaconf). */
 async function ask(source: StandbySource): Promise<Answer> {
   const { tls } = source;
   const answer = tls === undefined ? null : await askOnce(source, { ca: await authoritiesOf(tls.trustedSecrets) });

@@ -18,7 +18,7 @@ const REWIND_FUNCTIONS = [
   'pg_read_binary_file(text)',
   'pg_read_binary_file(text, bigint, bigint, boolean)',
 ];
-/** pg_rewind connects to this database. The second pg_hba line is for it (docs/joining.md#pg_hba). */
+/** pg_rewind connects to this database. The second pg_hba line is for it (docs/joining.md#pg_hbaconf). */
 const REWIND_DATABASE = 'postgres';
 
 /** `ordinary`: can log in, and has only the rights that are granted to it. The panel and RADIUS use such roles. */

@@ -1,4 +1,4 @@
-/** Makes the report about this server's FreeRADIUS (docs/radius-monitoring.md). */
+/** Makes the report about this server's FreeRADIUS (docs/radius.md#monitoring). */
 import type { Logger } from 'pino';
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import { untilAborted } from '@proxpanel/cluster/ports/shared/until-aborted';

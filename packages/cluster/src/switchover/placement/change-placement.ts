@@ -1,4 +1,4 @@
-/** An admin changes which server should be main, and when (docs/placement.md). */
+/** An admin changes which server should be main, and when (docs/failover.md#planning-the-main-role). */
 import type { Placement, PlacementPatch } from '@proxpanel/contracts/cluster/placement';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';

@@ -1,4 +1,4 @@
-/** Decides when main begins a return or a scheduled switchover (docs/placement.md). */
+/** Decides when main begins a return or a scheduled switchover (docs/failover.md#planning-the-main-role). */
 import type { Placement } from '@proxpanel/contracts/cluster/placement';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { windowAt } from './window.ts';

@@ -1,4 +1,4 @@
-/** Main begins a return or a scheduled switchover when it is due, and reports one that failed (docs/placement.md). */
+/** Main begins a return or a scheduled switchover when it is due, and reports one that failed (docs/failover.md#planning-the-main-role). */
 import { isDeepStrictEqual } from 'node:util';
 import { SCHEDULED_REASON, type Placement } from '@proxpanel/contracts/cluster/placement';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';

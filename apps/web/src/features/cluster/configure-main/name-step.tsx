@@ -88,7 +88,7 @@ export function NameStep({ address, reasons }: NameStepProps) {
   );
 }
 
-/** Lists what the server changes in PostgreSQL (docs/postgresql-replication.md#on-main). */
+/** Lists what the server changes in PostgreSQL (docs/joining.md#postgresql-on-main). */
 function Changes() {
   return (
     <details>

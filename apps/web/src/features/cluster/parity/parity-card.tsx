@@ -27,7 +27,7 @@ const states = (): Record<ParityLine['state'], string> => ({
 const signs = { same: 'good', differs: 'warn', unknown: 'unknown' } as const;
 
 /**
- * Compares things that PostgreSQL does not replicate (docs/not-replicated.md). Shows one line if all are equal, else the
+ * Compares things that PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). Shows one line if all are equal, else the
  * differences. A button shows every line.
  */
 export function ParityCard({ status }: { status: ClusterStatus }) {

@@ -20,7 +20,7 @@ interface Shown {
   nodes: readonly StatusNode[];
 }
 
-/** Which server should be main, and when (docs/placement.md). */
+/** Which server should be main, and when (docs/failover.md#planning-the-main-role). */
 export function PlacementCard({ status }: { status: ClusterStatus }) {
   const [dialog, setDialog] = useState<'prefer' | 'schedule' | null>(null);
   const change = useApiAction('changePlacement');

@@ -8,7 +8,7 @@ import { CommandLine } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 
-/** Shows the command that points a router with a single RADIUS entry to main (docs/routers.md). */
+/** Shows the command that points a router with a single RADIUS entry to main (docs/radius-setup.md#routers). */
 export function RouterLineDialog({ nas, onClose }: { nas: Nas; onClose: () => void }) {
   const line = useApiQuery('routerLine', { params: { id: nas.id } });
   return (

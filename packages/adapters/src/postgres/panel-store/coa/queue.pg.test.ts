@@ -1,4 +1,4 @@
-/** Tests which changes make which requests (docs/routers.md#disconnect-and-coa, docs/safety.md#disconnects). */
+/** Tests which changes make which requests (docs/radius-setup.md#disconnect-and-coa, docs/safety.md#disconnects). */
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { CoaAnswer } from '@proxpanel/contracts/radius/coa';
 import type { Batch, CoaQueue, CoaStore } from '@proxpanel/panel/coa-ports';
