@@ -93,7 +93,7 @@ function runStryker(mutate: readonly string[], directory: string) {
     ignorers: [IGNORE_WORDS],
     mutator: { excludedMutations: REFUSED_BY_TYPES },
     // Without the root's tsconfig.json, because it names directories that are not copied.
-    ignorePatterns: ['apps/web', 'e2e', 'packaging', '**/dist', '.tools', '/tsconfig.json'],
+    ignorePatterns: ['apps/web', 'e2e', '**/dist', '.tools', '/tsconfig.json'],
     tempDirName: directory,
     reporters: ['progress'],
     logLevel: 'warn' as LogLevel,
