@@ -14,7 +14,7 @@ const SLOWEST_POLL_MS = 60_000;
 /** A hidden browser tab polls too, but more slowly: its title and icon show the state of the cluster. */
 const HIDDEN_POLL_MS = 15_000;
 /** A reply younger than this never counts as old. A busy server may need some seconds for the next reply. */
-const LEAST_STALE_MS = 5_000;
+const MIN_STALE_MS = 5_000;
 
 /**
  * Returns the time until the next poll. The server sets it in `poll_after_ms`, and the page limits it. Before the first
@@ -41,7 +41,7 @@ function pollNowMs(status: ClusterStatus | undefined): number {
 
 /** Says whether three polls in a row brought no reply. Then the page no longer shows any state as good. */
 export function isStale({ status, receivedAtMs }: StatusReply, nowMs: number): boolean {
-  return nowMs - receivedAtMs > Math.max(LEAST_STALE_MS, 3 * pollNowMs(status));
+  return nowMs - receivedAtMs > Math.max(MIN_STALE_MS, 3 * pollNowMs(status));
 }
 
 /** How to read the cluster's status once. `usePolledStatus` repeats it. */

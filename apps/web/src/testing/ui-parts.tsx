@@ -123,7 +123,7 @@ const times = Array.from({ length: 120 }, (_none, index) => index * 30);
 
 function Charts() {
   const wave = times.map((time, index) => (index > 60 && index < 75 ? null : 2 + 2 * Math.sin(time / 200)));
-  const chart = { times_s: times, until_s: 3_600, span_s: 3_600, heightPx: 34, leastTop: 6 };
+  const chart = { times_s: times, until_s: 3_600, span_s: 3_600, heightPx: 34, minTop: 6 };
   const beats = Array.from({ length: 40 }, (_none, index) => (index === 12 ? 'late' : index === 25 ? 'missed' : 'ok'));
   return (
     <>

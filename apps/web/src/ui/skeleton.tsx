@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import { useEffect, useState, type ReactNode } from 'react';
 
 /** A skeleton that has been seen stays at least this long. Otherwise it would only flash. */
-const LEAST_MS = 300;
+const MIN_SHOWN_MS = 300;
 /** The skeleton is invisible for this long. Must be the delay of the animation `appear` (styles.css). */
 const UNSEEN_MS = 150;
 
@@ -42,7 +42,7 @@ export function useSkeleton(isLoading: boolean): boolean {
     if (!isHeld) return undefined;
     const timer = window.setTimeout(() => {
       setIsHeld(false);
-    }, LEAST_MS);
+    }, MIN_SHOWN_MS);
     return () => {
       window.clearTimeout(timer);
     };

@@ -13,7 +13,7 @@ export interface TimeChartProps {
   /** Length of the time axis in seconds. */
   span_s: number;
   /** The lowest value at the top of the scale. The scale grows with the values. The lowest value is always 0. */
-  leastTop: number;
+  minTop: number;
   /** A dashed line at this value. */
   limit?: number | undefined;
   /** Events, in seconds since the epoch: a dashed upright line at each of these times. */
@@ -40,7 +40,7 @@ export function TimeChart({
   values,
   until_s,
   span_s,
-  leastTop,
+  minTop,
   limit,
   marks_s,
   heightPx,
@@ -53,7 +53,7 @@ export function TimeChart({
     if (element === null || document.createElement('canvas').getContext('2d') === null) return undefined;
     // Read the colours when the chart is drawn, so that they change with the theme.
     const colour = (name: string) => () => getComputedStyle(element).getPropertyValue(name);
-    const top = Math.max(leastTop, ...values.map((value) => value ?? 0));
+    const top = Math.max(minTop, ...values.map((value) => value ?? 0));
     const size = (): { width: number; height: number } => ({
       width: Math.max(60, element.clientWidth),
       height: heightPx,
@@ -98,7 +98,7 @@ export function TimeChart({
       themes.disconnect();
       plot.destroy();
     };
-  }, [times_s, values, until_s, span_s, leastTop, limit, marks_s, heightPx, axes]);
+  }, [times_s, values, until_s, span_s, minTop, limit, marks_s, heightPx, axes]);
   // Time runs from left to right, also on a page from right to left.
   return (
     <div ref={host} dir="ltr" aria-hidden="true" className="w-full overflow-hidden" style={{ minHeight: heightPx }} />

@@ -9,9 +9,9 @@ import { bootMs } from '../state/peer-contact.ts';
 import type { Task } from './service.ts';
 import { saveOwnWalPosition, waitForEndOfReplay } from '../promotion/returned-main.ts';
 
-const AT_LEAST_EVERY_MS = 60_000;
+const MAX_INTERVAL_MS = 60_000;
 /** Shortest time between two writes. Each write waits for the disk (fsync), and a WAL receiver may stop and start often. */
-const AT_MOST_EVERY_MS = 5_000;
+const MIN_INTERVAL_MS = 5_000;
 
 /**
  * On a secondary: saves how far main has written its WAL, as far as this server knows. Does this when WAL stops arriving,
@@ -26,7 +26,7 @@ export function createSaveEndTask(context: ClusterContext): Task {
     streamedSince ||= streams;
     const hasEnded = streamedSince && !streams;
     const nowMs = bootMs(context);
-    if (nowMs - keptMs < (hasEnded ? AT_MOST_EVERY_MS : AT_LEAST_EVERY_MS)) return;
+    if (nowMs - keptMs < (hasEnded ? MIN_INTERVAL_MS : MAX_INTERVAL_MS)) return;
     const beforeMs = keptMs;
     // Set the time before the write, so that a failed write counts, too. Otherwise a full disk would cause an attempt and a
     // log line every second.

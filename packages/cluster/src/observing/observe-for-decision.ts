@@ -33,7 +33,7 @@ import { hasBeenMain, isArbiterOverridden } from '../state/change-membership.ts'
  * An admin can limit how much WAL may be missing at a failover. The panel never uses a lower limit than this number of
  * segments: on a busy main, this much WAL is always on its way to the secondary (docs/safety.md#fresh).
  */
-const LEAST_LAG_SEGMENTS = 4;
+const MIN_LAG_SEGMENTS = 4;
 const DEFAULT_SEGMENT_BYTES = 16 * 1024 * 1024;
 
 /**
@@ -65,7 +65,7 @@ export function policyOf(context: ObservingContext, membership: Membership): Pol
     failoverAfterMs: settings.failover_after_ms,
     dbDownAfterMs: settings.db_down_after_ms,
     durability: settings.durability,
-    maxFailoverLagBytes: bytes === 'no_limit' ? null : Math.max(bytes, LEAST_LAG_SEGMENTS * segmentBytes),
+    maxFailoverLagBytes: bytes === 'no_limit' ? null : Math.max(bytes, MIN_LAG_SEGMENTS * segmentBytes),
     maxFailoverLagMs: seconds === 'no_limit' ? null : seconds * 1_000,
     unheardWritesMs: context.own.walTimeoutMs + settings.probe_interval_ms,
     maxAbsenceMs: DEFAULT_ABSENCE_LIMIT_MS,

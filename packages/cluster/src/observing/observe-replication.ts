@@ -162,7 +162,7 @@ export function cloneOf(
  */
 const WINDOW_MS = 20_000;
 /** Before a clone has run for this time, its speed cannot be measured well, and is not shown. */
-const LEAST_MS = 3_000;
+const MIN_WINDOW_MS = 3_000;
 
 type Clone = WalPositions['clones'][number];
 
@@ -187,7 +187,7 @@ function speedOf(clone: Clone, samples: readonly CloneSample[]): Pick<Clone, 'by
   const own = samples.filter(({ client }) => client === clientOf(clone));
   const [first] = own;
   const last = own.at(-1);
-  if (first === undefined || last === undefined || last.atMs - first.atMs < LEAST_MS) {
+  if (first === undefined || last === undefined || last.atMs - first.atMs < MIN_WINDOW_MS) {
     return { bytes_per_s: null, left_s: null };
   }
   const speed = ((last.streamedBytes - first.streamedBytes) * 1_000) / (last.atMs - first.atMs);

@@ -11,7 +11,7 @@ import { freeForWal } from './watch-disks.ts';
 type Memory = ObservingContext['memory'];
 
 /** Less WAL than this is no danger yet. Without this limit, a burst of writes an hour ago would look like one. */
-export const LEAST_KEPT_BYTES = 64_000_000;
+export const MIN_KEPT_BYTES = 64_000_000;
 
 /** Returns only the last known settings while PostgreSQL does not answer. */
 export function ownReplication(memory: Memory): OwnReplication {
@@ -41,7 +41,7 @@ function foreignSlots(memory: Memory, positions: WalPositions): ForeignSlot[] {
 
 function fillsDiskInMs(memory: Memory, { slotLimitBytes, askedMs }: WalPositions, keptBytes: number): number | null {
   const freeBytes = freeForWal(memory);
-  if (freeBytes === null || keptBytes < LEAST_KEPT_BYTES) return null;
+  if (freeBytes === null || keptBytes < MIN_KEPT_BYTES) return null;
   // PostgreSQL gives the slot up before the disk is full.
   if (slotLimitBytes !== null && slotLimitBytes - keptBytes < freeBytes) return null;
   return diskFullInMs(memory.lsnHistory, freeBytes, askedMs);

@@ -8,7 +8,7 @@ import type { DiskSample, ObservingContext } from './context.ts';
 /** The speed at which a disk fills is measured over this time. */
 const WINDOW_MS = 3_600_000;
 /** With a shorter time, one large write would look like a constant speed. */
-const LEAST_MS = 600_000;
+const MIN_WINDOW_MS = 600_000;
 
 /**
  * Measures all disks again, and keeps the result in `memory.disks`. If a disk cannot be measured, its last figures stay: a full disk
@@ -65,7 +65,7 @@ async function askPostgres({ database, replication, log }: ObservingContext) {
  */
 function lastsMs(samples: readonly DiskSample[]): number | null {
   const last = samples.at(-1);
-  const lately = samples.findLast(({ atMs }) => last !== undefined && last.atMs - atMs >= LEAST_MS);
+  const lately = samples.findLast(({ atMs }) => last !== undefined && last.atMs - atMs >= MIN_WINDOW_MS);
   const [first] = samples;
   if (first === undefined || lately === undefined || last === undefined) return null;
   const [hour, minutes] = [first, lately].map(({ freeBytes, atMs }) => {

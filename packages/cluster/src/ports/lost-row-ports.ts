@@ -47,7 +47,7 @@ export interface ReadRowsOptions {
   readonly fork: bigint;
   readonly end: bigint;
   /** The most changes that are read. Missing: as many as the memory of a small server allows. */
-  readonly mostChanges?: number;
+  readonly maxChanges?: number;
   /** Turns a secret into a code. The code changes with the secret, and nobody can compute the secret from it. */
   readonly hide: (secret: string) => string;
   /**

@@ -27,7 +27,7 @@ const ASK_AGAIN_MS = 10_000;
  * Shortest time between two questions about an ended change. If this server's clock was set back, the change seems to end in
  * the future. Without this limit, the server would then ask at each status.
  */
-const LEAST_PAUSE_MS = 500;
+const MIN_PAUSE_MS = 500;
 /** How many changes are remembered: the one that is shown, the one before it, and some that people look up. */
 const KEPT_PARTS = 8;
 
@@ -201,7 +201,7 @@ function isWorthAsking(context: StatusContext, operation: Operation): boolean {
   const askedAgoMs = bootMs(context) - heard.askedMs;
   const endedAgoMs = context.clock.nowMs() - Date.parse(operation.finished_at ?? operation.started_at);
   // The other server may have begun its part after the last question. So ask at least once after the end.
-  if (askedAgoMs > Math.max(endedAgoMs, LEAST_PAUSE_MS)) return true;
+  if (askedAgoMs > Math.max(endedAgoMs, MIN_PAUSE_MS)) return true;
   return (heard.isSilent || heard.operation === null) && askedAgoMs >= ASK_AGAIN_MS;
 }
 

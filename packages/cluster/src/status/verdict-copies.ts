@@ -7,7 +7,7 @@ import { judgeNode } from '../heartbeat/judge-nodes.ts';
 import { isolationReport } from '../observing/isolation-facts.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { lagSeenByMain, ownLag, receiverStreams, senderOf, cloneOf } from '../observing/observe-replication.ts';
-import { LEAST_KEPT_BYTES } from '../observing/own-replication.ts';
+import { MIN_KEPT_BYTES } from '../observing/own-replication.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
 import { isAttaching } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -107,7 +107,7 @@ function fullInMs(context: StatusContext, nodeId: number): number | null {
   const slot = positions?.slots.find(({ name }) => name === slotNameOf(nodeId));
   if (slot === undefined || slot.active) return null;
   const end = lsnHistory.at(-1)?.lsn ?? null;
-  if (slot.restartLsn !== null && end !== null && Number(end - slot.restartLsn) < LEAST_KEPT_BYTES) return null;
+  if (slot.restartLsn !== null && end !== null && Number(end - slot.restartLsn) < MIN_KEPT_BYTES) return null;
   return diskFullInMs(lsnHistory, freeForWal(context.memory), bootMs(context));
 }
 

@@ -25,7 +25,7 @@ import { switchoverRun } from './switchover-main.ts';
 
 const interrupted = say('It was interrupted in the middle.');
 /** After a restart, the candidate does not use a grant that ends sooner than this. */
-const LEAST_MS = 1_000;
+const MIN_GRANT_LEFT_MS = 1_000;
 
 export function isMainsHalf(operation: Operation): boolean {
   return phaseOf(operation, 'await_grant') !== undefined;
@@ -91,7 +91,7 @@ export async function resumeCandidatesHalf(context: SwitchoverContext, operation
     return goOn(context, run, upTo(operation, 'record_promotion'));
   }
   const wasPromoting = phaseOf(operation, 'promote_database')?.state === 'running';
-  if (handover?.state === 'granted' && remainingGrantMs(context, handover) > LEAST_MS) {
+  if (handover?.state === 'granted' && remainingGrantMs(context, handover) > MIN_GRANT_LEFT_MS) {
     // If this server took the lease before the restart, the repeated step `take_lease` fails, and this server gives the
     // lease back.
     return goOn(context, run, upTo(operation, wasPromoting ? 'promote_database' : 'take_lease'));

@@ -213,7 +213,7 @@ async function askUntilAnswered(
 }
 
 /** If the grant ends sooner than this, do not begin pg_promote: it might not end in time. */
-const LEAST_MS = 500;
+const MIN_GRANT_LEFT_MS = 500;
 
 /**
  * Runs pg_promote while main's grant is valid. If pg_promote returns after the grant has run out, this server fences
@@ -228,7 +228,7 @@ const promoteWithinGrant: RunStep<SwitchoverContext> = async (context, operation
   if (handover.state !== 'granted' || live.discardingId === operation.id) {
     throw new Fault('GRANT_REFUSED', say('Main has rolled the switchover back.'));
   }
-  if (leftMs < LEAST_MS) throw new Fault('GRANT_REFUSED', say('The grant has run out.'));
+  if (leftMs < MIN_GRANT_LEFT_MS) throw new Fault('GRANT_REFUSED', say('The grant has run out.'));
   live.promotingId = operation.id;
   const claimed = requireMembership(context.nodeFile.get());
   try {

@@ -5,7 +5,7 @@ import type { WorldTime } from './world-time.ts';
 /** The arbiter's place in the network. */
 export const ARBITER = 0;
 
-const MOST_PLACES = 16;
+const MAX_PLACES = 16;
 const MAX_USUAL_DELAY_MS = 20;
 const SLOW_RATE = 0.01;
 const TWICE_RATE = 0.005;
@@ -29,7 +29,7 @@ export interface Network {
 export function createNetwork(time: WorldTime, random: Random, isCalm: boolean): Network {
   const cuts = new Set<number>();
   const delays = new Map<number, number>();
-  const wayOf = (from: number, to: number): number => from * MOST_PLACES + to;
+  const wayOf = (from: number, to: number): number => from * MAX_PLACES + to;
   const lateUntilMs = new Map<number, number>();
   const isPrompt = (way: number): boolean =>
     !cuts.has(way) && (delays.get(way) ?? 0) === 0 && time.nowMs > (lateUntilMs.get(way) ?? 0);

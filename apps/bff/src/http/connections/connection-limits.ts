@@ -21,7 +21,7 @@ export interface ConnectionLimits {
   readonly pipelined: number;
 }
 
-const MOST_CONNECTIONS = 1_000;
+const MAX_CONNECTIONS = 1_000;
 
 /**
  * Returns the limits. Connections may use at most half of the file descriptors. The other half is for PostgreSQL, Redis, the
@@ -30,6 +30,6 @@ const MOST_CONNECTIONS = 1_000;
 export function readConnectionLimits(): ConnectionLimits {
   // Read the limit of the running process, because Node.js raises its own limit when it starts.
   const descriptors = /^Max open files\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1] ?? Infinity;
-  const connections = Math.min(MOST_CONNECTIONS, Math.floor(Number(descriptors) / 2));
+  const connections = Math.min(MAX_CONNECTIONS, Math.floor(Number(descriptors) / 2));
   return { connections, bodies: 200, bodyMs: 30_000, pipelined: 20 };
 }

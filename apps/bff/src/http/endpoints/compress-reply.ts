@@ -5,7 +5,7 @@ import type { Request } from 'express';
 import { RawReply } from './raw-reply.ts';
 
 /** A smaller reply fits into one packet anyway. */
-const LEAST_BYTES = 1_400;
+const MIN_BYTES = 1_400;
 
 /** The kept status is the same buffer for all polls, so it is compressed once. */
 const compressedOf = new WeakMap<Buffer, Buffer>();
@@ -22,7 +22,7 @@ export function mayCompress({ method, access, path }: Endpoint): boolean {
 /** Returns the reply with gzip, if it is JSON, is large enough, and the caller takes gzip. */
 export function compressReply(reply: RawReply, request: Request): RawReply {
   const { body, contentType, status } = reply;
-  if (request.headers['accept-encoding'] === undefined || body.length < LEAST_BYTES) return reply;
+  if (request.headers['accept-encoding'] === undefined || body.length < MIN_BYTES) return reply;
   if (!contentType.startsWith('application/json') || request.acceptsEncodings('gzip') === false) return reply;
   const headers = { ...reply.headers, 'Content-Encoding': 'gzip', Vary: 'Accept-Encoding' };
   return new RawReply({ body: gzipOnce(body), contentType, status, headers });

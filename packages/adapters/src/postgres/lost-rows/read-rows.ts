@@ -79,7 +79,7 @@ export async function readRows(pool: DatabasePool, options: ReadRowsOptions): Pr
 async function findChanges(
   pool: DatabasePool,
   files: { readonly isWanted: (file: number) => boolean; readonly markFile: number | null },
-  { fork, end, signal, mostChanges = MAX_CHANGES }: ReadRowsOptions,
+  { fork, end, signal, maxChanges = MAX_CHANGES }: ReadRowsOptions,
 ): Promise<{ readonly found: WalChanges } & Pick<MissingRows, 'unreadable' | 'isStartRemoved'>> {
   const {
     database,
@@ -101,7 +101,7 @@ async function findChanges(
       fork,
       database,
       ...files,
-      limit: mostChanges,
+      limit: maxChanges,
     });
     const problems: (string | null)[] = [];
     for (const part of partsOfWal(history, from, end)) problems.push(await dumpWal(pool, part, reader.take, signal));

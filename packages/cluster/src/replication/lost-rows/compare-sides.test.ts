@@ -77,7 +77,7 @@ test.each([
   side.world.missing = { ...side.world.missing, vanished, structure: 1 };
   await answerListOwnRows(side.context, FORK, caller);
   expect(side.read).toMatchObject([
-    { fork: 0x300_0000n, end: 0x300_0000n + (bytes > 1n ? 128_000_000n : 1n), mostChanges: 20_000 },
+    { fork: 0x300_0000n, end: 0x300_0000n + (bytes > 1n ? 128_000_000n : 1n), maxChanges: 20_000 },
   ]);
   expect(side.compared[0]?.gaps.map(({ code }) => code)).toEqual([...codes, 'structure']);
   expect(side.compared[0]?.bytes).toBe(Number(bytes));

@@ -17,8 +17,8 @@ import { gapsOf } from './lost-row.ts';
 import { makeList } from './make-list.ts';
 
 /** Main goes on writing, and must stay fast for its users. So its list has limits. */
-const MOST_BYTES = 128_000_000;
-const MOST_CHANGES = 20_000;
+const MAX_BYTES = 128_000_000;
+const MAX_CHANGES = 20_000;
 const LIMIT_MS = 120_000;
 
 /**
@@ -94,12 +94,12 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
   try {
     const last = (await replication.positions()).currentLsn ?? (await replication.endOfWal(signal));
     const fork = parseLsn(forkLsn);
-    const isCut = last - fork > MOST_BYTES;
+    const isCut = last - fork > MAX_BYTES;
     await makeList(context, membership, {
       other,
       route: 'takeComparedRows',
       files: context.comparedRowFiles,
-      read: { fork, end: isCut ? fork + BigInt(MOST_BYTES) : last, mostChanges: MOST_CHANGES, signal },
+      read: { fork, end: isCut ? fork + BigInt(MAX_BYTES) : last, maxChanges: MAX_CHANGES, signal },
       head: { fork_lsn: forkLsn, last_lsn: formatLsn(last) },
       gapsOf: (missing, unknownRows) => gapsWhileWriting(missing, unknownRows, isCut),
     });
@@ -115,7 +115,7 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
 export function gapsWhileWriting(missing: MissingRows, unknownRows: number, isCut = false): Reason[] {
   const count = missing.vanished;
   const cut = say('This list covers only the first {bytes} that this server wrote after the histories parted.', {
-    bytes: MOST_BYTES,
+    bytes: MAX_BYTES,
   });
   const again = say('{count} rows are missing, because they were changed again after the end of this list.', { count });
   return [

@@ -19,7 +19,7 @@ interface TrackProps {
 }
 
 /** The highest number of ticks. More ticks would look like a grey bar. */
-const MOST_TICKS = 60;
+const MAX_TICKS = 60;
 
 /** Draws the timers on one axis: what happens while a server is silent, and when. */
 export function TimerDrawing({ settings, places }: { settings: ClusterSettings; places: Places }) {
@@ -58,7 +58,7 @@ export function TimerDrawing({ settings, places }: { settings: ClusterSettings; 
 
 function Track({ who, everyMs, marks, spanMs }: TrackProps) {
   const count = Math.floor(spanMs / everyMs);
-  const ticks = count > MOST_TICKS ? [] : Array.from({ length: count }, (_none, index) => (index + 1) * everyMs);
+  const ticks = count > MAX_TICKS ? [] : Array.from({ length: count }, (_none, index) => (index + 1) * everyMs);
   const left = (atMs: number) => ({ insetInlineStart: `${((atMs / spanMs) * 100).toFixed(2)}%` });
   return (
     <div className="grid items-center gap-x-6 md:grid-cols-[11rem_minmax(0,1fr)]">

@@ -49,7 +49,7 @@ function History({ points, metric }: { points: readonly MetricPoint[]; metric: M
       values={values}
       until_s={last}
       span_s={Math.max(1, last - first)}
-      leastTop={100}
+      minTop={100}
       heightPx={32}
     />
   );

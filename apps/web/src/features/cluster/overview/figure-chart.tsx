@@ -8,7 +8,7 @@ const HEIGHT_PX = 160;
 
 interface FigureChartProps extends Pick<
   TimeChartProps,
-  'times_s' | 'values' | 'until_s' | 'span_s' | 'leastTop' | 'limit' | 'marks_s'
+  'times_s' | 'values' | 'until_s' | 'span_s' | 'minTop' | 'limit' | 'marks_s'
 > {
   title: string;
   /** Charts of one group show the same moment while the pointer is over one of them. */

@@ -8,10 +8,10 @@ import { rateText } from '../words.ts';
 export const SPAN_S = 3_600;
 
 /** If the lag is longer than `limit` (in seconds), the verdict calls a secondary "behind" (docs/verdict.md). */
-export const lagScale = { limit: 5, leastTop: 6 } as const;
+export const lagScale = { limit: 5, minTop: 6 } as const;
 
-/** The scale for main's writes. It reaches at least up to `leastTop`, in bytes per second. */
-export const writesScale = { leastTop: 1_000 } as const;
+/** The scale for main's writes. It reaches at least up to `minTop`, in bytes per second. */
+export const writesScale = { minTop: 1_000 } as const;
 
 type Secondary = FigurePoint['secondaries'][number];
 
@@ -30,7 +30,7 @@ export interface HourFigure {
   readonly title: string;
   readonly valueAt: (point: FigurePoint) => number | null;
   readonly valueText: (value: number) => string;
-  readonly scale: { readonly leastTop: number; readonly limit?: number };
+  readonly scale: { readonly minTop: number; readonly limit?: number };
 }
 
 /**
@@ -49,9 +49,9 @@ export function hourFigures(node: Pick<StatusNode, 'id' | 'is_main'>, points: re
     key: 'kept_wal',
     title: t`WAL kept`,
     valueText: bytesText,
-    scale: { leastTop: 1_000_000 },
+    scale: { minTop: 1_000_000 },
     valueAt: (point: FigurePoint) =>
-      node.is_main ? mostKept(point) : (secondaryAt(point, node.id)?.kept_wal_bytes ?? null),
+      node.is_main ? maxKept(point) : (secondaryAt(point, node.id)?.kept_wal_bytes ?? null),
   };
   const kept = points.some((point) => keptWal.valueAt(point) !== null) ? [keptWal] : [];
   if (node.is_main) return [writes, ...kept];
@@ -69,7 +69,7 @@ export function hourFigures(node: Pick<StatusNode, 'id' | 'is_main'>, points: re
       key: 'heartbeats',
       title: t`Time between heartbeats`,
       valueText: secondsText,
-      scale: { leastTop: 10 },
+      scale: { minTop: 10 },
       valueAt: (point) => secondaryAt(point, node.id)?.heartbeat_gap_seconds ?? null,
     },
     ...kept,
@@ -77,7 +77,7 @@ export function hourFigures(node: Pick<StatusNode, 'id' | 'is_main'>, points: re
 }
 
 /** Main's disk keeps the WAL once for all secondaries. So it holds what the slowest one needs. */
-function mostKept({ secondaries }: FigurePoint): number | null {
+function maxKept({ secondaries }: FigurePoint): number | null {
   const kept = secondaries.flatMap(({ kept_wal_bytes: bytes }) => bytes ?? []);
   return kept.length === 0 ? null : Math.max(...kept);
 }

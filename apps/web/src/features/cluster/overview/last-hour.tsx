@@ -19,7 +19,7 @@ import { importantOf } from './important-events.ts';
 /** The table has one row for each five minutes: nobody reads 360 rows. */
 const ROW_POINTS = 30;
 /** More marks than these would hide the lines of the charts. */
-const MOST_EVENTS = 6;
+const MAX_EVENTS = 6;
 
 type ShownNode = Pick<StatusNode, 'id' | 'is_main'>;
 
@@ -43,7 +43,7 @@ export function LastHour({ node: { id, is_main } }: { node: ShownNode }) {
   }, [data, id, is_main]);
   const until_s = data === undefined ? 0 : Date.parse(data.as_of) / 1_000;
   const marked = useMemo(
-    () => events.filter(({ at }) => Date.parse(at) / 1_000 > until_s - SPAN_S).slice(0, MOST_EVENTS),
+    () => events.filter(({ at }) => Date.parse(at) / 1_000 > until_s - SPAN_S).slice(0, MAX_EVENTS),
     [events, until_s],
   );
   const marks_s = useMemo(() => marked.map(({ at }) => Date.parse(at) / 1_000), [marked]);
