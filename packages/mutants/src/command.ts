@@ -1,6 +1,6 @@
 /**
- * `pnpm mutants`: makes one small slip after the other in a copy of the code, and runs the unit tests that reach it. Prints
- * the slips that no test has noticed.
+ * `pnpm mutants`: makes one small change after the other in a copy of the code, and runs the unit tests that reach it. Prints
+ * the mutants that no test has noticed.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -31,8 +31,8 @@ test.each([
   ['memory_survives', 'superseded-by-the-last-cluster', 'is fenced unasked'],
   ['promises_end_early', 'fenced-when-the-arbiter-returns', 'is fenced unasked'],
   ['other_main_replaced', 'chosen-during-a-failover', 'was meant to replace'],
-])('with the slip %s, the recorded run %s breaks a promise', { timeout: LIMIT_MS }, (slip, name, promise) => {
-  const { status, stdout } = sim(`--recorded ${name} --slip ${slip}`);
+])('with the mutant %s, the recorded run %s breaks a promise', { timeout: LIMIT_MS }, (mutant, name, promise) => {
+  const { status, stdout } = sim(`--recorded ${name} --slip ${mutant}`);
   expect([status, stdout.trim().split('\n').at(-1)]).toEqual([1, expect.stringContaining(promise)]);
 });
 

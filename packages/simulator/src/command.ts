@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs';
 import inspector from 'node:inspector';
 import { readRecordedRun, writeRecordedRun } from './recorded-runs.ts';
-import { makeSlip } from './shell-files.ts';
+import { applyMutant } from './shell-files.ts';
 import { readOptions, USAGE, type Options } from './read-options.ts';
 import type { ManyResult } from './simulate-many.ts';
 import { simulateOnCores } from './simulate-on-cores.ts';
-import { SLIPS } from './slips.ts';
+import { MUTANTS } from './mutants.ts';
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
@@ -44,7 +44,7 @@ async function replay(seed: number, { plot, faults, inspect, save }: Options): P
 const TELLS_EACH = 5_000;
 
 async function runMany(options: Options): Promise<number> {
-  const { from, seeds, plot, cores, slip, reach } = options;
+  const { from, seeds, plot, cores, mutant, reach } = options;
   const began = process.cpuUsage();
   const brokenSeeds: number[] = [];
   let [count, lastedMs] = [0, 0];
@@ -64,8 +64,8 @@ async function runMany(options: Options): Promise<number> {
     lastedMs += batch.lastedMs;
     if (count % TELLS_EACH === 0 && count < seeds) tell();
   };
-  // A slip and the count of lines exist only in this thread.
-  if (slip === null && !reach) await simulateOnCores({ from, seeds, plot }, { cores }, add);
+  // A mutant and the count of lines exist only in this thread.
+  if (mutant === null && !reach) await simulateOnCores({ from, seeds, plot }, { cores }, add);
   else add(await runHere(options));
   tell();
   if (brokenSeeds.length === 0) return 0;
@@ -74,15 +74,15 @@ async function runMany(options: Options): Promise<number> {
   return 1;
 }
 
-async function runHere({ from, seeds, slip, plot }: Options): Promise<ManyResult> {
+async function runHere({ from, seeds, mutant, plot }: Options): Promise<ManyResult> {
   const { simulateMany } = await import('./simulate-many.ts');
-  // With a slip, the first broken seed is all that is wanted.
-  return simulateMany(from, ({ count, broken }) => count >= seeds || (slip !== null && broken.length > 0), plot);
+  // With a mutant, the first broken seed is all that is wanted.
+  return simulateMany(from, ({ count, broken }) => count >= seeds || (mutant !== null && broken.length > 0), plot);
 }
 
-async function tryAllSlips({ from, seeds }: Options): Promise<number> {
-  const { trySlips } = await import('./try-slips.ts');
-  return (await trySlips(from, seeds, print)) === 0 ? 0 : 1;
+async function tryAllMutants({ from, seeds }: Options): Promise<number> {
+  const { tryMutants } = await import('./try-mutants.ts');
+  return (await tryMutants(from, seeds, print)) === 0 ? 0 : 1;
 }
 
 async function writeScenarios(): Promise<number> {
@@ -116,11 +116,11 @@ async function run(options: Options): Promise<number> {
     print(USAGE);
     return 0;
   }
-  const slip = SLIPS[options.slip ?? ''];
-  if (slip !== undefined) makeSlip(slip);
+  const mutant = MUTANTS[options.mutant ?? ''];
+  if (mutant !== undefined) applyMutant(mutant);
   if (options.recorded !== undefined) return replayRecorded(options.recorded);
   if (options.scenarios) return writeScenarios();
-  if (options.slips) return tryAllSlips(options);
+  if (options.allMutants) return tryAllMutants(options);
   if (options.reach) return measureReach(options);
   return options.replay === null ? runMany(options) : replay(options.replay, options);
 }

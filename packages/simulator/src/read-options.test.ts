@@ -7,21 +7,21 @@ test.each([
   ['--replay 1 --faults 0;2', '--faults needs numbers such as 0,2, or none, not "0;2".'],
   ['--faults 0,2', '--faults and --inspect need --replay.'],
   ['--inspect', '--faults and --inspect need --replay.'],
-  ['--slip constructor', 'There is no slip "constructor".'],
+  ['--slip constructor', 'There is no mutant "constructor".'],
   ['--plot toString', 'There is no plot "toString".'],
 ])('%s is refused', (line, sentence) => {
   expect(() => readOptions(line.split(' '))).toThrow(sentence);
 });
 
-test('a slip brings its own plot', () => {
+test('a mutant brings its own plot', () => {
   expect(readOptions(['--slip', 'other_version']).plot).toBe('otherVersion');
 });
 
 test.each([
-  { faults: [0, 2], slip: null, plot: null },
-  { faults: [], slip: null, plot: 'panelHangs' },
-  { faults: [1], slip: 'other_version', plot: 'panelHangs' },
-] as const)('the printed command names the same story: faults $faults, slip $slip, plot $plot', (story) => {
+  { faults: [0, 2], mutant: null, plot: null },
+  { faults: [], mutant: null, plot: 'panelHangs' },
+  { faults: [1], mutant: 'other_version', plot: 'panelHangs' },
+] as const)('the printed command names the same story: faults $faults, mutant $mutant, plot $plot', (story) => {
   const args = replayCommand(4711, story.faults, story).split(' ').slice(2);
   expect(readOptions(args)).toMatchObject({ replay: 4711, ...story });
 });

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { listRecordedRuns } from './recorded-runs.ts';
 import { PLOTS, type PlotName } from './schedule/plots.ts';
-import { SLIPS } from './slips.ts';
+import { MUTANTS } from './mutants.ts';
 
 export const USAGE = `pnpm sim --seeds 1000 [--from 1] [--cores 2] [--slip NAME] [--plot NAME]
 pnpm sim --replay SEED [--slip NAME] [--plot NAME]
@@ -12,9 +12,9 @@ pnpm sim --replay SEED [--slip NAME] [--plot NAME]
          --save NAME              stores this run in recorded/, where the tests repeat it
 pnpm sim --recorded NAME [--slip NAME]
 pnpm sim --scenarios              writes the transcripts again; read the difference before you commit it
-pnpm sim --slips [--seeds 400]    whether each slip is noticed, and after how many schedules
+pnpm sim --slips [--seeds 400]    whether each mutant is noticed, and after how many schedules
 pnpm sim --reach [--seeds 400]    which share of packages/cluster the schedules run
-slips: ${Object.keys(SLIPS).join(', ')}
+mutants (--slip): ${Object.keys(MUTANTS).join(', ')}
 plots: ${Object.keys(PLOTS).join(', ')}`;
 
 const OPTIONS = {
@@ -37,13 +37,13 @@ const OPTIONS = {
 export type Options = ReturnType<typeof readOptions>;
 
 /**
- * Returns the checked options. Without `--plot`, a slip brings its own plot.
+ * Returns the checked options. Without `--plot`, a mutant brings its own plot.
  *
  * @throws Error with one sentence, if an argument is wrong. A replay of another story would report "nothing broken".
  */
 export function readOptions(args: readonly string[]) {
   const { values } = parseArgs({ args, options: OPTIONS });
-  const { replay, faults, slip = null } = values;
+  const { replay, faults, slip: mutant = null } = values;
   if (replay === undefined && (faults !== undefined || values.inspect)) {
     throw new Error('--faults and --inspect need --replay.');
   }
@@ -53,8 +53,8 @@ export function readOptions(args: readonly string[]) {
   if (values.recorded !== undefined && !listRecordedRuns().includes(values.recorded)) {
     throw new Error(`There is no recorded run "${values.recorded}".`);
   }
-  if (slip !== null && !Object.hasOwn(SLIPS, slip)) throw new Error(`There is no slip "${slip}".`);
-  const plot = values.plot ?? SLIPS[slip ?? '']?.plot ?? null;
+  if (mutant !== null && !Object.hasOwn(MUTANTS, mutant)) throw new Error(`There is no mutant "${mutant}".`);
+  const plot = values.plot ?? MUTANTS[mutant ?? '']?.plot ?? null;
   if (plot !== null && !isPlot(plot)) throw new Error(`There is no plot "${plot}".`);
   return {
     ...values,
@@ -63,7 +63,8 @@ export function readOptions(args: readonly string[]) {
     cores: readCount('--cores', values.cores),
     replay: replay === undefined ? null : readCount('--replay', replay),
     faults: faults === undefined ? null : readFaults(faults),
-    slip,
+    mutant,
+    allMutants: values.slips,
     plot,
   };
 }
@@ -83,15 +84,15 @@ function readFaults(text: string): number[] {
   return text.split(',').map(Number);
 }
 
-/** Returns the command that repeats a story. The seed alone is not enough: a slip and a plot change the story too. */
+/** Returns the command that repeats a story. The seed alone is not enough: a mutant and a plot change the story too. */
 export function replayCommand(
   seed: number,
   faults: readonly number[],
-  { slip, plot }: Pick<Options, 'slip' | 'plot'>,
+  { mutant, plot }: Pick<Options, 'mutant' | 'plot'>,
 ): string {
   return [
     `pnpm sim --replay ${String(seed)} --faults ${faults.length === 0 ? 'none' : faults.join(',')}`,
-    ...(slip === null ? [] : [`--slip ${slip}`]),
+    ...(mutant === null ? [] : [`--slip ${mutant}`]),
     ...(plot === null ? [] : [`--plot ${plot}`]),
   ].join(' ');
 }

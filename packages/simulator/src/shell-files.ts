@@ -1,11 +1,11 @@
 /**
  * Lets Node import a shell file as its text, as the build and the tests do. Import this before anything of packages/cluster. It can
- * also put a slip into the product (slips.ts).
+ * also put a mutant into the product (mutants.ts).
  */
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import type { Slip } from './slip.ts';
+import type { Mutant } from './mutant.ts';
 
 registerHooks({
   load(url, context, nextLoad) {
@@ -16,7 +16,7 @@ registerHooks({
 });
 
 /** Changes the product's source while it is loaded. Returns the edits that were not made yet, because their file is not loaded. */
-export function makeSlip({ edits }: Slip): ReadonlySet<Slip['edits'][number]> {
+export function applyMutant({ edits }: Mutant): ReadonlySet<Mutant['edits'][number]> {
   const left = new Set(edits);
   registerHooks({
     load(url, context, nextLoad) {

@@ -5,7 +5,7 @@ import { listRecordedRuns, readRecordedRun } from './recorded-runs.ts';
 import { SCENARIOS } from './schedule/scenarios.ts';
 import { simulateMany } from './simulate-many.ts';
 import { runSchedule, simulate } from './simulate.ts';
-import { SLIPS } from './slips.ts';
+import { MUTANTS } from './mutants.ts';
 import { writeTranscript } from './write-transcript.ts';
 
 /** The same seeds on every machine. `npm run test:long` runs many more. */
@@ -49,7 +49,7 @@ test('there is no transcript without a script', () => {
   expect(readdirSync(folder).sort()).toEqual(SCENARIOS.map(({ name }) => `${name}.txt`).sort());
 });
 
-test.each(Object.entries(SLIPS))('the slip %s can still be made', (_, { edits }) => {
+test.each(Object.entries(MUTANTS))('the mutant %s can still be made', (_, { edits }) => {
   for (const { file, text } of edits) {
     const source = readFileSync(path.resolve(import.meta.dirname, '../..', file), 'utf8');
     expect(source.split(text), `${file}: ${text}`).toHaveLength(2);

@@ -9,7 +9,7 @@ import { createTranscript, sayConfig } from './write-transcript.ts';
  * Leaves out every fault without which a promise is still broken. This may be another promise: each shorter story is worth to be
  * read. Returns a transcript for people.
  */
-export async function tellBroken(seed: number, { slip, plot }: Options): Promise<string> {
+export async function tellBroken(seed: number, { mutant, plot }: Options): Promise<string> {
   const { config, faults } = makeSchedule(seed, plot);
   const isBroken = async (only: readonly number[]): Promise<boolean> =>
     (await simulate(seed, { plot, only })).violation !== null;
@@ -21,7 +21,7 @@ export async function tellBroken(seed: number, { slip, plot }: Options): Promise
     sayConfig(config),
     ...lines,
     `BROKEN: ${violation ?? 'nothing'}`,
-    `Repeat it: ${replayCommand(seed, only, { slip, plot })}`,
+    `Repeat it: ${replayCommand(seed, only, { mutant, plot })}`,
     'Add --save NAME to keep it as a test.',
     '',
   ].join('\n');

@@ -29,9 +29,9 @@ test('a server that has answered once is found, even if it does not answer again
 });
 
 test('a fault of the program is not taken for a server that is away', async () => {
-  const slip = { fault: new TypeError('A slip.') };
-  expect((await find(URLS, slip, healthy, healthy)).result).toBeInstanceOf(TypeError);
-  expect((await find(URLS, healthy, slip)).result).toBeInstanceOf(TypeError);
+  const bug = { fault: new TypeError('A bug.') };
+  expect((await find(URLS, bug, healthy, healthy)).result).toBeInstanceOf(TypeError);
+  expect((await find(URLS, healthy, bug)).result).toBeInstanceOf(TypeError);
 });
 
 test('a name that cannot be resolved is not looked up again for the next URL', async () => {

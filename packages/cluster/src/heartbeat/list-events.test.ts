@@ -79,13 +79,13 @@ test('a file of events is refused when the database goes away while it is read',
   await expect(batches.next()).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
 });
 
-test('a database that needs too long for a search is like one that is away; a slip of the program is not', async () => {
+test('a database that needs too long for a search is like one that is away; a bug is not', async () => {
   const context = await serverWith([eventAt(1)], []);
   const failing = (fault: Error) => ({ ...context, rows: { listEvents: () => Promise.reject(fault) } as never });
   const page = await listEvents(failing(new Fault('DATABASE_DOWN', 'It did not answer in time.')), { limit: 5 });
   expect([minutesOf(page.events), page.complete, page.next_before]).toEqual([['Minute 1.'], false, null]);
-  for (const fault of [new TypeError('A slip.'), new Fault('INVALID_REQUEST', 'A slip.')]) {
-    await expect(listEvents(failing(fault), { limit: 5 })).rejects.toThrow('A slip.');
+  for (const fault of [new TypeError('A bug.'), new Fault('INVALID_REQUEST', 'A bug.')]) {
+    await expect(listEvents(failing(fault), { limit: 5 })).rejects.toThrow('A bug.');
   }
 });
 

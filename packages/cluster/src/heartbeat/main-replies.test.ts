@@ -236,8 +236,8 @@ test('a database that goes away while it is asked for the cluster is no reason t
   await beat();
   expect(file().membership?.is_active).toBe(true);
   expect(memory.lastHeartbeatFailure).toMatchObject({ sentence: 'Main does not know this server.' });
-  fault = new TypeError('A slip.');
-  await expect(beat()).rejects.toThrow('A slip.');
+  fault = new TypeError('A bug.');
+  await expect(beat()).rejects.toThrow('A bug.');
 });
 
 test('only a heartbeat with newer fields is sent again without them, and only if main does not understand it', async () => {

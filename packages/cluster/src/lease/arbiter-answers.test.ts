@@ -29,13 +29,13 @@ test('a server of a disbanded cluster does not ask the arbiter', async () => {
   expect(server.calls).toEqual([]);
 });
 
-test('an answer for which nobody waits any more does not make the arbiter silent, and a slip in the code is not hidden', async () => {
+test('an answer for which nobody waits any more does not make the arbiter silent, and a bug in the code is not hidden', async () => {
   await using server = await aServer();
   const { failing, look, context } = server;
   failing.fault = new Fault('ARBITER_AWAY', 'Broken off.');
   await look(AbortSignal.abort());
   expect(context.memory.arbiter.silent).toBe(false);
-  failing.fault = new TypeError('A slip.');
+  failing.fault = new TypeError('A bug.');
   await expect(look()).rejects.toBe(failing.fault);
 });
 
@@ -164,6 +164,6 @@ test('safety.md#leavers: main writes no list that is there already, and none bes
 });
 
 test('a fault of the program is not taken for a database that does not answer', async () => {
-  await using main = await aMainListing([1], () => Promise.reject(new TypeError('A slip.')));
+  await using main = await aMainListing([1], () => Promise.reject(new TypeError('A bug.')));
   await expect(main.look()).rejects.toBeInstanceOf(TypeError);
 });

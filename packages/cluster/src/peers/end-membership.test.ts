@@ -84,9 +84,9 @@ test('safety.md#copies: a copy whose PostgreSQL is not up yet leaves once it is'
   expect(copy.file.get().membership).not.toBeNull();
   // Its panel takes no writes meanwhile.
   expect(copy.gate).toEqual(['fence']);
-  const slip = () => Promise.reject(new TypeError('A slip.'));
-  const broken = { ...copy.context, replication: { ...replication, fence: slip } };
-  await expect(leaveIfCopied(broken)).rejects.toThrow('A slip.');
+  const bug = () => Promise.reject(new TypeError('A bug.'));
+  const broken = { ...copy.context, replication: { ...replication, fence: bug } };
+  await expect(leaveIfCopied(broken)).rejects.toThrow('A bug.');
   expect(await leaveIfCopied(copy.context)).toBe(true);
   expect(await leaveIfCopied(copy.context)).toBe(false);
   expect(copy.file.get().membership).toBeNull();
@@ -113,9 +113,9 @@ test('once the database takes writes, the page does not ask for pg_promote again
   expect(endIn('writable')).toBe('This server is a copy. It takes writes on its own now.');
 });
 
-test('a slip of the program while a server asks itself is not taken for silence', async () => {
-  await using main = await aMain(new TypeError('A slip.') as unknown as Fault);
-  await expect(leaveIfCopied(main.context, refusal)).rejects.toThrow('A slip.');
+test('a bug while a server asks itself is not taken for silence', async () => {
+  await using main = await aMain(new TypeError('A bug.') as unknown as Fault);
+  await expect(leaveIfCopied(main.context, refusal)).rejects.toThrow('A bug.');
   expect(main.file.get().membership).not.toBeNull();
 });
 

@@ -211,11 +211,11 @@ test('safety.md#silence: if main’s PostgreSQL does not answer, it is not asked
   // An error of the program is not taken for silence.
   const broken = await askPort(
     { node_id: 2 },
-    async () => Promise.reject(new TypeError('A slip.')),
+    async () => Promise.reject(new TypeError('A bug.')),
     () => false,
   );
   await using _broken = broken.server;
-  await expect(broken.probe()).rejects.toThrow('A slip.');
+  await expect(broken.probe()).rejects.toThrow('A bug.');
 });
 
 test.each([

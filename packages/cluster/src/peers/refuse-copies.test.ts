@@ -84,5 +84,5 @@ test('safety.md#copies: a caller who is no member, or whom nobody can name, is l
 });
 
 test('safety.md#copies: a fault of the program lets no copy in', async () => {
-  expect(await callAs(1, 'copy', { probed: 'true', living: null, fault: new TypeError('A slip.') })).not.toBe('taken');
+  expect(await callAs(1, 'copy', { probed: 'true', living: null, fault: new TypeError('A bug.') })).not.toBe('taken');
 });

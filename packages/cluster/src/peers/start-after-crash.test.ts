@@ -95,7 +95,7 @@ test('a clean stop is forgotten when PostgreSQL runs again', async () => {
   expect(context.memory.wasStoppedInOrder).toBe(false);
 });
 
-test('a start that fails is tried again, and a slip of the program is not taken for a crash', async () => {
+test('a start that fails is tried again, and a bug is not taken for a crash', async () => {
   let looks = 0;
   const isDown = { view: () => ({ state: 'down', refused: true }), look: () => Promise.resolve((looks += 1)) };
   const controlOf = (fault: Error) => ({
@@ -111,8 +111,8 @@ test('a start that fails is tried again, and a slip of the program is not taken 
   expect([looks, secondary.context.memory.startsAfterCrash]).toEqual([2, [100_000, 101_000]]);
   expect(reasonsInLog(secondary.context)).toContain('It does not start.');
   secondary.outside.bootMs += 2_000;
-  const slip = controlOf(new TypeError('A slip.'));
-  await expect(startAfterCrash({ ...secondary.context, postgresControl: slip as never })).rejects.toThrow('A slip.');
+  const bug = controlOf(new TypeError('A bug.'));
+  await expect(startAfterCrash({ ...secondary.context, postgresControl: bug as never })).rejects.toThrow('A bug.');
 });
 
 test.each([

@@ -90,7 +90,7 @@ test('a WAL segment that cannot be ended does not stop the heartbeat of its foll
     await hear();
   };
   await expect(failing(new Fault('DATABASE_DOWN', 'PostgreSQL is down.'))).resolves.toBeUndefined();
-  await expect(failing(new TypeError('A slip.'))).rejects.toThrow('A slip.');
+  await expect(failing(new TypeError('A bug.'))).rejects.toThrow('A bug.');
 });
 
 test('safety.md#half-a-record: the 3 s begin again for a follower whose PostgreSQL was down in between', async () => {

@@ -38,9 +38,9 @@ test('only a lost connection is no answer: any other fault ends the wait for the
   const fault = new Fault('HOST_FAULT', 'PostgreSQL says no.');
   await using server = await aCandidate(() => Promise.reject(fault));
   await expect(promoteAndSave(server.context)).rejects.toBe(fault);
-  const slip = Object.assign(new TypeError('A slip.'), { code: 'DATABASE_DOWN' });
-  await using other = await aCandidate(() => Promise.reject(slip));
-  await expect(promoteAndSave(other.context)).rejects.toBe(slip);
+  const bug = Object.assign(new TypeError('A bug.'), { code: 'DATABASE_DOWN' });
+  await using other = await aCandidate(() => Promise.reject(bug));
+  await expect(promoteAndSave(other.context)).rejects.toBe(bug);
   expect([server.times(), other.times()]).toEqual([1, 1]);
 });
 

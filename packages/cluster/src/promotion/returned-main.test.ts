@@ -138,8 +138,8 @@ test('the end of the replay is read in recovery only, and an unexpected error is
   await waitForEndOfReplay(context, never);
   expect(context.memory.endOfWal).toBeNull();
   outside.database = { ...outside.database, state: 'recovery' };
-  context.replication.endOfWal = () => Promise.reject(new TypeError('A slip in the code.'));
-  await expect(waitForEndOfReplay(context, never)).rejects.toThrow('A slip in the code.');
+  context.replication.endOfWal = () => Promise.reject(new TypeError('A bug in the code.'));
+  await expect(waitForEndOfReplay(context, never)).rejects.toThrow('A bug in the code.');
 });
 
 test('a main that has not read its position yet keeps none', async () => {

@@ -141,7 +141,7 @@ test('safety.md#terms: without an arbiter, a candidate claims the next term, and
 
 test.each([
   ['a fault of this host', new Fault('HOST_FAULT', 'No certificate.')],
-  ['a slip in the code', Object.assign(new TypeError('x'), { code: 'ARBITER_AWAY' })],
+  ['a bug in the code', Object.assign(new TypeError('x'), { code: 'ARBITER_AWAY' })],
 ])('safety.md#arbiter-away: %s does not prove that the arbiter is away', async (_, error) => {
   await using server = await aServerInMemory({}, { arbiter: { read: () => Promise.reject(error) } });
   await expect(requireArbiterAway(server.context)).rejects.toBe(error);

@@ -218,8 +218,8 @@ test('why it waits stays on the page, even if its rows cannot be listed', async 
   await expect(comeBack(old.context, noLimit)).rejects.toThrow('pg_waldump');
   expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'other_history' });
   await changed(old, { divergence });
-  old.world.fault = new TypeError('A slip in the program.');
-  await expect(comeBack(old.context, noLimit)).rejects.toThrow('A slip');
+  old.world.fault = new TypeError('A bug in the program.');
+  await expect(comeBack(old.context, noLimit)).rejects.toThrow('A bug');
   expect(old.context.memory.comesBack).toMatchObject({ state: 'lists' });
 });
 

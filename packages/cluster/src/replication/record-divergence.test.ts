@@ -35,8 +35,8 @@ test('a divergence is recorded even if its rows cannot be counted', async () => 
   await using server = await aFollower({ end: 0x300_1600n });
   const { replication } = server.context;
   server.mainAnswers();
-  replication.countRowsSince = () => Promise.reject(new TypeError('A slip in the program.'));
-  await expect(server.follow()).rejects.toThrow('A slip');
+  replication.countRowsSince = () => Promise.reject(new TypeError('A bug in the program.'));
+  await expect(server.follow()).rejects.toThrow('A bug');
   replication.countRowsSince = () => Promise.reject(new Fault('DATABASE_DOWN', 'It is slow.'));
   expect(await server.follow()).toBe('diverged');
   expect(server.membership()?.divergence).toMatchObject({ fork_lsn: second.fork_lsn, rows_since_fork: [] });

@@ -54,7 +54,7 @@ test('without a list, its rows are deleted only if the admin says so', async () 
     details: { reasons: [{ code: 'no_list' }] },
   });
   expect(scriptOf(old)).toBeNull();
-  world.fault = new TypeError('A slip in the program.');
+  world.fault = new TypeError('A bug in the program.');
   await expect(rejoinNode(context, { without_list: false })).rejects.toThrow(TypeError);
   await rejoinNode(context, { without_list: true });
   expect([world.lists.length, world.scripts.length]).toEqual([0, 1]);

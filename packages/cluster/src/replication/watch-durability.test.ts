@@ -126,6 +126,6 @@ test('safety.md#durability: commits that do not wait do not stall, and a databas
   fault = new Fault('DATABASE_DOWN', 'It is away.');
   await watchDurability(context);
   expect(context.memory.synchronous).toEqual(state);
-  fault = new TypeError('A slip in the program.');
-  await expect(watchDurability(context)).rejects.toThrow('A slip in the program.');
+  fault = new TypeError('A bug in the program.');
+  await expect(watchDurability(context)).rejects.toThrow('A bug in the program.');
 });

@@ -131,7 +131,7 @@ test('a promotion waits for an operation that has begun while the others were as
   await other;
 });
 
-test.each([new Fault('HOST_FAULT', 'The disk fails.'), Object.assign(new TypeError('A slip.'), { code: 'BUSY' })])(
+test.each([new Fault('HOST_FAULT', 'The disk fails.'), Object.assign(new TypeError('A bug.'), { code: 'BUSY' })])(
   'the caller hears of any other fault: %s',
   async (fault) => {
     await using server = await aCandidate();

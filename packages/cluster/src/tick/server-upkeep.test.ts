@@ -189,7 +189,7 @@ test.each([
   ['Redis is up again', new Fault('REDIS_DOWN', 'No answer.'), 'up', 'writable', true],
   ['it has another cause', new Fault('HOST_FAULT', 'No answer.'), 'down', 'writable', true],
   ['PostgreSQL starts', new Fault('DATABASE_DOWN', 'No answer.'), 'up', 'starting', false],
-  ['it is a slip', Object.assign(new TypeError('No answer.'), { code: 'REDIS_DOWN' }), 'down', 'writable', true],
+  ['it is a bug', Object.assign(new TypeError('No answer.'), { code: 'REDIS_DOWN' }), 'down', 'writable', true],
 ] as const)('a failed check has a notice unless the page tells its cause: %s', async (_, fault, redis, state, has) => {
   await using main = await aServer();
   main.context.memory.standingFaults.set('redis_replication', 'From the last round.');

@@ -55,10 +55,10 @@ test.each([
   expect(told.join()).toMatch(/proxpanel-stop-limit .* 5001 .*kill -INT/s);
 });
 
-test('a stop that fails at once is told, and so is a slip of the program', async () => {
+test('a stop that fails at once is told, and so is a bug', async () => {
   const failed = aPostgres(() => 'first', fail(new Fault('HOST_FAULT', 'There is no shell.')));
   await expect(failed.run()).rejects.toThrow('There is no shell.');
-  await expect(aPostgres(fail(new TypeError('A slip.'))).run()).rejects.toThrow('A slip.');
+  await expect(aPostgres(fail(new TypeError('A bug.'))).run()).rejects.toThrow('A bug.');
 });
 
 test('a PostgreSQL that only does not answer has not ended; the stop gives up 30 s after its limit', async () => {

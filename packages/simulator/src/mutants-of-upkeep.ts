@@ -1,7 +1,7 @@
 /** Mutants of what main does by itself: the release of slots, returns and scheduled switchovers. */
-import { cluster, failover, type Slip } from './slip.ts';
+import { cluster, failover, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_UPKEEP: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_UPKEEP: Readonly<Record<string, Mutant>> = {
   slot_never_released: {
     what: "safety.md#absent-members: main keeps an absent member's WAL until its disk is full",
     plot: 'slotFillsDisk',

@@ -1,17 +1,17 @@
-/** Makes one slip after the other, and tells how many schedules it takes until a promise is broken. */
+/** Makes one mutant after the other, and tells how many schedules it takes until a promise is broken. */
 import { spawnSync } from 'node:child_process';
 import { simulate } from './simulate.ts';
-import { SLIPS } from './slips.ts';
+import { MUTANTS } from './mutants.ts';
 
 /**
- * Tries each slip in a process of its own, because a slip stays in the code that this process has loaded.
+ * Tries each mutant in a process of its own, because a mutant stays in the code that this process has loaded.
  *
- * @param tell gets one line for each slip.
- * @returns how many slips no schedule has noticed.
+ * @param tell gets one line for each mutant.
+ * @returns how many mutants no schedule has noticed.
  */
-export async function trySlips(from: number, seeds: number, tell: (line: string) => void): Promise<number> {
+export async function tryMutants(from: number, seeds: number, tell: (line: string) => void): Promise<number> {
   let unnoticed = 0;
-  for (const name of Object.keys(SLIPS)) {
+  for (const name of Object.keys(MUTANTS)) {
     const seed = await findSeed(name, from, from + seeds);
     if (seed === null) unnoticed += 1;
     const found = seed === null ? `NOT NOTICED in ${String(seeds)} schedules` : `noticed by schedule ${String(seed)}`;
@@ -20,9 +20,9 @@ export async function trySlips(from: number, seeds: number, tell: (line: string)
   return unnoticed;
 }
 
-/** Returns the first seed that breaks a promise with this slip, and none without it. null: there is none below `end`. */
+/** Returns the first seed that breaks a promise with this mutant, and none without it. null: there is none below `end`. */
 async function findSeed(name: string, from: number, end: number): Promise<number | null> {
-  const plot = SLIPS[name]?.plot ?? null;
+  const plot = MUTANTS[name]?.plot ?? null;
   for (let next = from; next < end;) {
     const options = ['--slip', name, '--seeds', String(end - next), '--from', String(next)];
     const command = new URL('command.ts', import.meta.url).pathname;

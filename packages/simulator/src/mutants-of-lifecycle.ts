@@ -1,7 +1,7 @@
-/** Slips with which the cluster stops a main that would have gone on alone, or replaces the wrong one. */
-import { cluster, failover, type Slip } from './slip.ts';
+/** Mutants with which the cluster stops a main that would have gone on alone, or replaces the wrong one. */
+import { cluster, failover, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_LIFECYCLE: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_LIFECYCLE: Readonly<Record<string, Mutant>> = {
   memory_survives: {
     what: 'safety.md#end-of-a-membership: what a server heard in its last cluster counts in the next',
     plot: 'configuredAgain',

@@ -1,7 +1,7 @@
-/** A slip: a small change of the product's source (slips.ts). */
+/** A mutant: a small change of the product's source (mutants.ts). */
 import type { PlotName } from './schedule/plots.ts';
 
-export interface Slip {
+export interface Mutant {
   /** What the product does wrong then. */
   readonly what: string;
   /** The situation in which it matters. null: any. */

@@ -1,10 +1,10 @@
-/** Slips in going back to a diverged old main (see slips.ts). */
-import { cluster, type Slip } from './slip.ts';
+/** Mutants in going back to a diverged old main (see mutants.ts). */
+import { cluster, type Mutant } from './mutant.ts';
 
 const MAIN = 'switchover/go-back/go-back-main.ts';
 const OLD_MAIN = 'switchover/go-back/accept-go-back.ts';
 
-export const SLIPS_OF_GOING_BACK: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_GOING_BACK: Readonly<Record<string, Mutant>> = {
   back_with_gap: {
     what: 'safety.md#going-back: main gives the grant although its list lacks rows',
     plot: 'goesBack',

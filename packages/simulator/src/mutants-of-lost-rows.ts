@@ -1,11 +1,11 @@
-/** Slips in how the rows of an old main are kept, and added to main (see slips.ts). */
-import { cluster, failover, type Slip } from './slip.ts';
+/** Mutants in how the rows of an old main are kept, and added to main (see mutants.ts). */
+import { cluster, failover, type Mutant } from './mutant.ts';
 
 const ADDING = 'replication/lost-rows/add-lost-row.ts';
 const MERGING = 'replication/lost-rows/merge-session.ts';
 const DECIDING = 'decision/auto-rejoin.ts';
 
-export const SLIPS_OF_LOST_ROWS: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   list_with_gap: {
     what: 'failover.md#rows-of-the-old-main: a server repairs itself although its list lacks rows',
     plot: null,

@@ -1,7 +1,7 @@
-/** Slips in what the panels do to Redis (see slips.ts). */
-import { cluster, type Slip } from './slip.ts';
+/** Mutants in what the panels do to Redis (see mutants.ts). */
+import { cluster, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_REDIS: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_REDIS: Readonly<Record<string, Mutant>> = {
   redis_attached: {
     what: "safety.md#redis: a secondary's Redis is not told again and again whom to follow",
     plot: null,

@@ -1,29 +1,29 @@
-/** Slips in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
-import { cluster, failover, model, type Slip } from './slip.ts';
-import { SLIPS_OF_GOING_BACK } from './slips-of-going-back.ts';
-import { SLIPS_OF_HISTORIES } from './slips-of-histories.ts';
-import { SLIPS_OF_LIFECYCLE } from './slips-of-lifecycle.ts';
-import { SLIPS_OF_LOST_ROWS } from './slips-of-lost-rows.ts';
-import { SLIPS_OF_ISOLATION } from './slips-of-isolation.ts';
-import { SLIPS_OF_REDIS } from './slips-of-redis.ts';
-import { SLIPS_OF_UPKEEP } from './slips-of-upkeep.ts';
-import { SLIPS_OF_ARBITER } from './slips-of-arbiter.ts';
-import { SLIPS_OF_CANDIDATES } from './slips-of-candidates.ts';
+/** Mutants in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
+import { cluster, failover, model, type Mutant } from './mutant.ts';
+import { MUTANTS_OF_GOING_BACK } from './mutants-of-going-back.ts';
+import { MUTANTS_OF_HISTORIES } from './mutants-of-histories.ts';
+import { MUTANTS_OF_LIFECYCLE } from './mutants-of-lifecycle.ts';
+import { MUTANTS_OF_LOST_ROWS } from './mutants-of-lost-rows.ts';
+import { MUTANTS_OF_ISOLATION } from './mutants-of-isolation.ts';
+import { MUTANTS_OF_REDIS } from './mutants-of-redis.ts';
+import { MUTANTS_OF_UPKEEP } from './mutants-of-upkeep.ts';
+import { MUTANTS_OF_ARBITER } from './mutants-of-arbiter.ts';
+import { MUTANTS_OF_CANDIDATES } from './mutants-of-candidates.ts';
 
-export const SLIPS: Readonly<Record<string, Slip>> = {
-  ...SLIPS_OF_ARBITER,
-  ...SLIPS_OF_REDIS,
-  ...SLIPS_OF_ISOLATION,
-  ...SLIPS_OF_LIFECYCLE,
-  ...SLIPS_OF_UPKEEP,
-  ...SLIPS_OF_LOST_ROWS,
-  ...SLIPS_OF_GOING_BACK,
+export const MUTANTS: Readonly<Record<string, Mutant>> = {
+  ...MUTANTS_OF_ARBITER,
+  ...MUTANTS_OF_REDIS,
+  ...MUTANTS_OF_ISOLATION,
+  ...MUTANTS_OF_LIFECYCLE,
+  ...MUTANTS_OF_UPKEEP,
+  ...MUTANTS_OF_LOST_ROWS,
+  ...MUTANTS_OF_GOING_BACK,
   hand_out_waits: {
     what: 'safety.md#leavers: main stops handing out a new secret while its node.json hangs',
     plot: 'secretIsMissed',
     edits: [cluster('membership/rotation/watch-rotation.ts', 'CONFIRM_LIMIT_MS = 500', 'CONFIRM_LIMIT_MS = Infinity')],
   },
-  ...SLIPS_OF_CANDIDATES,
+  ...MUTANTS_OF_CANDIDATES,
   lease_margin: {
     what: 'safety.md#lease: main goes on to the very end of its lease',
     plot: 'panelHangs',
@@ -85,7 +85,7 @@ export const SLIPS: Readonly<Record<string, Slip>> = {
     plot: 'panelDiesAtStart',
     edits: [cluster('lease/hold-lease.ts', 'await guardFirst(context, membership, ttlMsAsked);', 'void guardFirst;')],
   },
-  ...SLIPS_OF_HISTORIES,
+  ...MUTANTS_OF_HISTORIES,
   returned_unasked: {
     what: 'safety.md#returned-main: a main whose machine was started anew does not ask what the others hold',
     plot: 'diskHadLied',

@@ -1,7 +1,7 @@
-/** Mutants of the isolation checks (see slips.ts). */
-import { failover, type Slip } from './slip.ts';
+/** Mutants of the isolation checks (see mutants.ts). */
+import { failover, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_ISOLATION: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_ISOLATION: Readonly<Record<string, Mutant>> = {
   no_witness: {
     what: 'safety.md#isolation: a secondary that reaches no witness takes over',
     plot: 'secondaryIsUnplugged',

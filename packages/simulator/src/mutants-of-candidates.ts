@@ -1,7 +1,7 @@
-/** Slips in the reasons against a promotion, and in what an admin can do where no server takes writes (see slips.ts). */
-import { cluster, failover, model, type Slip } from './slip.ts';
+/** Mutants in the reasons against a promotion, and in what an admin can do where no server takes writes (see mutants.ts). */
+import { cluster, failover, model, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_CANDIDATES: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   switched_off: {
     what: 'safety.md#becoming-main: a server takes over although automatic failover is switched off',
     plot: null,

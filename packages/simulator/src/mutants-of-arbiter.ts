@@ -1,7 +1,7 @@
-/** Slips in what the servers believe after the arbiter has lost data (see slips.ts). */
-import { cluster, failover, type Slip } from './slip.ts';
+/** Mutants in what the servers believe after the arbiter has lost data (see mutants.ts). */
+import { cluster, failover, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_ARBITER: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_ARBITER: Readonly<Record<string, Mutant>> = {
   wait_one_ttl: {
     what: 'safety.md#lease: an arbiter that forgot is believed at once',
     plot: 'leaseIsLong',

@@ -1,7 +1,7 @@
-/** Slips in how a server compares its data with main's before it follows main (see slips.ts). */
-import { cluster, type Slip } from './slip.ts';
+/** Mutants in how a server compares its data with main's before it follows main (see mutants.ts). */
+import { cluster, type Mutant } from './mutant.ts';
 
-export const SLIPS_OF_HISTORIES: Readonly<Record<string, Slip>> = {
+export const MUTANTS_OF_HISTORIES: Readonly<Record<string, Mutant>> = {
   history_check: {
     what: 'safety.md#following-main: a server follows whoever is main',
     plot: null,
