@@ -16,7 +16,7 @@ import { addSubscriber, subscribersOf, waitForStatus } from './support/panel-sta
 
 const ROW = 'only-on-the-old-main';
 
-/** Cuts main's link, lets main acknowledge a row that the other server never gets, and mends the link after the failover. */
+/** Cuts main's link, lets main acknowledge a row that the other server never gets, and fixes the link after the failover. */
 async function loseMainWithRow(cluster: HaCluster, old: HaNode, other: HaNode): Promise<void> {
   await cutCable(cluster, old);
   const { postgres } = old.server;

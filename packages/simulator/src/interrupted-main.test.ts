@@ -1,4 +1,4 @@
-/** Main is hit in the middle of a disbanding or of its own promotion, and nobody mends anything afterwards. */
+/** Main is hit in the middle of a disbanding or of its own promotion, and nobody fixes anything afterwards. */
 import { expect, test } from 'vitest';
 import { readEnd } from '@proxpanel/cluster/peers/end-membership';
 import type { PlannedFault } from './schedule/fault.ts';

@@ -15,7 +15,7 @@ import type { PlotName } from './schedule/plots.ts';
 import { boot, wake } from './world/power.ts';
 import { compare, needsRepair, repair } from './world/repair.ts';
 import { strike } from './world/strike.ts';
-import { mendSurroundings } from './world/surroundings.ts';
+import { fixSurroundings } from './world/surroundings.ts';
 import { serverOf, type Server, type Trace, type World } from './world/world.ts';
 
 /** How long the cluster may take after the last fault, beside its waits for the end of a lease. */
@@ -138,10 +138,10 @@ async function runUntil(world: World, untilMs: number): Promise<void> {
 function makePeace(world: World, broken: readonly number[]): void {
   if (world.violation !== null) return;
   const except = broken.length === 0 ? '' : `, but ${broken.map(place).join(' and ')} cannot be started`;
-  world.trace(world.time.nowMs, 'world', `peace: everything is mended${except}`);
+  world.trace(world.time.nowMs, 'world', `peace: everything is fixed${except}`);
   world.disturbedMs = world.time.nowMs;
-  world.network.mendAll();
-  mendSurroundings(world);
+  world.network.fixAll();
+  fixSurroundings(world);
   world.network.lossRate = 0;
   for (const { postgres } of world.servers) {
     // An admin has run the command that the page shows.

@@ -3,7 +3,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { assertCluster } from '../tick/assert-cluster.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import { mendReplay } from '../replication/mend-replay.ts';
+import { fixReplay } from '../replication/fix-replay.ts';
 import { writeOwnRow } from '../heartbeat/judge-nodes.ts';
 import { watchRecoverySettings } from '../observing/recovery-settings.ts';
 import { watchDisks } from '../observing/watch-disks.ts';
@@ -55,9 +55,9 @@ export function heartbeatIntervalMs(context: ClusterContext): number {
   return isCloning(context) || isComingBack(context) ? CLONING_HEARTBEAT_MS : settingsOf(context).heartbeat_interval_ms;
 }
 
-export async function assertAndMend(context: ClusterContext): Promise<void> {
+export async function assertAndFix(context: ClusterContext): Promise<void> {
   await ignoringFaults(context, () => ensureWalTimeouts(context));
-  await ignoringFaults(context, () => mendReplay(context));
+  await ignoringFaults(context, () => fixReplay(context));
   await assertCluster(context);
   await ignoringFaults(context, () => watchRecoverySettings(context));
 }

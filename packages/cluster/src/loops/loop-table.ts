@@ -26,7 +26,7 @@ import { updateMissingRows } from '../status/missing-rows.ts';
 import { refreshHealthFacts, saveVerdict } from '../status/status-verdict.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import {
-  assertAndMend,
+  assertAndFix,
   checkDisks,
   checkParity,
   createUploadsTask,
@@ -119,7 +119,7 @@ export const LOOPS: readonly Loop[] = [
     tick: patient(resumeDisbanding),
     restsWhile: (membership) => membership?.is_disbanding !== true,
   },
-  { name: 'assert', intervalMs: bySetting('probe_interval_ms', 10_000), tick: assertAndMend },
+  { name: 'assert', intervalMs: bySetting('probe_interval_ms', 10_000), tick: assertAndFix },
   // Short, because after a change of main a secondary gets no new data until it follows the new one.
   { name: 'follow', intervalMs: 200, tick: follow, restsWhile: notSecondary },
   { name: 'health-facts', intervalMs: memberSetting('heartbeat_interval_ms', 5_000), tick: refreshHealthFacts },

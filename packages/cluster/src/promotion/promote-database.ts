@@ -10,7 +10,7 @@ import { observeForDecision, policyOf } from '../observing/observe-for-decision.
 import { ownPromotions } from '../observing/promotions.ts';
 import { cancelPromotion } from '../peers/fence-database.ts';
 import { StepObsolete, waitBeforeRetry } from '../operations/run-plan.ts';
-import { finishReplay } from '../replication/mend-replay.ts';
+import { finishReplay } from '../replication/fix-replay.ts';
 import { changeMembership, isArbiterOverridden, withOwnPromotion } from '../state/change-membership.ts';
 import { configuredRole, otherPeers, requireMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';

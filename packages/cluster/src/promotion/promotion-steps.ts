@@ -9,7 +9,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { makeSlotsOfOthers } from '../replication/ensure-slots.ts';
 import { copyMemberRows } from '../state/member-keys.ts';
 import { hbaLinesFor, otherPeers, ownPeer, requireMembership, targetOf } from '../state/membership.ts';
-import { finishReplay } from '../replication/mend-replay.ts';
+import { finishReplay } from '../replication/fix-replay.ts';
 import { completePromotionList, ownForks, ownPromotions } from '../observing/promotions.ts';
 import type { RunStep, StepTable } from '../operations/run-plan.ts';
 import { isMainsDatabaseAway, promoteAndSave, requireReplay, requireStillMain } from './promote-database.ts';

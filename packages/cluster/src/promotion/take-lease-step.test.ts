@@ -175,7 +175,7 @@ test('safety.md#lease: an admin’s promotion waits for a whole lease if the arb
 });
 
 test.each([
-  ['a fault that no wait mends', 'HOST_FAULT', 10],
+  ['a fault that no wait fixes', 'HOST_FAULT', 10],
   ['a question that the arbiter has not answered for 5 s', 'ARBITER_AWAY', 5_000],
 ] as const)('an admin’s promotion does not ask again after %s', async (_, code, takesMs) => {
   await using server = await aCandidate({}, () => Promise.reject(new Fault(code, 'Not now.')));

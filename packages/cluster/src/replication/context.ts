@@ -21,7 +21,7 @@ export interface ReplicationMemory {
   /** The regular repairs' last call that makes or drops a slot. It may still run. Never rejects. */
   slotChange: Promise<void> | null;
   /** Boot clock, ms: when the panel last tried to repair a stopped replay. */
-  replayMendedMs: BootMs;
+  replayFixedMs: BootMs;
   /** The running attempt to keep the rows that only this server has. */
   keepingRows: Promise<LostRowList | null> | null;
   /** Resolves when the running change of the synchronous standbys has ended. null: none runs. */
@@ -42,7 +42,7 @@ export function createReplicationMemory(): ReplicationMemory {
     idleSlots: new Map(),
     unreadSlots: new Map(),
     slotChange: null,
-    replayMendedMs: -Infinity,
+    replayFixedMs: -Infinity,
     keepingRows: null,
     durabilityTurn: null,
     listingRows: null,

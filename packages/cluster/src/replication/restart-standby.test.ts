@@ -5,7 +5,7 @@ import type { DatabaseView } from '../ports/ports.ts';
 import type { PostgresControlPort, ReplayFacts } from '../ports/postgres-ports.ts';
 import { rejoinScriptOf } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { finishReplay, mendReplay } from './mend-replay.ts';
+import { finishReplay, fixReplay } from './fix-replay.ts';
 
 const stopped: ReplayFacts = {
   state: 'stopped',
@@ -90,7 +90,7 @@ test.each([
   async (kind, stop) => {
     await using standby = await aStandby(kind);
     const { context, server, world } = standby;
-    await mendReplay(context);
+    await fixReplay(context);
     expect(standby.acts()).toEqual(['raiseSettings', 'checkpoint', stop, 'start']);
     expect(world.isConnected).toBe(true);
     expect(standby.isMarked()).toBe(false);
@@ -104,18 +104,18 @@ test('safety.md#replay: a PostgreSQL that refuses connections for 30 s has ended
   await using standby = await aStandby();
   const { context, server, world, set } = standby;
   world.startMs = Infinity;
-  await expect(mendReplay(context)).rejects.toMatchObject({ code: 'HOST_FAULT', message: /It does not listen/ });
+  await expect(fixReplay(context)).rejects.toMatchObject({ code: 'HOST_FAULT', message: /It does not listen/ });
   // The panel looks every 50 ms.
   expect(server.clock.steadyMs() - world.startedMs).toBe(30_050);
   expect(standby.isMarked()).toBe(true);
   // The mark stays, so the next call starts it again.
   await server.clock.runFor(30_000);
-  const mended = mendReplay(context);
+  const fixed = fixReplay(context);
   await server.clock.runFor(100);
   set('down', false);
   const beganMs = server.clock.steadyMs();
   server.clock.pass(298_000);
-  await expect(mended).rejects.toMatchObject({ code: 'HOST_FAULT' });
+  await expect(fixed).rejects.toMatchObject({ code: 'HOST_FAULT' });
   expect(server.clock.steadyMs() - beganMs).toBeGreaterThan(299_000);
   expect(server.clock.steadyMs() - beganMs).toBeLessThan(301_000);
   expect(standby.acts().filter((name) => name === 'start')).toHaveLength(2);
@@ -133,31 +133,31 @@ test.each([
     await context.nodeFile.update((file) => ({ ...file, restarting_postgres_since: '2026-01-01T00:00:00.000Z' }));
     see(null);
     set(state, refused);
-    await mendReplay(context);
+    await fixReplay(context);
     expect(standby.acts()).toEqual(acts);
     expect(standby.isMarked()).toBe(isMarked);
   },
 );
 
-test('safety.md#replay: a replay that stops is mended at once, and after a failure every minute', async () => {
+test('safety.md#replay: a replay that stops is fixed at once, and after a failure every minute', async () => {
   await using standby = await aStandby();
   const { context, server, world, see } = standby;
   see(runs);
-  await mendReplay(context);
+  await fixReplay(context);
   expect(server.calls).toEqual([]);
   see(stopped);
   world.raiseFails = true;
   const beganMs = server.clock.steadyMs();
-  await expect(mendReplay(context)).rejects.toMatchObject({ code: 'PREFLIGHT_FAILED' });
+  await expect(fixReplay(context)).rejects.toMatchObject({ code: 'PREFLIGHT_FAILED' });
   server.clock.pass(59_999 - (server.clock.steadyMs() - beganMs));
-  await mendReplay(context);
+  await fixReplay(context);
   expect(standby.acts()).toEqual(['raiseSettings']);
   expect(context.memory.standingFaults.has('replay_restart')).toBe(true);
   server.clock.pass(1);
-  await expect(mendReplay(context)).rejects.toMatchObject({ code: 'PREFLIGHT_FAILED' });
-  // Somebody has mended it by hand.
+  await expect(fixReplay(context)).rejects.toMatchObject({ code: 'PREFLIGHT_FAILED' });
+  // Somebody has fixed it by hand.
   see(runs);
-  await mendReplay(context);
+  await fixReplay(context);
   expect(context.memory.standingFaults.has('replay_restart')).toBe(false);
 });
 
@@ -166,9 +166,9 @@ test('safety.md#replay: the fault of an interrupted restart stays until PostgreS
   const { context, see } = standby;
   await context.nodeFile.update((file) => ({ ...file, restarting_postgres_since: '2026-01-01T00:00:00.000Z' }));
   see(null);
-  context.memory.replayMendedMs = 100_000;
+  context.memory.replayFixedMs = 100_000;
   context.memory.standingFaults.set('replay_restart', 'It could not be fixed.');
-  await mendReplay(context);
+  await fixReplay(context);
   expect(context.memory.standingFaults.has('replay_restart')).toBe(true);
 });
 
@@ -194,15 +194,15 @@ test.each([
   async (_, change) => {
     await using standby = await aStandby();
     await change(standby);
-    await mendReplay(standby.context);
+    await fixReplay(standby.context);
     expect(standby.acts()).toEqual([]);
   },
 );
 
-test('safety.md#replay: the replay is mended again after a script that has ended', async () => {
+test('safety.md#replay: the replay is fixed again after a script that has ended', async () => {
   await using standby = await aStandby();
   await standby.context.nodeFile.update((file) => ({ ...file, join_script: { ...script, finished: true } }));
-  await mendReplay(standby.context);
+  await fixReplay(standby.context);
   expect(standby.acts()).toContain('start');
 });
 
@@ -254,6 +254,6 @@ test('safety.md#replay: a PostgreSQL that comes up and takes writes is not waite
   const { context, set } = standby;
   Object.assign(context.postgresControl, { start: async () => set('writable', false) });
   Object.assign(context.rows, { appendEvents: async () => undefined });
-  await mendReplay(context);
+  await fixReplay(context);
   expect(standby.isMarked()).toBe(false);
 });

@@ -53,7 +53,7 @@ function withIsolation(random: Random, schedule: Schedule): Schedule {
   return { ...schedule, config: { ...config, isolation }, faults: [...schedule.faults, ...more] };
 }
 
-/** The share of schedules in which something is not mended in time. */
+/** The share of schedules in which something is not fixed in time. */
 const BROKEN_RATE = 0.1;
 
 /** Returns one server, the arbiter, or both. */

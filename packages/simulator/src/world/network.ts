@@ -14,10 +14,10 @@ export interface Network {
   /** Share of all messages that get lost. */
   lossRate: number;
   cut(from: number, to: number): void;
-  mend(from: number, to: number): void;
+  fix(from: number, to: number): void;
   /** Delays all messages on this way by so much more. 0: no more. */
   slowDown(from: number, to: number, byMs: number): void;
-  mendAll(): void;
+  fixAll(): void;
   /** Returns whether messages pass in both directions, as a TCP connection needs it. */
   isConnected(one: number, other: number): boolean;
   /** Returns whether, in addition, no message between the two is lost or late now. */
@@ -36,9 +36,9 @@ export function createNetwork(time: WorldTime, random: Random, isCalm: boolean):
   const network: Network = {
     lossRate: 0,
     cut: (from, to) => void cuts.add(wayOf(from, to)),
-    mend: (from, to) => void cuts.delete(wayOf(from, to)),
+    fix: (from, to) => void cuts.delete(wayOf(from, to)),
     slowDown: (from, to, byMs) => void delays.set(wayOf(from, to), byMs),
-    mendAll() {
+    fixAll() {
       cuts.clear();
       delays.clear();
     },

@@ -112,8 +112,8 @@ function cut({ network, time, trace }: World, { from, to, oneWay, forMs }: Extra
   network.cut(from, to);
   if (!oneWay) network.cut(to, from);
   time.after(forMs, () => {
-    network.mend(from, to);
-    if (!oneWay) network.mend(to, from);
+    network.fix(from, to);
+    if (!oneWay) network.fix(to, from);
     trace(time.nowMs, 'world', `the link between ${place(from)} and ${place(to)} is whole again`);
   });
 }

@@ -25,7 +25,7 @@ function extend(before: Outage | undefined, nowMs: number, forMs: number): Outag
 export function unplug(world: World, { node, forMs, keepsOtherPath }: Extract<Fault, { kind: 'unplugged' }>): void {
   const { network, surroundings, time, config } = world;
   const networks = keepsOtherPath ? [network] : [network, surroundings.otherPath];
-  const eachWay = (change: 'cut' | 'mend'): void => {
+  const eachWay = (change: 'cut' | 'fix'): void => {
     for (const each of networks) {
       for (let other = 0; other <= config.nodes; other += 1) {
         if (other === node) continue;
@@ -38,7 +38,7 @@ export function unplug(world: World, { node, forMs, keepsOtherPath }: Extract<Fa
   eachWay('cut');
   time.after(forMs, () => {
     if (time.nowMs < (surroundings.outages.get(node)?.untilMs ?? 0)) return;
-    eachWay('mend');
+    eachWay('fix');
     world.trace(time.nowMs, 'world', `server ${String(node)} has its network again`);
   });
 }
@@ -52,8 +52,8 @@ export function silenceWitnesses(
   }
 }
 
-export function mendSurroundings({ surroundings, time }: World): void {
-  surroundings.otherPath.mendAll();
+export function fixSurroundings({ surroundings, time }: World): void {
+  surroundings.otherPath.fixAll();
   surroundings.silences.clear();
   for (const [id, outage] of surroundings.outages) {
     surroundings.outages.set(id, { ...outage, untilMs: Math.min(outage.untilMs, time.nowMs) });

@@ -61,7 +61,7 @@ test('roles and password file are made without the password ever standing in the
   expect((await stat(join(server.dataDirectory, 'proxpanel.pgpass'))).mode & 0o777).toBe(0o600);
 });
 
-test('making the roles again writes nothing; a changed password or a lost right is mended', async () => {
+test('making the roles again writes nothing; a changed password or a lost right is fixed', async () => {
   await using server = await startPostgres();
   await using connections = connect(server);
   const replication = createReplication(connections.cluster, clock, () => 'psql');

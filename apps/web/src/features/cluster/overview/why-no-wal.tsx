@@ -65,7 +65,7 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
 
 /**
  * If a secondary gets no WAL, shows the cause that this server has found. Below it are the likely causes, the most frequent
- * first. Each has a command that checks or mends it.
+ * first. Each has a command that checks or fixes it.
  */
 export function WhyNoWal({ node, status }: { node: StatusNode; status: ClusterStatus }) {
   const open = useOpenDialog();

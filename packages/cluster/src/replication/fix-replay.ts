@@ -27,15 +27,15 @@ const FAULT = 'replay_restart';
  * of its PostgreSQL. Then restarts PostgreSQL, if this panel can do that. Does nothing on main, or while another operation
  * runs.
  */
-export async function mendReplay(context: ReplicationContext): Promise<void> {
+export async function fixReplay(context: ReplicationContext): Promise<void> {
   const { memory, lock } = context;
   const isStopped = memory.positions?.replay?.state === 'stopped';
   const isInterrupted = context.nodeFile.get().restarting_postgres_since != null;
   if (!isStopped && !isInterrupted) memory.standingFaults.delete(FAULT);
-  if ((!isStopped && !isInterrupted) || lock.running() !== null || !mayBeMended(context)) return;
+  if ((!isStopped && !isInterrupted) || lock.running() !== null || !mayBeFixed(context)) return;
   const nowMs = bootMs(context);
-  if (nowMs - memory.replayMendedMs < PAUSE_MS) return;
-  memory.replayMendedMs = nowMs;
+  if (nowMs - memory.replayFixedMs < PAUSE_MS) return;
+  memory.replayFixedMs = nowMs;
   try {
     await lock.run(say('a restart of PostgreSQL'), async () => {
       await startAfterInterruption(context);
@@ -52,7 +52,7 @@ export async function mendReplay(context: ReplicationContext): Promise<void> {
 }
 
 /** Returns false for a server that waits for its repair, or takes part in a change of main. */
-function mayBeMended(context: ReplicationContext): boolean {
+function mayBeFixed(context: ReplicationContext): boolean {
   const { membership, join_script: script } = context.nodeFile.get();
   // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'secondary') return false;

@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
-import { mendReplay, finishReplay } from './mend-replay.ts';
+import { fixReplay, finishReplay } from './fix-replay.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { createOperationLock } from '../state/operation-lock.ts';
 import type { PostgresControlPort, ReplayFacts } from '../ports/postgres-ports.ts';
@@ -121,35 +121,35 @@ async function secondaryWith(changes: Changes = {}) {
 
 test('safety.md#replay: the settings are written before PostgreSQL is stopped, and it runs again afterwards', async () => {
   await using secondary = await secondaryWith();
-  await mendReplay(secondary.context);
+  await fixReplay(secondary.context);
   expect(secondary.acts).toEqual(['raise', 'checkpoint', 'stop', 'start']);
   expect(secondary.context.memory.positions?.replay).toEqual(runs);
   expect(secondary.isMarked()).toBe(false);
   expect(secondary.context.nodeFile.get().journal.at(-1)?.message).toMatch(
     /max_connections is 100 here and 200 on main/,
   );
-  await mendReplay(secondary.context);
+  await fixReplay(secondary.context);
   expect(secondary.acts).toHaveLength(4);
 });
 
 test('safety.md#replay: without control the settings are raised for the next start, and nothing is stopped', async () => {
   await using secondary = await secondaryWith({ control: null });
-  await mendReplay(secondary.context);
+  await fixReplay(secondary.context);
   expect(secondary.acts).toEqual(['raise']);
 });
 
 test('safety.md#replay: a restart that fails is said, and tried again only after a pause', async () => {
   await using secondary = await secondaryWith({ startFails: true });
-  await expect(mendReplay(secondary.context)).rejects.toThrow(/did not start/);
+  await expect(fixReplay(secondary.context)).rejects.toThrow(/did not start/);
   expect(inTurn(...secondary.context.memory.standingFaults.values()).sentence).toMatch(
     /could not be fixed.*did not start/,
   );
   secondary.pass(50_000);
-  await mendReplay(secondary.context);
+  await fixReplay(secondary.context);
   expect(secondary.acts).toEqual(['raise', 'checkpoint', 'stop', 'start']);
   secondary.server.startFails = false;
   secondary.pass(10_000);
-  await mendReplay(secondary.context);
+  await fixReplay(secondary.context);
   expect(secondary.acts.slice(4)).toEqual(['start']);
   expect(secondary.isMarked()).toBe(false);
   expect(secondary.context.memory.standingFaults.size).toBe(0);
@@ -157,10 +157,10 @@ test('safety.md#replay: a restart that fails is said, and tried again only after
 
 test('safety.md#replay: a panel that was killed between stop and start finds PostgreSQL stopped, and starts it', async () => {
   await using secondary = await secondaryWith({ startFails: true });
-  await expect(mendReplay(secondary.context)).rejects.toThrow();
+  await expect(fixReplay(secondary.context)).rejects.toThrow();
   secondary.server.startFails = false;
   const restarted = { ...secondary.context, memory: createClusterMemory(), lock: createOperationLock() };
-  await mendReplay(restarted);
+  await fixReplay(restarted);
   expect(secondary.server.isUp).toBe(true);
   expect(secondary.isMarked()).toBe(false);
 });
@@ -170,17 +170,17 @@ test.each([
   ['on a server that waits for its repair', { divergence }],
 ] satisfies [string, Partial<Membership>][])('safety.md#replay: nothing is restarted %s', async (_, membership) => {
   await using secondary = await secondaryWith({ membership });
-  await mendReplay(secondary.context);
+  await fixReplay(secondary.context);
   expect(secondary.acts).toEqual([]);
 });
 
 test('safety.md#replay: nothing is restarted while another operation runs', async () => {
   await using secondary = await secondaryWith();
-  await secondary.context.lock.run(say('a promotion'), () => mendReplay(secondary.context));
+  await secondary.context.lock.run(say('a promotion'), () => fixReplay(secondary.context));
   expect(secondary.acts).toEqual([]);
 });
 
-test('safety.md#replay: a promotion resumes a pause by hand, and mends what the kept WAL brings', async () => {
+test('safety.md#replay: a promotion resumes a pause by hand, and fixes what the kept WAL brings', async () => {
   const paused: ReplayFacts = { state: 'paused_by_hand', lowerSettings: [] };
   await using secondary = await secondaryWith({ replay: paused, afterResume: stopped });
   await finishReplay(secondary.context);
