@@ -11,7 +11,7 @@ import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switch
 let pair: Pair;
 let panel: PanelClient;
 
-/** In `shop`, the index has the order of its database. In `proxpanel`, it names a collation. Each needs its own cure. */
+/** In `shop`, the index has the order of its database. In `proxpanel`, it names a collation. Each needs its own remedy. */
 const databases = { shop: 'default', proxpanel: 'of-the-shop' };
 
 beforeAll(async () => {
@@ -67,7 +67,7 @@ test('an emergency promotion warns too, also if the panel has never heard main s
   expect(JSON.stringify(refusal.body)).toMatch(/indexes of proxpanel.* shop: /);
 });
 
-test('the server takes over by itself, its indexes lie, and the page shows a cure that works', async () => {
+test('the server takes over by itself, its indexes lie, and the page shows a remedy that works', async () => {
   await panel.expectOk(panel.delete('/api/cluster/hold'));
   const first = await waitForStatus(panel, 'the failover', ({ writes }) => writes.allowed, 90_000);
   expect(noticeOf(first)).toMatchObject({ severity: 'critical', command: expect.stringContaining('REINDEX') });
@@ -77,14 +77,14 @@ test('the server takes over by itself, its indexes lie, and the page shows a cur
   const { socketDirectory, port } = pair.other.postgres;
   // The command looks for PostgreSQL where a real server has it.
   const place = [`PGHOST=${socketDirectory}`, `PGPORT=${String(port)}`];
-  const cure = () => pair.other.run(['env', ...place, 'sh', '-c', noticeOf(first)?.command ?? 'false']);
-  // The cure names the text that is there twice, and does not call the indexes good.
-  expect(await cure()).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('=(a-z) is duplicated') });
+  const remedy = () => pair.other.run(['env', ...place, 'sh', '-c', noticeOf(first)?.command ?? 'false']);
+  // The remedy names the text that is there twice, and does not call the indexes good.
+  expect(await remedy()).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('=(a-z) is duplicated') });
   const versions = `SELECT datcollversion = '9.99' AS is_new FROM pg_database WHERE datname = 'shop'`;
   expect(await pair.other.postgres.query(versions)).toEqual([{ is_new: false }]);
 
   await inShop('DELETE FROM codes WHERE ctid = (SELECT max(ctid) FROM codes)');
-  expect(await cure()).toMatchObject({ exitCode: 0 });
+  expect(await remedy()).toMatchObject({ exitCode: 0 });
   expect(await findByIndexes()).toEqual([[{ code: 'a-z' }], [{ code: 'a-z' }]]);
   await expect(insertAgain()).rejects.toThrow(/duplicate key/);
   await waitForStatus(panel, 'the notice to go', (now) => noticeOf(now) === undefined);

@@ -53,7 +53,7 @@ test('a hung postmaster is urgent on both pages and fails the health check, and 
   expect((await onePanel.get('/read-write')).status).toBe(200);
 }, 180_000);
 
-test('a full arbiter is named on both pages, then as the cause of the failing takeover, until it is cured', async () => {
+test('a full arbiter is named on both pages, then as the cause of the failing takeover, until it is fixed', async () => {
   const { header } = (await arbiter.client.call('/v3/maintenance/status', {})) as { header: { member_id: string } };
   const alarm = (action: string) =>
     arbiter.client.call('/v3/maintenance/alarm', { action, memberID: header.member_id, alarm: 'NOSPACE' });

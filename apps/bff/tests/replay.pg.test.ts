@@ -43,7 +43,7 @@ async function raiseOn(main: TestServer, value: number): Promise<void> {
  */
 async function expectToldAndRefused(
   { main, secondary }: Record<'main' | 'secondary', TestServer>,
-  { code, words, cure }: { code: string; words: RegExp; cure: RegExp },
+  { code, words, remedy }: { code: string; words: RegExp; remedy: RegExp },
 ): Promise<void> {
   for (const server of [secondary, main]) {
     const { notices, promote } = await waitForStatus(
@@ -54,7 +54,7 @@ async function expectToldAndRefused(
     const notice = notices.find((each) => each.code === code);
     expect(notice?.sentence).toMatch(words);
     // eslint-disable-next-line vitest/no-conditional-expect -- the command is for the secondary
-    if (server === secondary) expect(notice?.command).toMatch(cure);
+    if (server === secondary) expect(notice?.command).toMatch(remedy);
     expect(promote.allowed).toBe(false);
     expect(promote.reasons.map((reason) => reason.code)).toContain(code);
   }
@@ -80,7 +80,7 @@ test('safety.md#replay: both pages say so, and a planned change is refused befor
   await expectToldAndRefused(roles, {
     code: 'replay_paused',
     words: /somebody has paused that/,
-    cure: /pg_wal_replay_resume/,
+    remedy: /pg_wal_replay_resume/,
   });
 });
 
@@ -107,7 +107,7 @@ test('safety.md#replay: a setting raised on main alone is told with both values,
   await expectToldAndRefused(roles, {
     code: 'replay_cannot_end',
     words: /max_locks_per_transaction is 64 here and 80 on main/,
-    cure: /ALTER SYSTEM SET max_locks_per_transaction = 80.* restart$/,
+    remedy: /ALTER SYSTEM SET max_locks_per_transaction = 80.* restart$/,
   });
 });
 

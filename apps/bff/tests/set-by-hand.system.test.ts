@@ -71,7 +71,7 @@ test('the slot of a backup tool that a switchover leaves behind is named on both
   );
 });
 
-test('a secondary that was started with PGPASSWORD says so on both pages, and the offered restart cures it', async () => {
+test('a secondary that was started with PGPASSWORD says so on both pages, and the offered restart fixes it', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   const { restart_postgres: restart } = (await readStatus(panelOf(pair, secondary))).server.commands;
   const ofRoot = { PGPASSWORD: 'password-of-root' };

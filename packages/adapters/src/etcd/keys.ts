@@ -171,8 +171,8 @@ function parse<T>(kv: KeyValue, schema: z.ZodType<T>, value: unknown): T {
   const sentence = `The arbiter's key ${JSON.stringify(kv.key)} holds what no server of this cluster wrote.`;
   // Only for the list of members, which main writes again. Without the lease or the term, two servers could write for a moment.
   // The command is pasted into a shell, and a stranger may have chosen the name of the key.
-  const cure = /^[\w/-]+\/members\/[\w.-]+$/.test(kv.key) ? ` Remove it: etcdctl del ${kv.key}` : '';
-  throw new Fault('ARBITER_AWAY', `${sentence}${cure}`, { cause: result.error });
+  const remedy = /^[\w/-]+\/members\/[\w.-]+$/.test(kv.key) ? ` Remove it: etcdctl del ${kv.key}` : '';
+  throw new Fault('ARBITER_AWAY', `${sentence}${remedy}`, { cause: result.error });
 }
 
 function base64(text: string): string {

@@ -23,7 +23,7 @@ import type { Handover } from '../ports/handover-schema.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { arbitersEndOf, mainsEndOf } from './note-mains-end.ts';
 import { receiverStreams } from './observe-replication.ts';
-import { replayFacts } from './replay-cure.ts';
+import { replayFacts } from './replay-remedy.ts';
 import { isolationFacts } from './isolation-facts.ts';
 import { bootMs, contactWith, isAfter, isSilent } from '../state/peer-contact.ts';
 import { leavesDataIncomplete } from '../state/script-progress.ts';

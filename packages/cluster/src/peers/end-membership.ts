@@ -143,12 +143,12 @@ async function leave(context: PeersContext, reason: string): Promise<void> {
   // a new server id.
   context.memory.lease = null;
   await context.nodeFile.update((file) => withNewServerId(file, context.random.uuid()));
-  const cure = isHere
+  const remedy = isHere
     ? inTurn(say('Its database is read-only.'), howToGoOn(context))
     : say(
         'DATABASE_URL names no address of this machine, so that database was left as it is: it may be the original one.',
       );
-  await endMembership(context, inTurn(reason, say('It is no member any more.'), cure));
+  await endMembership(context, inTurn(reason, say('It is no member any more.'), remedy));
   await context.database.look();
 }
 

@@ -27,7 +27,7 @@ import type { PromotionContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { lastMainsPosition, mainsEndOf } from '../observing/note-mains-end.ts';
-import { replayFacts } from '../observing/replay-cure.ts';
+import { replayFacts } from '../observing/replay-remedy.ts';
 import { ownLag, receiverStreams } from '../observing/observe-replication.ts';
 import { standingForDecision } from '../observing/own-standing.ts';
 import { bootMs, contactWith, lastHeardAtMs } from '../state/peer-contact.ts';

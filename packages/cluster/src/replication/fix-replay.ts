@@ -1,5 +1,5 @@
 /** Repairs a secondary whose replay has stopped, before a change of main needs this server (docs/safety.md#replay). */
-import { sayLowerSettings, whyAndCure } from '@proxpanel/failover/replication/replay';
+import { sayLowerSettings, whyAndRemedy } from '@proxpanel/failover/replication/replay';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { ReplicationContext } from './context.ts';
@@ -8,7 +8,7 @@ import { configuredRole } from '../state/membership.ts';
 import { withPostgresRestarting } from '../state/saved-facts.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { recordEvent } from '../state/record-event.ts';
-import { canRaiseSettings, replayFacts } from '../observing/replay-cure.ts';
+import { canRaiseSettings, replayFacts } from '../observing/replay-remedy.ts';
 import { waitBeforeRetry } from '../operations/run-plan.ts';
 import { bootMs } from '../state/peer-contact.ts';
 
@@ -125,7 +125,7 @@ export async function finishReplay(context: ReplicationContext, signal = context
 }
 
 function reasonOf(context: ReplicationContext): string {
-  const [why] = whyAndCure(replayFacts(context), 'replay_cannot_end');
+  const [why] = whyAndRemedy(replayFacts(context), 'replay_cannot_end');
   return why?.sentence ?? 'Replay has stopped.';
 }
 

@@ -6,7 +6,7 @@ import type { ComponentFacts, NodeFacts } from '@proxpanel/failover/health/compo
 import { whyReplayStopped } from '@proxpanel/failover/replication/replay';
 import { withoutCommand } from '@proxpanel/contracts/messages/say';
 import { loweredProblem } from '../observing/lowered-settings.ts';
-import { replayCure } from '../observing/replay-cure.ts';
+import { replayRemedy } from '../observing/replay-remedy.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
 import { certificateAge } from '../parity/compare-parity.ts';
 import { textOrderProblem } from '../parity/watch-text-order.ts';
@@ -113,7 +113,7 @@ function nodeFacts(context: StatusContext, membership: Membership, node: StatusN
 function replayStops(context: StatusContext, node: StatusNode): NodeFacts['replayStops'] {
   if (node.is_self) {
     const why = whyReplayStopped(context.memory.positions?.replay);
-    return why === null ? [] : [{ ...why, command: replayCure(context) }];
+    return why === null ? [] : [{ ...why, command: replayRemedy(context) }];
   }
   const reasons = context.memory.probes.get(node.id)?.reply?.blocks?.planned ?? [];
   return reasons

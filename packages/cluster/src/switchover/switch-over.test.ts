@@ -107,7 +107,7 @@ test('a fault of the program is not told as a fault of the candidate', async () 
   await expect(switchOver(main.context, wish, 'rania')).rejects.toMatchObject({ code: 'BLOCKED' });
 });
 
-test('a fault of the candidate blocks until its cure, not until the next poll', async () => {
+test('a fault of the candidate blocks until its remedy, not until the next poll', async () => {
   await using two = await twoServersInMemory();
   const { main, second } = two;
   const { positions: healthy } = second.outside;

@@ -1,4 +1,4 @@
-/** The cure for indexes that another version of a library has sorted (docs/joining.md#how-text-is-sorted). */
+/** The remedy for indexes that another version of a library has sorted (docs/joining.md#how-text-is-sorted). */
 import { quoted, type HostCommands } from './host-commands.ts';
 
 /** A database with such indexes. */

@@ -119,8 +119,8 @@ describe('this server', () => {
   });
 
   test('a replay that this panel repairs itself does not stop an admin', () => {
-    const stopped = (cure: string | null) =>
-      ({ database: { replay: { state: 'stopped', lowerSettings: [], cure } } }) as const;
+    const stopped = (remedy: string | null) =>
+      ({ database: { replay: { state: 'stopped', lowerSettings: [], remedy } } }) as const;
     expect(codes('emergency', stopped('psql'))).toEqual(['replay_cannot_end']);
     expect(codes('emergency', stopped(null))).toEqual([]);
     expect(codes('automatic', stopped(null))).toEqual(['replay_cannot_end']);

@@ -4,7 +4,7 @@
  */
 import { WITHOUT_ADMIN, ALL_ASKERS, UNLESS_EMERGENCY, when, type BlockRow } from './rule.ts';
 import type { DatabaseFacts, SelfFacts } from '../decision/observation.ts';
-import { whyAndCure } from '../replication/replay.ts';
+import { whyAndRemedy } from '../replication/replay.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /**
@@ -63,19 +63,19 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
   {
     code: 'replay_paused',
     blocks: UNLESS_EMERGENCY,
-    why: ({ database }) => whyAndCure(database.replay, 'replay_paused'),
+    why: ({ database }) => whyAndRemedy(database.replay, 'replay_paused'),
   },
   {
     code: 'replay_cannot_end',
     blocks: UNLESS_EMERGENCY,
-    why: ({ database }) => whyAndCure(database.replay, 'replay_cannot_end'),
+    why: ({ database }) => whyAndRemedy(database.replay, 'replay_cannot_end'),
   },
   {
     code: 'replay_cannot_end',
     blocks: ['emergency'],
-    // If `cure` is null, this panel can repair replay by a restart of PostgreSQL. An admin's promotion begins with that
+    // If `remedy` is null, this panel can repair replay by a restart of PostgreSQL. An admin's promotion begins with that
     // restart, so this row does not block the promotion.
-    why: ({ database }) => (database.replay?.cure === null ? [] : whyAndCure(database.replay, 'replay_cannot_end')),
+    why: ({ database }) => (database.replay?.remedy === null ? [] : whyAndRemedy(database.replay, 'replay_cannot_end')),
   },
   {
     code: 'diverged',

@@ -133,7 +133,7 @@ const WARNED_ALWAYS: readonly [code: PromotionWarningCode, facts: Partial<Promot
   ['node_fenced', { nodeStatus: 'fenced' }],
   ['other_is_ahead', { risks: [{ code: 'other_is_ahead', sentence: 'Tripoli has 1.2 MB more.' }] }],
   ['replay_paused', { replay: { state: 'paused_by_hand', lowerSettings: [] } }],
-  ['replay_cannot_end', { replay: { state: 'stopped', lowerSettings: [], cure: null } }],
+  ['replay_cannot_end', { replay: { state: 'stopped', lowerSettings: [], remedy: null } }],
   ['loss_expected', { lossForecast: someLoss }],
   ['loss_unknown', { lossForecast: unknownLoss }],
 ];
@@ -150,8 +150,8 @@ test.each(WARNED_ALWAYS)('%s warns and asks the name, though main is dead', (cod
 });
 
 test('a replay that runs is no warning, and one that the promotion cannot repair is a blocker instead', () => {
-  expect(warnings({ ...mainDead, replay: { state: 'runs', lowerSettings: [], cure: null } })).toEqual([]);
-  expect(warnings({ ...mainDead, replay: { state: 'stopped', lowerSettings: [], cure: 'psql' } })).toEqual([]);
+  expect(warnings({ ...mainDead, replay: { state: 'runs', lowerSettings: [], remedy: null } })).toEqual([]);
+  expect(warnings({ ...mainDead, replay: { state: 'stopped', lowerSettings: [], remedy: 'psql' } })).toEqual([]);
 });
 
 test('a main that may be alive always asks for the name', () => {
@@ -180,11 +180,11 @@ test('safety.md#replay: an admin reads what the promotion does about a stopped r
   expect(warned({ state: 'paused_by_hand', lowerSettings: [] })).toEqual([
     ['replay_paused', expect.stringMatching(/The promotion resumes it, and all that was received is replayed\.$/)],
   ]);
-  expect(warned({ state: 'stopped', lowerSettings, cure: null })).toEqual([
+  expect(warned({ state: 'stopped', lowerSettings, remedy: null })).toEqual([
     ['replay_cannot_end', expect.stringMatching(/So it is restarted with main's values first\.$/)],
   ]);
   // Only an admin can repair this one. That blocks the promotion.
-  expect(warned({ state: 'stopped', lowerSettings, cure: 'systemctl restart postgresql' })).toEqual([]);
+  expect(warned({ state: 'stopped', lowerSettings, remedy: 'systemctl restart postgresql' })).toEqual([]);
 });
 
 test('a database that is not in recovery is a reason against the promotion, and no warning without a code', () => {

@@ -203,10 +203,10 @@ function warnOfReplay({ replay }: PromotionFacts): readonly Reason<PromotionWarn
   const why = whyReplayStopped(replay);
   if (why === null) return [];
   if (why.code === 'replay_paused') {
-    const cure = say('The promotion resumes it, and all that was received is replayed.');
-    return [{ code: why.code, ...inTurn(why, cure) }];
+    const remedy = say('The promotion resumes it, and all that was received is replayed.');
+    return [{ code: why.code, ...inTurn(why, remedy) }];
   }
-  if (replay?.cure !== null) return [];
+  if (replay?.remedy !== null) return [];
   return [{ code: why.code, ...inTurn(why, say("So it is restarted with main's values first.")) }];
 }
 

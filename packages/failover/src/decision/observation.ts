@@ -151,7 +151,7 @@ export interface ReplayFacts {
   /** Settings with a lower value here than on main. */
   readonly lowerSettings: readonly LowerSetting[];
   /** The command that makes a stopped replay continue. null: this panel repairs replay by itself. Missing: not known. */
-  readonly cure?: string | null;
+  readonly remedy?: string | null;
 }
 
 export interface LowerSetting {

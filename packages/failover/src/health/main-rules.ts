@@ -5,7 +5,7 @@
 import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import { sayCureOfDatabase, sayStart } from './start-database.ts';
+import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
 import { goodCopy } from './secondary-rules.ts';
 import { waitsForChecklist } from './switchover-rules.ts';
@@ -353,7 +353,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     },
     words: ({ main, other, is_here: isHere, start }) => [
       say("{main}'s PostgreSQL does not run: nobody can save.", { main }),
-      inTurn(sayCureOfDatabase(isHere, other), isHere === 1 ? start : null),
+      inTurn(sayRemedyOfDatabase(isHere, other), isHere === 1 ? start : null),
     ],
   }),
 ];

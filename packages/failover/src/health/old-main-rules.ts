@@ -35,8 +35,8 @@ export const ROW_OF_DIVERGENCE = row({
   since: ({ standing: { divergence } }) => divergence?.at ?? null,
   words: ({ self, main, finding, missing_rows: count, waits, main_removed: mainRemoved }) => {
     if (mainRemoved === 1) {
-      const [what, cure] = sayOfRemovedMain(self);
-      return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), cure)];
+      const [what, remedy] = sayOfRemovedMain(self);
+      return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), remedy)];
     }
     const kept = say('{other} is read-only, and nothing is thrown away.', { other: self });
     if (count === null) return [finding, inTurn(kept, waits)];

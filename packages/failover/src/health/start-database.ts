@@ -8,7 +8,7 @@ export function sayStart({ startCommand: command }: VerdictFacts): Sentence {
 }
 
 /** Only a secondary can take over from a main whose database is down. So an admin has to open the page of that secondary. */
-export function sayCureOfDatabase(isHere: number, other: string | null): Sentence {
+export function sayRemedyOfDatabase(isHere: number, other: string | null): Sentence {
   if (other === null) return say('Start it again; its log says why it ended.');
   return isHere === 1
     ? say('Start it again. If it does not start and {other} has not taken over, promote {other} on its page.', {

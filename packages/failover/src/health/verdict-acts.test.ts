@@ -1,6 +1,6 @@
 /** What the verdict recommends to an admin when a server cannot go on by itself. */
 import { expect, test } from 'vitest';
-import { whyAndCure } from '../replication/replay.ts';
+import { whyAndRemedy } from '../replication/replay.ts';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
 import type { StandingFacts, VerdictFacts } from './facts.ts';
@@ -12,7 +12,7 @@ const standing = (changes: Partial<StandingFacts>) => ({ standing: { ...mainFact
 test('a command stands in no sentence: it is the next act', () => {
   const command = 'psql -U postgres -c "SELECT pg_wal_replay_resume()"';
   const run = say('To let them copy it, run: {command}', { command });
-  const [replay] = whyAndCure({ state: 'paused_by_hand', lowerSettings: [], cure: command }, 'replay_paused');
+  const [replay] = whyAndRemedy({ state: 'paused_by_hand', lowerSettings: [], remedy: command }, 'replay_paused');
   const blocker = { code: 'replay_paused', ...inTurn(replay ?? null) };
   const ended = {
     at: AT,
@@ -87,7 +87,7 @@ test('where the writes could not be stopped, the verdict says why, and promises 
   }
 });
 
-test('on a secondary, a main whose PostgreSQL is down is not cured by a command for this server', () => {
+test('on a secondary, a main whose PostgreSQL is down is not fixed by a command for this server', () => {
   const facts = { databaseState: 'recovery', mainsDatabase: 'down', startCommand: null } as const;
   const { act, consequence } = judge(secondaryFacts(facts));
   expect([act, consequence]).toEqual([null, 'Start it there. If it does not start, promote Tripoli DC2.']);

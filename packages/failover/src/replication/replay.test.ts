@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ReplayFacts } from '../decision/observation.ts';
-import { whyAndCure, whyReplayStopped } from './replay.ts';
+import { whyAndRemedy, whyReplayStopped } from './replay.ts';
 import { asSecondary, codes, kinds } from '../testing/test-observation.ts';
 
 const byHand: ReplayFacts = { state: 'paused_by_hand', lowerSettings: [] };
@@ -36,14 +36,14 @@ test.each([
 
 test('safety.md#replay: it is said who can repair a stopped replay', () => {
   const said = (changes: Partial<ReplayFacts>) =>
-    whyAndCure({ ...stopped, ...changes }, 'replay_cannot_end').map(({ sentence }) => sentence);
+    whyAndRemedy({ ...stopped, ...changes }, 'replay_cannot_end').map(({ sentence }) => sentence);
   const end = 'A promotion would end this PostgreSQL.';
   expect(said({})).toEqual([expect.stringMatching(`${end}$`)]);
-  expect(said({ cure: null })).toEqual([expect.stringMatching(`${end} This panel restarts it with main's values.$`)]);
-  expect(said({ cure: 'systemctl restart postgresql' })).toEqual([
+  expect(said({ remedy: null })).toEqual([expect.stringMatching(`${end} This panel restarts it with main's values.$`)]);
+  expect(said({ remedy: 'systemctl restart postgresql' })).toEqual([
     expect.stringMatching(`${end} Run this here: systemctl restart postgresql$`),
   ]);
   // Without a lower setting, only PostgreSQL itself knows why.
   expect(said({ lowerSettings: [] })).toEqual([expect.stringContaining("PostgreSQL's log says why.")]);
-  expect(whyAndCure(stopped, 'replay_paused')).toEqual([]);
+  expect(whyAndRemedy(stopped, 'replay_paused')).toEqual([]);
 });

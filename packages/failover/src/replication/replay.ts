@@ -28,13 +28,13 @@ export function whyReplayStopped(replay: ReplayFacts | null | undefined): Reason
  * Returns one sentence that says why replay has stopped and how to repair it. Empty if replay has not stopped for the reason
  * `code`.
  */
-export function whyAndCure(replay: ReplayFacts | null | undefined, code: ReplayCode): readonly Sentence[] {
+export function whyAndRemedy(replay: ReplayFacts | null | undefined, code: ReplayCode): readonly Sentence[] {
   const why = whyReplayStopped(replay);
   if (why?.code !== code) return [];
   const { sentence, said } = why;
-  if (replay?.cure === null) return [inTurn(why, say("This panel restarts it with main's values."))];
-  if (replay?.cure === undefined) return [{ sentence, said }];
-  return [inTurn(why, say('Run this here: {command}', { command: replay.cure }))];
+  if (replay?.remedy === null) return [inTurn(why, say("This panel restarts it with main's values."))];
+  if (replay?.remedy === undefined) return [{ sentence, said }];
+  return [inTurn(why, say('Run this here: {command}', { command: replay.remedy }))];
 }
 
 /** Says, for example, `max_connections is 100 here and 200 on main; max_wal_senders is … on main.`. */

@@ -21,7 +21,7 @@ function isWithoutWal(node: StatusNode, status: ClusterStatus): boolean {
 interface Cause {
   title: string;
   /** What to do if the command shows that this is the cause. */
-  cure: string;
+  remedy: string;
   /** The server on which the command runs. */
   where: string;
   command: string;
@@ -35,19 +35,19 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
     {
       title: t`The connection is blocked`,
       where,
-      cure: t`If nothing answers, open the port in the firewall of the main server.`,
+      remedy: t`If nothing answers, open the port in the firewall of the main server.`,
       command: `${inPostgres}pg_isready -h ${quoted(main.address)} -p ${String(main.postgres_port)}`,
     },
     {
       title: t`The main server refuses the login`,
       where,
-      cure: t`Its log then says “no pg_hba.conf entry” or “password authentication failed”.`,
+      remedy: t`Its log then says “no pg_hba.conf entry” or “password authentication failed”.`,
       command: log,
     },
     {
       title: t`The replication slot is missing, or its WAL is gone`,
       where: main.display_name,
-      cure: t`If the slot is not in the list, the panel makes it again in a moment. If its WAL is gone, press Rejoin on the secondary.`,
+      remedy: t`If the slot is not in the list, the panel makes it again in a moment. If its WAL is gone, press Rejoin on the secondary.`,
       command: sqlCommand(
         main.commands ?? status.server.commands,
         'SELECT slot_name, active, wal_status FROM pg_replication_slots',
@@ -56,7 +56,7 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
     {
       title: t`The process that receives WAL hangs`,
       where,
-      cure: t`End it. PostgreSQL starts a new one by itself.`,
+      remedy: t`End it. PostgreSQL starts a new one by itself.`,
       // With the brackets, the pattern does not match the shell that runs this command. It also finds a process in a container.
       command: 'pkill -f "[p]ostgres: .*walreceiver"',
     },
@@ -97,10 +97,10 @@ export function WhyNoWal({ node, status }: { node: StatusNode; status: ClusterSt
         </div>
       )}
       <ol className="flex flex-col divide-y divide-line">
-        {causesOf(node, main, status).map(({ title, cure, where, command }) => (
+        {causesOf(node, main, status).map(({ title, remedy, where, command }) => (
           <li key={command} className="flex flex-col gap-2 py-3 first:pt-0 last:pb-0">
             <p className="font-medium">{title}</p>
-            <p className="text-sm text-muted">{cure}</p>
+            <p className="text-sm text-muted">{remedy}</p>
             <p className="text-sm text-muted">{t`On ${{ name: where }}:`}</p>
             <CommandLine command={command} />
           </li>

@@ -4,13 +4,13 @@ import type { ObservingContext } from './context.ts';
 import type { ReplayFacts } from '../ports/postgres-ports.ts';
 
 /**
- * Returns the last known state of the replay. `cure` is the command for an admin; null when this panel can repair the replay
+ * Returns the last known state of the replay. `remedy` is the command for an admin; null when this panel can repair the replay
  * itself. Returns null when the state is not known yet, or PostgreSQL is not in recovery.
  */
 export function replayFacts(context: ObservingContext): ReplayFacts | null {
   const replay = context.memory.positions?.replay ?? null;
   if (replay === null || replay.state === 'runs') return replay;
-  return { ...replay, cure: canRaiseSettings(context) ? null : replayCure(context) };
+  return { ...replay, remedy: canRaiseSettings(context) ? null : replayRemedy(context) };
 }
 
 /** Returns whether this panel can itself repair a replay that was stopped by a setting. */
@@ -19,7 +19,7 @@ export function canRaiseSettings({ postgresControl, memory }: ObservingContext):
 }
 
 /** Returns the command, for a root shell, that lets the replay go on; null while the replay runs. */
-export function replayCure(context: ObservingContext): string | null {
+export function replayRemedy(context: ObservingContext): string | null {
   const replay = context.memory.positions?.replay ?? null;
   if (replay === null || replay.state === 'runs') return null;
   const { commands } = context.own;
