@@ -33,7 +33,7 @@ test('a marked mutant counts neither as killed nor as survived, also after a ren
   expect(judgeMutants(mutantsOf(`\n${MARK}\nruby ||\n  jade`, { jade: 'Survived', ruby: 'Killed' }))).toEqual(expected);
 });
 
-test('a mark excuses no other mutant of its line, and is stale if its own is killed', () => {
+test('a mark exempts no other mutant of its line, and is stale if its own is killed', () => {
   const judged = judgeMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Survived', green: 'Killed' }));
   expect(judged).toMatchObject({ equivalent: 0, survivors: [{ original: 'red' }] });
   expect(describeSurvivors(judged)).toContain('code.ts:1: the mark "ConditionalExpression 2" names no survivor');

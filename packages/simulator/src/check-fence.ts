@@ -5,7 +5,7 @@
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { configuredRole, isFormerMain, otherPeers } from '@proxpanel/cluster/state/membership';
 import { leaseMarginMs } from '@proxpanel/failover/decision/lease';
-import { knowsSecretOf } from './excuse-unheard.ts';
+import { knowsSecretOf } from './exempt-unheard.ts';
 import { ARBITER } from './world/network.ts';
 import { membershipOf, storedMembershipOf } from './world/read-membership.ts';
 import { serverOf, type Server, type World } from './world/world.ts';

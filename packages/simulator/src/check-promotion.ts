@@ -4,12 +4,12 @@
  */
 import { standingOf } from '@proxpanel/cluster/state/membership';
 import { checkGoingBack } from './check-going-back.ts';
-import { excuseUnheard } from './excuse-unheard.ts';
+import { exemptUnheard } from './exempt-unheard.ts';
 import { hasRecord, type WalRecord } from './postgres/wal.ts';
 import { ADMIN } from './world/admin.ts';
 import { membershipOf, nodeIdOf } from './world/read-membership.ts';
 import { FENCE_LIMIT_MS, GUARD_PERIOD_MS } from './world/guard.ts';
-import { isExcused, type Server, undisturbedSinceMs, type World, walTimeoutMs } from './world/world.ts';
+import { isExempt, type Server, undisturbedSinceMs, type World, walTimeoutMs } from './world/world.ts';
 
 /** Probes, renewals and answers may be late, and main may write for a moment after it was last heard. */
 const SLACK_MS = 4_000;
@@ -28,10 +28,10 @@ export function checkPromotion(world: World, server: Server, last: WalRecord): v
   // This promotion may have begun with a lease that has ended since. Its guard stops the writes a moment later.
   const isLong = time.nowMs - server.postgres.promotionBeganMs > LONG_PROMOTION_MS;
   if (isLong && world.arbiter !== null && world.arbiter.view.main?.nodeId !== nodeIdOf(server)) {
-    server.excusedUntilMs = time.nowMs + GUARD_PERIOD_MS + FENCE_LIMIT_MS;
+    server.exemptUntilMs = time.nowMs + GUARD_PERIOD_MS + FENCE_LIMIT_MS;
   }
-  if (wasSupersededMeanwhile(world, server)) server.excusedUntilMs = time.nowMs + SHUT_AGAIN_MS;
-  if (world.arbiter === null) excuseUnheard(world, server);
+  if (wasSupersededMeanwhile(world, server)) server.exemptUntilMs = time.nowMs + SHUT_AGAIN_MS;
+  if (world.arbiter === null) exemptUnheard(world, server);
   const operation = server.panel?.context.memory.operation;
   if (operation?.actor === ADMIN && operation.kind !== 'switchover') endChoice(world);
   // The admin may have begun to promote two servers. Each of these promotions may lose rows.
@@ -41,7 +41,7 @@ export function checkPromotion(world: World, server: Server, last: WalRecord): v
     // Main's acknowledged writes are in a list now.
     world.protectedRecord = null;
   }
-  if (violation !== null || world.choices > 0 || isExcused(world, server)) return;
+  if (violation !== null || world.choices > 0 || isExempt(world, server)) return;
   const { protectedRecord } = world;
   if (protectedRecord !== null && !hasRecord(last, protectedRecord)) {
     world.violation = `${server.name} becomes main without the acknowledged write at ${String(protectedRecord.lsn)}.`;

@@ -3,13 +3,13 @@ import { configuredRole, mainPeer, otherPeers, standingOf } from '@proxpanel/clu
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { owesSwitchover } from './check-placement.ts';
-import { secretWaitsUntilMs } from './excuse-unheard.ts';
+import { secretWaitsUntilMs } from './exempt-unheard.ts';
 import { isMain } from './world/admin.ts';
 import { awaitsCopy } from './world/lifecycle.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from './world/read-membership.ts';
 import { takesWrites } from './postgres/traffic.ts';
 import { hasRecord } from './postgres/wal.ts';
-import { isExcused, serverOf, undisturbedSinceMs, type Server, type World } from './world/world.ts';
+import { isExempt, serverOf, undisturbedSinceMs, type Server, type World } from './world/world.ts';
 
 /**
  * A probe that was lost before the link worked again (3 s), one whose answer is late (3 s), the pauses after them, and the time
@@ -41,7 +41,7 @@ export function checkWriters(world: World): void {
   }
   if (arbiter === null && config.settings.auto_failover) return;
   // An admin has let a server write without a lease. So the arbiter cannot keep another one from writing (docs/safety.md#arbiter-away).
-  const writers = members.filter((server) => !isExcused(world, server) && !writesWithoutLease(world, server));
+  const writers = members.filter((server) => !isExempt(world, server) && !writesWithoutLease(world, server));
   if (writers.length < 2) return;
   world.violation ??= `${writers.map(({ name }) => name).join(' and ')} take writes at the same time.`;
 }
@@ -51,7 +51,7 @@ function writesWithoutLease({ arbiter }: World, server: Server): boolean {
 }
 
 /**
- * Returns whether nothing has kept these two servers from hearing each other for some time. Then nothing excuses that both take
+ * Returns whether nothing has kept these two servers from hearing each other for some time. Then nothing allows that both take
  * writes, whatever an admin has said (docs/safety.md#two-servers-alone).
  */
 function haveHeard(world: World, one: Server, other: Server): boolean {

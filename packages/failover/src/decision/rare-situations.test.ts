@@ -55,7 +55,7 @@ test('safety.md#silence: nothing counts down while the port of main’s PostgreS
   expect([countdownMs(true), countdownMs(false)]).toEqual([100_000, null]);
 });
 
-test('safety.md#durability: WAL of a main without a lease does not excuse acknowledged writes that are missing', () => {
+test('safety.md#durability: WAL of a main without a lease does not make up for acknowledged writes that are missing', () => {
   const database = { walFlows: true, upstreamInRecovery: true, heldLsn: MAINS_END - 1_000_000n };
   const { blockers } = asSecondary({ ...sync, arbiter: { ...recorded, acknowledgedLsn: MAINS_END }, database });
   expect(blockers).toMatchObject([

@@ -25,7 +25,7 @@ import { noteClaim } from '../check-fence.ts';
 import { checkPlacedSwitchover } from '../check-placement.ts';
 import { checkRecord } from '../check-record.ts';
 import { watchClaims } from '../check-replaced-main.ts';
-import { noteNewSecrets } from '../excuse-unheard.ts';
+import { noteNewSecrets } from '../exempt-unheard.ts';
 import { localCallMs, type Panel, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
 import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';

@@ -6,7 +6,7 @@ import { watchWalDisk } from '../check-slots.ts';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from '../world/read-membership.ts';
-import { isExcused, serverOf, type Server, type World, walTimeoutMs } from '../world/world.ts';
+import { isExempt, serverOf, type Server, type World, walTimeoutMs } from '../world/world.ts';
 
 /** WAL of one write. It is large, so that the limits for missing WAL matter within seconds. */
 export const WRITE_BYTES = 1024 * 1024;
@@ -145,7 +145,7 @@ function acknowledge(world: World, server: Server): void {
     world.protectedRecord = null;
     return;
   }
-  if (isExcused(world, server) || lsn <= end.timeline.forkLsn || isSyncOnItsWay(world, membership)) return;
+  if (isExempt(world, server) || lsn <= end.timeline.forkLsn || isSyncOnItsWay(world, membership)) return;
   const record = recordAt(end, lsn);
   if (world.forgivenRecord !== null && hasRecord(world.forgivenRecord, record)) return;
   const before = world.protectedRecord;

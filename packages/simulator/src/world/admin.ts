@@ -136,7 +136,7 @@ export function choose(world: World, server: Server): void {
   });
 }
 
-/** A choice that the panel refuses changes nothing, and so excuses no loss. */
+/** A choice that the panel refuses changes nothing, and so allows no loss. */
 async function countChoice(world: World, choice: Promise<unknown>): Promise<void> {
   world.choices += 1;
   try {

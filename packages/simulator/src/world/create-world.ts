@@ -125,7 +125,7 @@ export function createServer(
     sourceSetMs: -Infinity,
     diskHangsUntilMs: 0,
     isDiskFull: false,
-    excusedUntilMs: 0,
+    exemptUntilMs: 0,
     isPromotedByHand: false,
     saidToBeOff: null,
     promotedInTerm: null,

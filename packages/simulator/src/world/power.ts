@@ -1,5 +1,5 @@
 /** Starts and ends machines and panels. */
-import { excuseWithoutPanel } from '../excuse-unheard.ts';
+import { exemptWithoutPanel } from '../exempt-unheard.ts';
 import { startPanel } from '../panel/start-panel.ts';
 import { WRITE_BYTES } from '../postgres/traffic.ts';
 import { isMain } from './admin.ts';
@@ -8,14 +8,14 @@ import { killRedis } from './redis.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
 export function endPanel(world: World, server: Server): void {
-  excuseWithoutPanel(world, server);
+  exemptWithoutPanel(world, server);
   server.panel?.process.kill();
   server.panel = null;
 }
 
 export function hangPanel(world: World, server: Server, forMs: number): void {
   const { panel } = server;
-  excuseWithoutPanel(world, server);
+  exemptWithoutPanel(world, server);
   panel?.process.hang();
   world.time.after(forMs, () => panel?.process.goOn());
 }
@@ -43,6 +43,6 @@ export function boot(world: World, server: Server): void {
 /** A lease cannot stop a machine that sleeps past its deadline (docs/safety.md#guard). Its guard stops it a moment later. */
 export function wake(world: World, { machine, ...server }: Server): void {
   if (machine.state !== 'suspended') return;
-  serverOf(world, server.id).excusedUntilMs = world.time.nowMs + 100 + GUARD_PERIOD_MS + FENCE_LIMIT_MS;
+  serverOf(world, server.id).exemptUntilMs = world.time.nowMs + 100 + GUARD_PERIOD_MS + FENCE_LIMIT_MS;
   machine.wake();
 }

@@ -13,7 +13,7 @@ import { setBack } from './roll-back.ts';
 import { silenceWitnesses, unplug } from './surroundings.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
-/** These keep no server from hearing another one, and so excuse nothing. A trap disturbs only when it strikes. */
+/** These keep no server from hearing another one, and so give no exemption. A trap disturbs only when it strikes. */
 const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
   ...(['trap', 'at_call', 'hold', 'updated', 'clock_jumps', 'archiver_hangs', 'update_installed'] as const),
   ...([

@@ -123,7 +123,7 @@ export interface Server {
   /** When somebody set primary_conninfo on this main. */
   sourceSetMs: number;
   /** Until this time of the world, a machine that slept past its deadline may take writes: its guard has not run yet. */
-  excusedUntilMs: number;
+  exemptUntilMs: number;
   /** Somebody promoted this PostgreSQL by hand. Until the panel has shut it, it may take writes. */
   isPromotedByHand: boolean;
   /**
@@ -158,12 +158,12 @@ export interface Server {
 }
 
 /** Returns whether nobody could have kept this server from taking writes now. */
-export function isExcused({ time }: Pick<World, 'time'>, server: Server): boolean {
+export function isExempt({ time }: Pick<World, 'time'>, server: Server): boolean {
   const isSaidToBeOff = server.saidToBeOff === server.postgres.incarnation;
-  return time.nowMs < server.excusedUntilMs || server.isPromotedByHand || isSaidToBeOff;
+  return time.nowMs < server.exemptUntilMs || server.isPromotedByHand || isSaidToBeOff;
 }
 
-/** Returns since when nothing has kept these servers from hearing each other. What happens to another server is no excuse. */
+/** Returns since when nothing has kept these servers from hearing each other. What happens to another server gives no exemption. */
 export function undisturbedSinceMs(world: Pick<World, 'disturbedMs'>, ...servers: readonly Server[]): number {
   return Math.max(world.disturbedMs, ...servers.map(({ disturbedMs }) => disturbedMs));
 }

@@ -70,9 +70,9 @@ async function readState(
   const { startedMs } = installation;
   if (result === 'answering') memory.answeredStartMs = startedMs;
   const isRecent = startedMs !== null && Math.abs(clock.nowMs() - startedMs) < MAX_START_MS;
-  // A process that came later, such as `doctor`, may have missed the first answer. It excuses only silence.
-  const isExcused = isRecent && (result !== 'no_database' || memory.createdMs <= startedMs);
-  if (isExcused && memory.answeredStartMs !== startedMs) return 'unknown';
+  // A process that came later, such as `doctor`, may have missed the first answer. It exempts only silence.
+  const isExempt = isRecent && (result !== 'no_database' || memory.createdMs <= startedMs);
+  if (isExempt && memory.answeredStartMs !== startedMs) return 'unknown';
   // An earlier configuration ignores the probe, but may answer routers.
   if (result === 'silent' && installation.problem !== null) return 'unknown';
   return result === 'closed' ? 'silent' : result;

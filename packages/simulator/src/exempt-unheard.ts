@@ -1,6 +1,6 @@
 /**
- * What two mains are excused for without an arbiter (docs/safety.md#two-servers-alone). Only an admin can tell whether a main that
- * nobody hears is off, and the admin may be wrong. A server that could have been asked has no excuse.
+ * When two mains are exempt without an arbiter (docs/safety.md#two-servers-alone). Only an admin can tell whether a main that
+ * nobody hears is off, and the admin may be wrong. A server that could have been asked has no exemption.
  */
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { NodeFilePort } from '@proxpanel/cluster/ports/ports';
@@ -18,7 +18,7 @@ const ASKS_BEFORE_MS = 500;
 const PROMOTION_IS_HEARD_MS = 1_500;
 
 /** Called when `server` leaves recovery. */
-export function excuseUnheard(world: World, server: Server): void {
+export function exemptUnheard(world: World, server: Server): void {
   const operation = server.panel?.context.memory.operation ?? null;
   if (operation?.state !== 'running') return;
   const beganMs = world.time.nowMs - (server.machine.wallMs() - Date.parse(operation.started_at));
@@ -29,7 +29,7 @@ export function excuseUnheard(world: World, server: Server): void {
     world.time.nowMs - server.postgres.promotionBeganMs > GRANT_VALID_MS
   ) {
     server.saidToBeOff = null;
-    server.excusedUntilMs = world.time.nowMs + SHUT_WITHOUT_DISK_MS;
+    server.exemptUntilMs = world.time.nowMs + SHUT_WITHOUT_DISK_MS;
   }
   const askedMs = operation.kind === 'emergency_promotion' ? beganMs - LOOKS_BEFORE_MS : beganMs;
   // An admin's choice also ends the wait for a silent candidate: main then takes its planned change back.
@@ -70,7 +70,7 @@ const SHUT_AGAIN_MS = 1_000;
  * Called when a panel ends or hangs. If its PostgreSQL was promoted a moment ago, the panel had no time to shut it. Without an arbiter, there
  * is no guard that does this.
  */
-export function excuseWithoutPanel({ arbiter, time }: World, server: Server): void {
+export function exemptWithoutPanel({ arbiter, time }: World, server: Server): void {
   const { postgres } = server;
   if (arbiter === null && time.nowMs - postgres.promotedMs < SHUT_AGAIN_MS) server.saidToBeOff = postgres.incarnation;
 }
