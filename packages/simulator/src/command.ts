@@ -85,14 +85,14 @@ async function tryAllMutants({ from, seeds }: Options): Promise<number> {
   return (await tryMutants(from, seeds, print)) === 0 ? 0 : 1;
 }
 
-async function writeScenarios(): Promise<number> {
-  const { SCENARIOS } = await import('./schedule/scenarios.ts');
+async function writeExamples(): Promise<number> {
+  const { EXAMPLES } = await import('./schedule/examples.ts');
   const { writeTranscript } = await import('./write-transcript.ts');
-  for (const scenario of SCENARIOS) {
-    const file = new URL(`../scenarios/${scenario.name}.txt`, import.meta.url);
-    writeFileSync(file, await writeTranscript(scenario));
+  for (const example of EXAMPLES) {
+    const file = new URL(`../scenarios/${example.name}.txt`, import.meta.url);
+    writeFileSync(file, await writeTranscript(example));
   }
-  print(`${String(SCENARIOS.length)} transcripts written.`);
+  print(`${String(EXAMPLES.length)} transcripts written.`);
   return 0;
 }
 
@@ -119,7 +119,7 @@ async function run(options: Options): Promise<number> {
   const mutant = MUTANTS[options.mutant ?? ''];
   if (mutant !== undefined) applyMutant(mutant);
   if (options.recorded !== undefined) return replayRecorded(options.recorded);
-  if (options.scenarios) return writeScenarios();
+  if (options.scenarios) return writeExamples();
   if (options.allMutants) return tryAllMutants(options);
   if (options.reach) return measureReach(options);
   return options.replay === null ? runMany(options) : replay(options.replay, options);

@@ -1,6 +1,6 @@
 /** An old main with RADIUS rows rejoins without an admin, whichever call of either panel a kill interrupts. */
 import { expect, test } from 'vitest';
-import { at, cut, twoAlone } from './schedule/scenario.ts';
+import { at, cut, twoAlone } from './schedule/example.ts';
 import { runFaults } from './simulate.ts';
 import { hasRecord } from './postgres/wal.ts';
 import { membershipOf } from './world/read-membership.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { readEnd } from '@proxpanel/cluster/peers/end-membership';
 import type { PlannedFault } from './schedule/fault.ts';
-import { at, cut, HOUR_MS } from './schedule/scenario.ts';
+import { at, cut, HOUR_MS } from './schedule/example.ts';
 import { runFaults } from './simulate.ts';
 import type { Server, World } from './world/world.ts';
 import { configOf } from './write-transcript.ts';

@@ -1,7 +1,7 @@
 /** The invariants say when nobody may take over. These runs show who is main in the end, at the default timers. */
 import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
-import { at, cut, MINUTE_MS, SECOND_MS } from './schedule/scenario.ts';
+import { at, cut, MINUTE_MS, SECOND_MS } from './schedule/example.ts';
 import { runFaults } from './simulate.ts';
 import { configOf } from './write-transcript.ts';
 

@@ -1,7 +1,7 @@
 /** Main's panel is restarted without a hold, with an arbiter and a lease of 10 s (docs/safety.md#planned-restart). */
 import { expect, test } from 'vitest';
 import type { PlannedFault } from './schedule/fault.ts';
-import { at, cut, HOUR_MS } from './schedule/scenario.ts';
+import { at, cut, HOUR_MS } from './schedule/example.ts';
 import { runFaults } from './simulate.ts';
 import type { World, WorldConfig } from './world/world.ts';
 import { configOf } from './write-transcript.ts';

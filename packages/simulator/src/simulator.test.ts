@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { listRecordedRuns, readRecordedRun } from './recorded-runs.ts';
-import { SCENARIOS } from './schedule/scenarios.ts';
+import { EXAMPLES } from './schedule/examples.ts';
 import { simulateMany } from './simulate-many.ts';
 import { runSchedule, simulate } from './simulate.ts';
 import { MUTANTS } from './mutants.ts';
@@ -38,15 +38,15 @@ test.each(listRecordedRuns())('the recorded run %s breaks nothing any more', { t
 
 const folder = path.resolve(import.meta.dirname, '../scenarios');
 
-test.each(SCENARIOS)('scenario $name: $title', { timeout: LIMIT_MS }, async (scenario) => {
-  const transcript = await writeTranscript(scenario);
+test.each(EXAMPLES)('example $name: $title', { timeout: LIMIT_MS }, async (example) => {
+  const transcript = await writeTranscript(example);
   expect(transcript).not.toContain('BROKEN');
   // If you changed the behaviour on purpose, run `pnpm sim --scenarios` and read the difference.
-  expect(transcript).toBe(readFileSync(path.join(folder, `${scenario.name}.txt`), 'utf8'));
+  expect(transcript).toBe(readFileSync(path.join(folder, `${example.name}.txt`), 'utf8'));
 });
 
 test('there is no transcript without a script', () => {
-  expect(readdirSync(folder).sort()).toEqual(SCENARIOS.map(({ name }) => `${name}.txt`).sort());
+  expect(readdirSync(folder).sort()).toEqual(EXAMPLES.map(({ name }) => `${name}.txt`).sort());
 });
 
 test.each(Object.entries(MUTANTS))('the mutant %s can still be made', (_, { edits }) => {

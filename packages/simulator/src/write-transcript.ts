@@ -1,21 +1,21 @@
-/** Runs a scenario and writes down everything that was done in it, for people. The text is the same every time. */
+/** Runs an example and writes down everything that was done in it, for people. The text is the same every time. */
 import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { describeWorld } from './invariants.ts';
 import { runFaults } from './simulate.ts';
-import type { Scenario } from './schedule/scenario.ts';
+import type { Example } from './schedule/example.ts';
 import type { Trace, WorldConfig } from './world/world.ts';
 
 const WIDTH = 118;
-/** Before that, the panels start and main takes its lease. That is the same in every scenario. */
+/** Before that, the panels start and main takes its lease. That is the same in every example. */
 const BEGINS_MS = 12_000;
 /** Of these lines there are many, and they tell only that something is tried again. */
 const REPEATED =
   /put off|a tick failed|was not asked for its promise|did not take the heartbeat|did not take main's position/;
 
-export async function writeTranscript(scenario: Scenario): Promise<string> {
-  const { title, about, script, lengthMs } = scenario;
+export async function writeTranscript(example: Example): Promise<string> {
+  const { title, about, script, lengthMs } = example;
   const { lines, trace } = createTranscript(BEGINS_MS);
-  const config = configOf(scenario);
+  const config = configOf(example);
   const world = await runFaults(1, { config, faults: script, peaceMs: lengthMs }, trace);
   const broken = world.violation === null ? [] : [wrap('', `BROKEN: ${world.violation}`)];
   const end = describeWorld(world).map((sentence) => wrap('  ', sentence));
@@ -41,7 +41,7 @@ export function configOf({
   hasArbiter,
   isolation,
   settings,
-}: Pick<Scenario, 'nodes' | 'hasArbiter' | 'isolation' | 'settings'>): WorldConfig {
+}: Pick<Example, 'nodes' | 'hasArbiter' | 'isolation' | 'settings'>): WorldConfig {
   const own = {
     probe_interval_ms: 5_000,
     heartbeat_interval_ms: 5_000,

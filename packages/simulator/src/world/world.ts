@@ -41,7 +41,7 @@ export interface WorldConfig {
   readonly exchangesState?: boolean;
   /** What clients write (panel-rows.ts). Missing: business rows. */
   readonly traffic?: Traffic;
-  /** For scenarios that people read: nothing is lost or late by chance. */
+  /** For examples that people read: nothing is lost or late by chance. */
   readonly isCalm: boolean;
 }
 

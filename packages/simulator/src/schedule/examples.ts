@@ -1,9 +1,9 @@
 /** The worlds with a fixed script, by theme. */
-import { at, cut, HOUR_MS, MINUTE_MS, SECOND_MS, two, twoAlone, type Scenario } from './scenario.ts';
-import { ISOLATION } from './scenarios-of-isolation.ts';
-import { LIFECYCLE } from './scenarios-of-lifecycle.ts';
+import { at, cut, HOUR_MS, MINUTE_MS, SECOND_MS, two, twoAlone, type Example } from './example.ts';
+import { ISOLATION } from './examples-of-isolation.ts';
+import { LIFECYCLE } from './examples-of-lifecycle.ts';
 
-const DEATHS: readonly Scenario[] = [
+const DEATHS: readonly Example[] = [
   {
     ...two,
     name: 'main-dies',
@@ -59,7 +59,7 @@ const DEATHS: readonly Scenario[] = [
   },
 ];
 
-const PARTITIONS: readonly Scenario[] = [
+const PARTITIONS: readonly Example[] = [
   {
     ...two,
     name: 'partition',
@@ -112,7 +112,7 @@ const PARTITIONS: readonly Scenario[] = [
   },
 ];
 
-const BLOCKED: readonly Scenario[] = [
+const BLOCKED: readonly Example[] = [
   {
     ...two,
     name: 'version-mismatch',
@@ -173,7 +173,7 @@ const BLOCKED: readonly Scenario[] = [
   },
 ];
 
-const ARBITER: readonly Scenario[] = [
+const ARBITER: readonly Example[] = [
   {
     ...two,
     name: 'arbiter-away',
@@ -230,7 +230,7 @@ const ARBITER: readonly Scenario[] = [
   },
 ];
 
-const CHANGES: readonly Scenario[] = [
+const CHANGES: readonly Example[] = [
   {
     ...two,
     name: 'switchover',
@@ -290,7 +290,7 @@ const CHANGES: readonly Scenario[] = [
   },
 ];
 
-export const SCENARIOS: readonly Scenario[] = [
+export const EXAMPLES: readonly Example[] = [
   ...DEATHS,
   ...PARTITIONS,
   ...ISOLATION,

@@ -1,7 +1,7 @@
-/** Scenarios in which a cluster begins, changes or ends, and in which main goes on alone. */
-import { at, cut, MINUTE_MS, SECOND_MS, two, twoAlone, type Scenario } from './scenario.ts';
+/** Examples in which a cluster begins, changes or ends, and in which main goes on alone. */
+import { at, cut, MINUTE_MS, SECOND_MS, two, twoAlone, type Example } from './example.ts';
 
-export const LIFECYCLE: readonly Scenario[] = [
+export const LIFECYCLE: readonly Example[] = [
   {
     ...two,
     name: 'configured-again',

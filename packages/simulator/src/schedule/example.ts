@@ -1,9 +1,9 @@
-/** A world with a fixed script. Its transcript is in ../scenarios and shows people what the cluster does. */
+/** A scenario with a fixed script. Its transcript is in ../scenarios and shows people what the cluster does. */
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault } from './fault.ts';
 
-export interface Scenario {
+export interface Example {
   /** Name of the transcript's file, without `.txt`. */
   readonly name: string;
   readonly title: string;

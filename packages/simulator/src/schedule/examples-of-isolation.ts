@@ -1,11 +1,11 @@
-/** Scenarios without an arbiter, in which the isolation checks decide (docs/safety.md#isolation). */
+/** Examples without an arbiter, in which the isolation checks decide (docs/safety.md#isolation). */
 import type { Fault } from './fault.ts';
-import { at, cut, MINUTE_MS, SECOND_MS, twoAlone, type Scenario } from './scenario.ts';
+import { at, cut, MINUTE_MS, SECOND_MS, twoAlone, type Example } from './example.ts';
 
 const withOtherPath = { ...twoAlone, isolation: { hasOtherPath: true } } as const;
 const unplugged = (forMs: number): Fault => ({ kind: 'unplugged', node: 2, keepsOtherPath: false, forMs });
 
-export const ISOLATION: readonly Scenario[] = [
+export const ISOLATION: readonly Example[] = [
   {
     ...withOtherPath,
     name: 'secondary-unplugged',
