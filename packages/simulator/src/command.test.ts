@@ -11,7 +11,7 @@ const sim = (line: string) =>
   spawnSync(process.execPath, [COMMAND, ...line.split(' ')], { encoding: 'utf8', timeout: LIMIT_MS });
 
 test('a wrong argument gets one sentence', () => {
-  expect(sim('--plot x')).toMatchObject({ status: 2, stderr: 'There is no plot "x".\nSee: pnpm sim --help\n' });
+  expect(sim('--plot x')).toMatchObject({ status: 2, stderr: 'There is no scenario "x".\nSee: pnpm sim --help\n' });
 });
 
 test(

@@ -24,9 +24,9 @@ async function replayRecorded(name: string): Promise<number> {
   return violation === null ? 0 : 1;
 }
 
-async function replay(seed: number, { plot, faults, inspect, save }: Options): Promise<number> {
+async function replay(seed: number, { scenario, faults, inspect, save }: Options): Promise<number> {
   const { runSchedule, scheduleOf } = await import('./simulate.ts');
-  const schedule = scheduleOf(seed, { plot, only: faults });
+  const schedule = scheduleOf(seed, { scenario, only: faults });
   if (inspect) {
     inspector.open(process.debugPort, '127.0.0.1', true);
     // eslint-disable-next-line no-debugger -- The product is loaded now. Set your breakpoints, then go on.
@@ -44,7 +44,7 @@ async function replay(seed: number, { plot, faults, inspect, save }: Options): P
 const TELLS_EACH = 5_000;
 
 async function runMany(options: Options): Promise<number> {
-  const { from, seeds, plot, cores, mutant, reach } = options;
+  const { from, seeds, scenario, cores, mutant, reach } = options;
   const began = process.cpuUsage();
   const brokenSeeds: number[] = [];
   let [count, lastedMs] = [0, 0];
@@ -65,7 +65,7 @@ async function runMany(options: Options): Promise<number> {
     if (count % TELLS_EACH === 0 && count < seeds) tell();
   };
   // A mutant and the count of lines exist only in this thread.
-  if (mutant === null && !reach) await simulateOnCores({ from, seeds, plot }, { cores }, add);
+  if (mutant === null && !reach) await simulateOnCores({ from, seeds, scenario }, { cores }, add);
   else add(await runHere(options));
   tell();
   if (brokenSeeds.length === 0) return 0;
@@ -74,10 +74,10 @@ async function runMany(options: Options): Promise<number> {
   return 1;
 }
 
-async function runHere({ from, seeds, mutant, plot }: Options): Promise<ManyResult> {
+async function runHere({ from, seeds, mutant, scenario }: Options): Promise<ManyResult> {
   const { simulateMany } = await import('./simulate-many.ts');
   // With a mutant, the first broken seed is all that is wanted.
-  return simulateMany(from, ({ count, broken }) => count >= seeds || (mutant !== null && broken.length > 0), plot);
+  return simulateMany(from, ({ count, broken }) => count >= seeds || (mutant !== null && broken.length > 0), scenario);
 }
 
 async function tryAllMutants({ from, seeds }: Options): Promise<number> {

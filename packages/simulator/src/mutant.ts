@@ -1,11 +1,11 @@
 /** A mutant: a small change of the product's source (mutants.ts). */
-import type { PlotName } from './schedule/plots.ts';
+import type { ScenarioName } from './schedule/scenarios.ts';
 
 export interface Mutant {
   /** What the product does wrong then. */
   readonly what: string;
   /** The situation in which it matters. null: any. */
-  readonly plot: PlotName | null;
+  readonly scenario: ScenarioName | null;
   readonly edits: readonly Edit[];
 }
 

@@ -4,12 +4,12 @@ import { cluster, failover, type Mutant } from './mutant.ts';
 export const MUTANTS_OF_ARBITER: Readonly<Record<string, Mutant>> = {
   wait_one_ttl: {
     what: 'safety.md#lease: an arbiter that forgot is believed at once',
-    plot: 'leaseIsLong',
+    scenario: 'leaseIsLong',
     edits: [failover('decision/lease.ts', 'Math.max(0, Math.max(unseenEndMs, forgottenEndMs) - nowMs)', '0')],
   },
   vouching: {
     what: 'safety.md#terms: an arbiter that forgot is set up again without asking the others',
-    plot: 'arbiterForgetsTheNewMain',
+    scenario: 'arbiterForgetsTheNewMain',
     edits: [
       failover(
         'decision/main-transitions.ts',
@@ -20,12 +20,12 @@ export const MUTANTS_OF_ARBITER: Readonly<Record<string, Mutant>> = {
   },
   restored_term: {
     what: 'safety.md#lease: an old main takes its lease from a restored arbiter without asking the others',
-    plot: 'oldMainFindsOldArbiter',
+    scenario: 'oldMainFindsOldArbiter',
     edits: [failover('decision/main-transitions.ts', ' || arbiter.isOld === true', '')],
   },
   restored_record: {
     what: 'safety.md#lease: what a restored arbiter says of durability is believed before main has written it again',
-    plot: 'arbiterIsRestored',
+    scenario: 'arbiterIsRestored',
     edits: [
       cluster('observing/observe-for-decision.ts', 'isOld: seenEnd?.isTrue === false', 'isOld: void seenEnd ?? false'),
     ],

@@ -4,24 +4,24 @@ import { cluster, failover, model, type Mutant } from './mutant.ts';
 export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   switched_off: {
     what: 'safety.md#becoming-main: a server takes over although automatic failover is switched off',
-    plot: null,
+    scenario: null,
     edits: [failover('blockers/own-blockers.ts', 'when(!policy.autoFailover,', 'when(!policy,')],
   },
   hold: {
     what: 'safety.md#becoming-main: a server takes over during a hold',
-    plot: null,
+    scenario: null,
     edits: [
       failover('blockers/own-blockers.ts', 'hold !== null && hold.wallUntilMs > wallMs', 'hold !== null && wallMs < 0'),
     ],
   },
   flapping: {
     what: 'safety.md#becoming-main: a second failover does not wait for an admin',
-    plot: null,
+    scenario: null,
     edits: [failover('blockers/own-blockers.ts', 'FLAP_WINDOW_MS = 3_600_000', 'FLAP_WINDOW_MS = 0')],
   },
   other_version: {
     what: 'safety.md#becoming-main: a server takes over from a main of an incompatible version',
-    plot: 'otherVersion',
+    scenario: 'otherVersion',
     edits: [
       failover(
         'blockers/main-blockers.ts',
@@ -32,7 +32,7 @@ export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   },
   waits_for_arbiter: {
     what: 'safety.md#durability: a promotion does not end while the arbiter is away',
-    plot: null,
+    scenario: null,
     edits: [
       cluster(
         'replication/first-standbys.ts',
@@ -43,12 +43,12 @@ export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   },
   just_started: {
     what: 'safety.md#arbiter-away: a server takes over directly after its panel has started',
-    plot: 'promiserRestarts',
+    scenario: 'promiserRestarts',
     edits: [failover('blockers/main-blockers.ts', 'when(nowMs - self.startedMs < policy.leaseTtlMs,', 'when(false,')],
   },
   member_key: {
     what: 'safety.md#lease: a server takes the lease although the arbiter does not list it as a member',
-    plot: 'removedUnheard',
+    scenario: 'removedUnheard',
     edits: [
       cluster('observing/observe-for-decision.ts', 'view?.memberNodeIds.includes(membership.node_id) ?? false', 'true'),
       model('world/arbiter.ts', 'if (!members.includes(nodeId))', 'if (false)'),
@@ -56,7 +56,7 @@ export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   },
   stale_by_contact: {
     what: "safety.md#fresh: a server that has heard of main's WAL counts as one that has this WAL",
-    plot: 'receiverIsDead',
+    scenario: 'receiverIsDead',
     edits: [
       failover(
         'blockers/data-blockers.ts',
@@ -67,7 +67,7 @@ export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   },
   arbiter_lsn_ignored: {
     what: 'safety.md#position: nobody looks at the position that main writes beside its lease',
-    plot: 'linkCutForLong',
+    scenario: 'linkCutForLong',
     edits: [
       cluster(
         'observing/note-mains-end.ts',
@@ -78,7 +78,7 @@ export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   },
   hand_over_unchecked: {
     what: 'safety.md#becoming-main: a main whose database is dead hands over to any server that follows it',
-    plot: 'receiverIsDead',
+    scenario: 'receiverIsDead',
     edits: [
       cluster('observing/what-blocks-here.ts', "hand_over: whatBlocksHere(context, 'hand_over'),", 'hand_over: [],'),
       cluster(

@@ -7,12 +7,12 @@ const OLD_MAIN = 'switchover/go-back/accept-go-back.ts';
 export const MUTANTS_OF_GOING_BACK: Readonly<Record<string, Mutant>> = {
   back_with_gap: {
     what: 'safety.md#going-back: main gives the grant although its list lacks rows',
-    plot: 'goesBack',
+    scenario: 'goesBack',
     edits: [cluster(MAIN, '    requireComplete(list.gaps);\n', ''), cluster(OLD_MAIN, ' || list.gaps.length > 0', '')],
   },
   back_list_ends_early: {
     what: "safety.md#going-back: main's last list ends where its WAL ended before it was shut",
-    plot: 'goesBack',
+    scenario: 'goesBack',
     edits: [
       cluster(
         MAIN,
@@ -23,12 +23,12 @@ export const MUTANTS_OF_GOING_BACK: Readonly<Record<string, Mutant>> = {
   },
   back_after_adding: {
     what: 'safety.md#going-back: main goes back although rows were added to it',
-    plot: 'goesBackAgainstRejoin',
+    scenario: 'goesBackAgainstRejoin',
     edits: [cluster('switchover/go-back/check-go-back.ts', 'list.fork_lsn === fork)', 'list.fork_lsn === "")')],
   },
   back_during_rejoin: {
     what: 'safety.md#going-back: the old main rejoins while main goes back to it',
-    plot: 'goesBackAgainstRejoin',
+    scenario: 'goesBackAgainstRejoin',
     edits: [
       cluster('replication/rejoin-node.ts', 'if (isGoingBack(context))', 'if (false)'),
       cluster(OLD_MAIN, "['diverged',", "['cloning', 'diverged',"),
@@ -38,7 +38,7 @@ export const MUTANTS_OF_GOING_BACK: Readonly<Record<string, Mutant>> = {
   },
   back_list_too_early: {
     what: "safety.md#going-back: main's list counts as lost rows before the old main is promoted",
-    plot: 'goesBack',
+    scenario: 'goesBack',
     edits: [cluster('replication/lost-rows/swap-lists.ts', '({ id }) => promotionIds.includes(id)', '() => true')],
   },
 };

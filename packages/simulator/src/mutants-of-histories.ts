@@ -4,7 +4,7 @@ import { cluster, type Mutant } from './mutant.ts';
 export const MUTANTS_OF_HISTORIES: Readonly<Record<string, Mutant>> = {
   history_check: {
     what: 'safety.md#following-main: a server follows whoever is main',
-    plot: null,
+    scenario: null,
     edits: [
       cluster(
         'replication/attach-to-main.ts',
@@ -15,7 +15,7 @@ export const MUTANTS_OF_HISTORIES: Readonly<Record<string, Mutant>> = {
   },
   whole_list: {
     what: 'safety.md#promotions: a new main tells a list of promotions with a gap',
-    plot: 'newMainRestarts',
+    scenario: 'newMainRestarts',
     edits: [
       cluster(
         'observing/promotions.ts',
@@ -28,7 +28,7 @@ export const MUTANTS_OF_HISTORIES: Readonly<Record<string, Mutant>> = {
   },
   newest_list: {
     what: "safety.md#promotions: a server is judged by a list that main said before that server's own end was known",
-    plot: 'mainCrashesAgain',
+    scenario: 'mainCrashesAgain',
     edits: [
       cluster(
         'replication/attach-to-main.ts',
@@ -39,7 +39,7 @@ export const MUTANTS_OF_HISTORIES: Readonly<Record<string, Mutant>> = {
   },
   unwritten_fork: {
     what: "safety.md#histories: a fork that only PostgreSQL's own history knows does not count",
-    plot: 'promotedByHand',
+    scenario: 'promotedByHand',
     edits: [cluster('observing/own-standing.ts', 'mainsForks: asForks(forks),', 'mainsForks: [],')],
   },
 };

@@ -4,17 +4,17 @@ import { failover, type Mutant } from './mutant.ts';
 export const MUTANTS_OF_ISOLATION: Readonly<Record<string, Mutant>> = {
   no_witness: {
     what: 'safety.md#isolation: a secondary that reaches no witness takes over',
-    plot: 'secondaryIsUnplugged',
+    scenario: 'secondaryIsUnplugged',
     edits: [failover('blockers/isolation-blockers.ts', 'return when(matters,', 'return when(matters && false,')],
   },
   counted_anew: {
     what: "safety.md#isolation: main's silence is not counted anew when the network returns",
-    plot: 'secondaryIsUnplugged',
+    scenario: 'secondaryIsUnplugged',
     edits: [failover('decision/witnesses.ts', 'isLong ? nowMs :', 'isLong && false ? nowMs :')],
   },
   other_path: {
     what: 'safety.md#isolation: a secondary takes over from a main that answers at another address',
-    plot: 'onlyLinkIsCut',
+    scenario: 'onlyLinkIsCut',
     edits: [
       failover('blockers/isolation-blockers.ts', 'address === null ||', 'address !== "" ||'),
       failover('decision/silence.ts', ', isolation?.mainHeardElsewhereMs]', ']'),

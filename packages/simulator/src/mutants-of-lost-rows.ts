@@ -8,27 +8,27 @@ const DECIDING = 'decision/auto-rejoin.ts';
 export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   list_with_gap: {
     what: 'failover.md#rows-of-the-old-main: a server repairs itself although its list lacks rows',
-    plot: null,
+    scenario: null,
     edits: [cluster('replication/come-back.ts', 'isComplete: list.gaps.length === 0', 'isComplete: true')],
   },
   added_twice: {
     what: 'failover.md#add-a-row-to-main: a second click adds the row again',
-    plot: null,
+    scenario: null,
     edits: [cluster(ADDING, 'if (before !== null) return before;', '')],
   },
   parent_of_stranger: {
     what: 'failover.md#add-a-row-to-main: a row keeps the old key of the row to which it refers',
-    plot: null,
+    scenario: null,
     edits: [cluster(ADDING, 'added.new_key?.[theirs] ?? old[own]', 'old[own]')],
   },
   change_overwritten: {
     what: "failover.md#add-a-row-to-main: a row replaces main's own change",
-    plot: null,
+    scenario: null,
     edits: [cluster(ADDING, '!row.is_changed_on_main && differing', 'differing')],
   },
   business_row_dropped: {
     what: 'safety.md#rejoin: without an arbiter, a server with business rows rejoins by itself',
-    plot: 'oldMainReturns',
+    scenario: 'oldMainReturns',
     edits: [
       failover(DECIDING, '!hasArbiter && list?.isHarmless !== true', 'false'),
       failover(DECIDING, "=== 'always' && hasArbiter", "=== 'always'"),
@@ -36,7 +36,7 @@ export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   },
   main_not_asked: {
     what: 'safety.md#rejoin: without an arbiter, a server rejoins a main that takes no writes',
-    plot: 'newMainIsAway',
+    scenario: 'newMainIsAway',
     edits: [
       failover(DECIDING, '!hasArbiter && !mainTakesWrites', 'false'),
       cluster('replication/come-back.ts', '!context.arbiter.configured && ', 'false && '),
@@ -44,22 +44,22 @@ export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   },
   rows_not_merged: {
     what: 'safety.md#merging-radius-rows: a server rejoins before main has its RADIUS rows',
-    plot: 'oldMainReturns',
+    scenario: 'oldMainReturns',
     edits: [failover(DECIDING, "list.merge === 'due'", 'false')],
   },
   refusal_ignored: {
     what: 'safety.md#merging-radius-rows: a server rejoins although main has refused a row',
-    plot: 'oldMainReturns',
+    scenario: 'oldMainReturns',
     edits: [failover(DECIDING, "list.merge === 'refused'", 'false')],
   },
   counter_lowered: {
     what: "safety.md#merging-radius-rows: the old main's counter replaces a higher one",
-    plot: 'oldMainReturns',
+    scenario: 'oldMainReturns',
     edits: [cluster(MERGING, 'countOf(old, name) > countOf(main, name)', 'true')],
   },
   session_reopened: {
     what: "safety.md#merging-radius-rows: the old main's open session replaces an ended one",
-    plot: 'oldMainReturns',
+    scenario: 'oldMainReturns',
     edits: [cluster(MERGING, ' || old[name] === null', ''), cluster(MERGING, 'hasStop(old) && !hasStop(main)', 'true')],
   },
 };

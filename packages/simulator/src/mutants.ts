@@ -20,20 +20,20 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   ...MUTANTS_OF_GOING_BACK,
   hand_out_waits: {
     what: 'safety.md#leavers: main stops handing out a new secret while its node.json hangs',
-    plot: 'secretIsMissed',
+    scenario: 'secretIsMissed',
     edits: [cluster('membership/rotation/watch-rotation.ts', 'CONFIRM_LIMIT_MS = 500', 'CONFIRM_LIMIT_MS = Infinity')],
   },
   ...MUTANTS_OF_CANDIDATES,
   lease_margin: {
     what: 'safety.md#lease: main goes on to the very end of its lease',
-    plot: 'panelHangs',
+    scenario: 'panelHangs',
     edits: [
       failover('decision/lease.ts', 'return Math.max(1_000, Math.floor(leaseTtlMs / 10));', 'return leaseTtlMs * 0;'),
     ],
   },
   promise: {
     what: 'safety.md#arbiter-away: a secondary forgets its promise at once',
-    plot: 'arbiterAwayForMain',
+    scenario: 'arbiterAwayForMain',
     edits: [
       cluster(
         'lease/promises.ts',
@@ -44,7 +44,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   grant: {
     what: 'safety.md#grant: main takes writes again although its candidate did not say "discarded"',
-    plot: 'grantInTheDark',
+    scenario: 'grantInTheDark',
     edits: [
       cluster(
         'switchover/await-new-main.ts',
@@ -55,7 +55,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   durability_revision: {
     what: 'safety.md#lease: the lease is taken by what the arbiter says now, not by what the decision was based on',
-    plot: 'decidedLongAgo',
+    scenario: 'decidedLongAgo',
     edits: [
       cluster(
         'lease/hold-lease.ts',
@@ -66,7 +66,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   decided_long_ago: {
     what: 'safety.md#lease: the lease is taken by what the arbiter said after the check, while the disk hung',
-    plot: 'decidedLongAgo',
+    scenario: 'decidedLongAgo',
     edits: [
       cluster(
         'promotion/take-lease-step.ts',
@@ -77,18 +77,18 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   guard: {
     what: 'safety.md#guard: there is none',
-    plot: 'panelHangs',
+    scenario: 'panelHangs',
     edits: [cluster('lease/hold-lease.ts', 'await context.guard.keep(deadlineMs)', 'true')],
   },
   guard_late: {
     what: 'safety.md#guard: a writer takes its lease before there is a guard beside it',
-    plot: 'panelDiesAtStart',
+    scenario: 'panelDiesAtStart',
     edits: [cluster('lease/hold-lease.ts', 'await guardFirst(context, membership, ttlMsAsked);', 'void guardFirst;')],
   },
   ...MUTANTS_OF_HISTORIES,
   returned_unasked: {
     what: 'safety.md#returned-main: a main whose machine was started anew does not ask what the others hold',
-    plot: 'diskHadLied',
+    scenario: 'diskHadLied',
     edits: [
       failover(
         'decision/returned-main.ts',
@@ -99,7 +99,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   standby_signal: {
     what: "safety.md#fail-safe: no standby.signal lies in main's data directory",
-    plot: 'crashesThenLosesPower',
+    scenario: 'crashesThenLosesPower',
     edits: [
       cluster('promotion/record-promotion.ts', 'await context.replication.writeStandbySignal();', ''),
       cluster('tick/perform-decision.ts', 'await context.replication.writeStandbySignal();', ''),
@@ -118,12 +118,12 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   lost_wal: {
     what: 'safety.md#fresh: a standby that has lost acknowledged writes is judged by the limits for a lag',
-    plot: 'standbyIsSetBack',
+    scenario: 'standbyIsSetBack',
     edits: [failover('blockers/data-blockers.ts', 'if (bytes === 0)', 'if (bytes >= 0)')],
   },
   freshness: {
     what: 'safety.md#fresh: nobody looks at how long main has written unheard',
-    plot: 'linkCutForLong',
+    scenario: 'linkCutForLong',
     edits: [
       failover(
         'blockers/data-blockers.ts',
@@ -134,7 +134,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   own_absence: {
     what: 'safety.md#fresh: a server that was away for long counts as one that was there',
-    plot: 'secondaryWasOff',
+    scenario: 'secondaryWasOff',
     edits: [
       cluster(
         'observing/save-mains-end.ts',
@@ -145,7 +145,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   names_before_record: {
     what: 'safety.md#durability: the record names a standby only after commits wait for it',
-    plot: 'namesAreWidened',
+    scenario: 'namesAreWidened',
     edits: [
       cluster(
         'replication/change-durability.ts',
@@ -156,12 +156,12 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   busy_is_lost: {
     what: 'safety.md#durability: a standby that is a moment behind a busy main counts as lost',
-    plot: null,
+    scenario: null,
     edits: [cluster('replication/change-durability.ts', 'memory.synchronous?.currentLsn ?? null', 'null')],
   },
   promise_in_emergency: {
     what: 'safety.md#arbiter-away: nobody looks at a running promise before a lease or a term is taken',
-    plot: 'arbiterAwayForMain',
+    scenario: 'arbiterAwayForMain',
     edits: [
       cluster('promotion/take-lease-step.ts', 'refuseWhilePromised(context);\n  if', 'if'),
       failover(
@@ -173,14 +173,14 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   promise_from_answer: {
     what: 'safety.md#arbiter-away: a promise counts from its answer, and not from before the question',
-    plot: 'promisesAreSlow',
+    scenario: 'promisesAreSlow',
     edits: [
       cluster('lease/promises.ts', 'contact.promiseAskedMs = askedMs;', 'contact.promiseAskedMs = bootMs(context);'),
     ],
   },
   late_promotion: {
     what: 'safety.md#grant: a promotion counts although it ended after the grant had run out',
-    plot: 'candidateSleeps',
+    scenario: 'candidateSleeps',
     edits: [
       cluster(
         'switchover/switchover-candidate.ts',
@@ -191,7 +191,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   back_unasked: {
     what: 'safety.md#terms: a main that took no writes for long goes back although nobody answers',
-    plot: 'takesBackTooLate',
+    scenario: 'takesBackTooLate',
     edits: [
       cluster(
         'switchover/take-back-steps.ts',
@@ -202,7 +202,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   outvoted: {
     what: 'safety.md#terms: the "no" of one server counts less than the "yes" of another',
-    plot: 'oneHasNotHeard',
+    scenario: 'oneHasNotHeard',
     edits: [
       cluster(
         'promotion/resume-main.ts',
@@ -214,7 +214,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   record_later: {
     what: 'safety.md#promotion: an operation begins before its record is on disk',
-    plot: null,
+    scenario: null,
     edits: [
       cluster(
         'operations/operation-record.ts',
@@ -225,17 +225,17 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   source_kept: {
     what: 'safety.md#histories: PostgreSQL of a secondary that was promoted by hand follows main without a comparison',
-    plot: 'promotedByHand',
+    scenario: 'promotedByHand',
     edits: [cluster('peers/fence-database.ts', 'await forgetSource(context);', 'void forgetSource;')],
   },
   resume_unguarded: {
     what: 'safety.md#guard: a main promotes itself again without a guard',
-    plot: 'guardHasEnded',
+    scenario: 'guardHasEnded',
     edits: [cluster('promotion/resume-main.ts', 'await requireGuard(context, deadlineMs);', 'void requireGuard;')],
   },
   removed_late: {
     what: 'safety.md#leavers: a member is removed, and the arbiter still lets it become main',
-    plot: 'removedUnheard',
+    scenario: 'removedUnheard',
     edits: [
       cluster(
         'membership/remove-node.ts',
@@ -246,7 +246,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   absence_forgotten: {
     what: 'safety.md#fresh: what main wrote while this server was away counts as new',
-    plot: 'secondaryWasOff',
+    scenario: 'secondaryWasOff',
     edits: [
       failover(
         'replication/end-of-wal.ts',
@@ -257,19 +257,19 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   },
   disk_of_old_main: {
     what: 'safety.md#terms: an old main whose disk hangs goes on taking writes beside the new one',
-    plot: 'oneHasNotHeard',
+    scenario: 'oneHasNotHeard',
     edits: [
       cluster('peers/meet-term.ts', '  await fenceWithoutRecord(context, recorded);', 'void fenceWithoutRecord;'),
     ],
   },
   promoted_again: {
     what: 'safety.md#lease: a server whose guard ended its promotion begins another one without a lease',
-    plot: 'promotionIsInterrupted',
+    scenario: 'promotionIsInterrupted',
     edits: [cluster('promotion/promote-database.ts', '  requireLeaveToWrite(context);', 'void requireLeaveToWrite;')],
   },
   promoted_beside: {
     what: 'safety.md#terms: a promotion that a crash has ended begins again beside a newer main',
-    plot: 'secondChoice',
+    scenario: 'secondChoice',
     edits: [
       cluster(
         'promotion/promote-database.ts',

@@ -8,20 +8,20 @@ test.each([
   ['--faults 0,2', '--faults and --inspect need --replay.'],
   ['--inspect', '--faults and --inspect need --replay.'],
   ['--slip constructor', 'There is no mutant "constructor".'],
-  ['--plot toString', 'There is no plot "toString".'],
+  ['--plot toString', 'There is no scenario "toString".'],
 ])('%s is refused', (line, sentence) => {
   expect(() => readOptions(line.split(' '))).toThrow(sentence);
 });
 
-test('a mutant brings its own plot', () => {
-  expect(readOptions(['--slip', 'other_version']).plot).toBe('otherVersion');
+test('a mutant brings its own scenario', () => {
+  expect(readOptions(['--slip', 'other_version']).scenario).toBe('otherVersion');
 });
 
 test.each([
-  { faults: [0, 2], mutant: null, plot: null },
-  { faults: [], mutant: null, plot: 'panelHangs' },
-  { faults: [1], mutant: 'other_version', plot: 'panelHangs' },
-] as const)('the printed command names the same story: faults $faults, mutant $mutant, plot $plot', (story) => {
+  { faults: [0, 2], mutant: null, scenario: null },
+  { faults: [], mutant: null, scenario: 'panelHangs' },
+  { faults: [1], mutant: 'other_version', scenario: 'panelHangs' },
+] as const)('the printed command names the same story: faults $faults, mutant $mutant, scenario $scenario', (story) => {
   const args = replayCommand(4711, story.faults, story).split(' ').slice(2);
   expect(readOptions(args)).toMatchObject({ replay: 4711, ...story });
 });

@@ -2,7 +2,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { listRecordedRuns } from './recorded-runs.ts';
-import { PLOTS, type PlotName } from './schedule/plots.ts';
+import { SCENARIOS, type ScenarioName } from './schedule/scenarios.ts';
 import { MUTANTS } from './mutants.ts';
 
 export const USAGE = `pnpm sim --seeds 1000 [--from 1] [--cores 2] [--slip NAME] [--plot NAME]
@@ -15,7 +15,7 @@ pnpm sim --scenarios              writes the transcripts again; read the differe
 pnpm sim --slips [--seeds 400]    whether each mutant is noticed, and after how many schedules
 pnpm sim --reach [--seeds 400]    which share of packages/cluster the schedules run
 mutants (--slip): ${Object.keys(MUTANTS).join(', ')}
-plots: ${Object.keys(PLOTS).join(', ')}`;
+scenarios (--plot): ${Object.keys(SCENARIOS).join(', ')}`;
 
 const OPTIONS = {
   seeds: { type: 'string', default: '200' },
@@ -37,7 +37,7 @@ const OPTIONS = {
 export type Options = ReturnType<typeof readOptions>;
 
 /**
- * Returns the checked options. Without `--plot`, a mutant brings its own plot.
+ * Returns the checked options. Without `--plot`, a mutant brings its own scenario.
  *
  * @throws Error with one sentence, if an argument is wrong. A replay of another story would report "nothing broken".
  */
@@ -54,8 +54,8 @@ export function readOptions(args: readonly string[]) {
     throw new Error(`There is no recorded run "${values.recorded}".`);
   }
   if (mutant !== null && !Object.hasOwn(MUTANTS, mutant)) throw new Error(`There is no mutant "${mutant}".`);
-  const plot = values.plot ?? MUTANTS[mutant ?? '']?.plot ?? null;
-  if (plot !== null && !isPlot(plot)) throw new Error(`There is no plot "${plot}".`);
+  const scenario = values.plot ?? MUTANTS[mutant ?? '']?.scenario ?? null;
+  if (scenario !== null && !isScenario(scenario)) throw new Error(`There is no scenario "${scenario}".`);
   return {
     ...values,
     seeds: readCount('--seeds', values.seeds),
@@ -65,12 +65,12 @@ export function readOptions(args: readonly string[]) {
     faults: faults === undefined ? null : readFaults(faults),
     mutant,
     allMutants: values.slips,
-    plot,
+    scenario,
   };
 }
 
-function isPlot(name: string): name is PlotName {
-  return Object.hasOwn(PLOTS, name);
+function isScenario(name: string): name is ScenarioName {
+  return Object.hasOwn(SCENARIOS, name);
 }
 
 function readCount(option: string, text: string): number {
@@ -84,15 +84,15 @@ function readFaults(text: string): number[] {
   return text.split(',').map(Number);
 }
 
-/** Returns the command that repeats a story. The seed alone is not enough: a mutant and a plot change the story too. */
+/** Returns the command that repeats a story. The seed alone is not enough: a mutant and a scenario change the story too. */
 export function replayCommand(
   seed: number,
   faults: readonly number[],
-  { mutant, plot }: Pick<Options, 'mutant' | 'plot'>,
+  { mutant, scenario }: Pick<Options, 'mutant' | 'scenario'>,
 ): string {
   return [
     `pnpm sim --replay ${String(seed)} --faults ${faults.length === 0 ? 'none' : faults.join(',')}`,
     ...(mutant === null ? [] : [`--slip ${mutant}`]),
-    ...(plot === null ? [] : [`--plot ${plot}`]),
+    ...(scenario === null ? [] : [`--plot ${scenario}`]),
   ].join(' ');
 }

@@ -1,5 +1,5 @@
 /** Runs one seed after the other. */
-import type { PlotName } from './schedule/plots.ts';
+import type { ScenarioName } from './schedule/scenarios.ts';
 import { simulate } from './simulate.ts';
 
 interface Broken {
@@ -22,7 +22,7 @@ export interface ManyResult {
 export async function simulateMany(
   first: number,
   isEnough: (result: ManyResult) => boolean,
-  plot: PlotName | null = null,
+  scenario: ScenarioName | null = null,
 ): Promise<ManyResult> {
   const callers = Error.stackTraceLimit;
   // The panels throw many faults, and each costs ten times as much with the list of its callers.
@@ -30,7 +30,7 @@ export async function simulateMany(
   let result: ManyResult = { count: 0, lastedMs: 0, broken: [] };
   while (!isEnough(result)) {
     const seed = first + result.count;
-    const { violation, lastedMs } = await simulate(seed, { plot });
+    const { violation, lastedMs } = await simulate(seed, { scenario });
     result = {
       count: result.count + 1,
       lastedMs: result.lastedMs + lastedMs,

@@ -1,14 +1,14 @@
 /** Runs many seeds, on several cores at the same time. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { PlotName } from './schedule/plots.ts';
+import type { ScenarioName } from './schedule/scenarios.ts';
 import type { ManyResult } from './simulate-many.ts';
 
 /** Seeds that follow each other. */
 export interface Batch {
   readonly from: number;
   readonly seeds: number;
-  readonly plot: PlotName | null;
+  readonly scenario: ScenarioName | null;
 }
 
 /** A worker gets so many seeds at once. They take some seconds, so all workers end at about the same time. */
@@ -28,7 +28,7 @@ export async function simulateOnCores(
   let next = all.from;
   const work = async (worker: Worker): Promise<void> => {
     while (next < end) {
-      const batch: Batch = { from: next, seeds: Math.min(batchSeeds, end - next), plot: all.plot };
+      const batch: Batch = { from: next, seeds: Math.min(batchSeeds, end - next), scenario: all.scenario };
       next += batch.seeds;
       worker.postMessage(batch);
       const [result] = (await once(worker, 'message')) as [ManyResult];

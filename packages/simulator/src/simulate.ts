@@ -11,7 +11,7 @@ import { createWorld } from './world/create-world.ts';
 import { place } from './schedule/fault.ts';
 import { ARBITER } from './world/network.ts';
 import { makeSchedule, type Schedule } from './schedule/make-schedule.ts';
-import type { PlotName } from './schedule/plots.ts';
+import type { ScenarioName } from './schedule/scenarios.ts';
 import { boot, wake } from './world/power.ts';
 import { compare, needsRepair, repair } from './world/repair.ts';
 import { strike } from './world/strike.ts';
@@ -38,7 +38,7 @@ export interface RunResult {
 interface Story {
   readonly trace?: Trace;
   /** A situation in which the faults are chosen. null: any. */
-  readonly plot?: PlotName | null;
+  readonly scenario?: ScenarioName | null;
   /** Only the faults with these places in the schedule happen. null: all of them. */
   readonly only?: readonly number[] | null;
 }
@@ -48,8 +48,8 @@ export function simulate(seed: number, { trace = () => undefined, ...story }: St
   return runSchedule(seed, scheduleOf(seed, story), trace);
 }
 
-export function scheduleOf(seed: number, { plot = null, only = null }: Story): Schedule {
-  const schedule = makeSchedule(seed, plot);
+export function scheduleOf(seed: number, { scenario = null, only = null }: Story): Schedule {
+  const schedule = makeSchedule(seed, scenario);
   return { ...schedule, faults: schedule.faults.filter((_, index) => only?.includes(index) ?? true) };
 }
 

@@ -22,14 +22,14 @@ export async function tryMutants(from: number, seeds: number, tell: (line: strin
 
 /** Returns the first seed that breaks a promise with this mutant, and none without it. null: there is none below `end`. */
 async function findSeed(name: string, from: number, end: number): Promise<number | null> {
-  const plot = MUTANTS[name]?.plot ?? null;
+  const scenario = MUTANTS[name]?.scenario ?? null;
   for (let next = from; next < end;) {
     const options = ['--slip', name, '--seeds', String(end - next), '--from', String(next)];
     const command = new URL('command.ts', import.meta.url).pathname;
     const { stdout } = spawnSync(process.execPath, [command, ...options], { encoding: 'utf8' });
     const seed = /^seed (\d+):/m.exec(stdout)?.[1];
     if (seed === undefined) return null;
-    if ((await simulate(Number(seed), { plot })).violation === null) return Number(seed);
+    if ((await simulate(Number(seed), { scenario })).violation === null) return Number(seed);
     next = Number(seed) + 1;
   }
   return null;

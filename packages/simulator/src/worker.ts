@@ -9,6 +9,6 @@ import type { Batch } from './simulate-on-cores.ts';
 if (parentPort === null) throw new Error('This file runs only as a worker.');
 const { simulateMany } = await import('./simulate-many.ts');
 
-for await (const [{ from, seeds, plot }] of on(parentPort, 'message') as AsyncIterable<[Batch]>) {
-  parentPort.postMessage(await simulateMany(from, ({ count }) => count >= seeds, plot));
+for await (const [{ from, seeds, scenario }] of on(parentPort, 'message') as AsyncIterable<[Batch]>) {
+  parentPort.postMessage(await simulateMany(from, ({ count }) => count >= seeds, scenario));
 }

@@ -4,9 +4,9 @@ import type { StepName } from '@proxpanel/failover/operations/plans';
 import { ARBITER } from '../world/network.ts';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';
-import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
-import { anyPlacement } from './plots-of-upkeep.ts';
-import { PLOTS, type PlotName } from './plots.ts';
+import { SCENARIOS_OF_LIFECYCLE } from './scenarios-of-lifecycle.ts';
+import { anyPlacement } from './scenarios-of-upkeep.ts';
+import { SCENARIOS, type ScenarioName } from './scenarios.ts';
 import { createRandom, type Random } from './random.ts';
 
 export interface Schedule {
@@ -18,18 +18,18 @@ export interface Schedule {
   readonly brokenPlaces?: readonly number[];
 }
 
-/** The share of schedules that have a plot (see plots.ts). In the others all faults are random. */
-const PLOT_RATE = 0.3;
+/** The share of schedules that have a scenario (see scenarios.ts). In the others all faults are random. */
+const SCENARIO_RATE = 0.3;
 /** This share comes on top: random faults would rarely make a whole lifecycle. */
 const LIFECYCLE_RATE = 0.12;
 
-/** @param plot a situation for the schedule. null: the seed decides. */
-export function makeSchedule(seed: number, plot: PlotName | null): Schedule {
+/** @param scenario a situation for the schedule. null: the seed decides. */
+export function makeSchedule(seed: number, scenario: ScenarioName | null): Schedule {
   const random = createRandom(seed ^ 0x5eed);
-  const isLifecycle = plot === null && random.chance(LIFECYCLE_RATE);
-  const names = Object.keys(isLifecycle ? PLOTS_OF_LIFECYCLE : PLOTS) as PlotName[];
-  const name = plot ?? (isLifecycle || random.chance(PLOT_RATE) ? random.pick(names) : null);
-  const schedule = name === null ? makeRandom(random) : makePlotted(random, name);
+  const isLifecycle = scenario === null && random.chance(LIFECYCLE_RATE);
+  const names = Object.keys(isLifecycle ? SCENARIOS_OF_LIFECYCLE : SCENARIOS) as ScenarioName[];
+  const name = scenario ?? (isLifecycle || random.chance(SCENARIO_RATE) ? random.pick(names) : null);
+  const schedule = name === null ? makeRandom(random) : makeFromScenario(random, name);
   const faults = [...schedule.faults, ...makeMore(random, schedule)].map(({ atMs, fault }) => ({
     atMs: Math.min(atMs, schedule.peaceMs - 1),
     fault,
@@ -62,23 +62,23 @@ function chooseBroken(random: Random, { nodes, hasArbiter }: WorldConfig): reado
   return hasArbiter ? random.pick([[node], [ARBITER], [ARBITER, node]]) : [node];
 }
 
-function makePlotted(random: Random, name: PlotName): Schedule {
-  const plot = PLOTS[name](random);
+function makeFromScenario(random: Random, name: ScenarioName): Schedule {
+  const scenario = SCENARIOS[name](random);
   const drawn = makeConfig(random);
-  const mixed = { ...drawn, ...plot.config };
+  const mixed = { ...drawn, ...scenario.config };
   const auto = mixed.hasArbiter || drawn.settings.auto_failover;
-  const config = { ...mixed, settings: { ...drawn.settings, auto_failover: auto, ...plot.settings } };
-  const faults = plot.faults.filter(
+  const config = { ...mixed, settings: { ...drawn.settings, auto_failover: auto, ...scenario.settings } };
+  const faults = scenario.faults.filter(
     ({ fault }) => fault.kind !== 'cut' || (fault.from <= config.nodes && fault.to <= config.nodes),
   );
   if (random.chance(0.3)) {
-    const atMs = random.between(1_500, plot.lengthMs - 1_000);
-    faults.push({ atMs, fault: makeFault(random, config, plot.lengthMs) });
+    const atMs = random.between(1_500, scenario.lengthMs - 1_000);
+    faults.push({ atMs, fault: makeFault(random, config, scenario.lengthMs) });
   }
-  return { config, faults, peaceMs: plot.lengthMs };
+  return { config, faults, peaceMs: scenario.lengthMs };
 }
 
-/** No plot has such servers: each plot was made for one way to stop PostgreSQL. */
+/** No scenario has such servers: each scenario was made for one way to stop PostgreSQL. */
 const SUPERVISED = { isSupervised: true, canStart: false, runsScripts: false } as const;
 const SUPERVISED_RATE = 0.15;
 

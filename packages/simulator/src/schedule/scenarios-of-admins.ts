@@ -1,9 +1,9 @@
-/** Plots in which an admin presses a button after something has been wrong for a while. */
-import { at, cut, LONG_MS, type Plot } from './plot.ts';
+/** Scenarios in which an admin presses a button after something has been wrong for a while. */
+import { at, cut, LONG_MS, type Scenario } from './scenario.ts';
 import type { Random } from './random.ts';
 
 /** Main's archiver hangs. If it has hung for long, a planned change is refused. Otherwise the stop of PostgreSQL waits for it. */
-function archiverHangs(random: Random): Plot {
+function archiverHangs(random: Random): Scenario {
   const startMs = random.between(1_500, 3_000);
   const changeMs = startMs + random.between(0, 25_000);
   return {
@@ -18,7 +18,7 @@ function archiverHangs(random: Random): Plot {
 }
 
 /** Without an arbiter, commits wait for a standby that is away. An admin lets them go on. */
-function standbyIsLost(random: Random): Plot {
+function standbyIsLost(random: Random): Scenario {
   const startMs = random.between(4_000, 6_000);
   // Main notices the loss after 10 s. Until then it refuses.
   const pressedMs = startMs + random.between(9_000, 16_000);
@@ -34,7 +34,7 @@ function standbyIsLost(random: Random): Plot {
 }
 
 /** An admin promotes a server that has missed a new secret. Main's disk hangs when the links work again. */
-function secretIsMissed(random: Random): Plot {
+function secretIsMissed(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const healMs = startMs + random.between(27_000, 30_000);
   const again = random.chance(0.5) ? [at(healMs - 400, { kind: 'pressed', button: 'rotate_secret' })] : [];
@@ -57,7 +57,7 @@ function secretIsMissed(random: Random): Plot {
  * Main removes a server that does not hear of its removal. When main's lease ends, the removed server can still reach the
  * arbiter.
  */
-function removedUnheard(random: Random): Plot {
+function removedUnheard(random: Random): Scenario {
   const startMs = random.between(3_500, 6_000);
   return {
     config: { hasArbiter: true, nodes: 3 },
@@ -73,7 +73,7 @@ function removedUnheard(random: Random): Plot {
 }
 
 /** Main is dead. An admin promotes one secondary while the other one takes over by itself. */
-function chosenDuringFailover(random: Random): Plot {
+function chosenDuringFailover(random: Random): Scenario {
   const startMs = random.between(4_000, 6_000);
   return {
     config: { nodes: 3 },
@@ -86,7 +86,7 @@ function chosenDuringFailover(random: Random): Plot {
   };
 }
 
-export const PLOTS_OF_ADMINS = {
+export const SCENARIOS_OF_ADMINS = {
   chosenDuringFailover,
   removedUnheard,
   archiverHangs,

@@ -1,9 +1,9 @@
-/** Plots in which main is lost, and the other server must not take over (see plots.ts). */
-import { at, LONG_MS, type Plot } from './plot.ts';
+/** Scenarios in which main is lost, and the other server must not take over (see scenarios.ts). */
+import { at, LONG_MS, type Scenario } from './scenario.ts';
 import type { Random } from './random.ts';
 
 /** One of the servers gets a version that cannot work with the other one's, and then main is lost. */
-function otherVersion(random: Random): Plot {
+function otherVersion(random: Random): Scenario {
   const startMs = random.between(4_000, 7_000);
   return {
     config: { nodes: 2 },
@@ -16,4 +16,4 @@ function otherVersion(random: Random): Plot {
   };
 }
 
-export const PLOTS_OF_CANDIDATES = { otherVersion } as const;
+export const SCENARIOS_OF_CANDIDATES = { otherVersion } as const;

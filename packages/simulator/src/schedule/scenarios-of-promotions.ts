@@ -1,11 +1,11 @@
-/** Plots in which servers are promoted at bad moments: too late, twice, by hand, or without a guard (see plots.ts). */
-import { at, cut, LONG_MS, trap, type Plot } from './plot.ts';
+/** Scenarios in which servers are promoted at bad moments: too late, twice, by hand, or without a guard (see scenarios.ts). */
+import { at, cut, LONG_MS, trap, type Scenario } from './scenario.ts';
 import type { Random } from './random.ts';
 
 const CALM = { max_failover_lag_bytes: 'no_limit', durability: 'async' } as const;
 
 /** The cluster is new, and main takes its first lease. In this moment its panel dies. */
-function panelDiesAtStart(random: Random): Plot {
+function panelDiesAtStart(random: Random): Scenario {
   const calls = random.between(1, 60);
   return {
     config: { hasArbiter: true, nodes: 2, leaseTtlMs: 3_000, isNew: true },
@@ -20,7 +20,7 @@ function panelDiesAtStart(random: Random): Plot {
 }
 
 /** Main has promoted itself again a moment ago. Now an admin makes server 2 main, which loses its power at once. */
-function newMainRestarts(random: Random): Plot {
+function newMainRestarts(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const changeMs = startMs + random.between(1_000, 3_000);
   return {
@@ -36,7 +36,7 @@ function newMainRestarts(random: Random): Plot {
 }
 
 /** An admin makes server 2 main, and takes that back at once. */
-function thereAndBack(random: Random): Plot {
+function thereAndBack(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const backMs = startMs + random.between(500, 2_500);
   return {
@@ -52,7 +52,7 @@ function thereAndBack(random: Random): Plot {
 }
 
 /** Main gets a new lease and promotes itself again. It crashes at once, while the panel of its secondary hangs. */
-function mainCrashesAgain(random: Random): Plot {
+function mainCrashesAgain(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const backMs = startMs + random.between(3_500, 5_000);
   return {
@@ -68,7 +68,7 @@ function mainCrashesAgain(random: Random): Plot {
 }
 
 /** Main lives by the promises of its secondary. Their answers take long, and then the link is cut. */
-function promisesAreSlow(random: Random): Plot {
+function promisesAreSlow(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   return {
     config: { hasArbiter: true, nodes: 2, leaseTtlMs: 10_000 },
@@ -83,7 +83,7 @@ function promisesAreSlow(random: Random): Plot {
 }
 
 /** Main is read-only for a planned change, and its panel dies. Before it is back, an admin makes the other server main. */
-function takesBackTooLate(random: Random): Plot {
+function takesBackTooLate(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const step = random.pick(['hand_over', 'await_grant'] as const);
   return {
@@ -104,7 +104,7 @@ function takesBackTooLate(random: Random): Plot {
  * still main. Server 2 has not heard of the new one. Or nothing crashes, but the disk with node.json hangs when the old main hears
  * of the new one.
  */
-function oneHasNotHeard(random: Random): Plot {
+function oneHasNotHeard(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   // The new main first waits 20 s for an answer of the old one.
   const healMs = startMs + random.between(28_000, 32_000);
@@ -127,7 +127,7 @@ function oneHasNotHeard(random: Random): Plot {
 }
 
 /** An admin makes server 2 main, whose PostgreSQL crashes in its promotion. So the admin makes server 3 main. */
-function secondChoice(random: Random): Plot {
+function secondChoice(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const choiceMs = startMs + random.between(500, 1_500);
   return {
@@ -148,7 +148,7 @@ function secondChoice(random: Random): Plot {
  * Main lets server 2 take over, whose machine sleeps in its promotion, for longer than main's permission lasts. Meanwhile an admin
  * makes main take its role back.
  */
-function candidateSleeps(random: Random): Plot {
+function candidateSleeps(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   return {
     config: { hasArbiter: false, nodes: 2, canStart: false },
@@ -165,7 +165,7 @@ function candidateSleeps(random: Random): Plot {
 }
 
 /** Somebody promotes the secondary by hand, and main crashes at the same time. Both are on timeline 2 then. */
-function promotedByHand(random: Random): Plot {
+function promotedByHand(random: Random): Scenario {
   const startMs = random.between(2_000, 5_000);
   return {
     config: { nodes: 2 },
@@ -179,7 +179,7 @@ function promotedByHand(random: Random): Plot {
 }
 
 /** The guard has shut main and has ended. Main promotes itself again, and its panel dies at once. */
-function guardHasEnded(random: Random): Plot {
+function guardHasEnded(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const backMs = startMs + random.between(3_200, 4_500);
   return {
@@ -196,7 +196,7 @@ function guardHasEnded(random: Random): Plot {
 }
 
 /** PostgreSQL of a new main crashes in its promotion. Before it is back, its lease has ended and another server is main. */
-function promotionIsInterrupted(random: Random): Plot {
+function promotionIsInterrupted(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const cutMs = startMs + random.between(3_500, 5_000);
   return {
@@ -213,7 +213,7 @@ function promotionIsInterrupted(random: Random): Plot {
 }
 
 /** PostgreSQL of main crashes and is promoted again. Then the machine loses its power, and boots beside a new main. */
-function crashesThenLosesPower(random: Random): Plot {
+function crashesThenLosesPower(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const diesMs = startMs + random.between(2_500, 5_000);
   return {
@@ -228,7 +228,7 @@ function crashesThenLosesPower(random: Random): Plot {
 }
 
 /** Main has a long lease, which the arbiter has lost. An admin makes server 2 main, and main still takes writes. */
-function leaseIsLong(random: Random): Plot {
+function leaseIsLong(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   return {
     config: { hasArbiter: true, nodes: 2, leaseTtlMs: 45_000 },
@@ -244,7 +244,7 @@ function leaseIsLong(random: Random): Plot {
 }
 
 /** Main loses its power. Then its standby is set back to a snapshot, and lacks writes that it had acknowledged. */
-function standbyIsSetBack(random: Random): Plot {
+function standbyIsSetBack(random: Random): Scenario {
   const savedMs = random.between(3_000, 6_000);
   const afterMs = random.between(3_000, 6_000);
   return {
@@ -258,7 +258,7 @@ function standbyIsSetBack(random: Random): Plot {
   };
 }
 
-export const PLOTS_OF_PROMOTIONS = {
+export const SCENARIOS_OF_PROMOTIONS = {
   panelDiesAtStart,
   newMainRestarts,
   thereAndBack,
@@ -274,4 +274,4 @@ export const PLOTS_OF_PROMOTIONS = {
   crashesThenLosesPower,
   leaseIsLong,
   standbyIsSetBack,
-} as const satisfies Readonly<Record<string, (random: Random) => Plot>>;
+} as const satisfies Readonly<Record<string, (random: Random) => Scenario>>;

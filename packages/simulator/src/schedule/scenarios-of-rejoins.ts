@@ -1,5 +1,5 @@
 /** Scenarios in which an old main may rejoin by itself (docs/safety.md#rejoin). */
-import { at, cut, type Plot } from './plot.ts';
+import { at, cut, type Scenario } from './scenario.ts';
 import type { Random } from './random.ts';
 
 const CUT_AT_MS = 3_000;
@@ -13,7 +13,7 @@ const LIMITLESS = {
 } as const;
 
 /** Main is cut off and replaced. When it is back, either server may be hit at any call of the list, the merge or the rejoin. */
-function oldMainReturns(random: Random): Plot {
+function oldMainReturns(random: Random): Scenario {
   const hasArbiter = random.chance(0.4);
   const traffic = random.pick(['radius', 'radius', 'radius', 'mostly_radius', 'mostly_radius', 'idle'] as const);
   const faults = [cut(CUT_AT_MS, 1, 2, CUT_MS)];
@@ -32,7 +32,7 @@ function oldMainReturns(random: Random): Plot {
 }
 
 /** A pause delays the rejoin, and the new main stops taking writes meanwhile. */
-function newMainIsAway(random: Random): Plot {
+function newMainIsAway(random: Random): Scenario {
   const kind = random.pick(['power_cut', 'database_killed'] as const);
   const faults = [
     cut(CUT_AT_MS, 1, 2, CUT_MS),
@@ -47,4 +47,4 @@ function newMainIsAway(random: Random): Plot {
   };
 }
 
-export const PLOTS_OF_REJOINS = { oldMainReturns, newMainIsAway } as const;
+export const SCENARIOS_OF_REJOINS = { oldMainReturns, newMainIsAway } as const;

@@ -1,7 +1,7 @@
 /** Scenarios in which main acts by itself: it releases a slot, or begins a switchover. */
 import type { Fault, PlannedFault } from './fault.ts';
 import type { PlacementFault } from './placement-fault.ts';
-import { at, cut, type Plot } from './plot.ts';
+import { at, cut, type Scenario } from './scenario.ts';
 import type { Random } from './random.ts';
 
 function placement(choice: PlacementFault['choice'], to: number, afterMs = 1_000): Fault {
@@ -9,7 +9,7 @@ function placement(choice: PlacementFault['choice'], to: number, afterMs = 1_000
 }
 
 /** A member is away until its slot fills main's disk. It may return at the release, or find main dead. */
-function slotFillsDisk(random: Random): Plot {
+function slotFillsDisk(random: Random): Scenario {
   const awayMs = random.between(35_000, 80_000);
   const faults = [
     at(1_000, { kind: 'small_wal_disks', sizeBytes: random.between(750, 850) * 1e6 }),
@@ -26,7 +26,7 @@ function slotFillsDisk(random: Random): Plot {
 }
 
 /** The preferred main dies, is repaired, and gets its role back. */
-function preferredMainReturns(random: Random): Plot {
+function preferredMainReturns(random: Random): Scenario {
   const faults = [
     at(2_500, placement('prefer', 1, random.between(1_000, 5_000))),
     at(random.between(2_600, 7_000), { kind: 'power_cut', node: 1, forMs: random.between(8_000, 14_000) }),
@@ -35,7 +35,7 @@ function preferredMainReturns(random: Random): Plot {
 }
 
 /** Something happens when a switchover is due, often while main's disk or link delays its start. */
-function switchoverIsDue(random: Random): Plot {
+function switchoverIsDue(random: Random): Scenario {
   const afterMs = random.between(2_000, 5_000);
   const dueMs = 4_000 + afterMs;
   const forMs = random.between(500, 6_000);
@@ -56,7 +56,7 @@ function switchoverIsDue(random: Random): Plot {
 }
 
 /** Main or its PostgreSQL dies, and a secondary must never be promoted automatically. */
-function manualOnlyMember(random: Random): Plot {
+function manualOnlyMember(random: Random): Scenario {
   const kind = random.pick(['power_cut', 'database_killed'] as const);
   const faults = [
     at(2_500, placement('never_promote', 2)),
@@ -70,4 +70,4 @@ export function anyPlacement(random: Random, node: number): Fault {
   return placement(choice, node, random.between(1_000, 8_000));
 }
 
-export const PLOTS_OF_UPKEEP = { slotFillsDisk, preferredMainReturns, switchoverIsDue, manualOnlyMember } as const;
+export const SCENARIOS_OF_UPKEEP = { slotFillsDisk, preferredMainReturns, switchoverIsDue, manualOnlyMember } as const;

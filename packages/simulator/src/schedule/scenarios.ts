@@ -1,22 +1,22 @@
 /**
- * Schedules with a plot. Each plot creates the situation for which one rule of docs/safety.md exists, at varying times.
+ * Schedules with a scenario. Each scenario creates the situation for which one rule of docs/safety.md exists, at varying times.
  * Random faults create it too rarely.
  */
-import { at, cut, LONG_MS, type Plot } from './plot.ts';
-import { PLOTS_OF_ADMINS } from './plots-of-admins.ts';
-import { PLOTS_OF_CANDIDATES } from './plots-of-candidates.ts';
-import { PLOTS_OF_GOING_BACK } from './plots-of-going-back.ts';
-import { PLOTS_OF_ISOLATION } from './plots-of-isolation.ts';
-import { PLOTS_OF_LIFECYCLE } from './plots-of-lifecycle.ts';
-import { PLOTS_OF_PROMOTIONS } from './plots-of-promotions.ts';
-import { PLOTS_OF_REJOINS } from './plots-of-rejoins.ts';
-import { PLOTS_OF_UPKEEP } from './plots-of-upkeep.ts';
+import { at, cut, LONG_MS, type Scenario } from './scenario.ts';
+import { SCENARIOS_OF_ADMINS } from './scenarios-of-admins.ts';
+import { SCENARIOS_OF_CANDIDATES } from './scenarios-of-candidates.ts';
+import { SCENARIOS_OF_GOING_BACK } from './scenarios-of-going-back.ts';
+import { SCENARIOS_OF_ISOLATION } from './scenarios-of-isolation.ts';
+import { SCENARIOS_OF_LIFECYCLE } from './scenarios-of-lifecycle.ts';
+import { SCENARIOS_OF_PROMOTIONS } from './scenarios-of-promotions.ts';
+import { SCENARIOS_OF_REJOINS } from './scenarios-of-rejoins.ts';
+import { SCENARIOS_OF_UPKEEP } from './scenarios-of-upkeep.ts';
 import type { Random } from './random.ts';
 
 const LIMITLESS = { max_failover_lag_bytes: 'no_limit' } as const;
 
 /** Main's panel hangs. The guard stops the writes as late as it may, and the other server takes over as early as it can. */
-function panelHangs(random: Random): Plot {
+function panelHangs(random: Random): Scenario {
   const startMs = random.between(2_000, 6_000);
   return {
     config: { hasArbiter: true, nodes: 2 },
@@ -30,7 +30,7 @@ function panelHangs(random: Random): Plot {
 }
 
 /** Main is the only server that cannot reach the arbiter. It continues with the promises of its secondaries. */
-function arbiterAwayForMain(random: Random): Plot {
+function arbiterAwayForMain(random: Random): Scenario {
   const startMs = random.between(2_000, 6_000);
   return {
     config: { hasArbiter: true },
@@ -44,7 +44,7 @@ function arbiterAwayForMain(random: Random): Plot {
 }
 
 /** A secondary makes a promise and restarts. After that, it cannot hear main any more. */
-function promiserRestarts(random: Random): Plot {
+function promiserRestarts(random: Random): Scenario {
   const startMs = random.between(2_000, 6_000);
   const restartMs = startMs + random.between(2_400, 5_500);
   return {
@@ -64,7 +64,7 @@ function promiserRestarts(random: Random): Plot {
  * A planned change. At about the time of the grant (main's permission to promote), the two servers lose their link, or the
  * candidate stops for a while.
  */
-function grantInTheDark(random: Random): Plot {
+function grantInTheDark(random: Random): Scenario {
   const startMs = random.between(1_500, 4_000);
   const arbiter = random.chance(0.4);
   const then = random.pick(['panel_killed', 'panel_hung', 'suspended', 'power_cut'] as const);
@@ -85,7 +85,7 @@ function grantInTheDark(random: Random): Plot {
  * A candidate hangs between its decision and its promotion. During this time, the old main becomes main again, and continues
  * without a standby.
  */
-function decidedLongAgo(random: Random): Plot {
+function decidedLongAgo(random: Random): Scenario {
   const startMs = random.between(4_000, 6_000);
   const mainBackMs = startMs + random.between(5_000, 7_000);
   const mainLostMs = mainBackMs + random.between(5_000, 9_000);
@@ -109,7 +109,7 @@ function decidedLongAgo(random: Random): Plot {
 }
 
 /** Another server becomes main. Then the arbiter forgets everything, and the old main is the first to reach it again. */
-function arbiterForgetsTheNewMain(random: Random): Plot {
+function arbiterForgetsTheNewMain(random: Random): Scenario {
   const startMs = random.between(3_000, 5_000);
   const forgetsMs = startMs + random.between(6_000, 9_000);
   return {
@@ -130,7 +130,7 @@ function arbiterForgetsTheNewMain(random: Random): Plot {
  * Somebody restores an older state of the arbiter while main still has its lease. With `sync`, main has gone on without its standby
  * since then, and dies at this time. The old record still names that standby.
  */
-function arbiterIsRestored(random: Random): Plot {
+function arbiterIsRestored(random: Random): Scenario {
   const startMs = random.between(5_000, 8_000);
   const isSync = random.chance(0.5);
   const restoredMs = startMs + (isSync ? random.between(7_000, 9_000) : random.between(1_500, 2_500));
@@ -149,7 +149,7 @@ function arbiterIsRestored(random: Random): Plot {
 }
 
 /** Server 2 takes over, and goes on alone. Then an older state of the arbiter comes back, which only the old main reaches. */
-function oldMainFindsOldArbiter(random: Random): Plot {
+function oldMainFindsOldArbiter(random: Random): Scenario {
   const startMs = random.between(4_000, 6_000);
   const restoredMs = startMs + random.between(9_000, 12_000);
   return {
@@ -166,7 +166,7 @@ function oldMainFindsOldArbiter(random: Random): Plot {
 }
 
 /** Main's commits begin to wait for a second standby, too. For a moment, only the second standby has the newest commits. */
-function namesAreWidened(random: Random): Plot {
+function namesAreWidened(random: Random): Scenario {
   const healMs = random.between(4_000, 6_000);
   const awayMs = healMs + random.between(0, 2_500);
   return {
@@ -186,7 +186,7 @@ function namesAreWidened(random: Random): Plot {
 const FRESH = { ...LIMITLESS, durability: 'async', max_failover_lag_seconds: 5 } as const;
 
 /** The link is cut for a long time while main keeps its lease. Then main dies, and the other server's data are old. */
-function linkCutForLong(random: Random): Plot {
+function linkCutForLong(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const diesMs = startMs + random.between(22_000, 30_000);
   return {
@@ -198,7 +198,7 @@ function linkCutForLong(random: Random): Plot {
 }
 
 /** No WAL arrives, although both panels hear each other. Then main dies, or only its database. */
-function receiverIsDead(random: Random): Plot {
+function receiverIsDead(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const diesMs = startMs + random.between(20_000, 26_000);
   const dies = random.chance(0.5) ? 'power_cut' : 'database_killed';
@@ -214,7 +214,7 @@ function receiverIsDead(random: Random): Plot {
 }
 
 /** The secondary is off for a long time. Main goes on writing and dies. Then the secondary boots. */
-function secondaryWasOff(random: Random): Plot {
+function secondaryWasOff(random: Random): Scenario {
   const startMs = random.between(2_000, 4_000);
   const diesMs = startMs + random.between(24_000, 30_000);
   const bootsMs = diesMs + random.between(500, 4_000);
@@ -230,7 +230,7 @@ function secondaryWasOff(random: Random): Plot {
 }
 
 /** Both servers lose their power at the same time. The secondary comes back first, and it lacks nothing. */
-function rackLosesItsPower(random: Random): Plot {
+function rackLosesItsPower(random: Random): Scenario {
   const startMs = random.between(2_000, 8_000);
   return {
     config: { hasArbiter: true, nodes: 2 },
@@ -247,7 +247,7 @@ function rackLosesItsPower(random: Random): Plot {
  * Main's machine restarts within seconds, but has lost its last writes, although its disk had reported them as written. The
  * other servers have these writes.
  */
-function diskHadLied(random: Random): Plot {
+function diskHadLied(random: Random): Scenario {
   const startMs = random.between(4_000, 8_000);
   const arbiter = random.chance(0.5);
   const losesWrites = random.between(1, 20);
@@ -263,11 +263,11 @@ function diskHadLied(random: Random): Plot {
   };
 }
 
-export const PLOTS = {
-  ...PLOTS_OF_PROMOTIONS,
-  ...PLOTS_OF_CANDIDATES,
-  ...PLOTS_OF_ISOLATION,
-  ...PLOTS_OF_REJOINS,
+export const SCENARIOS = {
+  ...SCENARIOS_OF_PROMOTIONS,
+  ...SCENARIOS_OF_CANDIDATES,
+  ...SCENARIOS_OF_ISOLATION,
+  ...SCENARIOS_OF_REJOINS,
   panelHangs,
   arbiterAwayForMain,
   promiserRestarts,
@@ -282,10 +282,10 @@ export const PLOTS = {
   secondaryWasOff,
   rackLosesItsPower,
   diskHadLied,
-  ...PLOTS_OF_ADMINS,
-  ...PLOTS_OF_LIFECYCLE,
-  ...PLOTS_OF_UPKEEP,
-  ...PLOTS_OF_GOING_BACK,
-} as const satisfies Readonly<Record<string, (random: Random) => Plot>>;
+  ...SCENARIOS_OF_ADMINS,
+  ...SCENARIOS_OF_LIFECYCLE,
+  ...SCENARIOS_OF_UPKEEP,
+  ...SCENARIOS_OF_GOING_BACK,
+} as const satisfies Readonly<Record<string, (random: Random) => Scenario>>;
 
-export type PlotName = keyof typeof PLOTS;
+export type ScenarioName = keyof typeof SCENARIOS;

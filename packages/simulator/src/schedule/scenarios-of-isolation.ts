@@ -1,12 +1,12 @@
 /** Runs without an arbiter, in which a server loses its network or only the members' link (docs/safety.md#isolation). */
-import { at, cut, LONG_MS, type Plot } from './plot.ts';
+import { at, cut, LONG_MS, type Scenario } from './scenario.ts';
 import type { PlannedFault } from './fault.ts';
 import type { Random } from './random.ts';
 
 /** By then, the servers have their witnesses. */
 const ARMED_MS = 8_000;
 
-function withChecks(random: Random, hasOtherPath: boolean, faults: PlannedFault[], lengthMs: number): Plot {
+function withChecks(random: Random, hasOtherPath: boolean, faults: PlannedFault[], lengthMs: number): Scenario {
   return {
     config: { hasArbiter: false, isolation: { hasOtherPath } },
     settings: { auto_failover: true, failover_after_ms: random.pick([6_000, 18_000]) },
@@ -16,7 +16,7 @@ function withChecks(random: Random, hasOtherPath: boolean, faults: PlannedFault[
 }
 
 /** A secondary's cable is out. Meanwhile it may restart, and main may die. */
-function secondaryIsUnplugged(random: Random): Plot {
+function secondaryIsUnplugged(random: Random): Scenario {
   const startMs = ARMED_MS + random.between(0, 3_000);
   const forMs = random.between(3_000, 45_000);
   const during = (): number => startMs + random.between(0, forMs);
@@ -30,7 +30,7 @@ function secondaryIsUnplugged(random: Random): Plot {
 }
 
 /** The members' link is cut, and their other addresses work. Then main may die, or lose its customers' network. */
-function onlyLinkIsCut(random: Random): Plot {
+function onlyLinkIsCut(random: Random): Scenario {
   const startMs = ARMED_MS + random.between(0, 3_000);
   const laterMs = startMs + random.between(0, 25_000);
   const faults = [cut(startMs, 1, 2, LONG_MS)];
@@ -44,7 +44,7 @@ function onlyLinkIsCut(random: Random): Plot {
 }
 
 /** Main dies together with the gateway, or with every witness. */
-function witnessesDieWithMain(random: Random): Plot {
+function witnessesDieWithMain(random: Random): Scenario {
   const startMs = ARMED_MS + random.between(0, 3_000);
   const forMs = random.between(5_000, 40_000);
   const faults = [
@@ -54,4 +54,4 @@ function witnessesDieWithMain(random: Random): Plot {
   return withChecks(random, random.chance(0.5), faults, startMs + 45_000);
 }
 
-export const PLOTS_OF_ISOLATION = { secondaryIsUnplugged, onlyLinkIsCut, witnessesDieWithMain } as const;
+export const SCENARIOS_OF_ISOLATION = { secondaryIsUnplugged, onlyLinkIsCut, witnessesDieWithMain } as const;

@@ -1,11 +1,11 @@
-/** Plots in which a cluster begins, changes its members or its arbiter, and ends. */
+/** Scenarios in which a cluster begins, changes its members or its arbiter, and ends. */
 import type { Fault } from './fault.ts';
-import { at, LONG_MS, type Plot } from './plot.ts';
-import { PLOTS_OF_MEMBERS } from './plots-of-members.ts';
+import { at, LONG_MS, type Scenario } from './scenario.ts';
+import { SCENARIOS_OF_MEMBERS } from './scenarios-of-members.ts';
 import type { Random } from './random.ts';
 
 /** The steps follow each other, sometimes before the last one has ended. */
-function inTurn(random: Random, steps: readonly Fault[]): Pick<Plot, 'faults' | 'lengthMs'> {
+function inTurn(random: Random, steps: readonly Fault[]): Pick<Scenario, 'faults' | 'lengthMs'> {
   let atMs = 2_000;
   const faults = steps.map((fault) => {
     atMs += random.chance(0.25) ? random.between(50, 600) : random.between(2_500, 6_000);
@@ -18,7 +18,7 @@ const joinAll = (nodes: number): Fault[] =>
   Array.from({ length: nodes }, (_, index) => ({ kind: 'joined', node: index + 1 }));
 
 /** A cluster with a higher term ends, and the same panels make a new one. */
-function configuredAgain(random: Random): Plot {
+function configuredAgain(random: Random): Scenario {
   const nodes = random.pick([2, 2, 3]);
   const founder = random.pick([2, 2, 1]);
   const steps: Fault[] = [
@@ -36,7 +36,7 @@ function configuredAgain(random: Random): Plot {
 }
 
 /** Main is hit in the middle of a disbanding, or of the removal of its last secondary. */
-function endIsInterrupted(random: Random): Plot {
+function endIsInterrupted(random: Random): Scenario {
   const endMs = random.between(4_000, 6_000);
   const then = random.pick(['panel_killed', 'panel_hung', 'power_cut', 'database_killed'] as const);
   const calls = random.between(1, 30);
@@ -58,7 +58,7 @@ function endIsInterrupted(random: Random): Plot {
   };
 }
 
-function memberJoinsAgain(random: Random): Plot {
+function memberJoinsAgain(random: Random): Scenario {
   const steps: Fault[] = [
     { kind: random.pick(['left', 'removed'] as const), node: 2 },
     { kind: 'joined', node: 2 },
@@ -67,7 +67,7 @@ function memberJoinsAgain(random: Random): Plot {
   return { config: {}, settings: {}, ...inTurn(random, steps) };
 }
 
-function arbiterIsAdded(random: Random): Plot {
+function arbiterIsAdded(random: Random): Scenario {
   const order = random.pick([
     [2, 1],
     [2, 1],
@@ -84,7 +84,7 @@ function arbiterIsAdded(random: Random): Plot {
   };
 }
 
-function arbiterIsRebuilt(random: Random): Plot {
+function arbiterIsRebuilt(random: Random): Scenario {
   const startMs = random.between(4_000, 6_000);
   const forMs = random.between(100, 8_000);
   return {
@@ -100,7 +100,7 @@ function arbiterIsRebuilt(random: Random): Plot {
 }
 
 /** After a power cut, the servers are back before the arbiter, whose lease has ended. */
-function arbiterStartsLast(random: Random): Plot {
+function arbiterStartsLast(random: Random): Scenario {
   const forMs = random.between(9_000, 16_000);
   return {
     config: { hasArbiter: true, nodes: 2 },
@@ -114,12 +114,12 @@ function arbiterStartsLast(random: Random): Plot {
   };
 }
 
-export const PLOTS_OF_LIFECYCLE = {
+export const SCENARIOS_OF_LIFECYCLE = {
   configuredAgain,
   endIsInterrupted,
   memberJoinsAgain,
   arbiterIsAdded,
   arbiterIsRebuilt,
   arbiterStartsLast,
-  ...PLOTS_OF_MEMBERS,
+  ...SCENARIOS_OF_MEMBERS,
 } as const;

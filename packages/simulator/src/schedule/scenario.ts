@@ -1,17 +1,17 @@
-/** What every schedule with a plot is made of. */
+/** What every schedule with a scenario is made of. */
 import type { StepName } from '@proxpanel/failover/operations/plans';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';
 
-export interface Plot {
+export interface Scenario {
   readonly config: Partial<Omit<WorldConfig, 'settings'>>;
   readonly settings: Partial<ClusterSettings>;
   readonly faults: readonly PlannedFault[];
   readonly lengthMs: number;
 }
 
-/** Until the end of the plot. */
+/** Until the end of the scenario. */
 export const LONG_MS = 60_000;
 
 export function at(atMs: number, fault: Fault): PlannedFault {
