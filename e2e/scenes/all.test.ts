@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { groups } from './all.ts';
 import { inEveryForm } from './camera.ts';
 
-const scenes = groups.flatMap(({ stories }) => stories.flatMap((story) => story.scenes));
+const scenes = groups.flatMap(({ scenarios }) => scenarios.flatMap((scenario) => scenario.scenes));
 const photographed = scenes.map(({ code }) => code);
 
 test('no code has two scenes', () => {

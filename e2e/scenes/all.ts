@@ -19,13 +19,17 @@ export const groups: readonly Group[] = [
     name: 'two servers',
     // Small, so that the scene with the full disk need not write much.
     cluster: { servers: pair, diskMb: 8_192 },
-    stories: [...healthyPair, ...copyInTrouble, ...mainStandsStill, ...mainLost],
+    scenarios: [...healthyPair, ...copyInTrouble, ...mainStandsStill, ...mainLost],
   },
-  { name: 'two servers whose roles change', cluster: { servers: pair }, stories: changes },
-  { name: 'two servers that part', cluster: { servers: pair }, stories: [...cutLink, ...outsideThePanel, ...endings] },
+  { name: 'two servers whose roles change', cluster: { servers: pair }, scenarios: changes },
+  {
+    name: 'two servers that part',
+    cluster: { servers: pair },
+    scenarios: [...cutLink, ...outsideThePanel, ...endings],
+  },
   threeServers,
   withArbiter,
   withNeighbour,
-  { name: 'the first two servers', cluster: { servers: pair, joined: false }, stories: joining },
-  { name: 'two servers that both have each commit', cluster: { servers: pair }, stories: durability },
+  { name: 'the first two servers', cluster: { servers: pair, joined: false }, scenarios: joining },
+  { name: 'two servers that both have each commit', cluster: { servers: pair }, scenarios: durability },
 ];

@@ -22,15 +22,15 @@ const say = (line: string) => process.stdout.write(`${line}\n`);
 process.exitCode = values.list ? list() : await run();
 
 function list(): number {
-  for (const { name, stories } of groups) {
-    say(`${name}: ${stories.flatMap(({ scenes }) => scenes.map(({ code }) => code)).join(', ')}`);
+  for (const { name, scenarios } of groups) {
+    say(`${name}: ${scenarios.flatMap(({ scenes }) => scenes.map(({ code }) => code)).join(', ')}`);
   }
   return 0;
 }
 
 async function run(): Promise<number> {
   const known = new Set(
-    groups.flatMap(({ stories }) => stories.flatMap(({ scenes }) => scenes.map(({ code }) => code))),
+    groups.flatMap(({ scenarios }) => scenarios.flatMap(({ scenes }) => scenes.map(({ code }) => code))),
   );
   const unknown = [...chosen].filter((code) => !known.has(code));
   if (unknown.length > 0) {

@@ -3,7 +3,7 @@ import type { Browser } from 'playwright';
 import { photograph } from './camera.ts';
 import { openCluster, places, type SceneCluster } from './cluster.ts';
 import { waitForFacts } from './facts.ts';
-import type { Group, Scene, Story } from './scene.ts';
+import type { Group, Scene, Scenario } from './scene.ts';
 
 export interface RunOptions {
   readonly browser: Browser;
@@ -22,12 +22,12 @@ export interface Outcome {
   readonly durationMs: number;
 }
 
-/** Adds the outcome of each scene to `outcomes`. Ends after the present story if `signal` aborts. */
+/** Adds the outcome of each scene to `outcomes`. Ends after the present scenario if `signal` aborts. */
 export async function runGroup(group: Group, options: RunOptions, outcomes: Outcome[]): Promise<void> {
   let cluster: SceneCluster | null = null;
   try {
-    for (const story of group.stories) {
-      const scenes = upToLastChosen(story, options);
+    for (const scenario of group.scenarios) {
+      const scenes = upToLastChosen(scenario, options);
       if (scenes.length === 0) continue;
       if (options.signal.aborted) return;
       const told = await tell(scenes, options, async () => {
@@ -35,7 +35,7 @@ export async function runGroup(group: Group, options: RunOptions, outcomes: Outc
         return (cluster ??= await openCluster(options.browser, group.cluster, options.signal));
       });
       outcomes.push(...told);
-      const isGood = told.every(({ failure }) => failure === null) && (await end(story, cluster, options));
+      const isGood = told.every(({ failure }) => failure === null) && (await end(scenario, cluster, options));
       if (isGood) continue;
       await closeCluster(cluster, options);
       cluster = null;
@@ -46,11 +46,11 @@ export async function runGroup(group: Group, options: RunOptions, outcomes: Outc
 }
 
 /** Returns the scenes to make. An earlier scene is needed, even if nobody chose it, because a later one continues it. */
-function upToLastChosen({ scenes }: Story, { isChosen }: RunOptions): readonly Scene[] {
+function upToLastChosen({ scenes }: Scenario, { isChosen }: RunOptions): readonly Scene[] {
   return scenes.slice(0, scenes.findLastIndex(isChosen) + 1);
 }
 
-/** Makes and photographs the scenes of a story. If a scene cannot be made, the rest of the story is not reached. */
+/** Makes and photographs the scenes of a scenario. If a scene cannot be made, the rest of the scenario is not reached. */
 async function tell(
   scenes: readonly Scene[],
   options: RunOptions,
@@ -106,11 +106,11 @@ async function show(scene: Scene, cluster: SceneCluster, { say, directory }: Run
   return photograph(cluster, scene, directory);
 }
 
-/** Returns whether the cluster can be used for the next story. */
-async function end(story: Story, cluster: SceneCluster | null, { say }: RunOptions): Promise<boolean> {
-  if (cluster === null || story.end === undefined) return false;
+/** Returns whether the cluster can be used for the next scenario. */
+async function end(scenario: Scenario, cluster: SceneCluster | null, { say }: RunOptions): Promise<boolean> {
+  if (cluster === null || scenario.end === undefined) return false;
   try {
-    await story.end(cluster);
+    await scenario.end(cluster);
     await cluster.waitUntilWell();
     return true;
   } catch (error) {

@@ -19,15 +19,15 @@ export interface Scene {
 }
 
 /** Scenes that continue each other, in this order. */
-export interface Story {
+export interface Scenario {
   readonly scenes: readonly Scene[];
-  /** Makes the cluster healthy again for the next story. Missing: the next story needs a new cluster. */
+  /** Makes the cluster healthy again for the next scenario. Missing: the next scenario needs a new cluster. */
   readonly end?: Act;
 }
 
-/** Stories that can use the same cluster. */
+/** Scenarios that can use the same cluster. */
 export interface Group {
   readonly name: string;
   readonly cluster: ClusterOptions;
-  readonly stories: readonly Story[];
+  readonly scenarios: readonly Scenario[];
 }

@@ -49,7 +49,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   const texts = (): string[] => forPeople().map(({ text }) => text);
 
   /** Waits for both headlines and for the new notifications, and then expects exactly the notifications so far. */
-  async function expectStory(title: string, sides: readonly [Side, Side], headlines: Headlines, news: RegExp[] = []) {
+  async function expectReports(title: string, sides: readonly [Side, Side], headlines: Headlines, news: RegExp[] = []) {
     await test.step(title, async () => {
       told = [...told, ...news];
       try {
@@ -85,7 +85,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   /** Resumes automatic failover on `page`, and checks the incident as a whole. */
   async function endIncident(sides: readonly [Side, Side], page: Page, maxNotifications: number): Promise<void> {
     await page.getByRole('button', { name: 'Resume', exact: true }).click();
-    await expectStory('resumed', sides, [PROTECTED, PROTECTED], [/Protected again/]);
+    await expectReports('resumed', sides, [PROTECTED, PROTECTED], [/Protected again/]);
     const all = inbox.notifications.slice(first);
     print(new Date(), 'notifications for people', String(forPeople().length));
     if (!IS_SHORT) {
@@ -106,13 +106,13 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     const sides = [main, other] as const;
     await testbed().cutLink(main.server, other.server);
     const asks = asksAbout(main);
-    await expectStory('the link is cut', sides, [MAY_TAKE_OVER, asks], [asks, MAY_TAKE_OVER]);
-    await expectStory('both take writes', sides, [/may have taken over/, tookOver(other)], [becameMain(other)]);
+    await expectReports('the link is cut', sides, [MAY_TAKE_OVER, asks], [asks, MAY_TAKE_OVER]);
+    await expectReports('both take writes', sides, [/may have taken over/, tookOver(other)], [becameMain(other)]);
     await sell(main, sales.old);
     await renew(main, sales.renewed);
     await sell(other, sales.new);
     await testbed().healLink(main.server, other.server);
-    await expectStory('the link is back', sides, [onlyOn(main), onlyOn(main)], [onlyOn(main)]);
+    await expectReports('the link is back', sides, [onlyOn(main), onlyOn(main)], [onlyOn(main)]);
   }
 
   let clicks = 0;
@@ -136,22 +136,22 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     const sides = [main, old] as const;
     await press(admin.page.getByRole('button', { name: 'Add all' }));
     for (const { page } of sides) await expect(card(page, 'Add the missing rows')).toContainText('Nothing is missing');
-    await expectStory('the rows are added', sides, [MUST_REJOIN, MUST_REJOIN]);
+    await expectReports('the rows are added', sides, [MUST_REJOIN, MUST_REJOIN]);
     await press(admin.page.getByRole('button', { name: 'Rejoin', exact: true }));
-    await expectStory('rejoined', sides, [PAUSED, PAUSED], [follows(old, main)]);
+    await expectReports('rejoined', sides, [PAUSED, PAUSED], [follows(old, main)]);
     print(new Date(), 'clicks', String(clicks));
     expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
   }
 
-  await expectStory('a healthy pair', [beirut, tripoli], [PROTECTED, PROTECTED]);
+  await expectReports('a healthy pair', [beirut, tripoli], [PROTECTED, PROTECTED]);
 
   await test.step('main dies, and returns without a click', async () => {
     const sides = [beirut, tripoli] as const;
     await beirut.server.kill();
-    await expectStory('main is dead', sides, [null, asksAbout(beirut)], [asksAbout(beirut)]);
-    await expectStory('the secondary took over', sides, [null, tookOver(tripoli)], [becameMain(tripoli)]);
+    await expectReports('main is dead', sides, [null, asksAbout(beirut)], [asksAbout(beirut)]);
+    await expectReports('the secondary took over', sides, [null, tookOver(tripoli)], [becameMain(tripoli)]);
     await beirut.server.start();
-    await expectStory('the old main is back', sides, [PAUSED, PAUSED], [follows(beirut, tripoli)]);
+    await expectReports('the old main is back', sides, [PAUSED, PAUSED], [follows(beirut, tripoli)]);
     await endIncident(sides, tripoli.page, MAX_NOTIFICATIONS.failover);
   });
 
@@ -173,7 +173,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     await expect(page.getByRole('dialog').getByRole('textbox')).toBeFocused();
     await page.keyboard.type('Beirut');
     await press(page.getByRole('dialog').getByRole('button', { name: 'Go back to Beirut' }));
-    await expectStory('gone back', [beirut, tripoli], [onlyOn(tripoli), onlyOn(tripoli)]);
+    await expectReports('gone back', [beirut, tripoli], [onlyOn(tripoli), onlyOn(tripoli)]);
     await addAndRejoin(beirut, beirut, tripoli);
     await expectOnBoth([beirut, tripoli], sales);
     await endIncident([beirut, tripoli], page, MAX_NOTIFICATIONS.split);

@@ -97,7 +97,7 @@ test('safety.md#promotions: the other secondary follows the new main', async () 
   expect(await readPromotionRows(c)).toEqual(await readPromotionRows(b));
 });
 
-test('safety.md#slots: the old main follows by itself, drops the slots that it kept, and its story reaches main', async () => {
+test('safety.md#slots: the old main follows by itself, drops the slots that it kept, and its events reach main', async () => {
   const kept = await (async () => {
     await a.postgres.start();
     return slotsOf(a);

@@ -16,7 +16,10 @@ test(
     await withLogs(cluster, async () => {
       for (let number = 1; number <= rounds; number += 1) {
         const round = await runKillRound(cluster, random);
-        expect(faultsOf(round, true), `KILL_SEED=${String(seed)}, round ${String(number)}: ${round.story}`).toEqual([]);
+        expect(
+          faultsOf(round, true),
+          `KILL_SEED=${String(seed)}, round ${String(number)}: ${round.description}`,
+        ).toEqual([]);
       }
     });
   },

@@ -12,7 +12,7 @@ const nothing = () => Promise.resolve();
 export const withArbiter: Group = {
   name: 'two servers and an arbiter',
   cluster: { servers: ['beirut', 'tripoli'], arbiter: 'alone', environment: { LEASE_TTL_MS: '20000' } },
-  stories: [
+  scenarios: [
     {
       scenes: [
         {
@@ -74,7 +74,7 @@ export const withArbiter: Group = {
 export const withNeighbour: Group = {
   name: 'an arbiter on the machine of main',
   cluster: { servers: ['beirut', 'tripoli'], arbiter: 'beside_main' },
-  stories: [
+  scenarios: [
     {
       scenes: [
         {

@@ -1,9 +1,9 @@
 /** A planned change of main, and changes that do not succeed. */
 import { hang, promoteInEmergency, release, switchTo, waitForNodeFile, waitUntilSwitchable } from '../acts.ts';
 import { inRecovery, runs } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
-export const changes: readonly Story[] = [
+export const changes: readonly Scenario[] = [
   {
     scenes: [
       {

@@ -1,7 +1,7 @@
 /** Main works, and its copy does not keep up or is away. */
 import { ask, hang, hold, release, setSettings, writeWal } from '../acts.ts';
 import { inRecovery, replayPaused, runs, standby } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 import type { SceneCluster } from '../cluster.ts';
 
 const short = { late_after_ms: 3_000, offline_after_ms: 6_000 };
@@ -10,7 +10,7 @@ const long = { late_after_ms: 1_200_000, offline_after_ms: 2_400_000 };
 
 const query = (cluster: SceneCluster, sql: string) => cluster.server('tripoli').postgres.query(sql);
 
-export const copyInTrouble: readonly Story[] = [
+export const copyInTrouble: readonly Scenario[] = [
   {
     scenes: [
       {

@@ -2,9 +2,9 @@
 import { ask, setSettings } from '../acts.ts';
 import { places } from '../cluster.ts';
 import { commitsHang, inRecovery, runs, synchronous } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
-export const durability: readonly Story[] = [
+export const durability: readonly Scenario[] = [
   {
     scenes: [
       {

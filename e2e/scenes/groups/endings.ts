@@ -1,9 +1,9 @@
 /** A server that belongs to no cluster any more. */
 import { ask } from '../acts.ts';
 import { inRecovery, slotCount } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
-export const endings: readonly Story[] = [
+export const endings: readonly Scenario[] = [
   {
     scenes: [
       {

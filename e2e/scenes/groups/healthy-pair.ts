@@ -11,7 +11,7 @@ import {
   type Fact,
 } from '../facts.ts';
 import { places } from '../cluster.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
@@ -21,7 +21,7 @@ const healthy: readonly Fact[] = [
   standby('beirut', 'tripoli', 'streaming'),
 ];
 
-export const healthyPair: readonly Story[] = [
+export const healthyPair: readonly Scenario[] = [
   {
     scenes: [
       {

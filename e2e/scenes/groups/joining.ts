@@ -3,12 +3,12 @@ import { renewClusterSecret, waitForWrites } from '@proxpanel/testbed/join-serve
 import { ask, hang } from '../acts.ts';
 import { places, type SceneCluster } from '../cluster.ts';
 import { inRecovery, sendsBackup, slotCount, waitsForRestart } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
 /** Large enough that the copy of the database can be stopped in its middle. */
 const databaseMb = 400;
 
-export const joining: readonly Story[] = [
+export const joining: readonly Scenario[] = [
   {
     scenes: [
       { code: 'standalone', on: 'beirut', facts: [inRecovery('beirut', false), slotCount('beirut', 0)] },

@@ -1,11 +1,11 @@
 /** Main is gone: its secondary takes over, or says why it does not. */
 import { ask, hang, hold, leaveListOut, release, setSettings, waitForNodeFile } from '../acts.ts';
 import { inRecovery, replayPaused, runs, standby } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
 const mainIsDead = [runs('beirut', 'postgres', false), runs('beirut', 'panel', false), inRecovery('tripoli', true)];
 
-export const mainLost: readonly Story[] = [
+export const mainLost: readonly Scenario[] = [
   {
     scenes: [
       {

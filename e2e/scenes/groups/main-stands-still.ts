@@ -1,9 +1,9 @@
 /** The server that is main does not take writes for the moment. */
 import { hang, release, writeWal } from '../acts.ts';
 import { inRecovery, runs, startsUp } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
-export const mainStandsStill: readonly Story[] = [
+export const mainStandsStill: readonly Scenario[] = [
   {
     scenes: [
       {

@@ -2,9 +2,9 @@
 import { addSubscriber } from '../acts.ts';
 import type { SceneCluster } from '../cluster.ts';
 import { inRecovery, runs, subscriberCount } from '../facts.ts';
-import type { Story } from '../scene.ts';
+import type { Scenario } from '../scene.ts';
 
-export const outsideThePanel: readonly Story[] = [
+export const outsideThePanel: readonly Scenario[] = [
   {
     scenes: [
       {

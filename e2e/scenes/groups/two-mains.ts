@@ -1,9 +1,9 @@
 /** Only the link between the servers is cut, and both take writes. */
 import { addSubscriber, leaveListOut, promoteInEmergency, waitForNodeFile } from '../acts.ts';
 import { inRecovery, runs, standby, subscriberCount, waitForFacts } from '../facts.ts';
-import type { Group, Story } from '../scene.ts';
+import type { Group, Scenario } from '../scene.ts';
 
-export const cutLink: readonly Story[] = [
+export const cutLink: readonly Scenario[] = [
   {
     scenes: [
       {
@@ -42,7 +42,7 @@ export const cutLink: readonly Story[] = [
 export const threeServers: Group = {
   name: 'three servers',
   cluster: { servers: ['beirut', 'tripoli', 'sidon'] },
-  stories: [
+  scenarios: [
     {
       scenes: [
         {

@@ -38,7 +38,7 @@ test('no number is given twice', () => {
   expect(new Set(ALL_RULES).size).toBe(ALL_RULES.length);
 });
 
-test('the story of the README is its scenario', () => {
+test('the example of the README is in its transcript', () => {
   const transcript = readFileSync(path.resolve(import.meta.dirname, '../../simulator/scenarios/partition.txt'), 'utf8');
   for (const moment of [
     '27.10  Beirut    [23]',

@@ -1,4 +1,4 @@
-/** Tests `pnpm sim` as a developer uses it: find a broken story, repeat it, and stop in the product's code. */
+/** Tests `pnpm sim` as a developer uses it: find a broken run, repeat it, and stop in the product's code. */
 import { spawn, spawnSync } from 'node:child_process';
 import { on, once } from 'node:events';
 import { join } from 'node:path';
@@ -14,18 +14,14 @@ test('a wrong argument gets one sentence', () => {
   expect(sim('--plot x')).toMatchObject({ status: 2, stderr: 'There is no scenario "x".\nSee: pnpm sim --help\n' });
 });
 
-test(
-  'a broken story is made shorter, and the printed command breaks the same promise',
-  { timeout: 2 * LIMIT_MS },
-  () => {
-    const { status, stdout } = sim('--slip history_check');
-    expect(status).toBe(1);
-    const [, kept, all] = /^Seed \d+ with (\d+) of its (\d+) faults:$/m.exec(stdout) ?? [];
-    expect(Number(kept)).toBeLessThan(Number(all));
-    const [, promise = 'no promise', line = ''] = /^BROKEN: (.+)\nRepeat it: pnpm sim (.+)$/m.exec(stdout) ?? [];
-    expect(sim(line).stdout).toContain(promise);
-  },
-);
+test('a broken run is made shorter, and the printed command breaks the same promise', { timeout: 2 * LIMIT_MS }, () => {
+  const { status, stdout } = sim('--slip history_check');
+  expect(status).toBe(1);
+  const [, kept, all] = /^Seed \d+ with (\d+) of its (\d+) faults:$/m.exec(stdout) ?? [];
+  expect(Number(kept)).toBeLessThan(Number(all));
+  const [, promise = 'no promise', line = ''] = /^BROKEN: (.+)\nRepeat it: pnpm sim (.+)$/m.exec(stdout) ?? [];
+  expect(sim(line).stdout).toContain(promise);
+});
 
 test.each([
   ['memory_survives', 'superseded-by-the-last-cluster', 'is fenced unasked'],
@@ -42,7 +38,7 @@ interface InspectorMessage {
 }
 
 test(
-  'with --inspect, a replay waits for a debugger and stops before the story',
+  'with --inspect, a replay waits for a debugger and stops before the run',
   { timeout: LIMIT_MS },
   async ({ signal }) => {
     const child = spawn(process.execPath, ['--inspect-port=0', COMMAND, '--replay', '21', '--inspect']);

@@ -21,7 +21,7 @@ test.each([
   { faults: [0, 2], mutant: null, scenario: null },
   { faults: [], mutant: null, scenario: 'panelHangs' },
   { faults: [1], mutant: 'other_version', scenario: 'panelHangs' },
-] as const)('the printed command names the same story: faults $faults, mutant $mutant, scenario $scenario', (story) => {
-  const args = replayCommand(4711, story.faults, story).split(' ').slice(2);
-  expect(readOptions(args)).toMatchObject({ replay: 4711, ...story });
+] as const)('the printed command names the same run: faults $faults, mutant $mutant, scenario $scenario', (run) => {
+  const args = replayCommand(4711, run.faults, run).split(' ').slice(2);
+  expect(readOptions(args)).toMatchObject({ replay: 4711, ...run });
 });

@@ -8,7 +8,7 @@ import { MUTANTS } from './mutants.ts';
 export const USAGE = `pnpm sim --seeds 1000 [--from 1] [--cores 2] [--slip NAME] [--plot NAME]
 pnpm sim --replay SEED [--slip NAME] [--plot NAME]
          --faults 0,2             only these faults of the schedule happen
-         --inspect                waits for a debugger, and stops before the story begins
+         --inspect                waits for a debugger, and stops before the run begins
          --save NAME              stores this run in recorded/, where the tests repeat it
 pnpm sim --recorded NAME [--slip NAME]
 pnpm sim --scenarios              writes the transcripts again; read the difference before you commit it
@@ -39,7 +39,7 @@ export type Options = ReturnType<typeof readOptions>;
 /**
  * Returns the checked options. Without `--plot`, a mutant brings its own scenario.
  *
- * @throws Error with one sentence, if an argument is wrong. A replay of another story would report "nothing broken".
+ * @throws Error with one sentence, if an argument is wrong. A replay of another run would report "nothing broken".
  */
 export function readOptions(args: readonly string[]) {
   const { values } = parseArgs({ args, options: OPTIONS });
@@ -84,7 +84,7 @@ function readFaults(text: string): number[] {
   return text.split(',').map(Number);
 }
 
-/** Returns the command that repeats a story. The seed alone is not enough: a mutant and a scenario change the story too. */
+/** Returns the command that repeats a run. The seed alone is not enough: a mutant and a scenario change the run too. */
 export function replayCommand(
   seed: number,
   faults: readonly number[],

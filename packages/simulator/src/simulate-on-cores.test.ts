@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { simulateMany, type ManyResult } from './simulate-many.ts';
 import { simulateOnCores } from './simulate-on-cores.ts';
 
-test('two cores run each seed once, and the stories are the same as on one core', { timeout: 300_000 }, async () => {
+test('two cores run each seed once, and the runs are the same as on one core', { timeout: 300_000 }, async () => {
   const batches: ManyResult[] = [];
   await simulateOnCores({ from: 7, seeds: 5, scenario: null }, { cores: 2, batchSeeds: 2 }, (batch) =>
     batches.push(batch),

@@ -35,7 +35,7 @@ export interface RunResult {
   readonly lastedMs: number;
 }
 
-interface Story {
+interface RunOptions {
   readonly trace?: Trace;
   /** A situation in which the faults are chosen. null: any. */
   readonly scenario?: ScenarioName | null;
@@ -44,11 +44,11 @@ interface Story {
 }
 
 /** Runs the schedule of a seed. The same seed always gives the same run. */
-export function simulate(seed: number, { trace = () => undefined, ...story }: Story = {}): Promise<RunResult> {
-  return runSchedule(seed, scheduleOf(seed, story), trace);
+export function simulate(seed: number, { trace = () => undefined, ...options }: RunOptions = {}): Promise<RunResult> {
+  return runSchedule(seed, scheduleOf(seed, options), trace);
 }
 
-export function scheduleOf(seed: number, { scenario = null, only = null }: Story): Schedule {
+export function scheduleOf(seed: number, { scenario = null, only = null }: RunOptions): Schedule {
   const schedule = makeSchedule(seed, scenario);
   return { ...schedule, faults: schedule.faults.filter((_, index) => only?.includes(index) ?? true) };
 }

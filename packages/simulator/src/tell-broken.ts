@@ -1,4 +1,4 @@
-/** Tells the story of a seed that breaks a promise, with as few faults as possible. */
+/** Prints the run of a seed that breaks a promise, with as few faults as possible. */
 import { leaveOut } from './leave-out.ts';
 import { replayCommand, type Options } from './read-options.ts';
 import { makeSchedule } from './schedule/make-schedule.ts';
@@ -6,7 +6,7 @@ import { simulate } from './simulate.ts';
 import { createTranscript, sayConfig } from './write-transcript.ts';
 
 /**
- * Leaves out every fault without which a promise is still broken. This may be another promise: each shorter story is worth to be
+ * Leaves out every fault without which a promise is still broken. This may be another promise: each shorter run is worth to be
  * read. Returns a transcript for people.
  */
 export async function tellBroken(seed: number, { mutant, scenario }: Options): Promise<string> {

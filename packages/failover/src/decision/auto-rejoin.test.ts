@@ -38,7 +38,7 @@ const usual: ComeBackFacts = {
   isHeld: false,
 };
 
-const cases: readonly [story: string, facts: Partial<ComeBackFacts>, expected: string][] = [
+const cases: readonly [title: string, facts: Partial<ComeBackFacts>, expected: string][] = [
   ['a main that was killed under writes comes back', {}, 'repairs repairs'],
   ['async, and no row differs: comes back', { waitedForNewMain: false, list: empty }, 'repairs repairs'],
   ['async, and its clients believe that rows are saved: waits', { waitedForNewMain: false }, 'waits acknowledged'],

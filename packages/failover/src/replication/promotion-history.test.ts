@@ -64,7 +64,7 @@ test('a promotion that main does not know cannot be followed away', () => {
   });
 });
 
-test('one id with two stories: nothing is concluded', () => {
+test('one id with two histories: nothing is concluded', () => {
   const told = { ...first, forkLsn: 1_001n };
   const verdict = { mayFollow: false, code: 'records_disagree', bytesPastFork: null, repair: 'base_backup' };
   expect(comparePromotionHistories([first], [told, second], 1n)).toMatchObject(verdict);

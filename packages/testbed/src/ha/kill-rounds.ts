@@ -17,7 +17,7 @@ const PROCESSES = ['postgres', 'redis', 'bff'] as const;
 
 export interface KillRound {
   /** The actions of this round, for the error message. */
-  story: string;
+  description: string;
   lost: string[];
   /**
    * Clients got their acknowledgements from another server this many times more often than main changed. Above 0: two
@@ -44,7 +44,7 @@ export function faultsOf(round: KillRound, sync: boolean): string[] {
   ];
 }
 
-/** Runs one round and leaves the cluster healthy. If a step of the round fails, the error contains the round's `story`. */
+/** Runs one round and leaves the cluster healthy. If a step of the round fails, the error contains the round's `description`. */
 export async function runKillRound(cluster: HaCluster, random: Random): Promise<KillRound> {
   const { main } = await repairAsAdmin(cluster);
   const before = await cluster.countPromotions(main);
@@ -52,7 +52,7 @@ export async function runKillRound(cluster: HaCluster, random: Random): Promise<
   const victim = { node: random.pick(cluster.nodes), process: random.pick(PROCESSES), afterMs: random.below(2_500) };
   const downMs = 200 + random.below(1_800);
   const said = [`${change} of ${main.server.name}`, `${victim.process} of ${victim.node.server.name} killed`];
-  const story = `${said.join(', ')} after ${Math.round(victim.afterMs)} ms, started after ${Math.round(downMs)} ms`;
+  const description = `${said.join(', ')} after ${Math.round(victim.afterMs)} ms, started after ${Math.round(downMs)} ms`;
   const clients = cluster.startClients();
   try {
     await clients.waitForAcks(150);
@@ -68,7 +68,7 @@ export async function runKillRound(cluster: HaCluster, random: Random): Promise<
     const changes = (await cluster.countPromotions(repair.main)) - before;
     const kept = await cluster.idsOn(repair.main);
     return {
-      story,
+      description,
       changes,
       settledMs,
       rejoined: repair.rejoined,
@@ -77,7 +77,7 @@ export async function runKillRound(cluster: HaCluster, random: Random): Promise<
       otherHistories: await findOtherHistories(cluster, repair.main),
     };
   } catch (error) {
-    throw new Error(`${story}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
+    throw new Error(`${description}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });
   } finally {
     await clients.stop();
   }

@@ -17,7 +17,9 @@ export const killRounds: Scenario = {
     return inOneCluster(run, options, async (cluster, number) => {
       const round = await runKillRound(cluster, random);
       const faults = faultsOf(round, true);
-      run.say(`${number}: ${round.story}; ${round.changes} changes, settled in ${Math.round(round.settledMs)} ms`);
+      run.say(
+        `${number}: ${round.description}; ${round.changes} changes, settled in ${Math.round(round.settledMs)} ms`,
+      );
       for (const fault of faults) run.say(`   ${fault}`);
       run.record('settled', round.settledMs / 1_000);
       run.record('faults', faults.length === 0 ? 0 : 1);

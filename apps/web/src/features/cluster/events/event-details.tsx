@@ -8,15 +8,15 @@ import { exactTimeText, measuredText } from '../../../ui/format.ts';
 import { Said, sentenceOfEvent } from '../said.tsx';
 import { actorText } from '../words.ts';
 import { detailsOf, ruleText, typeText, type Detail } from './event-words.ts';
-import { operationOf, type Story } from './stories.ts';
+import { operationOf, type TimelineRow } from './timeline-rows.ts';
 
-interface StoryDetailsProps {
-  story: Story;
+interface RowDetailsProps {
+  row: TimelineRow;
   names: ReadonlyMap<number, string>;
 }
 
 /** The details of a row: the steps of a change of main, and the facts of the event. */
-export function StoryDetails({ story: { head, events }, names }: StoryDetailsProps) {
+export function RowDetails({ row: { head, events }, names }: RowDetailsProps) {
   const operation = operationOf(head);
   const address = operation === null ? null : changeAddress(operation);
   return (

@@ -13,7 +13,7 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Skeleton, Skeletons, useSkeleton } from '../../../ui/skeleton.tsx';
 import { addressOf, chosenText, filtersOf, viewOf, type EventView } from './event-address.ts';
 import { EventExport, EventFilters } from './event-filters.tsx';
-import { daysOf, storiesOf } from './stories.ts';
+import { daysOf, rowsOf } from './timeline-rows.ts';
 import { Timeline } from './timeline.tsx';
 
 /** Returns how many new events are not in the list yet. The status contains the newest events, of all kinds. */
@@ -68,7 +68,7 @@ export function EventList({ status }: { status: ClusterStatus }) {
             <NotLoaded {...notLoaded(list)} isPending={isLoading} skeleton={<RowSkeletons />} />
           </div>
         ) : (
-          <Timeline days={daysOf(storiesOf(events), status.as_of)} names={names} />
+          <Timeline days={daysOf(rowsOf(events), status.as_of)} names={names} />
         )}
         {!isLoading && list.isSuccess && events.length === 0 ? (
           <Nothing

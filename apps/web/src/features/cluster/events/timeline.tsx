@@ -6,11 +6,11 @@ import { useId, useState } from 'react';
 import { ownOrder } from '../../../stores/language.ts';
 import { Said, sentenceOfEvent } from '../said.tsx';
 import { actorText } from '../words.ts';
-import { StoryDetails } from './event-details.tsx';
+import { RowDetails } from './event-details.tsx';
 import { EventTime } from './event-time.tsx';
 import { groupText } from './event-words.ts';
 import { SeverityMark } from './severity-mark.tsx';
-import { severityOf, operationOf, type Day, type Story } from './stories.ts';
+import { severityOf, operationOf, type Day, type TimelineRow } from './timeline-rows.ts';
 
 const icons: Record<EventGroup, LucideIcon> = {
   change_of_main: ArrowLeftRight,
@@ -29,14 +29,14 @@ interface TimelineProps {
 
 /** Events by day, the newest first. */
 export function Timeline({ days, names }: TimelineProps) {
-  return days.map(({ name, stories }) => (
+  return days.map(({ name, rows }) => (
     <section key={name} aria-label={name}>
       <h2 className="border-b border-line bg-sunken/60 px-5 py-1.5 text-sm font-medium text-ink-2 max-md:px-3.5">
         {name}
       </h2>
       <ol aria-label={t`Events: ${name}`} className="divide-y divide-line border-b border-line">
-        {stories.map((story) => (
-          <Row key={operationOf(story.head) ?? story.head.id} story={story} names={names} />
+        {rows.map((row) => (
+          <Row key={operationOf(row.head) ?? row.head.id} row={row} names={names} />
         ))}
       </ol>
     </section>
@@ -57,10 +57,10 @@ function whereAndWho({ actor }: ClusterEvent, place: string | undefined): string
   return [place, who].flatMap((part) => (part === undefined ? [] : [ownOrder(part)])).join(' · ');
 }
 
-function Row({ story, names }: { story: Story; names: ReadonlyMap<number, string> }) {
+function Row({ row, names }: { row: TimelineRow; names: ReadonlyMap<number, string> }) {
   const [isOpen, setIsOpen] = useState(false);
   const id = useId();
-  const { head, events } = story;
+  const { head, events } = row;
   const group = groupOfEvent[head.type];
   const Icon = icons[group];
   const place = head.node_id === null ? undefined : names.get(head.node_id);
@@ -79,7 +79,7 @@ function Row({ story, names }: { story: Story; names: ReadonlyMap<number, string
           <EventTime at={head.at} />
         </span>
         <span className="mt-0.5 max-md:order-1">
-          <Icon aria-hidden="true" className={`size-4 ${colours[severityOf(story)]}`} />
+          <Icon aria-hidden="true" className={`size-4 ${colours[severityOf(row)]}`} />
           <span className="sr-only">{groupText(group)}: </span>
         </span>
         <span className="min-w-0 break-words max-md:order-4 max-md:col-span-2 max-md:col-start-2">
@@ -89,7 +89,7 @@ function Row({ story, names }: { story: Story; names: ReadonlyMap<number, string
           ) : null}
         </span>
         <span className="flex flex-wrap items-center gap-x-2 text-sm text-muted max-md:order-5 max-md:col-start-2 md:max-w-90 md:justify-end">
-          <SeverityMark severity={severityOf(story)} />
+          <SeverityMark severity={severityOf(row)} />
           <span className="break-words">{whereAndWho(head, place)}</span>
         </span>
         <ChevronDown
@@ -98,7 +98,7 @@ function Row({ story, names }: { story: Story; names: ReadonlyMap<number, string
         />
       </button>
       <div id={id} className={`ps-10.5 pe-5 md:ps-31 print:block ${isOpen ? '' : 'hidden'}`}>
-        <StoryDetails story={story} names={names} />
+        <RowDetails row={row} names={names} />
       </div>
     </li>
   );

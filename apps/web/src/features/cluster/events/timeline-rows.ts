@@ -5,7 +5,7 @@ import type { EventType, Severity } from '@proxpanel/contracts/roles';
 import { locale } from '../../../stores/language.ts';
 
 /** One row of the timeline. */
-export interface Story {
+export interface TimelineRow {
   /** The event that says most about the end of the change, or about its progress. */
   readonly head: ClusterEvent;
   /** All events of the same change, the oldest first. An event that belongs to no change is alone here. */
@@ -36,41 +36,41 @@ export function operationOf({ details }: ClusterEvent): string | null {
 }
 
 /** Puts all events of one change of main into one row. The newest row comes first. `events` may contain an event twice. */
-export function storiesOf(events: readonly ClusterEvent[]): Story[] {
+export function rowsOf(events: readonly ClusterEvent[]): TimelineRow[] {
   const groups = new Map<string, ClusterEvent[]>();
   for (const event of new Map(events.map((each) => [each.id, each])).values()) {
     const key = operationOf(event) ?? event.id;
     groups.set(key, [...(groups.get(key) ?? []), event]);
   }
-  const stories = [...groups.values()].map((group): Story => {
+  const rows = [...groups.values()].map((group): TimelineRow => {
     const sorted = group.toSorted(compareTime);
     const [first, ...others] = sorted.toSorted((a, b) => steps.indexOf(b.type) - steps.indexOf(a.type));
     if (first === undefined) throw new Error('A group has at least one event.');
     return { head: first, events: others.length === 0 ? [first] : sorted };
   });
-  return stories.sort((a, b) => compareTime(b.head, a.head));
+  return rows.sort((a, b) => compareTime(b.head, a.head));
 }
 
 const worstFirst: readonly Severity[] = ['critical', 'warning'];
 
 /** A row is as severe as its worst event: the filter "Critical" finds that one, too. */
-export function severityOf({ events }: Story): Severity {
+export function severityOf({ events }: TimelineRow): Severity {
   return worstFirst.find((level) => events.some(({ severity }) => severity === level)) ?? 'info';
 }
 
 export interface Day {
   readonly name: string;
-  readonly stories: readonly Story[];
+  readonly rows: readonly TimelineRow[];
 }
 
 /** Groups the rows by day in the reader's time zone. `now`: the server's time, ISO 8601. */
-export function daysOf(stories: readonly Story[], now: string): Day[] {
-  const days = new Map<string, Story[]>();
-  for (const story of stories) {
-    const name = dayName(story.head.at, now);
-    days.set(name, [...(days.get(name) ?? []), story]);
+export function daysOf(rows: readonly TimelineRow[], now: string): Day[] {
+  const days = new Map<string, TimelineRow[]>();
+  for (const row of rows) {
+    const name = dayName(row.head.at, now);
+    days.set(name, [...(days.get(name) ?? []), row]);
   }
-  return [...days].map(([name, ofDay]) => ({ name, stories: ofDay }));
+  return [...days].map(([name, ofDay]) => ({ name, rows: ofDay }));
 }
 
 function dayName(at: string, now: string): string {
