@@ -32,14 +32,14 @@ beforeAll(async () => {
   const environment = { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '120000' };
   pair = await makePair(environment, async ({ workspace }) => {
     disk = await makePerishableDisk(workspace, 'one', 400);
-    // It must also have room for all the WAL with which the last test fills main's.
+    // It must also have space for all the WAL with which the last test fills main's.
     othersDisk = await makePerishableDisk(workspace, 'other', 2_000);
   });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
 
-test('safety.md#room: a secondary with a full disk is told, and cannot become main before there is room', async () => {
+test('safety.md#room: a secondary with a full disk is told, and cannot become main before there is space', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   const [mainPanel, panel] = [panelOf(pair, main), panelOf(pair, secondary)];
   const filler = join(othersDisk.directory, 'filler');
@@ -63,7 +63,7 @@ test('safety.md#room: a main whose only disk is full gives its role to the other
     await writers.waitForAcks(100);
     await disk.fillUp();
     // Write only WAL, until the other server takes writes. One crash of PostgreSQL is not enough: if its last record did not
-    // fit, there is room for a few shorter ones after its restart, and main rightly goes on.
+    // fit, there is space for a few shorter ones after its restart, and main rightly goes on.
     await waitFor(
       async () => {
         const fill = "SELECT pg_logical_emit_message(false, 'fill', repeat('x', 4000000)) FROM generate_series(1, 4)";

@@ -13,7 +13,7 @@ import {
 } from './support/panel-status.ts';
 import { withSmallDisk } from './support/small-disk.ts';
 
-test('a disk without room for the data of main is refused, with both sizes', async () => {
+test('a disk without space for the data of main is refused, with both sizes', async () => {
   await using testbed = await createTestbed({ timers: 'long' });
   const [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
   const body = { main_address: main.url, cluster_secret: (await configureMain(main, 'DC1 Primary')).clusterSecret };

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { createLogger, logDestination } from './log.ts';
 
 test('safety.md#room: a log on a full disk loses its lines and does not end the process', async () => {
-  // Every write to it fails for want of room.
+  // Every write to it fails for want of space.
   const full = await open('/dev/full', 'w');
   const destination = logDestination(full.fd);
   const failed = once(destination, 'error', { signal: AbortSignal.timeout(30_000) });

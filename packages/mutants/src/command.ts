@@ -12,12 +12,12 @@ import { Stryker } from '@stryker-mutator/core';
 import { ALL_AT_ONCE } from './all-at-once.ts';
 import { IGNORE_WORDS } from './ignore-words.ts';
 import { describeScore, describeSurvivors, judgeMutants } from './judge-mutants.ts';
-import { ROOMS } from './rooms.ts';
+import { MODULES } from './modules.ts';
 import { CONFIG_FILE } from './try-all.ts';
 
-const USAGE = `pnpm mutants [ROOM | FILE | FILE:FIRST-LAST]… [--changed] [--all] [--check]
+const USAGE = `pnpm mutants [MODULE | FILE | FILE:FIRST-LAST]… [--changed] [--all] [--check]
 --changed: the files that differ from the last commit. FIRST-LAST: only these lines.
---all: every room. --check: exit with 1 if a mutant survives or a mark is stale.`;
+--all: every module. --check: exit with 1 if a mutant survives or a mark is stale.`;
 
 const ROOT = join(import.meta.dirname, '../../..');
 /** The compiler refuses nearly all of these: an empty text in place of a name, or an object without its fields. */
@@ -35,12 +35,15 @@ async function main(): Promise<number> {
   });
   process.chdir(ROOT);
   const files = [...positionals.filter((name) => name.includes('/')), ...(values.changed ? changedFiles() : [])];
-  const rooms = values.all ? [...ROOMS.keys()] : positionals.filter((name) => !name.includes('/'));
-  if (values.help || !rooms.every((room) => ROOMS.has(room))) {
-    process.stdout.write(`${USAGE}\nrooms: ${[...ROOMS.keys()].join(', ')}\n`);
+  const modules = values.all ? [...MODULES.keys()] : positionals.filter((name) => !name.includes('/'));
+  if (values.help || !modules.every((module) => MODULES.has(module))) {
+    process.stdout.write(`${USAGE}\nmodules: ${[...MODULES.keys()].join(', ')}\n`);
     return values.help ? 0 : 2;
   }
-  const groups = rooms.map((room) => ({ name: room, mutate: (ROOMS.get(room) ?? []).map((path) => `${path}**/*.ts`) }));
+  const groups = modules.map((module) => ({
+    name: module,
+    mutate: (MODULES.get(module) ?? []).map((path) => `${path}**/*.ts`),
+  }));
   if (files.length > 0) groups.push({ name: 'these files', mutate: files });
   const scores: string[] = [];
   let findings = 0;
@@ -52,19 +55,19 @@ async function main(): Promise<number> {
     process.stdout.write(describeSurvivors(judged));
     scores.push(describeScore(name, judged, (performance.now() - startedMs) / 60_000));
   }
-  process.stdout.write(scores.length === 0 ? 'Nothing has changed in the rooms.\n' : `\n${scores.join('\n')}\n`);
+  process.stdout.write(scores.length === 0 ? 'Nothing has changed in the modules.\n' : `\n${scores.join('\n')}\n`);
   return values.check && findings > 0 ? 1 : 0;
 }
 
-/** Returns the files in the rooms that differ from the last commit. */
+/** Returns the files in the modules that differ from the last commit. */
 function changedFiles(): string[] {
   const git = (...args: string[]) => execFileSync('git', args, { encoding: 'utf8', timeout: 10_000 }).split('\n');
   const changed = [
     ...git('diff', '--name-only', '--diff-filter=d', 'HEAD'),
     ...git('ls-files', '--others', '--exclude-standard'),
   ];
-  const isInRoom = (file: string): boolean => [...ROOMS.values()].flat().some((room) => file.startsWith(room));
-  return changed.filter((file) => isInRoom(file) && file.endsWith('.ts') && !file.endsWith('.test.ts'));
+  const isInModule = (file: string): boolean => [...MODULES.values()].flat().some((module) => file.startsWith(module));
+  return changed.filter((file) => isInModule(file) && file.endsWith('.ts') && !file.endsWith('.test.ts'));
 }
 
 /**

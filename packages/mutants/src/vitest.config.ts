@@ -1,4 +1,4 @@
-/** The unit tests of the rooms, as `pnpm mutants` runs them in a copy of the repository. */
+/** The unit tests of the modules, as `pnpm mutants` runs them in a copy of the repository. */
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { unitTests } from '../../../vitest.config.ts';
@@ -16,7 +16,7 @@ export default defineConfig({
       'packages/{cluster,failover}/src/**/*.test.ts',
       'packages/adapters/src/{etcd,peer,postgres}/**/*.test.ts',
     ],
-    // These run shell scripts for minutes, and none of them reaches a room.
+    // These run shell scripts for minutes, and none of them reaches a module.
     exclude: [...unitTests.test.exclude, 'packages/cluster/src/scripts/**'],
   },
 });

@@ -102,11 +102,11 @@ async function measureReach(options: Options): Promise<number> {
   const { beginCount } = await import('./measure-reach.ts');
   const { end } = await beginCount();
   const status = await runMany(options);
-  print('| room | lines of code | run | most lines that did not run |\n| --- | --- | --- | --- |');
-  for (const { room, lines, reached, missed } of await end()) {
+  print('| module | lines of code | run | most lines that did not run |\n| --- | --- | --- | --- |');
+  for (const { module, lines, reached, missed } of await end()) {
     const most = missed.filter(([, count]) => count > 0).slice(0, FILES_SHOWN);
     const files = most.map(([file, count]) => `${file} ${String(count)}`).join(', ');
-    print(`| ${room} | ${String(lines)} | ${((100 * reached) / lines).toFixed(0)} % | ${files} |`);
+    print(`| ${module} | ${String(lines)} | ${((100 * reached) / lines).toFixed(0)} % | ${files} |`);
   }
   return status;
 }

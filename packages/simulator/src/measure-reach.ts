@@ -8,10 +8,10 @@ import { pathToFileURL } from 'node:url';
 const SOURCES = path.resolve(import.meta.dirname, '../../cluster/src');
 
 interface Reach {
-  readonly room: string;
+  readonly module: string;
   readonly lines: number;
   readonly reached: number;
-  /** The files of this room, each with the number of its lines that did not run. The largest number is first. */
+  /** The files of this module, each with the number of its lines that did not run. The largest number is first. */
   readonly missed: readonly (readonly [file: string, lines: number])[];
 }
 
@@ -25,13 +25,13 @@ export async function beginCount(): Promise<{ readonly end: () => Promise<readon
     async end() {
       const { result } = await session.post('Profiler.takePreciseCoverage');
       session.disconnect();
-      return byRoom(result);
+      return byModule(result);
     },
   };
 }
 
-function byRoom(scripts: readonly Profiler.ScriptCoverage[]): readonly Reach[] {
-  const rooms = new Map<string, Omit<Reach, 'room'>>();
+function byModule(scripts: readonly Profiler.ScriptCoverage[]): readonly Reach[] {
+  const modules = new Map<string, Omit<Reach, 'module'>>();
   for (const relative of globSync('*/**/*.ts', {
     cwd: SOURCES,
     exclude: ['**/testing/**', '**/*.test.ts', '**/*.d.ts'],
@@ -40,12 +40,14 @@ function byRoom(scripts: readonly Profiler.ScriptCoverage[]): readonly Reach[] {
     const whole = path.join(SOURCES, relative);
     // V8 knows only the files that were loaded. Of the others, no line has run.
     const functions = scripts.find(({ url }) => url === pathToFileURL(whole).href)?.functions ?? [];
-    const room = rooms.get(name) ?? { lines: 0, reached: 0, missed: [] };
+    const module = modules.get(name) ?? { lines: 0, reached: 0, missed: [] };
     const { lines, reached } = countLines(readFileSync(whole, 'utf8'), functions);
-    const missed = [...room.missed, [file, lines - reached] as const].toSorted((a, b) => b[1] - a[1]);
-    rooms.set(name, { lines: room.lines + lines, reached: room.reached + reached, missed });
+    const missed = [...module.missed, [file, lines - reached] as const].toSorted((a, b) => b[1] - a[1]);
+    modules.set(name, { lines: module.lines + lines, reached: module.reached + reached, missed });
   }
-  return [...rooms].map(([room, counted]) => ({ room, ...counted })).sort((a, b) => a.room.localeCompare(b.room));
+  return [...modules]
+    .map(([module, counted]) => ({ module, ...counted }))
+    .sort((a, b) => a.module.localeCompare(b.module));
 }
 
 /** Node replaces types by spaces, so a place in the code is the same place in the file. */

@@ -12,14 +12,14 @@ import { report, say } from '@proxpanel/testbed/bench-report';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { makeFloods, type Flood } from './floods.ts';
 import type { FloodReport } from './generator.ts';
-import { makeMain, withTls, type Room } from './make-main.ts';
+import { makeMain, withTls, type Resources } from './make-main.ts';
 import { watchMain, type Seen, type Watched } from './watch-main.ts';
 
 const { values } = parseArgs({
   options: {
     seconds: { type: 'string', default: '10' },
     only: { type: 'string', multiple: true, default: [] },
-    room: { type: 'string', multiple: true, default: ['plain', 'tight'] },
+    space: { type: 'string', multiple: true, default: ['plain', 'tight'] },
     'skip-proof': { type: 'boolean', default: false },
   },
 });
@@ -63,13 +63,13 @@ const figures: readonly Figure[] = [
 
 const floods = await makeFloods();
 const chosen = floods.filter(({ name }) => values.only.length === 0 || values.only.some((word) => name.includes(word)));
-for (const room of values.room) await measure(room === 'tight' ? 'tight' : 'plain');
+for (const resources of values.space) await measure(resources === 'tight' ? 'tight' : 'plain');
 if (!values['skip-proof']) await proveItBites();
 
-async function measure(room: Room): Promise<void> {
-  const { seen, isMemoryLimited } = await meetFloods(room, chosen);
+async function measure(resources: Resources): Promise<void> {
+  const { seen, isMemoryLimited } = await meetFloods(resources, chosen);
   const memory = isMemoryLimited ? '512 MiB of memory' : 'memory without a limit';
-  const where = room === 'tight' ? `1024 descriptors, ${memory}, 200 MB of disk` : 'no limits';
+  const where = resources === 'tight' ? `1024 descriptors, ${memory}, 200 MB of disk` : 'no limits';
   for (const { what, unit, goal, most, of } of figures) {
     report({ what: `floods (${where}): ${what}`, unit, samples: seen.map(of), goal, isMet: ({ max }) => max <= most });
   }
@@ -98,14 +98,14 @@ async function proveItBites(): Promise<void> {
 }
 
 async function meetFloods(
-  room: Room,
+  resources: Resources,
   met: readonly Flood[],
   mainPath?: string,
 ): Promise<{ seen: Seen[]; isMemoryLimited: boolean }> {
   await using testbed = await createTestbed();
-  let main = await makeMain(testbed, room, mainPath);
+  let main = await makeMain(testbed, resources, mainPath);
   const isMemoryLimited = main.memory !== null;
-  if (room === 'tight' && !isMemoryLimited) {
+  if (resources === 'tight' && !isMemoryLimited) {
     say('This machine has no control group for memory (cgroup v1 or v2): the panel takes what it wants.');
   }
   const all: Seen[] = [];

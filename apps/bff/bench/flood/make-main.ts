@@ -1,4 +1,4 @@
-/** Main with a secondary and a lease of 3 s from a real etcd, with as little room as is asked for. */
+/** Main with a secondary and a lease of 3 s from a real etcd, with as few resources as are asked for. */
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -18,19 +18,19 @@ const DISK_MEGABYTES = 1_000;
 const MEMORY_BYTES = 512 * 1_024 * 1_024;
 
 /** `tight` (root): 1024 descriptors and 512 MiB of memory for the panel, 200 MB of free disk for all of main. */
-export type Room = 'plain' | 'tight';
+export type Resources = 'plain' | 'tight';
 
 export interface RunningMain extends Watched {
   /** What runs as its panel. */
   readonly programPath: string;
 }
 
-export async function makeMain(testbed: Testbed, room: Room, mainPath = builtBffPath): Promise<RunningMain> {
+export async function makeMain(testbed: Testbed, resources: Resources, mainPath = builtBffPath): Promise<RunningMain> {
   const arbiter = await testbed.addArbiter();
   const environment = { ...arbiter.environment, LEASE_TTL_MS: String(LEASE_TTL_MS) };
-  const disk = room === 'tight' ? await makePerishableDisk(testbed.workspace, 'main', DISK_MEGABYTES) : null;
-  const memory = room === 'tight' ? await limitMemory(testbed.workspace, MEMORY_BYTES) : null;
-  const programPath = room === 'tight' ? await limitedProgram(testbed, memory, mainPath) : mainPath;
+  const disk = resources === 'tight' ? await makePerishableDisk(testbed.workspace, 'main', DISK_MEGABYTES) : null;
+  const memory = resources === 'tight' ? await limitMemory(testbed.workspace, MEMORY_BYTES) : null;
+  const programPath = resources === 'tight' ? await limitedProgram(testbed, memory, mainPath) : mainPath;
   const [main, secondary] = await Promise.all([
     testbed.addServer('main', { address: '127.0.0.1', environment, bffMainPath: programPath }),
     testbed.addServer('secondary', { environment }),

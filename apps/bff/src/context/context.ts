@@ -275,7 +275,7 @@ function createRoutes(
     relay: createRelay(writeForwarding),
     webDist: environment.webDist,
     trustedProxies: environment.trustedProxies,
-    logHasRoom: createLogSpaceCheck(),
+    logHasSpace: createLogSpaceCheck(),
     writes: () => {
       const view = cluster.roles.view();
       return { allowed: view.writesAllowed, mainApiUrl: view.mainApiUrl };

@@ -3,11 +3,11 @@ import { createRefusalLog } from './access-log.ts';
 import { startTestApp } from './testing/test-app.ts';
 
 test('of ten thousand refusals a hundred are logged, then one a second, and none on a full disk', () => {
-  const state = { nowMs: 0, hasRoom: true, said: [] as unknown[] };
+  const state = { nowMs: 0, hasSpace: true, said: [] as unknown[] };
   const log = { info: (fields: unknown) => void state.said.push(fields) };
   const mayLog = createRefusalLog(
     log,
-    () => state.hasRoom,
+    () => state.hasSpace,
     () => state.nowMs,
   );
   const logged = (count: number) => Array.from({ length: count }, mayLog).filter(Boolean).length;
@@ -16,9 +16,9 @@ test('of ten thousand refusals a hundred are logged, then one a second, and none
   expect(logged(1_000)).toBe(3);
   expect(state.said).toEqual([{ count: 9_900 }]);
   state.nowMs += 3_600_000;
-  state.hasRoom = false;
+  state.hasSpace = false;
   expect(logged(1_000)).toBe(0);
-  state.hasRoom = true;
+  state.hasSpace = true;
   expect(logged(1_000)).toBe(100);
 });
 

@@ -19,7 +19,7 @@ export interface AccessLogDeps {
   /**
    * Returns false when the log's disk is almost full. Then refused requests are not logged, because anybody can cause them.
    */
-  readonly logHasRoom: () => boolean;
+  readonly logHasSpace: () => boolean;
   readonly clock: Pick<ClockPort, 'steadyMs'>;
   readonly random: RandomPort;
 }
@@ -28,8 +28,8 @@ export interface AccessLogDeps {
  * Requests that only read are logged at debug level. Headers and bodies are never logged. If a line is not written, no time
  * is spent on it: most requests are regular polls.
  */
-export function createAccessLog({ log, logHasRoom, clock, random }: AccessLogDeps): RequestHandler {
-  const mayLogRefusal = createRefusalLog(log, logHasRoom, clock.steadyMs);
+export function createAccessLog({ log, logHasSpace, clock, random }: AccessLogDeps): RequestHandler {
+  const mayLogRefusal = createRefusalLog(log, logHasSpace, clock.steadyMs);
   return (request, response, next) => {
     const startedMs = clock.steadyMs();
     // Read the address here, because Express's routers change it later.
@@ -66,7 +66,7 @@ function levelOf(method: string, response: Response, mayLogRefusal: () => boolea
  */
 export function createRefusalLog(
   log: Pick<Logger, 'info'>,
-  hasRoom: () => boolean,
+  hasSpace: () => boolean,
   nowMs: () => number,
 ): () => boolean {
   let left = BURST;
@@ -76,7 +76,7 @@ export function createRefusalLog(
     const earned = Math.floor((nowMs() - countedMs) / REFILL_MS);
     countedMs += earned * REFILL_MS;
     left = Math.min(BURST, left + earned);
-    if (left === 0 || !hasRoom()) {
+    if (left === 0 || !hasSpace()) {
       leftOut += 1;
       return false;
     }

@@ -102,7 +102,7 @@ function Head({ me, isClusterTab }: { me: MeReply | null; isClusterTab: boolean 
       <Link to="/" className="min-w-0 flex-1 text-lg font-semibold break-words md:flex-none md:px-2.5">
         <Brand name={panelName} />
       </Link>
-      {/* Keeps its height while it loads. On a narrow screen there is mostly no keyboard, and no room for the button. */}
+      {/* Keeps its height while it loads. On a narrow screen there is mostly no keyboard, and no space for the button. */}
       <div className="grid min-h-(--control-compact) max-md:hidden">
         <ErrorBoundary part={t`The search`}>
           <Suspense fallback={null}>

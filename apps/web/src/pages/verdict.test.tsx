@@ -137,7 +137,7 @@ test('every page tells that main is lost: chip, banner, title and icon, and a hi
   openPanel('/subscribers');
   const chip = await screen.findByRole('link', { name: /^DC2 Secondary.*Secondary · takes over soon$/ });
   expect(chip.getAttribute('href')).toBe('/settings/cluster');
-  // On a phone, the countdown needs the room of the place. Otherwise the name of the panel would break.
+  // On a phone, the countdown needs the space of the place. Otherwise the name of the panel would break.
   expect(within(chip).getByText('DC2 Secondary').className).toContain('max-md:sr-only');
   const banner = within(await screen.findByRole('region', { name: 'Incident' }));
   expect(banner.getByText('Main lost:')).toBeTruthy();

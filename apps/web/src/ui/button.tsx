@@ -76,7 +76,7 @@ interface IconButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
 }
 
 /**
- * A small button, such as "×". It has no room for a sentence beside it. So when it is disabled, it shows its reasons on
+ * A small button, such as "×". It has no space for a sentence beside it. So when it is disabled, it shows its reasons on
  * hover and on focus, and the keyboard can still reach it.
  */
 export function IconButton({ reasons, onClick, children, ...rest }: IconButtonProps) {

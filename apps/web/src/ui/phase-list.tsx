@@ -40,7 +40,7 @@ const nameColours: Partial<Record<StepState, string>> = { pending: 'text-ink-2',
 interface PhaseListProps {
   steps: readonly Step[];
   label: string;
-  /** Two columns, where there is room. */
+  /** Two columns, where there is space. */
   isWide?: boolean;
   /** A line before this step, for example the point of no return. */
   mark?: { before: number; word: string } | null;

@@ -176,7 +176,7 @@ test('with TLS, only the authority in ARBITER_CA_PATH is believed', async () => 
 });
 
 test('the words of a proxy before the arbiter reach the admin unchanged', () => {
-  expect(sentenceOf(new EtcdRefusal('proxy: etcdserver: no room', 8))).toContain('proxy: etcdserver: no room');
+  expect(sentenceOf(new EtcdRefusal('proxy: etcdserver: no space', 8))).toContain('proxy: etcdserver: no space');
 });
 
 test('an arbiter that hangs does not delay the end of the panel', async () => {

@@ -1,35 +1,35 @@
-/** Says whether the log's disk has room for unnecessary lines. */
+/** Says whether the log's disk has space for unnecessary lines. */
 import { fstatSync } from 'node:fs';
 import { diskUsage } from './machine-metrics.ts';
 
 /**
- * If less than this is free, the room is for PostgreSQL and node.json. The log then leaves out lines that anybody can cause,
+ * If less than this is free, the space is for PostgreSQL and node.json. The log then leaves out lines that anybody can cause,
  * for example refused requests.
  */
 const FLOOR_BYTES = 64 * 1_024 * 1_024;
 const FRESH_MS = 5_000;
 
 /**
- * Returns a function that says whether there is room. It answers at once, from a measurement that is some seconds old.
+ * Returns a function that says whether there is space. It answers at once, from a measurement that is some seconds old.
  * Before the first measurement, and if the path does not exist, it returns true.
  */
 export function createLogSpaceCheck(logPath = pathOfLog(), floorBytes = FLOOR_BYTES): () => boolean {
-  let hasRoom = true;
+  let hasSpace = true;
   let lookedMs = -Infinity;
   return () => {
     if (performance.now() - lookedMs > FRESH_MS) {
       lookedMs = performance.now();
       diskUsage(logPath).then(
         (disk) => {
-          hasRoom = disk === null || disk.freeBytes > floorBytes;
+          hasSpace = disk === null || disk.freeBytes > floorBytes;
         },
         () => {
           // The disk could not be measured. It may be full, so write no unnecessary lines to it.
-          hasRoom = false;
+          hasSpace = false;
         },
       );
     }
-    return hasRoom;
+    return hasSpace;
   };
 }
 

@@ -51,7 +51,7 @@ export async function memoryPercent(): Promise<number | null> {
 }
 
 /**
- * Returns the disk usage in the same way as the command df. The room that is reserved for root counts neither as used nor as
+ * Returns the disk usage in the same way as the command df. The space that is reserved for root counts neither as used nor as
  * free.
  */
 export async function diskUsage(path: string): Promise<DiskUsage | null> {

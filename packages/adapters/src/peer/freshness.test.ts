@@ -6,7 +6,7 @@ import { recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
 import { createFreshness } from './freshness.ts';
 
-test('calls by a secret of before, however many, take no room from the members', async () => {
+test('calls by a secret of before, however many, take no space from the members', async () => {
   await using temporary = await temporaryNodeFile();
   const clock = testClock({ nowMs: () => 10_000 });
   const freshness = createFreshness({ nodeFile: temporary.file, clock, log: recordingLog() });

@@ -40,7 +40,7 @@ export interface Freshness {
   close(): Promise<void>;
 }
 
-interface State extends Room {
+interface State extends ReplayCache {
   readonly clock: ClockPort;
   /**
    * Wall clock at the start of this process, in whole seconds. It is rounded up, because the time in a token is rounded
@@ -50,7 +50,7 @@ interface State extends Room {
   readonly newest: NewestTimes;
 }
 
-interface Room {
+interface ReplayCache {
   /**
    * The tokens that were used. The key consists of the caller and the token's id. The value is the time when the entry may
    * be deleted (boot clock, seconds). The entry with the earliest time comes first.
@@ -69,9 +69,9 @@ export function createFreshness(parts: {
     startedAt: Math.ceil(parts.clock.nowMs() / 1000),
     newest: createNewestTimes(parts),
   };
-  const emptyRoom = (): Room => ({ seen: new Map(), nonces: new Map() });
-  const ofNow: State = { ...state, ...emptyRoom() };
-  const ofBefore: State = { ...state, ...emptyRoom() };
+  const emptyReplayCache = (): ReplayCache => ({ seen: new Map(), nonces: new Map() });
+  const ofNow: State = { ...state, ...emptyReplayCache() };
+  const ofBefore: State = { ...state, ...emptyReplayCache() };
   return {
     admit: (claims, proof, isOfBefore) =>
       isOfBefore ? admit(ofBefore, { ...claims, iss: `${claims.iss} before` }, proof) : admit(ofNow, claims, proof),
@@ -129,7 +129,7 @@ function remember(state: State, key: string, bootNow: number, proof: Proof): voi
   if (state.seen.has(key)) {
     throw new VerificationFault('TOKEN_REPLAYED', 'This cluster token was used before.', proof);
   }
-  // Do not forget a token early to make room, because somebody could then use it twice.
+  // Do not forget a token early to make space, because somebody could then use it twice.
   if (state.seen.size >= MAX_REMEMBERED) {
     throw new VerificationFault('TOO_MANY_REQUESTS', 'Too many calls between servers; wait a minute.', proof, {
       retryAfterSeconds: NONCE_LIFETIME_SECONDS,

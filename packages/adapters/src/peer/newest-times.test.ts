@@ -51,13 +51,13 @@ test('safety.md#signatures: a time in the future is on disk before its call coun
 test('a write that fails is told and repeated, with the newer time that has come meanwhile', async () => {
   const { disk, log, record, onDisk } = await someTimes();
   await record(NOW - 5);
-  disk.work = () => record(NOW).then(() => Promise.reject(new Error('No room.')));
+  disk.work = () => record(NOW).then(() => Promise.reject(new Error('No space.')));
   await vi.advanceTimersByTimeAsync(1_000);
-  disk.work = () => Promise.reject(new Error('Still no room.'));
+  disk.work = () => Promise.reject(new Error('Still no space.'));
   await vi.advanceTimersByTimeAsync(1_000);
   disk.work = () => Promise.resolve();
   await vi.advanceTimersByTimeAsync(1_000);
-  expect([onDisk(), reasonsInLog({ log })]).toEqual([{ 'node:2': NOW }, ['No room.', 'Still no room.']]);
+  expect([onDisk(), reasonsInLog({ log })]).toEqual([{ 'node:2': NOW }, ['No space.', 'Still no space.']]);
 });
 
 test('callers that were silent for more than an hour leave node.json', async () => {

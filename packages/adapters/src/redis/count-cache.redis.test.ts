@@ -12,7 +12,7 @@ const counts = (total: number) => ({
   sessions: { open: 1, started_today: 1 },
 });
 const KEPT_MS = 30_000;
-/** What a call may take, and some room for a busy machine. */
+/** What a call may take, and a margin for a busy machine. */
 const SOON_MS = 2_000;
 
 function openCache(url: string) {

@@ -128,9 +128,9 @@ test('what main has taken leaves the journal of a server that follows, and is no
 });
 
 test('main still takes an event of exactly 8000 characters, and one that is exactly a day ahead', async () => {
-  const room = 8_000 - JSON.stringify(eventOf(2, { message: '' })).length;
+  const space = 8_000 - JSON.stringify(eventOf(2, { message: '' })).length;
   const at = new Date(nowMs + 24 * 3_600_000).toISOString();
-  const events = [eventOf(2, { message: 'x'.repeat(room) }), eventOf(2, { at })];
+  const events = [eventOf(2, { message: 'x'.repeat(space) }), eventOf(2, { at })];
   const rows = { appendEvents: () => Promise.resolve() } as unknown as ClusterRowsPort;
   expect(await takeJournal({ rows, clock: testClock({ nowMs: () => nowMs }) }, 2, events)).toHaveLength(2);
 });

@@ -30,7 +30,7 @@ async function aMain(changes: Partial<Membership> = {}) {
       seen.nowMs += 100;
       seen.writes += 1;
       failed = seen.isFull;
-      return failed ? Promise.reject(new Fault('HOST_FAULT', 'No room.')) : temporary.file.update(change);
+      return failed ? Promise.reject(new Fault('HOST_FAULT', 'No space.')) : temporary.file.update(change);
     },
   };
   const memory = createClusterMemory();
@@ -63,8 +63,8 @@ test('safety.md#room: after a failed write of node.json no renewal begins until 
   await renewLease(context);
   expect(seen).toMatchObject({ writes: 0, renewals: 1 });
   seen.isFull = true;
-  await expect(context.nodeFile.update((file) => file)).rejects.toThrow('No room');
-  await expect(renewLease(context)).rejects.toThrow('No room');
+  await expect(context.nodeFile.update((file) => file)).rejects.toThrow('No space');
+  await expect(renewLease(context)).rejects.toThrow('No space');
   // The panel calls this ten times a second. After a failed write it tries the disk only once a second.
   await renewLease(context);
   expect(seen).toMatchObject({ writes: 2, renewals: 1 });

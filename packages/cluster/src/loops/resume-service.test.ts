@@ -31,7 +31,7 @@ test.each([
   ['in the middle', false, 'recovery'],
   ['while the panel waited for PostgreSQL', false, 'down'],
 ] as const)(
-  'an operation that the full disk has stopped %s ends when there is room again',
+  'an operation that the full disk has stopped %s ends when there is space again',
   async (_, isFullFromStart, state) => {
     await using server = await aSecondary(state);
     const { context, clock, disk, records, end } = server;

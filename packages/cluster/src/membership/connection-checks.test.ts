@@ -3,7 +3,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import {
   checkClock,
   checkDatabasePort,
-  checkDiskRoom,
+  checkDiskSpace,
   checkLimits,
   checkPanelVersion,
   checkPostgresVersion,
@@ -66,12 +66,12 @@ test('clocks a second apart pass, half a minute warns, an hour fails and says wh
 });
 
 test('the disk must hold main’s database and a fifth more; an unknown disk warns', () => {
-  expect(checkDiskRoom(1_200, 1_000).ok).toBe(true);
-  expect(checkDiskRoom(1_199, 1_000)).toMatchObject({
+  expect(checkDiskSpace(1_200, 1_000).ok).toBe(true);
+  expect(checkDiskSpace(1_199, 1_000)).toMatchObject({
     ok: false,
     fix: expect.stringContaining('Free at least') as string,
   });
-  expect(checkDiskRoom(null, 1_000)).toMatchObject({ ok: true, warning: true });
+  expect(checkDiskSpace(null, 1_000)).toMatchObject({ ok: true, warning: true });
 });
 
 test('a limit below main’s is named with both values, because the standby would not start', () => {

@@ -166,7 +166,7 @@ export async function checkRedisPort(knock: Promise<{ roundTripMs: number }>, wh
   }
 }
 
-export function checkDiskRoom(freeBytes: number | null, mainsBytes: number): ConnectionCheck {
+export function checkDiskSpace(freeBytes: number | null, mainsBytes: number): ConnectionCheck {
   const wanted = Math.ceil(mainsBytes * DISK_HEADROOM);
   if (freeBytes === null) {
     const fix = say('Check that PostgreSQL’s disk has space for main’s database beside the old one.');
@@ -189,8 +189,8 @@ export function checkDiskRoom(freeBytes: number | null, mainsBytes: number): Con
 }
 
 /** Main's tablespaces need a place on this server too. It gets no line of its own, because few databases have one. */
-export function withTablespaces(room: ConnectionCheck, unwritable: readonly string[]): ConnectionCheck {
-  if (unwritable.length === 0) return room;
+export function withTablespaces(space: ConnectionCheck, unwritable: readonly string[]): ConnectionCheck {
+  if (unwritable.length === 0) return space;
   const directories = unwritable.join(', ');
   return failed(
     'disk_room',

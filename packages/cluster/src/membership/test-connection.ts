@@ -16,7 +16,7 @@ import { ARBITER_IS_AWAY } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import {
   checkDatabasePort,
-  checkDiskRoom,
+  checkDiskSpace,
   checkLimits,
   checkPreflight,
   checkRedisPort,
@@ -190,8 +190,8 @@ async function startTheRest(
       checkRedisPort(context.portProbes.redisAnswers(address, redisPort), `${address}:${String(redisPort)}`),
     disk_room: async () => {
       const unwritable = await orNull(context, context.replication.findUnwritable(preflight.tablespace_homes));
-      const room = checkDiskRoom((await ownDiskUsage(context))?.freeBytes ?? null, preflight.database_bytes);
-      return withTablespaces(room, unwritable ?? []);
+      const space = checkDiskSpace((await ownDiskUsage(context))?.freeBytes ?? null, preflight.database_bytes);
+      return withTablespaces(space, unwritable ?? []);
     },
     database_limits: () => checkConfiguration(context, preflight),
   };

@@ -5,7 +5,7 @@
 import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
 import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
 import type { Decision } from '@proxpanel/failover/decision/decision';
-import type { DatabaseDisk, DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
+import type { DatabaseDisk, DiskName, DiskSpace } from '@proxpanel/failover/health/disk-space';
 import type { LsnSample } from '@proxpanel/failover/replication/lsn';
 import type { MainsEnd } from '@proxpanel/failover/replication/end-of-wal';
 import { emptyMemory, type Memory, type OwnWalEnd } from '@proxpanel/failover/decision/observation';
@@ -224,7 +224,7 @@ interface ObservingMemory extends DecisionFacts {
   releasedSlots: readonly string[];
   resources: Resources;
   /** The disks of this server, as last measured. */
-  disks: readonly DiskRoom[];
+  disks: readonly DiskSpace[];
   /** What was free on them in the last hour, oldest first. */
   diskSamples: readonly DiskSample[];
   /** Main: the test write that a disk has not answered yet. */

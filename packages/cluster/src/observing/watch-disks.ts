@@ -1,5 +1,5 @@
 /** Measures the disks of PostgreSQL's data, of its WAL and of the panel's own files, so that the page can warn early. */
-import type { DiskName, DiskRoom } from '@proxpanel/failover/health/disk-space';
+import type { DiskName, DiskSpace } from '@proxpanel/failover/health/disk-space';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DiskUsage } from '../ports/disk-usage.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -28,7 +28,7 @@ export async function watchDisks(context: ObservingContext): Promise<void> {
   const usages = { data: data ?? asked?.data ?? null, wal: wal ?? asked?.wal ?? null, state };
   const atMs = bootMs(context);
   const samples = memory.diskSamples.filter((sample) => atMs - sample.atMs <= WINDOW_MS);
-  const disks: DiskRoom[] = [];
+  const disks: DiskSpace[] = [];
   for (const [name, usage] of Object.entries(usages) as [DiskName, DiskUsage | null][]) {
     if (usage === null) {
       disks.push(...memory.disks.filter((disk) => disk.name === name));

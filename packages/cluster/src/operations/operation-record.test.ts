@@ -25,11 +25,11 @@ test('an operation begins its work after it is on disk', async () => {
 });
 
 test('an operation that cannot be written does nothing, and does not block the next one', async () => {
-  const save = () => Promise.reject(new Fault('HOST_FAULT', 'No room.'));
+  const save = () => Promise.reject(new Fault('HOST_FAULT', 'No space.'));
   const { server, begin } = await aServerThatBegins({ operationFiles: { save } });
   await using _ = server;
-  await expect(begin()).rejects.toThrow('No room.');
-  await expect(begin()).rejects.toThrow('No room.');
+  await expect(begin()).rejects.toThrow('No space.');
+  await expect(begin()).rejects.toThrow('No space.');
   expect(server.calls).toEqual(['operationFiles.save', 'operationFiles.save']);
 });
 
@@ -56,7 +56,7 @@ test('a write that fails while a step still runs does not end the panel', async 
   const onUnhandled = vi.fn<() => void>();
   process.on('unhandledRejection', onUnhandled);
   onTestFinished(() => void process.off('unhandledRejection', onUnhandled));
-  Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) });
+  Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No space.')) });
   const { written } = beginPhase(context, operation, 'check');
   // Node reports a rejection without a handler before its next turn.
   await new Promise((resolve) => setImmediate(resolve));

@@ -109,7 +109,7 @@ test('while an operation runs, the next one is told who began it; one whose end 
   await clock.runFor(2_000);
   const busy = { code: 'BUSY', message: 'admin began a role change 2 s ago.', details: { operationId: id } };
   expect(() => requireNoOperation(context)).toThrow(expect.objectContaining(busy) as Error);
-  Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) });
+  Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No space.')) });
   await clock.runFor(60_000);
   expect(context.memory.operation?.state).toBe('running');
   expect(() => requireNoOperation(context)).not.toThrow();

@@ -77,7 +77,7 @@ test.each([
 
 test('safety.md#lease: a claim that cannot begin gives back the lease whose answer was lost', async () => {
   await using main = await aMainWithLostAnswer(true);
-  vi.spyOn(main.context.operationFiles, 'save').mockRejectedValue(new Fault('HOST_FAULT', 'No room.'));
-  await expect(main.claim()).rejects.toThrow('No room.');
+  vi.spyOn(main.context.operationFiles, 'save').mockRejectedValue(new Fault('HOST_FAULT', 'No space.'));
+  await expect(main.claim()).rejects.toThrow('No space.');
   expect(main.outside.arbiter?.main).toBeNull();
 });

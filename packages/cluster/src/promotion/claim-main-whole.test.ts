@@ -79,15 +79,15 @@ test('safety.md#lease: with an arbiter, the admin’s word needs the lease, and 
 });
 
 test('safety.md#lease: a claim that cannot begin gives back only the lease that it has taken', async () => {
-  const save = () => Promise.reject(new Fault('HOST_FAULT', 'No room.'));
+  const save = () => Promise.reject(new Fault('HOST_FAULT', 'No space.'));
   await using main = await aWaitingMain({}, { other: { operationFiles: { save } } });
   const { claim, context, outside } = main;
   outside.arbiter = arbiterWith({}, { main: null });
-  await expect(claim()).rejects.toThrow('No room.');
+  await expect(claim()).rejects.toThrow('No space.');
   expect(outside.arbiter.main).toBeNull();
   const lease = { leaseId: '7', term: 2, ttlMs: 10_000, renewedMs: outside.bootMs, lost: false };
   context.memory.lease = lease;
-  await expect(claim()).rejects.toThrow('No room.');
+  await expect(claim()).rejects.toThrow('No space.');
   expect(context.memory.lease).toEqual(lease);
 });
 
@@ -232,7 +232,7 @@ test('safety.md#lease: an admin has to wait for the end of a forgotten lease als
 
 test('safety.md#lease: a claim that cannot begin does not wait for an arbiter that is away, to give nothing back', async () => {
   const away = () => Promise.reject(new Fault('ARBITER_AWAY', 'No answer.'));
-  const operationFiles = { save: () => Promise.reject(new Fault('HOST_FAULT', 'No room.')) };
+  const operationFiles = { save: () => Promise.reject(new Fault('HOST_FAULT', 'No space.')) };
   await using main = await aWaitingMain({}, { other: { arbiter: { takeLease: away, read: away }, operationFiles } });
   main.outside.arbiter = arbiterWith({});
   main.context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 0, lost: false };

@@ -55,9 +55,9 @@ test.each<[Before, string]>([
 });
 
 test('another fault than an arbiter that is away ends the step, so that it is repeated', async () => {
-  const refuse = () => Promise.reject(new Fault('HOST_FAULT', 'No room.'));
+  const refuse = () => Promise.reject(new Fault('HOST_FAULT', 'No space.'));
   await using main = await aMainWithoutArbiter({ names: [] }, refuse);
-  await expect(chooseFirstStandbys(main.context)).rejects.toThrow('No room.');
+  await expect(chooseFirstStandbys(main.context)).rejects.toThrow('No space.');
 });
 
 test('a main that has said "async" already does not write that again while nobody can write', async () => {

@@ -40,7 +40,7 @@ export async function makeRejoinScript(context: ScriptsContext, attempt?: number
 
 /**
  * Returns the size of this server's database. Until the new main was promoted, both servers had the same data. So a clone
- * of the new main's database needs about as much room.
+ * of the new main's database needs about as much space.
  */
 async function ownDatabaseBytes(context: ScriptsContext): Promise<number> {
   try {
@@ -61,7 +61,7 @@ export interface RejoinScriptInput extends ScriptInput {
   readonly repair: Divergence['repair'];
   /** Of the old data, keep only the WAL from this LSN on. Missing or null: keep all. */
   readonly keepWalFrom?: string | null;
-  /** Keep all old data in spite of `keepWalFrom`, if the disk has room for them. */
+  /** Keep all old data in spite of `keepWalFrom`, if the disk has space for them. */
   readonly keepsOldData?: boolean;
   /** Of the new data, keep also the WAL that this server itself does not need. */
   readonly keepsOldWal?: boolean;

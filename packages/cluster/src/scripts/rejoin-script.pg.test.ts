@@ -87,7 +87,7 @@ test('a repair that the panel began keeps only the WAL of the lost rows, so that
     .split('/')
     .map((part, index) => (index === 0 ? part : part.slice(0, -6)).padStart(8, '0'))
     .join('');
-  // The admin wants all old data. But the disk has room for one copy of this size, and not for two.
+  // The admin wants all old data. But the disk has space for one copy of this size, and not for two.
   const { bavail, bsize } = await statfs(own.dataDirectory);
   const requiredBytes = (bavail * bsize) / 1.8;
   const result = await fixture.run(await parted.write({ keepWalFrom: lsn, keepsOldData: true, requiredBytes }));

@@ -66,7 +66,7 @@ export interface ScriptInput {
   readonly credentialToken: string;
   /** The script uses this token to report its phases until it is done. */
   readonly phaseToken: string;
-  /** Size of main's database. The disk must have room for this size and a fifth more. */
+  /** Size of main's database. The disk must have space for this size and a fifth more. */
   readonly requiredBytes: number;
   /** ISO 8601, UTC. */
   readonly generatedAt: string;

@@ -165,7 +165,7 @@ export const settingsTable = {
           ? say('automatic rejoin to on')
           : say('automatic rejoin to always'),
   }),
-  /** An old main that repairs itself keeps its whole old data directory if its disk has room, and not only the WAL. */
+  /** An old main that repairs itself keeps its whole old data directory if its disk has space, and not only the WAL. */
   keep_old_data: setting(z.boolean(), {
     default: false,
     event: (isOn) =>

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Asker } from './rule.ts';
 import { whyMainMayHaveMore } from './data-blockers.ts';
-import type { DiskRoom } from '../health/disk-space.ts';
+import type { DiskSpace } from '../health/disk-space.ts';
 import { noteCouldWrite, notePosition, unknownEnd } from '../replication/end-of-wal.ts';
 import { candidateView, MAINS_END, NOW_MS, type Changes } from '../testing/test-observation.ts';
 import { whatBlocks, whatWarnsAdmin } from './find-blockers.ts';
@@ -159,10 +159,10 @@ describe('the data of this server', () => {
     expect(whatBlocks('automatic', { ...view, database })).toEqual([]);
   });
 
-  test('only a disk without room stops a planned change, and it is named', () => {
-    const roomy: DiskRoom = { name: 'state', usedPercent: 20, freeBytes: 90_000_000_000, lastsMs: null };
-    const full: DiskRoom = { name: 'data', usedPercent: 99, freeBytes: 1_000, lastsMs: null };
-    const reasons = whatBlocks('planned', candidateView({ database: { ...flowing, disks: [roomy, full] } }));
+  test('only a disk without space stops a planned change, and it is named', () => {
+    const spacious: DiskSpace = { name: 'state', usedPercent: 20, freeBytes: 90_000_000_000, lastsMs: null };
+    const full: DiskSpace = { name: 'data', usedPercent: 99, freeBytes: 1_000, lastsMs: null };
+    const reasons = whatBlocks('planned', candidateView({ database: { ...flowing, disks: [spacious, full] } }));
     expect(reasons).toMatchObject([{ code: 'disk_full', sentence: expect.stringContaining('data') as string }]);
   });
 

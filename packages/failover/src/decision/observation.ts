@@ -1,4 +1,4 @@
-import type { DiskRoom } from '../health/disk-space.ts';
+import type { DiskSpace } from '../health/disk-space.ts';
 import type { MainsEnd } from '../replication/end-of-wal.ts';
 import type { Reachability } from './witnesses.ts';
 import type { Phrase } from '@proxpanel/contracts/messages/say';
@@ -113,7 +113,7 @@ export interface DatabaseFacts {
   /** Whether replay can reach the end of the received WAL. null: not checked yet. */
   readonly replay?: ReplayFacts | null;
   /** The disks of this server. Missing: not measured. */
-  readonly disks?: readonly DiskRoom[];
+  readonly disks?: readonly DiskSpace[];
   /** Main: standby.signal is in the data directory (docs/safety.md#fail-safe). null: not checked yet. */
   readonly standbySignal: boolean | null;
   /** Main with an arbiter: the guard (docs/safety.md#guard) runs. null: not checked yet. */

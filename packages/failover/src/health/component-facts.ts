@@ -1,5 +1,5 @@
 /** Facts about the parts of each server. Fields in snake case are those of the status. */
-import type { DiskRoom } from './disk-space.ts';
+import type { DiskSpace } from './disk-space.ts';
 import type { HeartbeatCall } from '@proxpanel/contracts/cluster/notifications';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type {
@@ -17,7 +17,7 @@ export interface ComponentFacts {
   readonly indicators: readonly (Sentence & { name: string; node_id: number | null; ok: boolean | null })[];
   readonly parity: readonly { node_id: number; lines: readonly (Sentence & { name: string; state: string })[] }[];
   readonly paths: readonly { node_id: number; kind: 'api' | 'wal' | 'redis'; state: string }[];
-  readonly disks: readonly DiskRoom[];
+  readonly disks: readonly DiskSpace[];
   readonly freeForWalBytes: number | null;
   /** The last error of each background task that fails now. */
   readonly failedTasks: ReadonlyMap<string, Phrase>;

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import { hasRoomToTakeOver, isSameDisk, evaluateDisk, type DiskRoom } from './disk-space.ts';
+import { hasSpaceToTakeOver, isSameDisk, evaluateDisk, type DiskSpace } from './disk-space.ts';
 
 const HOUR_MS = 3_600_000;
-const room: DiskRoom = { name: 'wal', usedPercent: 90, freeBytes: 100_000_000_000, lastsMs: null };
+const space: DiskSpace = { name: 'wal', usedPercent: 90, freeBytes: 100_000_000_000, lastsMs: null };
 
-test('a new main needs room for its first WAL and for its notes', () => {
+test('a new main needs space for its first WAL and for its notes', () => {
   const least = { data: 16_000_000, wal: 64_000_000, state: 1_000_000 } as const;
   for (const name of ['data', 'wal', 'state'] as const) {
-    expect(hasRoomToTakeOver({ ...room, name, freeBytes: least[name] })).toBe(true);
-    expect(hasRoomToTakeOver({ ...room, name, freeBytes: least[name] - 1 })).toBe(false);
+    expect(hasSpaceToTakeOver({ ...space, name, freeBytes: least[name] })).toBe(true);
+    expect(hasSpaceToTakeOver({ ...space, name, freeBytes: least[name] - 1 })).toBe(false);
   }
 });
 
-test.each<readonly [what: string, changes: Partial<DiskRoom>, urgency: ReturnType<typeof evaluateDisk>]>([
-  ['a large disk with much room', {}, null],
+test.each<readonly [what: string, changes: Partial<DiskSpace>, urgency: ReturnType<typeof evaluateDisk>]>([
+  ['a large disk with much space', {}, null],
   ['full in less than an hour', { lastsMs: HOUR_MS - 1 }, 'critical'],
   ['full in an hour', { lastsMs: HOUR_MS }, 'warning'],
   ['full in less than a day', { lastsMs: 24 * HOUR_MS - 1 }, 'warning'],
@@ -26,11 +26,11 @@ test.each<readonly [what: string, changes: Partial<DiskRoom>, urgency: ReturnTyp
   ['at 85 %, and full soon', { usedPercent: 85, lastsMs: 1 }, 'critical'],
   ['under 85 %, although it may be full soon', { usedPercent: 84.9, freeBytes: 1, lastsMs: 1 }, null],
 ])('a disk, %s: %s', (_what, changes, urgency) => {
-  expect(evaluateDisk({ ...room, ...changes })).toBe(urgency);
+  expect(evaluateDisk({ ...space, ...changes })).toBe(urgency);
 });
 
-test('two directories are on one disk if size and room are the same, measured a moment apart', () => {
-  const of = (sizeBytes: number, freeBytes: number): DiskRoom => ({
+test('two directories are on one disk if size and space are the same, measured a moment apart', () => {
+  const of = (sizeBytes: number, freeBytes: number): DiskSpace => ({
     name: 'data',
     lastsMs: null,
     freeBytes,
@@ -43,8 +43,8 @@ test('two directories are on one disk if size and room are the same, measured a 
   expect(isSameDisk(disk, of(500.4e9, 100e9))).toBe(true);
 });
 
-test('of full disks, only the room that is left can tell whether they are one', () => {
-  const full = { ...room, usedPercent: 100, freeBytes: 0 };
+test('of full disks, only the space that is left can tell whether they are one', () => {
+  const full = { ...space, usedPercent: 100, freeBytes: 0 };
   expect(isSameDisk(full, { ...full, name: 'data' })).toBe(true);
   expect(isSameDisk(full, { ...full, freeBytes: 4_096 })).toBe(false);
   // Less than a percent may be left, and the percentage is rounded.

@@ -5,7 +5,7 @@ import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 export type DiskName = 'data' | 'wal' | 'state';
 export type DatabaseDisk = Exclude<DiskName, 'state'>;
 
-export interface DiskRoom {
+export interface DiskSpace {
   readonly name: DiskName;
   readonly usedPercent: number;
   readonly freeBytes: number;
@@ -19,19 +19,19 @@ export const WARN_PERCENT = 85;
 export const FULL_PERCENT = 95;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** A large disk still has more free room than this at 85 %. So there is a warning only if it will be full soon. */
+/** A large disk still has more free space than this at 85 %. So there is a warning only if it will be full soon. */
 const LITTLE_BYTES = 20_000_000_000;
 const VERY_LITTLE_BYTES = 5_000_000_000;
 
-/** What a new main needs at least: room for its first WAL files, and for its notes about the change. */
+/** What a new main needs at least: space for its first WAL files, and for its notes about the change. */
 const MIN_BYTES: Readonly<Record<DiskName, number>> = { data: 16_000_000, wal: 64_000_000, state: 1_000_000 };
 
-export function hasRoomToTakeOver({ name, freeBytes }: DiskRoom): boolean {
+export function hasSpaceToTakeOver({ name, freeBytes }: DiskSpace): boolean {
   return freeBytes >= MIN_BYTES[name];
 }
 
-/** Returns how urgent it is to make room on this disk. null: there is enough. */
-export function evaluateDisk({ usedPercent, freeBytes, lastsMs }: DiskRoom): 'warning' | 'critical' | null {
+/** Returns how urgent it is to make space on this disk. null: there is enough. */
+export function evaluateDisk({ usedPercent, freeBytes, lastsMs }: DiskSpace): 'warning' | 'critical' | null {
   if (usedPercent < WARN_PERCENT) return null;
   const leftMs = lastsMs ?? Number.POSITIVE_INFINITY;
   if (leftMs < HOUR_MS || (usedPercent >= FULL_PERCENT && freeBytes < VERY_LITTLE_BYTES)) return 'critical';
@@ -39,17 +39,17 @@ export function evaluateDisk({ usedPercent, freeBytes, lastsMs }: DiskRoom): 'wa
 }
 
 /** Two directories are often on one disk. Returns whether both figures are of the same one, measured a moment apart. */
-export function isSameDisk(one: DiskRoom, other: DiskRoom): boolean {
-  const size = ({ freeBytes, usedPercent }: DiskRoom) => freeBytes / (1 - usedPercent / 100);
+export function isSameDisk(one: DiskSpace, other: DiskSpace): boolean {
+  const size = ({ freeBytes, usedPercent }: DiskSpace) => freeBytes / (1 - usedPercent / 100);
   const differsBy = Math.abs(one.freeBytes - other.freeBytes);
-  // Both are 100 % full: nothing tells them apart, and one sentence is enough until there is room again.
+  // Both are 100 % full: nothing tells them apart, and one sentence is enough until there is space again.
   if (one.usedPercent === 100 || other.usedPercent === 100) return differsBy === 0;
   // Equivalent mutant (EqualityOperator 3): A number near 1 has too few binary digits to differ from 1 by exactly this
   // 0.001.
   return differsBy < MIN_BYTES.wal && Math.abs(size(one) / size(other) - 1) < 0.001;
 }
 
-export function sayHowFull({ name, usedPercent, freeBytes, lastsMs }: DiskRoom): Sentence {
+export function sayHowFull({ name, usedPercent, freeBytes, lastsMs }: DiskSpace): Sentence {
   const values = { percent: Math.floor(usedPercent), free_bytes: freeBytes };
   const full = {
     data: say("The disk of PostgreSQL's data is {percent} % full: {free_bytes} are left.", values),

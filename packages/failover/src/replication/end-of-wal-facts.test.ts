@@ -199,7 +199,7 @@ describe('safety.md#fresh: the time of main’s promotion', () => {
     ]);
   });
 
-  test('takes no more room if each probe tells it again, a little earlier', () => {
+  test('takes no more space if each probe tells it again, a little earlier', () => {
     expect(noteReignBegan(noteReignBegan(known, 200n, 2_500), 200n, 2_499)).toEqual(noteReignBegan(known, 200n, 2_499));
   });
 

@@ -3,7 +3,7 @@ import { keepsMuchWal, slotsToRelease, type SlotFacts } from './release-slots.ts
 
 const GB = 1_000_000_000n;
 const slot = (name: string, atGb: bigint, isAbsent = true) => ({ name, restartLsn: atGb * GB, isAbsent });
-const roomy = { freeBytes: 1.1e9, usedPercent: 99 };
+const spacious = { freeBytes: 1.1e9, usedPercent: 99 };
 const facts: SlotFacts = {
   disk: { freeBytes: 9e8, usedPercent: 99 },
   oldestLsn: GB,
@@ -16,9 +16,9 @@ const facts: SlotFacts = {
 test.each<[string, Partial<SlotFacts>, string[]]>([
   ['the disk is nearly full', {}, ['a']],
   ['the disk is full', { disk: { freeBytes: 0, usedPercent: 100 } }, ['a']],
-  ['there is space', { disk: roomy }, []],
+  ['there is space', { disk: spacious }, []],
   ['a small disk has space', { disk: { freeBytes: 3e8, usedPercent: 90 } }, []],
-  ['a burst would fill the space', { disk: roomy, burstBytes: 1e9 }, ['a']],
+  ['a burst would fill the space', { disk: spacious, burstBytes: 1e9 }, ['a']],
   ['recycled files take the next WAL', { recycledBytes: 5e8 }, []],
   ['the slot is active or foreign', { slots: [slot('a', 1n, false)] }, []],
   ['another program keeps the same WAL', { slots: [slot('a', 1n), slot('backup', 1n, false)] }, []],

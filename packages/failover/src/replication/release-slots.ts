@@ -1,5 +1,5 @@
 /** Decides when main gives up the WAL of absent members (docs/safety.md#absent-members). */
-import type { DiskRoom } from '../health/disk-space.ts';
+import type { DiskSpace } from '../health/disk-space.ts';
 
 const MIN_RESERVE_BYTES = 256_000_000;
 const MAX_RESERVE_BYTES = 1_000_000_000;
@@ -17,7 +17,7 @@ export interface WalRetention {
 }
 
 export interface SlotFacts extends WalRetention {
-  readonly disk: Pick<DiskRoom, 'freeBytes' | 'usedPercent'>;
+  readonly disk: Pick<DiskSpace, 'freeBytes' | 'usedPercent'>;
   /** The WAL that main may write until a release has taken effect. */
   readonly burstBytes: number;
   /** All slots that keep WAL. `isAbsent`: it belongs to a member, and is inactive. */

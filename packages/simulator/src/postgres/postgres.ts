@@ -44,7 +44,7 @@ export interface PostgresParts {
 
 export class Postgres {
   process: 'up' | 'starting' | 'down' = 'up';
-  /** It cannot start: its disk has no room for WAL. */
+  /** It cannot start: its disk has no space for WAL. */
   isDiskFull = false;
   /** It was told to stop. It serves no client any more, but still sends WAL. */
   isStopping = false;

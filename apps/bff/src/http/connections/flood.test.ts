@@ -53,7 +53,7 @@ async function ask(server: HttpServer, options: object = {}, body = ''): Promise
 test.each([
   ['one address', () => HOST],
   ['an address each', (index: number) => `127.0.1.${String(index + 1)}`],
-])('200 idle connections from %s: the oldest make room, and every newcomer is served', async (_, addressOf) => {
+])('200 idle connections from %s: the oldest make space, and every newcomer is served', async (_, addressOf) => {
   const server = await start(sayHello);
   const sockets = await openMany(server, 200, '', addressOf);
   expect(await ask(server)).toBe(200);

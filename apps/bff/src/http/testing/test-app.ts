@@ -186,7 +186,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     },
     webDist: options.webDist ?? '/nonexistent/web/dist',
     trustedProxies: options.trustedProxies ?? [],
-    logHasRoom: () => true,
+    logHasSpace: () => true,
     writes: () => state.writes,
     roleView: () => state.role,
   });

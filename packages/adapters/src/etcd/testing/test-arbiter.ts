@@ -1,4 +1,4 @@
-/** For tests of this room: the adapter on a real etcd, and the requests that servers of one cluster would make. */
+/** For tests of this module: the adapter on a real etcd, and the requests that servers of one cluster would make. */
 import type { EtcdServer } from '@proxpanel/testbed/etcd-server';
 import type { ArbiterView, LeaseRequest } from '@proxpanel/cluster/ports/arbiter-ports';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';

@@ -18,7 +18,7 @@ const KEPT = 20;
 const KEPT_BYTES = 1_000_000_000;
 /** The rows of one list. */
 const LONGEST_BYTES = 500_000_000;
-/** node.json is on the same disk, and it must always have room. */
+/** node.json is on the same disk, and it must always have space. */
 const FREE_BYTES = 200_000_000;
 /** A list grows every few seconds while it is made. */
 const ABANDONED_AFTER_MS = 600_000;

@@ -10,7 +10,7 @@ import { openNodeFile } from './node-file-store.ts';
 import { openOperationFiles } from './operation-files.ts';
 import { membershipOf, recordingLog, temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 
-/** What lies there beside the room that is kept for a full disk. */
+/** What lies there beside the space that is kept for a full disk. */
 const namesIn = async (directory: string) =>
   (await readdir(directory)).filter((name) => !name.includes('reserve')).toSorted();
 const mode = async (path: string) => ((await stat(path)).mode & 0o777).toString(8);
@@ -56,7 +56,7 @@ test('modes that are too open are closed at the start', async () => {
   expect([await mode(nodeFile.stateDir), await mode(path)]).toEqual(['700', '600']);
 });
 
-test('safety.md#room: the longest journal fits into the room that is kept for a full disk', async () => {
+test('safety.md#room: the longest journal fits into the space that is kept for a full disk', async () => {
   await using nodeFile = await nodeFileOnDisk();
   const { file, stateDir } = nodeFile;
   const ports = { clock: { nowMs: () => 0 }, random: { uuid: randomUUID } } as unknown as Parameters<

@@ -17,7 +17,7 @@ import { firstFile, freeze, shareNodeFile, writtenAgain } from '@proxpanel/clust
 const NAME = 'node.json';
 const MODE = 0o600;
 /**
- * Room on the disk that the panel keeps for node.json. Each of the two files is large enough for a node.json with the longest
+ * Space on the disk that the panel keeps for node.json. Each of the two files is large enough for a node.json with the longest
  * journal (500 events).
  */
 const RESERVE = { name: `${NAME}.reserve`, fileBytes: 768 * 1_024, files: 2 };

@@ -1,7 +1,7 @@
 /**
- * Keeps room on the disk for files that must be written even when the disk is full (docs/safety.md#room).
+ * Keeps space on the disk for files that must be written even when the disk is full (docs/safety.md#room).
  *
- * Simply deleting a reserve file would not help, because PostgreSQL would take the free room first. So the reserve consists
+ * Simply deleting a reserve file would not help, because PostgreSQL would take the free space first. So the reserve consists
  * of files that are never deleted. To write new content, the panel writes it into one of these files. This file then
  * replaces the old one, and the old one becomes part of the reserve.
  */
@@ -13,7 +13,7 @@ import { messageOf } from '@proxpanel/contracts/fault';
 import { syncDirectory, writeFileAtomically } from './atomic-file.ts';
 import { isFileError, orNull } from './state-directory.ts';
 
-/** If less than this is free, the panel creates no reserve, because other programs need the room more. */
+/** If less than this is free, the panel creates no reserve, because other programs need the space more. */
 const FLOOR_BYTES = 4 * 1_024 * 1_024;
 
 export interface ReserveOptions {
@@ -31,7 +31,7 @@ export interface Reserve {
    * has empty lines at its end. Make only one call at a time. Throws the errors of node:fs.
    */
   write(path: string, text: string, mode: number): Promise<void>;
-  /** Creates the missing files of the reserve if there is room. Never rejects. */
+  /** Creates the missing files of the reserve if there is space. Never rejects. */
   refill(): Promise<void>;
 }
 
@@ -46,7 +46,7 @@ export function createReserve(options: ReserveOptions): Reserve {
       const { bavail, bsize } = await statfs(directory);
       if (bavail * bsize < FLOOR_BYTES) return;
       for (const name of names) {
-        // Write every byte. If only the file's length were set, the file would occupy no room on the disk. A reserve file
+        // Write every byte. If only the file's length were set, the file would occupy no space on the disk. A reserve file
         // may also contain old secrets, if it was in use before. So such a file is written again, too.
         if (!(await isSpare(name, fileBytes)) || !(await isBlank(name)))
           await writeFileAtomically(name, '\n'.repeat(fileBytes), 0o600);
@@ -119,7 +119,7 @@ async function overwrite(name: string, text: string, fileBytes: number): Promise
   }
 }
 
-/** Puts the old file into the reserve, if it came from there, because the next write needs its room. */
+/** Puts the old file into the reserve, if it came from there, because the next write needs its space. */
 async function saveOld(path: string, names: readonly string[], fileBytes: number): Promise<void> {
   const old = await orNull(lstat(path), 'ENOENT');
   if (old?.isFile() !== true || old.size !== fileBytes) return;

@@ -1,4 +1,4 @@
-/** For tests: a real HTTP server that checks callers with createPeerAuth and answers signed, as the http room does. */
+/** For tests: a real HTTP server that checks callers with createPeerAuth and answers signed, as the http module does. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo, Server as TcpServer, Socket } from 'node:net';

@@ -31,7 +31,7 @@ test('safety.md#room: on a full disk the deadline is renewed, a dead guard is re
     expect(await server.isInRecovery()).toBe(false);
     const lastMs = nowMs() + 2_000;
     expect(await guard.keep(lastMs)).toBe(true);
-    // PostgreSQL may find no room for its restart, and end: that is no writer either.
+    // PostgreSQL may find no space for its restart, and end: that is no writer either.
     await waitFor(async () => !server.isRunning() || (await server.isInRecovery()), {
       describe: 'the guard to fence',
       deadlineMs: 60_000,

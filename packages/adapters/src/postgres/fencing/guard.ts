@@ -92,7 +92,7 @@ export function createGuard(
   const keep = async (deadlineMs: number): Promise<boolean> => {
     const row = await pool.session(async (session) => {
       // Let a program write the deadline. A COPY to the file itself would empty it first, and a full disk may then have no
-      // room for the new deadline.
+      // space for the new deadline.
       await runOnServer(session, writeDeadlineCommand(Math.floor(deadlineMs)));
       return readState(session);
     });
@@ -130,7 +130,7 @@ function runsWithin(pool: DatabasePool, limitMs: number): Promise<boolean> {
 
 /**
  * Returns the command that overwrites the deadline in the data directory. The length is fixed, and the file is not emptied
- * first. A full disk has no room for a new file. Even a block that was freed a moment ago may not be available again.
+ * first. A full disk has no space for a new file. Even a block that was freed a moment ago may not be available again.
  *
  * @param deadlineMs a whole number.
  */

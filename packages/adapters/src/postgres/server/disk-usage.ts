@@ -15,7 +15,7 @@ export async function databaseBytes(pool: DatabasePool): Promise<number> {
   return row?.bytes ?? 0;
 }
 
-// The command always overwrites the same 500 characters of one file. A full disk has no room for a new block, and
+// The command always overwrites the same 500 characters of one file. A full disk has no space for a new block, and
 // this figure matters most when the disk is full.
 const DF_COMMAND = 'd=$(df -Pk . pg_wal/) && printf "%-500s\\n" "$d" 1<> proxpanel.df';
 

@@ -1,4 +1,4 @@
-/** Tablespaces lie outside the data directory, so a clone needs room for them elsewhere on its machine. */
+/** Tablespaces lie outside the data directory, so a clone needs space for them elsewhere on its machine. */
 import type { DatabasePool } from '../connections/pool.ts';
 import { shellWord, succeedsOnServer } from './server-files.ts';
 

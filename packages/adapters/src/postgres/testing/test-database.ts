@@ -1,4 +1,4 @@
-/** What the tests of this room share: a node.json in memory, a recorded log, and connections to a throw-away server. */
+/** What the tests of this module share: a node.json in memory, a recorded log, and connections to a throw-away server. */
 import { randomUUID } from 'node:crypto';
 import type { PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { AdapterClock, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';

@@ -103,7 +103,7 @@ check_directory() {
   fi
 }
 
-check_disk_room() {
+check_disk_space() {
   local needed
   needed=$(needed_kb)
   if [[ -n $AVAILABLE_KB ]] && ((AVAILABLE_KB < needed)); then
@@ -125,7 +125,7 @@ preflight() {
   check_compression_choice
   check_directory
   check_own_server
-  check_disk_room
+  check_disk_space
   check_main_is_reachable
   end_phase "PostgreSQL $LOCAL_VERSION in $DATA_DIR, $((AVAILABLE_KB / 1024)) MB free"
 }

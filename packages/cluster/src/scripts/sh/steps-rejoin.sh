@@ -198,8 +198,8 @@ rewind_copy() {
   tool_mover empty_target "$DATA_DIR" "$TARGET" || fail 1 'The rewound copy could not be removed.'
 }
 
-# The next repair needs room for one more copy, and the database needs room to grow meanwhile.
-has_room_for_old_data() {
+# The next repair needs space for one more copy, and the database needs space to grow meanwhile.
+has_space_for_old_data() {
   inspect_disk
   [[ -n $AVAILABLE_KB ]] && ((AVAILABLE_KB >= 2 * $(needed_kb)))
 }
@@ -209,7 +209,7 @@ has_room_for_old_data() {
 keep_only_wal() {
   [[ -n $KEEP_WAL_FROM ]] || return 0
   if [[ $KEEP_OLD_DATA == yes ]]; then
-    if has_room_for_old_data; then return 0; fi
+    if has_space_for_old_data; then return 0; fi
     warn "The disk has too little free space to keep the old data as a whole."
   fi
   local segment_bytes first

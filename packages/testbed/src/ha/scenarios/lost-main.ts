@@ -160,7 +160,7 @@ export const diskFull: Scenario = {
       const strike = async () => {
         await disk?.fillUp();
         const atMs = monotonicMs();
-        await waitFor(() => fillWal(server), { describe: 'PostgreSQL to have no room for its WAL', intervalMs: 50 });
+        await waitFor(() => fillWal(server), { describe: 'PostgreSQL to have no space for its WAL', intervalMs: 50 });
         return atMs;
       };
       await loseMain(cluster, run, { strike, another: true, deadlineMs: 60_000 });

@@ -74,7 +74,7 @@ function noteOf({ made_at: madeAt }: LostRowList, isKept: boolean): string {
   return t`Changes after ${time} are not in this list.`;
 }
 
-/** A narrow screen has no room for three columns of counts, so they stand below the name. */
+/** A narrow screen has no space for three columns of counts, so they stand below the name. */
 function TableName({ table }: { table: LostTable }) {
   const acts = (['created', 'changed', 'deleted'] as const).filter((act) => table[act] > 0);
   return (

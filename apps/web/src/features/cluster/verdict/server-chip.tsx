@@ -30,7 +30,7 @@ export const ServerChip = memo(function ServerChip({ place, role, verdict }: Ser
       </span>
       <span className="min-w-0">
         <span className="block font-medium break-words max-md:max-w-32 max-md:break-words">
-          {/* A narrow window has no room for the place, the countdown and the name of the panel. */}
+          {/* A narrow window has no space for the place, the countdown and the name of the panel. */}
           <bdi className={untilMs === null ? '' : 'max-md:sr-only'}>{place}</bdi>
           {untilMs === null ? null : <Countdown untilMs={untilMs} />}
         </span>

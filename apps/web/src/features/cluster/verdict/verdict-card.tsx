@@ -84,7 +84,7 @@ function wordsOf(verdict: Verdict): { sentence: ReactNode; consequence: ReactNod
 }
 
 function Also({ verdict: { also } }: { verdict: Verdict }) {
-  // Paper has room for all of them.
+  // Paper has space for all of them.
   const most = usePrinting() ? also.length : SHOWN_ALSO;
   if (also.length === 0) return null;
   const more = also.length - most;

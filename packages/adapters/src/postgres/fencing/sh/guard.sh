@@ -19,7 +19,7 @@ fi
 read -r stat </proc/$$/stat
 # shellcheck disable=SC2086 # its words are wanted one by one
 set -- ${stat##*) }
-# Overwrite the file in place: a full disk has no room for a new file.
+# Overwrite the file in place: a full disk has no space for a new file.
 printf '%-40s\n' "$$ ${20}" 1<>proxpanel.guard || exit 1
 
 find_walwriter() {
