@@ -51,7 +51,7 @@ await withTestbed({}, async (testbed) => {
     what: 'join of 1 GB until streaming',
     unit: 's',
     samples: productSeconds,
-    floor: { what: 'bare pg_basebackup', samples: bareSeconds },
+    baseline: { what: 'bare pg_basebackup', samples: bareSeconds },
     goal: 'at most 1.15 × bare',
     isMet: ({ ratio }) => ratio <= 1.15,
   });

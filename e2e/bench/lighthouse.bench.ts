@@ -76,7 +76,7 @@ async function measure(urls: Readonly<Record<'panel' | 'static', string>>, port:
       what: `Lighthouse, Overview: ${category}`,
       unit: 'of 100',
       samples: scores.panel.map((found) => found[category]),
-      floor: { what: 'a static page', samples: scores.static.map((found) => found[category]) },
+      baseline: { what: 'a static page', samples: scores.static.map((found) => found[category]) },
       goal: 'at least 95',
       isMet: ({ median }) => median >= 95,
     });

@@ -36,12 +36,12 @@ await withTestbed({}, async (testbed) => {
       starts[kind].push(start);
     }
   }
-  const floor = 'bare node http';
+  const baseline = 'bare node http';
   report({
     what: 'BFF start to first 200',
     unit: 'ms',
     samples: starts.bff.map(({ firstAnswerMs }) => firstAnswerMs),
-    floor: { what: floor, samples: starts.bare.map(({ firstAnswerMs }) => firstAnswerMs) },
+    baseline: { what: baseline, samples: starts.bare.map(({ firstAnswerMs }) => firstAnswerMs) },
     goal: 'under 1 500 ms',
     isMet: ({ median }) => median < 1_500,
   });
@@ -49,7 +49,7 @@ await withTestbed({}, async (testbed) => {
     what: 'BFF RSS after start',
     unit: 'MB',
     samples: starts.bff.map(({ megabytes }) => megabytes),
-    floor: { what: floor, samples: starts.bare.map(({ megabytes }) => megabytes) },
+    baseline: { what: baseline, samples: starts.bare.map(({ megabytes }) => megabytes) },
     goal: 'under 120 MB',
     isMet: ({ max }) => max < 120,
   });

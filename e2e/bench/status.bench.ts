@@ -67,7 +67,7 @@ async function measureLoad(
     what: where,
     unit: 'requests/s',
     samples: status.map(({ requestsPerSecond }) => requestsPerSecond),
-    floor: { what: 'GET /health', samples: health.map(({ requestsPerSecond }) => requestsPerSecond) },
+    baseline: { what: 'GET /health', samples: health.map(({ requestsPerSecond }) => requestsPerSecond) },
     goal: `over ${String(perSecond)}/s`,
     isMet: ({ median }) => median > perSecond,
   });
@@ -75,7 +75,7 @@ async function measureLoad(
     what: `${where}, p99`,
     unit: 'ms',
     samples: status.map(({ p99Ms }) => p99Ms),
-    floor: { what: 'GET /health', samples: health.map(({ p99Ms }) => Math.max(p99Ms, 1)) },
+    baseline: { what: 'GET /health', samples: health.map(({ p99Ms }) => Math.max(p99Ms, 1)) },
     goal: 'under 15 ms',
     isMet: ({ median }) => median < 15,
   });

@@ -10,7 +10,7 @@ export interface BenchRow {
   readonly unit: string;
   readonly samples: readonly number[];
   /** For comparison: the best value that is possible on this machine, measured in the same run and in the same unit. */
-  readonly floor?: { readonly what: string; readonly samples: readonly number[] };
+  readonly baseline?: { readonly what: string; readonly samples: readonly number[] };
   /** The goal as text for the table. */
   readonly goal: string;
   readonly isMet: (figures: Figures) => boolean;
@@ -20,7 +20,7 @@ export interface Figures {
   readonly median: number;
   readonly min: number;
   readonly max: number;
-  /** Median divided by the floor's median. NaN without a floor. */
+  /** Median divided by the baseline's median. NaN without a baseline. */
   readonly ratio: number;
 }
 
@@ -33,9 +33,9 @@ export function medianOf(samples: readonly number[]): number {
 }
 
 /** Prints the row as JSON, so that `npm run bench` can read it. */
-export function report({ what, unit, samples, floor, goal, isMet }: BenchRow): void {
+export function report({ what, unit, samples, baseline, goal, isMet }: BenchRow): void {
   const median = medianOf(samples);
-  const ratio = floor === undefined ? NaN : median / medianOf(floor.samples);
+  const ratio = baseline === undefined ? NaN : median / medianOf(baseline.samples);
   const figures: Figures = { median, min: Math.min(...samples), max: Math.max(...samples), ratio };
   const row = {
     what,
@@ -45,7 +45,7 @@ export function report({ what, unit, samples, floor, goal, isMet }: BenchRow): v
     max: figures.max,
     goal,
     ok: isMet(figures),
-    ...(floor === undefined ? {} : { floor: { what: floor.what, median: medianOf(floor.samples) }, ratio }),
+    ...(baseline === undefined ? {} : { baseline: { what: baseline.what, median: medianOf(baseline.samples) }, ratio }),
   };
   process.stdout.write(`${JSON.stringify(row)}\n`);
 }

@@ -1,6 +1,6 @@
 /**
  * The longest gap of the event loop under each worst request, on a main with a secondary and an arbiter
- * (docs/safety.md#event-loop). Floor: the same panel without requests, just before. An argument picks the rows with that text.
+ * (docs/safety.md#event-loop). Baseline: the same panel without requests, just before. An argument picks the rows with that text.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { report, say } from '@proxpanel/testbed/bench-report';
@@ -76,7 +76,7 @@ async function measure(what: string, requests: readonly WorstRequest[]): Promise
       what: `${what}: ${name}`,
       unit: 'ms',
       samples: [Math.max(...gaps.map((gap) => gap[clock]))],
-      floor: { what: 'idle', samples: [idle[clock]] },
+      baseline: { what: 'idle', samples: [idle[clock]] },
       goal: `under ${MAX_GAP_MS} ms`,
       isMet: ({ max }) => max < MAX_GAP_MS,
     });

@@ -1,5 +1,5 @@
 /**
- * What the read-only guard adds to a request (docs/api.md#read-only-servers: under 0.1 ms). Floor: a handler that does
+ * What the read-only guard adds to a request (docs/api.md#read-only-servers: under 0.1 ms). Baseline: a handler that does
  * nothing, in the same run.
  */
 import type { Request, RequestHandler, Response } from 'express';
@@ -33,7 +33,7 @@ report({
   what: 'read-only guard, per request',
   unit: 'ms',
   samples: samples.guard,
-  floor: { what: 'no guard', samples: samples.nothing },
+  baseline: { what: 'no guard', samples: samples.nothing },
   goal: 'under 0.1 ms more',
   isMet: ({ max }) => max < 0.1,
 });

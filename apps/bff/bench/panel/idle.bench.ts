@@ -1,5 +1,5 @@
 /**
- * The CPU time of an idle pair at the default timers, with no page open, with and without an arbiter. Floor: the same
+ * The CPU time of an idle pair at the default timers, with no page open, with and without an arbiter. Baseline: the same
  * PostgreSQL servers, still streaming, after their panels have stopped. The argument is the length of a sample in seconds.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -75,13 +75,13 @@ for (const { pair, usage } of results) {
   for (const role of ROLES) {
     // At least the resolution, because the ratio divides by it.
     const samples = bare[role].map((sample) => Math.max(sample.PostgreSQL, 1_000 / SAMPLE_MS));
-    const floor = { what: 'without a panel', samples };
+    const baseline = { what: 'without a panel', samples };
     for (const part of ['panel', 'PostgreSQL'] as const) {
       report({
         what: `idle ${role} ${pair.name} arbiter: ${part}`,
         unit: '% of a core',
         samples: usage[role].map((sample) => sample[part]),
-        ...(part === 'PostgreSQL' ? { floor } : {}),
+        ...(part === 'PostgreSQL' ? { baseline } : {}),
         goal: `under ${String(MAX_PERCENT)} %`,
         isMet: ({ median }) => median < MAX_PERCENT,
       });

@@ -1,5 +1,5 @@
 /**
- * Uploads of subscribers to a main with a secondary and an arbiter. Floor: COPY of the finished rows into the same table.
+ * Uploads of subscribers to a main with a secondary and an arbiter. Baseline: COPY of the finished rows into the same table.
  * The arguments are the numbers of rows.
  */
 import { readFileSync } from 'node:fs';
@@ -43,12 +43,12 @@ async function measure(rows: number): Promise<void> {
   if (result.type !== 'report' || result.outcome !== 'imported') throw new Error(JSON.stringify(result));
   const what = `import of ${rows} rows`;
   const maxSeconds = rows / MIN_ROWS_PER_SECOND;
-  const floor = { what: 'COPY', samples: [await measureCopy()] };
+  const baseline = { what: 'COPY', samples: [await measureCopy()] };
   report({
     what,
     unit: 's',
     samples: [seconds],
-    floor,
+    baseline,
     goal: `under ${maxSeconds} s`,
     isMet: ({ max }) => max < maxSeconds,
   });

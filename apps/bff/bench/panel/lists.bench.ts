@@ -1,6 +1,6 @@
 /**
  * GET /api/subscribers at the size of a large provider, for an admin and two resellers: every filter and kind of search, in
- * every order, on the first page and deep. Floor: one row by its primary key, through the same API.
+ * every order, on the first page and deep. Baseline: one row by its primary key, through the same API.
  *
  *   node apps/bff/bench/panel/lists.bench.ts 1000000
  */
@@ -53,10 +53,10 @@ await withTestbed({}, async (testbed) => {
     'reseller of ten': await server.panel().signIn('trial.small', resellersPassword),
   };
   for (const [who, { token = '' }] of Object.entries(people)) {
-    const floor = await measureFloor(server, token);
-    if (who === 'admin') await measureResellers(server, token, floor);
+    const baseline = await measureBaseline(server, token);
+    if (who === 'admin') await measureResellers(server, token, baseline);
     for (const [name, filter] of Object.entries(lists))
-      await measureList(server, token, `${who}: ${name}`, filter, floor);
+      await measureList(server, token, `${who}: ${name}`, filter, baseline);
   }
   for (const [kind, samples] of Object.entries(all))
     reportP99(`every ${kind} (${String(samples.length)} requests)`, samples);
@@ -106,7 +106,7 @@ async function repeat(server: TestServer, token: string, path: string): Promise<
   return samples;
 }
 
-async function measureFloor(server: TestServer, token: string): Promise<number[]> {
+async function measureBaseline(server: TestServer, token: string): Promise<number[]> {
   const { body } = await get(server, token, '/api/subscribers?limit=10');
   const samples: number[] = [];
   for (const { id } of body.subscribers)
@@ -115,18 +115,18 @@ async function measureFloor(server: TestServer, token: string): Promise<number[]
 }
 
 /** Each with the number of his subscribers: a count of a million, were it counted. */
-async function measureResellers(server: TestServer, token: string, floor: number[]) {
+async function measureResellers(server: TestServer, token: string, baseline: number[]) {
   report({
     what: 'admin: list of resellers, p50',
     unit: 'ms',
     samples: await repeat(server, token, '/api/resellers'),
-    floor: { what: 'one by id', samples: floor },
+    baseline: { what: 'one by id', samples: baseline },
     goal: `under ${String(goalMs)} ms`,
     isMet: ({ median }) => median < goalMs,
   });
 }
 
-async function measureList(server: TestServer, token: string, what: string, filter: string, floor: number[]) {
+async function measureList(server: TestServer, token: string, what: string, filter: string, baseline: number[]) {
   const samples: number[] = [];
   let slowest = { ms: 0, order: '' };
   for (const order of orders) {
@@ -145,20 +145,20 @@ async function measureList(server: TestServer, token: string, what: string, filt
     what: `${what}, p50`,
     unit: 'ms',
     samples,
-    floor: { what: 'one by id', samples: floor },
+    baseline: { what: 'one by id', samples: baseline },
     goal: `under ${String(goalMs)} ms`,
     isMet: ({ median }) => median < goalMs,
   });
-  reportP99(what, samples, floor);
+  reportP99(what, samples, baseline);
   all[filter.includes('search=') ? 'search' : 'list'].push(...samples);
 }
 
-function reportP99(what: string, samples: number[], floor?: number[]) {
+function reportP99(what: string, samples: number[], baseline?: number[]) {
   report({
     what: `${what}, p99`,
     unit: 'ms',
     samples: [percentile(samples, 0.99)],
-    ...(floor && { floor: { what: 'one by id', samples: [percentile(floor, 0.99)] } }),
+    ...(baseline && { baseline: { what: 'one by id', samples: [percentile(baseline, 0.99)] } }),
     goal: `under ${String(goalMs)} ms`,
     isMet: ({ median }) => median < goalMs,
   });

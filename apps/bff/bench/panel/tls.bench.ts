@@ -102,7 +102,7 @@ report({
   unit: 'ms',
   goal: 'under 5 ms',
   samples: await measureCalls(url, 'on'),
-  floor: { what: 'without TLS', samples: inClear },
+  baseline: { what: 'without TLS', samples: inClear },
   isMet: ({ median }) => median < 5,
 });
 await measureCopy(mainRedis, otherRedis, url);

@@ -100,13 +100,13 @@ async function secondsUntil(isDone: () => boolean): Promise<number> {
   return (performance.now() - beganMs) / 1_000;
 }
 
-function reportSeconds(what: string, samples: readonly number[], floor?: BenchRow['floor']): void {
+function reportSeconds(what: string, samples: readonly number[], baseline?: BenchRow['baseline']): void {
   const goal = `at most ${String(GOAL_SECONDS)} s`;
   report({
     what: `disconnect: ${what}`,
     unit: 's',
     samples,
-    ...(floor && { floor }),
+    ...(baseline && { baseline }),
     goal,
     isMet: ({ max }) => max <= GOAL_SECONDS,
   });

@@ -51,7 +51,7 @@ export async function measureRuleHour(provider: Provider): Promise<void> {
     what: 'rule: all have the new speed',
     unit: 's',
     samples: [seconds],
-    floor: { what: 'radclient, unpaced, no switchover', samples: [byHandSeconds] },
+    baseline: { what: 'radclient, unpaced, no switchover', samples: [byHandSeconds] },
     goal: `at most ${String(GOAL_SECONDS)} s`,
     isMet: () => seconds <= GOAL_SECONDS,
   });

@@ -38,8 +38,8 @@ export async function measureStorm({ cluster, radiusOf, subscribers }: Provider,
   const stock = await runStorm(await startRadius(server, StockSchemaRadius), size);
   say(`  stock FreeRADIUS connected ${String(stock.ids.length)} of ${String(size)}`);
   if (stock.ids.length === 0) throw new Error('Stock FreeRADIUS has accepted nobody, so there is no baseline.');
-  const floor = { what: 'stock schema', samples: [stock.ids.length / stock.seconds] };
-  const rate = { unit: '/s', floor };
+  const baseline = { what: 'stock schema', samples: [stock.ids.length / stock.seconds] };
+  const rate = { unit: '/s', baseline };
   report({
     ...rate,
     what: 'storm: accepted, Start acknowledged',

@@ -6,14 +6,14 @@ import { diskUsage } from './machine-metrics.ts';
  * If less than this is free, the space is for PostgreSQL and node.json. The log then leaves out lines that anybody can cause,
  * for example refused requests.
  */
-const FLOOR_BYTES = 64 * 1_024 * 1_024;
+const MIN_FREE_BYTES = 64 * 1_024 * 1_024;
 const FRESH_MS = 5_000;
 
 /**
  * Returns a function that says whether there is space. It answers at once, from a measurement that is some seconds old.
  * Before the first measurement, and if the path does not exist, it returns true.
  */
-export function createLogSpaceCheck(logPath = pathOfLog(), floorBytes = FLOOR_BYTES): () => boolean {
+export function createLogSpaceCheck(logPath = pathOfLog(), minFreeBytes = MIN_FREE_BYTES): () => boolean {
   let hasSpace = true;
   let lookedMs = -Infinity;
   return () => {
@@ -21,7 +21,7 @@ export function createLogSpaceCheck(logPath = pathOfLog(), floorBytes = FLOOR_BY
       lookedMs = performance.now();
       diskUsage(logPath).then(
         (disk) => {
-          hasSpace = disk === null || disk.freeBytes > floorBytes;
+          hasSpace = disk === null || disk.freeBytes > minFreeBytes;
         },
         () => {
           // The disk could not be measured. It may be full, so write no unnecessary lines to it.

@@ -86,15 +86,15 @@ async function runScenario({ name, run }: Scenario): Promise<Outcome> {
 }
 
 function sumUp({ measures }: Scenario, samples: ReadonlyMap<string, number[]>): BenchRow[] {
-  return Object.entries(measures).flatMap(([key, { what, unit, goal, isMet, floor }]) => {
+  return Object.entries(measures).flatMap(([key, { what, unit, goal, isMet, baseline }]) => {
     const values = samples.get(key) ?? [];
     const figures = figuresOf(values);
     if (figures === undefined) return [];
     const rounds = values.length < options.rounds ? `, ${values.length} of ${options.rounds} rounds` : '';
-    const bare = floor && figuresOf(samples.get(floor.recordedAs) ?? []);
+    const bare = baseline && figuresOf(samples.get(baseline.recordedAs) ?? []);
     const row = { what: `${what}${rounds}`, unit, ...figures, goal, ok: isMet(figures, bare) };
-    if (floor === undefined || bare === undefined) return [row];
-    return [{ ...row, floor: { what: floor.what, median: bare.median }, ratio: figures.median / bare.median }];
+    if (baseline === undefined || bare === undefined) return [row];
+    return [{ ...row, baseline: { what: baseline.what, median: bare.median }, ratio: figures.median / bare.median }];
   });
 }
 

@@ -9,7 +9,7 @@ const row: BenchRow = {
   max: 5,
   goal: 'at most 1.15 × bare',
   ok: false,
-  floor: { what: 'bare', median: 3.5 },
+  baseline: { what: 'bare', median: 3.5 },
   ratio: 1.178,
 };
 

@@ -9,8 +9,8 @@ export interface BenchRow {
   min: number;
   max: number;
   /** For comparison: the best value that is possible on this machine, measured in the same run and in the same unit. */
-  floor?: { what: string; median: number };
-  /** Median divided by the floor's median. */
+  baseline?: { what: string; median: number };
+  /** Median divided by the baseline's median. */
   ratio?: number;
   /** The goal as text. */
   goal: string;
@@ -33,13 +33,13 @@ export function parseBenchRow(line: string): BenchRow | undefined {
 
 /** Returns the cells of the table. The first row is the heading. */
 export function formatBenchTable(rows: readonly BenchRow[]): string[][] {
-  const heading = ['what', 'measured: median (min – max)', 'peer or floor', 'ratio', 'goal', 'ok'];
+  const heading = ['what', 'measured: median (min – max)', 'peer or baseline', 'ratio', 'goal', 'ok'];
   return [
     heading,
-    ...rows.map(({ what, unit, median, min, max, floor, ratio, goal, ok }) => [
+    ...rows.map(({ what, unit, median, min, max, baseline, ratio, goal, ok }) => [
       what,
       min === max ? `${figure(median)} ${unit}` : `${figure(median)} ${unit} (${figure(min)} – ${figure(max)})`,
-      floor === undefined ? '' : `${floor.what} ${figure(floor.median)} ${unit}`,
+      baseline === undefined ? '' : `${baseline.what} ${figure(baseline.median)} ${unit}`,
       ratio === undefined ? '' : ratio.toFixed(2),
       goal,
       ok ? 'yes' : 'MISSED',

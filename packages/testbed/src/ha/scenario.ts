@@ -15,12 +15,12 @@ export interface Measure {
   unit: 's' | 'rows' | 'times' | 'rounds';
   /** The goal as text. */
   goal: string;
-  isMet: (figures: Figures, floor?: Figures) => boolean;
+  isMet: (figures: Figures, baseline?: Figures) => boolean;
   /**
    * For comparison: another value from the same run, in the same unit. `recordedAs` is the name under which `record` gets
    * this value.
    */
-  floor?: { what: string; recordedAs: string };
+  baseline?: { what: string; recordedAs: string };
 }
 
 export interface ScenarioRun {
@@ -30,7 +30,7 @@ export interface ScenarioRun {
   databaseMb?: number;
   /** Prints a line of progress for the person who runs the program. */
   say: (line: string) => void;
-  /** Records one sample of a measure or of a floor. */
+  /** Records one sample of a measure or of a baseline. */
   record: (measure: string, value: number) => void;
   signal: AbortSignal;
 }

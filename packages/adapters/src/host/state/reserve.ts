@@ -14,7 +14,7 @@ import { syncDirectory, writeFileAtomically } from './atomic-file.ts';
 import { isFileError, orNull } from './state-directory.ts';
 
 /** If less than this is free, the panel creates no reserve, because other programs need the space more. */
-const FLOOR_BYTES = 4 * 1_024 * 1_024;
+const MIN_FREE_BYTES = 4 * 1_024 * 1_024;
 
 export interface ReserveOptions {
   readonly directory: string;
@@ -44,7 +44,7 @@ export function createReserve(options: ReserveOptions): Reserve {
     if (isWhole) return;
     try {
       const { bavail, bsize } = await statfs(directory);
-      if (bavail * bsize < FLOOR_BYTES) return;
+      if (bavail * bsize < MIN_FREE_BYTES) return;
       for (const name of names) {
         // Write every byte. If only the file's length were set, the file would occupy no space on the disk. A reserve file
         // may also contain old secrets, if it was in use before. So such a file is written again, too.

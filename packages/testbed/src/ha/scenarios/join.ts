@@ -63,7 +63,7 @@ function joinScenario(variant: Variant): Scenario {
         unit: 's',
         goal: `at most ${maxRatio} × by hand`,
         isMet: ({ median }, bare) => bare !== undefined && median <= maxRatio * bare.median,
-        floor: { what: 'pg_basebackup and start by hand', recordedAs: 'bare' },
+        baseline: { what: 'pg_basebackup and start by hand', recordedAs: 'bare' },
       },
       gap: { what: 'longest write gap on main during it', unit: 's', ...printed },
     },

@@ -22,7 +22,7 @@ import {
 } from '../scenario.ts';
 import { streamingNodes, waitUntilSteady } from '../wait-until-steady.ts';
 
-function measuresOf(title: string, gap: Pick<Measure, 'goal' | 'isMet' | 'floor'>): Record<string, Measure> {
+function measuresOf(title: string, gap: Pick<Measure, 'goal' | 'isMet' | 'baseline'>): Record<string, Measure> {
   return {
     gap: { what: `${title}: write gap`, unit: 's', ...gap },
     back: {
@@ -92,7 +92,7 @@ export const switchoverByStop: Scenario = {
   name: 'switchover-stop',
   measures: measuresOf('switchover with control', {
     ...under(0.4),
-    floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
+    baseline: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
   }),
   run: (run) => compareWithHand(run, {}),
 };
@@ -102,15 +102,15 @@ export const switchoverWithLibpq: Scenario = {
   measures: measuresOf('switchover with control, libpq', {
     goal: 'at most 1.5 × by hand',
     isMet: ({ median }, bare) => bare !== undefined && median <= 1.5 * bare.median,
-    floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
+    baseline: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
   }),
   run: (run) => compareWithHand(run, { libpq: true }),
 };
 
-const nearHand: Pick<Measure, 'goal' | 'isMet' | 'floor'> = {
+const nearHand: Pick<Measure, 'goal' | 'isMet' | 'baseline'> = {
   goal: 'at most 1.25 × by hand',
   isMet: ({ median }, bare) => bare !== undefined && median <= 1.25 * bare.median,
-  floor: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
+  baseline: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
 };
 
 /** A provider switches over rarely, so the panels have never run this code before. */
@@ -131,7 +131,7 @@ export const switchoverByTls: Scenario = {
   name: 'switchover-tls',
   measures: measuresOf('switchover with control and TLS', {
     ...under(0.4),
-    floor: { what: 'without TLS', recordedAs: 'plain' },
+    baseline: { what: 'without TLS', recordedAs: 'plain' },
   }),
   run: async (run) => {
     const withTls = { control: true, environment: { TLS: 'on' } };
