@@ -20,11 +20,11 @@ const pages: readonly SourceText[] = [
 const check = createLinkCheck(pages, (file) => file === 'docs/pictures/two.svg');
 
 test.each([
-  ['a page that is gone', 'docs/a.md', '[x](house.md)'],
+  ['a page that is gone', 'docs/a.md', '[x](gone.md)'],
   ['a heading that is gone', 'docs/a.md', '[x](safety.md#grand)'],
   ['a heading of this page that is gone', 'README.md', '[x](#install)'],
   ['a picture that is gone', 'docs/a.md', '![x](pictures/three.svg)'],
-  ['a page in a comment', 'a.ts', '/** Why: docs/house.md. */'],
+  ['a page in a comment', 'a.ts', '/** Why: docs/gone.md. */'],
   ['a heading in a comment', 'a.ts', '/** The point of no return (docs/safety.md#grand). */'],
   ["a heading in a test's name", 'a.test.ts', "test('safety.md#no-heading: it holds', f);"],
   ['a paper that is not here', 'a.ts', '/** See SAFETY §3. */'],
