@@ -45,7 +45,7 @@ function shotsOf(code: string): readonly Shot[] {
 }
 
 /**
- * Takes all pictures of a scene, and returns their number. Before and after each picture, the verdict in the last reply that
+ * Takes all screenshots of a scene, and returns their number. Before and after each screenshot, the verdict in the last reply that
  * the page got must have the scene's code.
  */
 export async function photograph(cluster: SceneCluster, scene: Scene, directory: string): Promise<number> {
@@ -75,7 +75,7 @@ export async function photograph(cluster: SceneCluster, scene: Scene, directory:
       const path = join(directory, `${code}-${String(shot.width)}-${shot.theme}-${shot.language}.png`);
       await page.screenshot({ path, fullPage: true, animations: 'disabled' });
       await requireNoSidewaysScroll(page, shot.width);
-      if (shown.code !== code) throw new Error(`the page changed to ${shown.code ?? 'nothing'} during the picture`);
+      if (shown.code !== code) throw new Error(`the page changed to ${shown.code ?? 'nothing'} during the screenshot`);
     }
     return shots.length;
   } finally {

@@ -59,7 +59,7 @@ async function run(): Promise<number> {
 
 function report(outcomes: readonly Outcome[]): number {
   const failed = outcomes.filter(({ failure }) => failure !== null);
-  const pictures = outcomes.reduce((sum, outcome) => sum + outcome.pictures, 0);
+  const screenshots = outcomes.reduce((sum, outcome) => sum + outcome.screenshots, 0);
   say('');
   for (const { code, failure, durationMs } of outcomes) {
     say(
@@ -67,7 +67,7 @@ function report(outcomes: readonly Outcome[]): number {
     );
   }
   say(
-    `\n${String(pictures)} pictures in ${directory}; ${String(failed.length)} of ${String(outcomes.length)} scenes failed`,
+    `\n${String(screenshots)} screenshots in ${directory}; ${String(failed.length)} of ${String(outcomes.length)} scenes failed`,
   );
   return failed.length === 0 ? 0 : 1;
 }

@@ -1,6 +1,6 @@
 /**
  * Gives each virtual host its own CPU load. All hosts run on one machine, together with the browser. Without this file, each
- * server in the pictures would show the load of the whole machine. Containers solve this in the same way: each gets its own
+ * server in the screenshots would show the load of the whole machine. Containers solve this in the same way: each gets its own
  * /proc/stat (lxcfs).
  */
 import { openSync, closeSync, readFileSync, readlinkSync, statSync, writeFileSync, writeSync } from 'node:fs';

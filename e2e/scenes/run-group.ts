@@ -7,7 +7,7 @@ import type { Group, Scene, Scenario } from './scene.ts';
 
 export interface RunOptions {
   readonly browser: Browser;
-  /** Where the pictures go. */
+  /** Where the screenshots go. */
   readonly directory: string;
   readonly isChosen: (scene: Scene) => boolean;
   readonly say: (line: string) => void;
@@ -16,9 +16,9 @@ export interface RunOptions {
 
 export interface Outcome {
   readonly code: string;
-  /** null: the pictures were taken. */
+  /** null: the screenshots were taken. */
   readonly failure: string | null;
-  readonly pictures: number;
+  readonly screenshots: number;
   readonly durationMs: number;
 }
 
@@ -63,7 +63,7 @@ async function tell(
     const isChosen = options.isChosen(scene);
     const { code } = scene;
     let failure = obstacle;
-    let pictures = 0;
+    let screenshots = 0;
     try {
       if (obstacle === null) {
         obstacle = `“${code}” before it could not be made`;
@@ -71,14 +71,14 @@ async function tell(
         options.say(`\n${code}, on the page of ${places[scene.on]}`);
         await make(scene, cluster, options);
         obstacle = null;
-        if (isChosen) pictures = await show(scene, cluster, options);
+        if (isChosen) screenshots = await show(scene, cluster, options);
       }
     } catch (error) {
       failure = error instanceof Error ? error.message : String(error);
       options.say(`  failed: ${failure}`);
     }
     const durationMs = performance.now() - startedMs;
-    if (isChosen || failure !== null) outcomes.push({ code, failure, pictures, durationMs });
+    if (isChosen || failure !== null) outcomes.push({ code, failure, screenshots, durationMs });
   }
   return outcomes;
 }
@@ -89,7 +89,7 @@ async function make({ make: act, facts }: Scene, cluster: SceneCluster, { say }:
   for (const { what, is } of facts) say(`  ${what} = ${String(is)}`);
 }
 
-/** Waits for the expected verdict, then takes the pictures. Call it only after the facts are proved. */
+/** Waits for the expected verdict, then takes the screenshots. Call it only after the facts are proved. */
 async function show(scene: Scene, cluster: SceneCluster, { say, directory }: RunOptions): Promise<number> {
   if (scene.whileOpen !== undefined) return photograph(cluster, scene, directory);
   const readVerdict = async () => {

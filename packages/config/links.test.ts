@@ -17,13 +17,13 @@ const pages: readonly SourceText[] = [
   { path: 'README.md', text: '# Panel\n' },
   { path: 'docs/safety.md', text: '# Rules\n\n### grant\n\n```sh\n# no heading\n```\n' },
 ];
-const check = createLinkCheck(pages, (file) => file === 'docs/pictures/two.svg');
+const check = createLinkCheck(pages, (file) => file === 'docs/screenshots/two.svg');
 
 test.each([
   ['a page that is gone', 'docs/a.md', '[x](gone.md)'],
   ['a heading that is gone', 'docs/a.md', '[x](safety.md#grand)'],
   ['a heading of this page that is gone', 'README.md', '[x](#install)'],
-  ['a picture that is gone', 'docs/a.md', '![x](pictures/three.svg)'],
+  ['an image that is gone', 'docs/a.md', '![x](screenshots/three.svg)'],
   ['a page in a comment', 'a.ts', '/** Why: docs/gone.md. */'],
   ['a heading in a comment', 'a.ts', '/** The point of no return (docs/safety.md#grand). */'],
   ["a heading in a test's name", 'a.test.ts', "test('safety.md#no-heading: it holds', f);"],
@@ -35,7 +35,7 @@ test.each([
 });
 
 test.each([
-  ['docs/a.md', '[x](safety.md), [y](safety.md#grant), [z](../README.md#panel), ![p](pictures/two.svg)'],
+  ['docs/a.md', '[x](safety.md), [y](safety.md#grant), [z](../README.md#panel), ![p](screenshots/two.svg)'],
   ['docs/a.md', '[x](https://etcd.io/docs/none.md#none) and [mail](mailto:a@example.com)'],
   ['a.ts', '/** See docs/safety.md#grant and README.md#panel. */'],
   ['a.test.ts', "test('safety.md#grant: it holds', f);"],

@@ -1,5 +1,5 @@
 /**
- * Tests that a planned change of main loses no picture, not even one that was uploaded a moment before
+ * Tests that a planned change of main loses no image, not even one that was uploaded a moment before
  * (docs/failover.md#switchover, docs/panel.md#images).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -12,27 +12,27 @@ import {
   waitUntilSettled,
   type Pair,
 } from './support/switchovers.ts';
-import { putPicture, sha256Of, shownHash, waitForPicture } from './support/uploads.ts';
+import { putImage, sha256Of, shownHash, waitForImage } from './support/uploads.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  // The probes are so rare that the secondary does not learn of a new picture by itself before the change.
+  // The probes are so rare that the secondary does not learn of a new image by itself before the change.
   pair = await makePair({ PROBE_INTERVAL_MS: '10000' });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
 
-test('a picture put up right before a switchover is on the new main, and the old one pulls from it', async () => {
+test('an image put up right before a switchover is on the new main, and the old one pulls from it', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   const logo = noisePng(700, 700);
-  await putPicture(panelOf(pair, main), 'logo', logo);
+  await putImage(panelOf(pair, main), 'logo', logo);
   const id = await askToSwitch(pair, main);
   expect((await waitForOperation(pair, secondary, id)).state).toBe('completed');
   expect(await shownHash(secondary, 'logo')).toBe(sha256Of(logo));
   const background = noisePng(50, 50);
   await waitUntilSettled(pair);
-  await putPicture(panelOf(pair, secondary), 'login_background', background);
-  await waitForPicture(main, 'login_background', background);
+  await putImage(panelOf(pair, secondary), 'login_background', background);
+  await waitForImage(main, 'login_background', background);
   expect(await shownHash(main, 'logo')).toBe(sha256Of(logo));
 });

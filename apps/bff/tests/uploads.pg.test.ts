@@ -1,5 +1,5 @@
 /**
- * Tests pictures on two real servers, and the parity list, which compares what PostgreSQL does not replicate
+ * Tests images on two real servers, and the parity list, which compares what PostgreSQL does not replicate
  * (docs/panel.md#images).
  */
 import { once } from 'node:events';
@@ -21,12 +21,12 @@ import { startUploadGate, type UploadGate } from './support/upload-gate.ts';
 import {
   filesOf,
   parityLine,
-  putPicture,
-  sendPicture,
+  putImage,
+  sendImage,
   sha256Of,
   shownHash,
   waitForParity,
-  waitForPicture,
+  waitForImage,
 } from './support/uploads.ts';
 
 const logo = noisePng(60, 40);
@@ -56,7 +56,7 @@ afterAll(async () => {
 });
 
 /**
- * Waits until both servers have the same files. A server first changes its list of pictures, and removes an old file a
+ * Waits until both servers have the same files. A server first changes its list of images, and removes an old file a
  * little later.
  */
 const waitForSameFiles = () =>
@@ -78,9 +78,9 @@ test('two servers that are set up alike are the same in every line, on both page
   }
 });
 
-test('a picture put up on main is shown by the secondary byte for byte, and leaves an audit row on both', async () => {
-  const { sha256 } = await putPicture(mainPanel, 'logo', logo);
-  await waitForPicture(secondary, 'logo', logo);
+test('an image put up on main is shown by the secondary byte for byte, and leaves an audit row on both', async () => {
+  const { sha256 } = await putImage(mainPanel, 'logo', logo);
+  await waitForImage(secondary, 'logo', logo);
   const reply = await fetch(`${secondary.url}/api/uploads/logo`);
   expect(Object.fromEntries(reply.headers)).toMatchObject({
     'content-type': 'image/png',
@@ -94,15 +94,15 @@ test('a picture put up on main is shown by the secondary byte for byte, and leav
   await waitForParity(mainPanel, 'uploads', 'same');
 });
 
-test('a secondary takes no picture, and its own stays as it was', async () => {
-  const refused = await sendPicture(panel, 'logo', noisePng(10, 10));
+test('a secondary takes no image, and its own stays as it was', async () => {
+  const refused = await sendImage(panel, 'logo', noisePng(10, 10));
   expect([refused.status, await refused.json()]).toMatchObject([503, { code: 'READ_ONLY' }]);
   expect(await shownHash(secondary, 'logo')).toBe(sha256Of(logo));
 });
 
-test('a secondary that is killed in the middle of a large picture goes on where it was', async () => {
+test('a secondary that is killed in the middle of a large image goes on where it was', async () => {
   gate.holdFromBytes = 1024 ** 2;
-  const { sha256, size_bytes: sizeBytes } = await putPicture(mainPanel, 'login_background', background);
+  const { sha256, size_bytes: sizeBytes } = await putImage(mainPanel, 'login_background', background);
   await waitFor(() => gate.isHolding, { describe: 'the pull to come to the middle', deadlineMs: 60_000 });
   await secondary.bff.kill();
   const fetched = statSync(join(secondary.uploadsDirectory, `.${sha256}.part`)).size;
@@ -112,18 +112,18 @@ test('a secondary that is killed in the middle of a large picture goes on where 
   const asked = gate.offsets.length;
   await secondary.bff.start();
   await secondary.bff.waitUntilReady();
-  // The secondary shows either no picture or the whole one, never a part of it.
+  // The secondary shows either no image or the whole one, never a part of it.
   expect([null, sha256]).toContain(await shownHash(secondary, 'login_background'));
-  await waitForPicture(secondary, 'login_background', background);
+  await waitForImage(secondary, 'login_background', background);
   expect(gate.offsets[asked]).toBe(fetched);
   await waitForSameFiles();
   expect(await shownHash(secondary, 'logo')).toBe(sha256Of(logo));
 });
 
-test('a piece that was changed on the way is never shown, and the page says that the pictures do not come', async () => {
+test('a piece that was changed on the way is never shown, and the page says that the images do not come', async () => {
   gate.spoils = true;
   const next = noisePng(300, 300);
-  await putPicture(mainPanel, 'logo', next);
+  await putImage(mainPanel, 'logo', next);
   const { notices } = await waitForStatus(panel, 'a notice of it', (status) =>
     status.notices.some(({ code }) => code === 'uploads'),
   );
@@ -131,23 +131,23 @@ test('a piece that was changed on the way is never shown, and the page says that
   expect(await shownHash(secondary, 'logo')).toBe(sha256Of(logo));
   expect((await waitForParity(mainPanel, 'uploads', 'differs'))?.sentence).toMatch(/differ/);
   gate.spoils = false;
-  await waitForPicture(secondary, 'logo', next);
+  await waitForImage(secondary, 'logo', next);
   await waitForStatus(panel, 'the notice to go', (status) => status.notices.every(({ code }) => code !== 'uploads'));
 });
 
-test('a picture that main replaces or takes away is replaced and taken away, and leaves no file', async () => {
+test('an image that main replaces or takes away is replaced and taken away, and leaves no file', async () => {
   const next = noisePng(90, 90);
-  await putPicture(mainPanel, 'logo', next);
-  await waitForPicture(secondary, 'logo', next);
+  await putImage(mainPanel, 'logo', next);
+  await waitForImage(secondary, 'logo', next);
   await mainPanel.expectOk(mainPanel.delete('/api/uploads/logo'));
-  await waitForPicture(secondary, 'logo', null);
+  await waitForImage(secondary, 'logo', null);
   await waitForSameFiles();
   expect(await shownHash(secondary, 'login_background')).toBe(sha256Of(background));
-  await putPicture(mainPanel, 'logo', logo);
-  await waitForPicture(secondary, 'logo', logo);
+  await putImage(mainPanel, 'logo', logo);
+  await waitForImage(secondary, 'logo', logo);
 });
 
-test('10 GB, what is no picture, and a path that leads out are refused by a real server, and nothing is lost', async () => {
+test('10 GB, what is no image, and a path that leads out are refused by a real server, and nothing is lost', async () => {
   const headers = {
     authorization: `Bearer ${mainPanel.token ?? ''}`,
     'content-type': 'image/png',
@@ -159,9 +159,9 @@ test('10 GB, what is no picture, and a path that leads out are refused by a real
   const [large] = (await once(call, 'response')) as [IncomingMessage];
   expect([large.statusCode, await json(large)]).toMatchObject([413, { code: 'BODY_TOO_LARGE' }]);
   call.destroy();
-  const text = await sendPicture(mainPanel, 'logo', Buffer.from('<svg onload="alert(1)"/>'));
+  const text = await sendImage(mainPanel, 'logo', Buffer.from('<svg onload="alert(1)"/>'));
   expect([text.status, await text.json()]).toMatchObject([415, { code: 'NOT_AN_IMAGE' }]);
-  const outside = await sendPicture(mainPanel, '..%2f..%2fetc%2fcron.d%2fx', logo);
+  const outside = await sendImage(mainPanel, '..%2f..%2fetc%2fcron.d%2fx', logo);
   expect([outside.status, await outside.json()]).toMatchObject([404, { code: 'NOT_FOUND' }]);
   expect(await shownHash(main, 'logo')).toBe(sha256Of(logo));
 });
@@ -184,10 +184,10 @@ test('another PANEL_ENCRYPTION_KEY and uploads that cannot be kept are told on b
   await secondary.bff.restart({ PANEL_ENCRYPTION_KEY: key, UPLOADS_DIR: uploadsDirectory });
   await panel.signIn();
   await waitForParity(panel, 'environment', 'same');
-  await waitForPicture(secondary, 'login_background', background);
+  await waitForImage(secondary, 'login_background', background);
 });
 
-test('after main is killed and the secondary promoted, all pictures are there, and the new main takes others', async () => {
+test('after main is killed and the secondary promoted, all images are there, and the new main takes others', async () => {
   await waitForParity(panel, 'uploads', 'same');
   await main.kill();
   const asked = gate.offsets.length;
@@ -196,8 +196,8 @@ test('after main is killed and the secondary promoted, all pictures are there, a
   expect(await shownHash(secondary, 'logo')).toBe(sha256Of(logo));
   expect(await shownHash(secondary, 'login_background')).toBe(sha256Of(background));
   const next = noisePng(20, 20);
-  await putPicture(panel, 'logo', next);
+  await putImage(panel, 'logo', next);
   expect(await shownHash(secondary, 'logo')).toBe(sha256Of(next));
-  // This server is main now. A main shows the pictures that it has, and asks no other server for them.
+  // This server is main now. A main shows the images that it has, and asks no other server for them.
   expect(gate.offsets.length).toBe(asked);
 });

@@ -14,7 +14,7 @@ import {
   waitUntilSettled,
   type Pair,
 } from './support/switchovers.ts';
-import { putPicture, sha256Of, shownHash } from './support/uploads.ts';
+import { putImage, sha256Of, shownHash } from './support/uploads.ts';
 
 const SETTINGS = '/api/cluster/settings';
 const SUBSCRIBERS = '/api/subscribers';
@@ -92,7 +92,7 @@ test('an API token is made and used on the secondary', async () => {
 
 test('the secondary shows an image as soon as its upload is answered', async () => {
   const logo = noisePng(300, 300);
-  await putPicture(onSecondary, 'logo', logo);
+  await putImage(onSecondary, 'logo', logo);
   expect(await shownHash(pair.other, 'logo')).toBe(sha256Of(logo));
   expect(await shownHash(pair.one, 'logo')).toBe(sha256Of(logo));
 });

@@ -107,12 +107,12 @@ export async function leaveCluster(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Join as Secondary' })).toBeEnabled({ timeout: 60_000 });
 }
 
-/** Returns one server of the picture on the Overview. */
+/** Returns one server of the topology on the Overview. */
 export function serverCard(page: Page, displayName: string): Locator {
   return card(page, 'Servers and paths').getByRole('article', { name: displayName });
 }
 
-/** Waits until the picture shows that this secondary receives main's WAL and has all of it. */
+/** Waits until the topology shows that this secondary receives main's WAL and has all of it. */
 export async function expectStreaming(page: Page, displayName: string): Promise<void> {
   const paths = page.getByRole('list', { name: new RegExp(`^Paths between .* and ${displayName}$`) });
   const wal = paths.getByRole('listitem').filter({ hasText: 'WAL' });

@@ -9,7 +9,7 @@ import { extract, pack } from 'tar-stream';
 /** Maps each file's name in the archive to its content. */
 export type Files = ReadonlyMap<string, Uint8Array>;
 
-/** More than all pictures, the longest journal and the log of a support archive need. */
+/** More than all images, the longest journal and the log of a support archive need. */
 const MAX_BYTES = 200_000_000;
 
 /** Returns the archive's bytes. Each file in it has mode 0600 and the given time. */

@@ -23,7 +23,7 @@ interface Target {
  * Finds references that a reader cannot follow: to a missing file or heading, or to a document that is not in the
  * repository.
  *
- * @param isThere says whether a path of the repository exists. Needed for pictures, because `sources` contains only text
+ * @param isThere says whether a path of the repository exists. Needed for images, because `sources` contains only text
  * files.
  */
 export function createLinkCheck(

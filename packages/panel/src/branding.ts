@@ -1,29 +1,29 @@
-/** Stores or removes a picture for an admin. Each change also writes a row of the audit log. */
+/** Stores or removes an image for an admin. Each change also writes a row of the audit log. */
 import { hash } from 'node:crypto';
 import type { User } from '@proxpanel/contracts/accounts/auth';
 import { uploadKindSchema, type Upload, type UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { Fault } from '@proxpanel/contracts/fault';
 import { checkImage } from './images/check-image.ts';
-import type { AuditTrail, PictureStore } from './ports.ts';
+import type { AuditTrail, ImageStore } from './ports.ts';
 import { writeWithReply } from './keyed-writes.ts';
 
-export interface PictureDeps {
-  readonly pictures: PictureStore;
+export interface ImageDeps {
+  readonly images: ImageStore;
   readonly audit: AuditTrail;
   readonly nowMs: () => number;
 }
 
-export interface SentPicture {
+export interface SentImage {
   readonly bytes: Uint8Array;
   readonly declaredType: string | null;
 }
 
 /**
- * Stores a picture, or replaces the one of the same kind.
+ * Stores an image, or replaces the one of the same kind.
  *
- * @throws Fault NOT_FOUND if `kindText` is not a known kind of picture; those of `checkImage`; HOST_FAULT; READ_ONLY; DATABASE_DOWN.
+ * @throws Fault NOT_FOUND if `kindText` is not a known kind of image; those of `checkImage`; HOST_FAULT; READ_ONLY; DATABASE_DOWN.
  */
-export async function putPicture(deps: PictureDeps, user: User, kindText: string, sent: SentPicture): Promise<Upload> {
+export async function putImage(deps: ImageDeps, user: User, kindText: string, sent: SentImage): Promise<Upload> {
   const kind = kindOfPath(kindText);
   const upload: Upload = {
     kind,
@@ -34,7 +34,7 @@ export async function putPicture(deps: PictureDeps, user: User, kindText: string
   };
   const next = { upload, bytes: Buffer.from(sent.bytes) };
   const write = () =>
-    deps.pictures.change(kind, next, (before, switchOver) => {
+    deps.images.change(kind, next, (before, switchOver) => {
       const changes = { sha256: [before?.sha256 ?? null, upload.sha256], size_bytes: [null, upload.size_bytes] };
       const act = { actor: user.username, action: 'upload', entity: 'picture', entityId: kind, changes };
       return deps.audit.around(act, switchOver);
@@ -42,14 +42,14 @@ export async function putPicture(deps: PictureDeps, user: User, kindText: string
   return writeWithReply(write, () => upload);
 }
 
-/** Removes a picture. Faults: NOT_FOUND, HOST_FAULT, READ_ONLY, DATABASE_DOWN. */
-export async function removePicture(
-  deps: Pick<PictureDeps, 'pictures' | 'audit'>,
+/** Removes an image. Faults: NOT_FOUND, HOST_FAULT, READ_ONLY, DATABASE_DOWN. */
+export async function removeImage(
+  deps: Pick<ImageDeps, 'images' | 'audit'>,
   user: User,
   kindText: string,
 ): Promise<void> {
   const kind = kindOfPath(kindText);
-  await deps.pictures.change(kind, null, (before, switchOver) => {
+  await deps.images.change(kind, null, (before, switchOver) => {
     if (before === null) throw new Fault('NOT_FOUND', 'There is no such image.');
     const changes = { sha256: [before.sha256, null] };
     const act = { actor: user.username, action: 'remove', entity: 'picture', entityId: kind, changes };
@@ -58,7 +58,7 @@ export async function removePicture(
 }
 
 /**
- * Checks the kind of picture in a request's URL. Accepts only the known kinds, such as `logo`, because the kind becomes part
+ * Checks the kind of image in a request's URL. Accepts only the known kinds, such as `logo`, because the kind becomes part
  * of a file name.
  *
  * @throws Fault NOT_FOUND.

@@ -262,24 +262,24 @@ export interface KeptRevocation extends RevokedSession {
   readonly stored: boolean;
 }
 
-export interface StoredPicture {
+export interface StoredImage {
   readonly upload: Upload;
   readonly bytes: Buffer;
 }
 
 /** UPLOADS_DIR. Every method may fail with HOST_FAULT; its sentence names the directory. */
-export interface PictureStore {
+export interface ImageStore {
   list(): Promise<readonly Upload[] | null>;
-  /** Returns null when there is no picture of this kind, or its file is damaged. */
-  read(kind: UploadKind): Promise<StoredPicture | null>;
+  /** Returns null when there is no image of this kind, or its file is damaged. */
+  read(kind: UploadKind): Promise<StoredImage | null>;
   /**
-   * Replaces the picture of this kind, or removes it when `next` is null. Changes run one after another. `record` receives
-   * the old picture, and must call `switchOver` just before it commits. With this call, the change takes effect. When
-   * `record` fails, the old picture is restored.
+   * Replaces the image of this kind, or removes it when `next` is null. Changes run one after another. `record` receives
+   * the old image, and must call `switchOver` just before it commits. With this call, the change takes effect. When
+   * `record` fails, the old image is restored.
    */
   change(
     kind: UploadKind,
-    next: StoredPicture | null,
+    next: StoredImage | null,
     record: (before: Upload | null, switchOver: () => Promise<void>) => Promise<void>,
   ): Promise<void>;
 }

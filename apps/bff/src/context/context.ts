@@ -128,7 +128,7 @@ export async function createContext(
     random,
     nodeFile,
     connections: outside.connections,
-    pictures: outside.uploads,
+    images: outside.uploads,
     takesWrites: () => cluster.roles.view().writesAllowed,
     tellMain: (revocations) => sendRevocations(cluster, revocations),
     tellMainOfSignIns: (signIns) => sendSignIns(cluster, signIns),

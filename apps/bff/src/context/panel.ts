@@ -20,7 +20,7 @@ import { createSecondFactors } from '@proxpanel/panel/accounts/second-factor';
 import { createSignIns } from '@proxpanel/panel/accounts/sign-ins';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
-import type { PictureStore } from '@proxpanel/panel/ports';
+import type { ImageStore } from '@proxpanel/panel/ports';
 import { routerLine } from '@proxpanel/panel/routers/router-lines';
 import { createAuditTrail } from '@proxpanel/adapters/postgres/panel-store/audit';
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
@@ -67,7 +67,7 @@ export interface PanelSurroundings {
   readonly random: RandomPort;
   readonly nodeFile: NodeFilePort;
   readonly connections: Connections;
-  readonly pictures: PictureStore;
+  readonly images: ImageStore;
   /** Returns true when this server may take writes now. */
   readonly takesWrites: () => boolean;
   /** Tells main which sessions were signed out on this server. Does nothing when no other server is main. */
@@ -107,7 +107,7 @@ export type Panel = Awaited<ReturnType<typeof createPanel>>;
  * @throws Fault HOST_FAULT if the directory of this file cannot be used.
  */
 export async function createPanel(surroundings: PanelSurroundings) {
-  const { environment, log, clock, random, nodeFile, connections, pictures, untilMembersAreKnown } = surroundings;
+  const { environment, log, clock, random, nodeFile, connections, images, untilMembersAreKnown } = surroundings;
   const redis = connectToRedis(environment.redisUrl, log, { name: 'proxpanel-panel', timeoutMs: REDIS_TIMEOUT_MS });
   const list = createRevocationList(clock.nowMs);
   const users = createUserStore(connections.panel);
@@ -158,7 +158,7 @@ export async function createPanel(surroundings: PanelSurroundings) {
     calendar: createBusinessCalendar(connections.panel),
     counts: createCountStore(connections.panel),
     countCache: createCountCache(redis),
-    pictures,
+    images,
     audit: createAuditTrail(connections.panel),
     keyedWrites: createKeyedWrites(createKeyStore(connections.panel), environment.panelEncryptionKey),
     seal,

@@ -38,7 +38,7 @@ export function servePages(webDist: string): Router {
       response.setHeader('Cache-Control', 'no-cache');
     },
   });
-  // Pictures and similar files that are in the same directory as index.html. index.html itself is served further below.
+  // Images and similar files that are in the same directory as index.html. index.html itself is served further below.
   router.use((request, response, next) => {
     if (/^\/[\w-]+\.(?:svg|png|ico|txt|webmanifest)$/.test(request.path)) files(request, response, next);
     else next();

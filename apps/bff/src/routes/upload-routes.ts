@@ -1,20 +1,20 @@
-/** The panel's pictures. Admins change them; everybody may read them, because the sign-in page shows them. */
+/** The panel's images. Admins change them; everybody may read them, because the sign-in page shows them. */
 import type { Register } from '../http/endpoints/call.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { kindOfPath, putPicture, removePicture, type PictureDeps } from '@proxpanel/panel/branding';
+import { kindOfPath, putImage, removeImage, type ImageDeps } from '@proxpanel/panel/branding';
 
 const FOR_EVER = 'public, max-age=31536000, immutable';
 
-export function registerUploadRoutes(register: Register, deps: PictureDeps): void {
-  const { pictures } = deps;
-  register('listUploads', async () => ({ uploads: [...((await pictures.list()) ?? [])] }));
+export function registerUploadRoutes(register: Register, deps: ImageDeps): void {
+  const { images } = deps;
+  register('listUploads', async () => ({ uploads: [...((await images.list()) ?? [])] }));
   register('readUpload', async ({ params, query }) => {
-    const found = await pictures.read(kindOfPath(params.kind));
+    const found = await images.read(kindOfPath(params.kind));
     if (found === null) throw new Fault('NOT_FOUND', 'There is no such image.');
     const { upload, bytes } = found;
-    // An address that contains the picture's hash always gives the same picture, so browsers may keep it for ever. Without
-    // the hash, the picture may change.
+    // An address that contains the image's hash always gives the same image, so browsers may keep it for ever. Without
+    // the hash, the image may change.
     const caching = query.v === upload.sha256 ? FOR_EVER : 'no-cache';
     return new RawReply({
       body: bytes,
@@ -23,10 +23,10 @@ export function registerUploadRoutes(register: Register, deps: PictureDeps): voi
     });
   });
   register('putUpload', ({ user, params, body, mediaType }) =>
-    putPicture(deps, user, params.kind, { bytes: body, declaredType: mediaType }),
+    putImage(deps, user, params.kind, { bytes: body, declaredType: mediaType }),
   );
   register('removeUpload', async ({ user, params }) => {
-    await removePicture(deps, user, params.kind);
+    await removeImage(deps, user, params.kind);
     return { ok: true };
   });
 }

@@ -4,7 +4,7 @@ import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { ROW_PATHS } from './boundary-values.ts';
 
-/** These need something that such a panel does not have: a picture, a script, an operation, a failover. */
+/** These need something that such a panel does not have: an image, a script, an operation, a failover. */
 const NEEDS_MORE = /^\/api\/(uploads\/|cluster\/.*(:id|\.sh$))/;
 /** The right reply for a subscriber with the latest possible expiry. */
 const CANNOT_RENEW = /^\/api\/subscribers\/:id\/renewal: 400 .*would expire after the year 9999/;

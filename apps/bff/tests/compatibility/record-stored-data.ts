@@ -13,7 +13,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { noisePng } from '@proxpanel/panel/testing/png';
-import { sendPicture } from '../support/uploads.ts';
+import { sendImage } from '../support/uploads.ts';
 import * as boundary from './boundary-values.ts';
 import { runBackupScript } from './nightly-backup.ts';
 import { readRows } from './read-everything.ts';
@@ -43,13 +43,13 @@ export function recordStoredData(tree: string): Promise<Files> {
     await waitForWrites(first);
     await joinSecondary(first, second, secret, 'B');
     await boundary.storeBoundarySettings(await panel.signIn());
-    await sendPicture(panel, 'logo', noisePng(1, 1));
+    await sendImage(panel, 'logo', noisePng(1, 1));
     const backup = { ...(await recordBackup(tree, first)), ...(await recordNightlyBackup(tree, first)) };
     await using receiver = await startHttpReceiver();
     receiver.answerWith(503);
     if (hasIntegrations) await integrations.sendNotificationsTo(panel, receiver.url);
     // Just under 5 MB and 5 MiB. The largest that the release accepts stays.
-    for (const height of [2_440, 2_559]) await sendPicture(panel, 'login_background', noisePng(2_047, height));
+    for (const height of [2_440, 2_559]) await sendImage(panel, 'login_background', noisePng(2_047, height));
     const uploads = readFileSync(join(first.uploadsDirectory, 'uploads.json'));
     const until = new Date(Date.now() + 3_600_000).toISOString();
     await panel.expectOk(panel.post('/api/cluster/hold', { until, reason: '\u202b\n'.padEnd(500, 'r') }));

@@ -1,5 +1,5 @@
 /**
- * A proxy in front of main's API. A test can see the requests for pictures, stop them in the middle of a picture, and damage
+ * A proxy in front of main's API. A test can see the requests for images, stop them in the middle of an image, and damage
  * the data.
  */
 import { once } from 'node:events';
@@ -11,7 +11,7 @@ export interface UploadGate extends AsyncDisposable {
   readonly url: string;
   /** URL of main's panel; set once main runs. */
   target: string;
-  /** The offset at which each requested piece of a picture begins, in the order of the requests. */
+  /** The offset at which each requested piece of an image begins, in the order of the requests. */
   readonly offsets: number[];
   /** The proxy does not answer requests for pieces that begin at this offset or later. */
   holdFromBytes: number;

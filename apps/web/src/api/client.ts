@@ -70,7 +70,7 @@ function urlOf(path: string, options: LooseOptions): string {
   return text === '' ? filled : `${filled}?${text}`;
 }
 
-/** Returns the address of an endpoint, for links and pictures that the browser itself fetches. */
+/** Returns the address of an endpoint, for links and images that the browser itself fetches. */
 export function addressOf<Name extends EndpointName>(name: Name, options: ParamsPart<Name> & QueryPart<Name>): string {
   return urlOf(endpoints[name].path, options as LooseOptions);
 }

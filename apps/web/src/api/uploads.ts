@@ -1,4 +1,4 @@
-/** The panel's pictures. Everybody may read them, because the sign-in page shows them too. */
+/** The panel's images. Everybody may read them, because the sign-in page shows them too. */
 import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { addressOf, callWithFile } from './client.ts';
 import { queryKeys } from './query-keys.ts';
@@ -8,13 +8,13 @@ import { useApiQuery } from './use-api-query.ts';
 /** Time-out for an upload. Long enough for 5 MB over a slow connection. */
 const UPLOAD_MS = 120_000;
 
-/** Returns the picture's address. It contains the picture's hash, so the browser may cache it for ever. */
-export function pictureAddress(upload: Upload): string {
+/** Returns the image's address. It contains the image's hash, so the browser may cache it for ever. */
+export function imageAddress(upload: Upload): string {
   return addressOf('readUpload', { params: { kind: upload.kind }, query: { v: upload.sha256 } });
 }
 
-/** Returns the picture of one kind. null: there is none, or the list is not loaded. */
-export function usePicture(kind: UploadKind): Upload | null {
+/** Returns the image of one kind. null: there is none, or the list is not loaded. */
+export function useImage(kind: UploadKind): Upload | null {
   return useApiQuery('listUploads').data?.uploads.find((upload) => upload.kind === kind) ?? null;
 }
 

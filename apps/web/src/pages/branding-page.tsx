@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { PictureCard } from '../features/panel/branding/picture-card.tsx';
+import { ImageCard } from '../features/panel/branding/image-card.tsx';
 import { useTitle } from '../ui/use-title.ts';
 
 /** Settings → Branding. */
@@ -7,12 +7,12 @@ export function BrandingPage() {
   useTitle(t`Branding`);
   return (
     <div className="grid items-start gap-5 lg:grid-cols-2">
-      <PictureCard
+      <ImageCard
         kind="logo"
         title={t`Logo`}
         explanation={t`On every page and on the sign-in page, in place of the name.`}
       />
-      <PictureCard
+      <ImageCard
         kind="login_background"
         title={t`Login background`}
         explanation={t`Behind the form of the sign-in page. It fills the window, so its edges may be cut off.`}

@@ -36,7 +36,7 @@ test('a running change shows the steps of both servers, and on which side of the
   expect(screen.getByText('past the point of no return')).toBeTruthy();
 });
 
-/** Returns what the picture says about the paths between the two servers, without what their ends say. */
+/** Returns what the topology says about the paths between the two servers, without what their ends say. */
 async function pathTexts(label: string): Promise<(string | undefined)[]> {
   const paths = await screen.findByRole('list', { name: `Paths between ${label}` });
   return within(paths)

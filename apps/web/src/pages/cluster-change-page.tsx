@@ -5,7 +5,7 @@ import { isRunning } from '../api/cluster-status.ts';
 import { notLoaded } from '../api/not-loaded.ts';
 import { ChangeCard } from '../features/cluster/change/change-card.tsx';
 import { ExportChange } from '../features/cluster/change/export-change.tsx';
-import { Picture } from '../features/cluster/overview/picture.tsx';
+import { Topology } from '../features/cluster/overview/topology.tsx';
 import { CLUSTER_TAB } from '../stores/cluster-address.ts';
 import { buttonClass } from '../ui/button.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
@@ -30,7 +30,7 @@ export function ClusterChangePage() {
   const runs = isRunning(operation);
   return (
     <ClusterContent head={runs ? <ClusterVerdict verdict={verdict} change={operation} /> : null}>
-      {runs ? <Picture /> : null}
+      {runs ? <Topology /> : null}
       <ChangeCard operation={operation} nodes={status.nodes} isTold={runs && verdict.level === 'changing'} isWhole>
         {runs ? null : (
           <div className="flex flex-wrap gap-2">

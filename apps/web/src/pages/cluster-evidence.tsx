@@ -11,7 +11,7 @@ import { ServerFacts } from '../features/cluster/nodes/server-facts.tsx';
 import { Figures } from '../features/cluster/overview/figures.tsx';
 import { LostMain } from '../features/cluster/overview/lost-main.tsx';
 import { Notices } from '../features/cluster/overview/notices.tsx';
-import { Picture } from '../features/cluster/overview/picture.tsx';
+import { Topology } from '../features/cluster/overview/topology.tsx';
 import { Readiness } from '../features/cluster/overview/readiness.tsx';
 import { Recent } from '../features/cluster/overview/recent.tsx';
 import { ScheduledSwitchover } from '../features/cluster/overview/scheduled-switchover.tsx';
@@ -30,7 +30,7 @@ const fromFigures: ReadonlySet<string> = new Set(['wal_fills_disk', 'catching_up
 const reportCodes: ReadonlySet<string> = new Set(['change_taken_back', 'change_failed']);
 
 /**
- * Everything below the verdict: the picture, then what explains the present state. The figures come last, and only if
+ * Everything below the verdict: the topology, then what explains the present state. The figures come last, and only if
  * nothing is urgent. Each part reads what it shows by itself. So a poll renders only the parts that have something new.
  */
 export function ClusterEvidence() {
@@ -41,7 +41,7 @@ export function ClusterEvidence() {
   return (
     <>
       <ErrorBoundary part={t`The diagram`}>
-        <Picture />
+        <Topology />
       </ErrorBoundary>
       <ErrorBoundary part={t`The list of notices`}>
         <Notices />

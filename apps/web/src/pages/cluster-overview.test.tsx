@@ -1,4 +1,4 @@
-/** The Overview: the picture, what each end of a path sees, the figures, and the addresses of the tab and its dialogs. */
+/** The Overview: the topology, what each end of a path sees, the figures, and the addresses of the tab and its dialogs. */
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -16,7 +16,7 @@ const linesOf = (list: HTMLElement): (string | null)[] =>
     .getAllByRole('listitem')
     .map(({ textContent }) => textContent);
 
-test('the picture shows both servers, which one this is, and what each end of a path sees', async () => {
+test('the topology shows both servers, which one this is, and what each end of a path sees', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster');
   const here = within(await screen.findByRole('article', { name: 'DC1 Primary' }));
@@ -73,7 +73,7 @@ test('a secondary that gets no WAL is not called copied: that word is for the co
   expect((await card('DC3 Spare')).getByText('Being copied')).toBeTruthy();
 });
 
-test('an arbiter that has lost its data answers, and the picture does not deny that', async () => {
+test('an arbiter that has lost its data answers, and the topology does not deny that', async () => {
   statusIs(() => mainStatus({ arbiter: arbiterAnswers({ state: 'forgetful', lease_node_id: null }) }));
   openPanel('/settings/cluster');
   expect(await screen.findByRole('link', { name: 'The arbiter has lost its data' })).toBeTruthy();

@@ -1,4 +1,4 @@
-/** What an admin does on pages other than Cluster and Subscribers: services, routers, money, the audit log and pictures. */
+/** What an admin does on pages other than Cluster and Subscribers: services, routers, money, the audit log and images. */
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
@@ -170,7 +170,7 @@ test('the audit log says who did what, in words, page by page', async () => {
   expect(screen.getByRole('button', { name: 'Next' })).toHaveProperty('disabled', true);
 });
 
-test('a file that is no picture is refused before it is sent, and by the server when it only looks like one', async () => {
+test('a file that is no image is refused before it is sent, and by the server when it only looks like one', async () => {
   let sent = 0;
   server.use(
     signedInAs('admin'),
@@ -196,10 +196,10 @@ test('a file that is no picture is refused before it is sent, and by the server 
 });
 
 test('the logo takes the place of the name, also where one signs in, and the background says nothing', async () => {
-  const picture = { media_type: 'image/png', size_bytes: 70, uploaded_at: agoIso(60_000) };
+  const image = { media_type: 'image/png', size_bytes: 70, uploaded_at: agoIso(60_000) };
   const uploads = [
-    { ...picture, kind: 'logo', sha256: 'a1'.repeat(32) },
-    { ...picture, kind: 'login_background', sha256: 'b2'.repeat(32) },
+    { ...image, kind: 'logo', sha256: 'a1'.repeat(32) },
+    { ...image, kind: 'login_background', sha256: 'b2'.repeat(32) },
   ];
   server.use(
     http.get('/api/auth/me', () => refusal(401, 'NOT_SIGNED_IN', 'Nobody is signed in.')),
@@ -207,7 +207,7 @@ test('the logo takes the place of the name, also where one signs in, and the bac
   );
   openPanel('/sign-in');
   const logo = await screen.findByRole('img', { name: 'ProxPanel' });
-  // The address contains the picture's hash. So a browser never shows an old picture from its cache.
+  // The address contains the image's hash. So a browser never shows an old image from its cache.
   expect(logo.getAttribute('src')).toBe(`/api/uploads/logo?v=${'a1'.repeat(32)}`);
   expect(screen.getAllByRole('img')).toEqual([logo]);
   expect(document.querySelector('img[alt=""]')?.getAttribute('src')).toContain('/api/uploads/login_background?v=b2');

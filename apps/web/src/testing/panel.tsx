@@ -27,7 +27,7 @@ const refreshed = http.post('/api/auth/refresh', () =>
 );
 
 /**
- * Simulates the server. By default it answers the requests that every page sends: there are no pictures, there is a company,
+ * Simulates the server. By default it answers the requests that every page sends: there are no images, there is a company,
  * and admins get the state of the cluster.
  */
 export const server = setupServer(

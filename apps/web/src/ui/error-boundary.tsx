@@ -16,7 +16,7 @@ export class PartNotLoaded extends Error {
 }
 
 interface ErrorBoundaryProps {
-  /** What fails here, at the start of a sentence: "The picture". The rest of the page stays. Missing: the whole page fails. */
+  /** What fails here, at the start of a sentence: "The topology". The rest of the page stays. Missing: the whole page fails. */
   part?: string;
   children: ReactNode;
 }

@@ -1,5 +1,5 @@
 /**
- * Reads pictures of UPLOADS_DIR. The name of each file contains a hash. A file is used only if its content has this hash.
+ * Reads images of UPLOADS_DIR. The name of each file contains a hash. A file is used only if its content has this hash.
  */
 import { hash } from 'node:crypto';
 import { lstat } from 'node:fs/promises';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { readPlainFile } from './state/plain-file.ts';
 import { orNull } from './state/state-directory.ts';
-import { pictureName } from './upload-names.ts';
+import { imageName } from './upload-names.ts';
 
 /**
  * A file whose hash was correct. `stamp` contains the file's inode and time. If the stamp changes, the reader checks the
@@ -18,7 +18,7 @@ interface Seen {
   readonly bytes: Buffer | null;
 }
 
-export interface PictureReader {
+export interface ImageReader {
   /**
    * Returns null when the file is missing or damaged. The bytes stay in memory, and later callers get the same copy. So many
    * slow downloads do not need more memory.
@@ -29,10 +29,10 @@ export interface PictureReader {
   forget(name: string): void;
 }
 
-export function createPictureReader(directory: string): PictureReader {
+export function createImageReader(directory: string): ImageReader {
   const seen = new Map<string, Seen>();
   const readAs = async (upload: Upload, keep: boolean): Promise<Buffer | null> => {
-    const name = pictureName(upload);
+    const name = imageName(upload);
     const stamp = await stampOf(join(directory, name), upload.size_bytes);
     const before = seen.get(name);
     if (stamp !== null && before?.stamp === stamp && before.bytes !== null) return before.bytes;
@@ -47,7 +47,7 @@ export function createPictureReader(directory: string): PictureReader {
   return {
     read: (upload) => readAs(upload, true),
     async isWhole(upload) {
-      const name = pictureName(upload);
+      const name = imageName(upload);
       const stamp = await stampOf(join(directory, name), upload.size_bytes);
       if (stamp !== null && seen.get(name)?.stamp === stamp) return true;
       return (await readAs(upload, false)) !== null;

@@ -1,8 +1,8 @@
 /**
- * Manages UPLOADS_DIR. It contains the pictures, and uploads.json, which lists the pictures in use. The name of each picture
+ * Manages UPLOADS_DIR. It contains the images, and uploads.json, which lists the images in use. The name of each image
  * file contains the hash of its content.
  *
- * A change first writes the new picture, then replaces the list in one step, and deletes old files last. So the list
+ * A change first writes the new image, then replaces the list in one step, and deletes old files last. So the list
  * contains only complete files, even after a power cut.
  */
 import { hash } from 'node:crypto';
@@ -15,11 +15,11 @@ import { z } from 'zod';
 import type { UploadFilesPort } from '@proxpanel/cluster/ports/upload-ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import pLimit from 'p-limit';
-import type { PictureStore } from '@proxpanel/panel/ports';
+import type { ImageStore } from '@proxpanel/panel/ports';
 import { readPlainFile } from './state/plain-file.ts';
 import { publishFile, removeLeftovers, writeFileAtomically } from './state/atomic-file.ts';
-import { createPictureReader, sizeOfFile, type PictureReader } from './image-reader.ts';
-import { isOurs, LIST_NAME, partName, pictureName } from './upload-names.ts';
+import { createImageReader, sizeOfFile, type ImageReader } from './image-reader.ts';
+import { isOurs, LIST_NAME, partName, imageName } from './upload-names.ts';
 
 /** Another web server may serve this directory, and may run as another user. So all users may read the files. */
 const FILE_MODE = 0o644;
@@ -31,7 +31,7 @@ const listSchema = z.object({ version: z.literal(LIST_VERSION), uploads: uploads
 
 interface Directory {
   readonly path: string;
-  readonly reader: PictureReader;
+  readonly reader: ImageReader;
   /** Runs `work`. Turns errors of node:fs into a Fault that names the directory. */
   guard<T>(work: () => Promise<T>): Promise<T>;
   /** Runs changes one after another. */
@@ -42,7 +42,7 @@ interface Directory {
  * Creates the port. Does not use the disk yet: the first change creates the directory if it is missing. If the directory
  * cannot be used, each call fails.
  */
-export function createUploadFiles(path: string): UploadFilesPort & PictureStore {
+export function createUploadFiles(path: string): UploadFilesPort & ImageStore {
   const directory = describeDirectory(path);
   return { ...readingOf(directory), ...pullingOf(directory), change: changeOf(directory) };
 }
@@ -60,13 +60,13 @@ function describeDirectory(path: string): Directory {
   };
   return {
     path,
-    reader: createPictureReader(path),
+    reader: createImageReader(path),
     guard,
     oneByOne: (work) => inOrder(() => guard(work)),
   };
 }
 
-type Reading = Pick<UploadFilesPort & PictureStore, 'list' | 'listWhole' | 'isWhole' | 'read' | 'readChunk'>;
+type Reading = Pick<UploadFilesPort & ImageStore, 'list' | 'listWhole' | 'isWhole' | 'read' | 'readChunk'>;
 
 function readingOf({ path, reader, guard }: Directory): Reading {
   const readListed = async (isMeant: (upload: Upload) => boolean) => {
@@ -93,7 +93,7 @@ function readingOf({ path, reader, guard }: Directory): Reading {
   };
 }
 
-function changeOf(directory: Directory): PictureStore['change'] {
+function changeOf(directory: Directory): ImageStore['change'] {
   const { path } = directory;
   return (kind, next, record) =>
     directory.oneByOne(async () => {
@@ -101,7 +101,7 @@ function changeOf(directory: Directory): PictureStore['change'] {
       const before = await readList(path);
       const rest = (before ?? []).filter((upload) => upload.kind !== kind);
       const after = next === null ? rest : [...rest, next.upload];
-      if (next !== null) await writeFileAtomically(join(path, pictureName(next.upload)), next.bytes, FILE_MODE);
+      if (next !== null) await writeFileAtomically(join(path, imageName(next.upload)), next.bytes, FILE_MODE);
       let switched = false;
       try {
         await record(before?.find((upload) => upload.kind === kind) ?? null, async () => {
@@ -143,7 +143,7 @@ function pullingOf(directory: Directory): Pulling {
           await rm(partOf(upload), { force: true });
           return false;
         }
-        await publishFile(partOf(upload), join(path, pictureName(upload)), FILE_MODE);
+        await publishFile(partOf(upload), join(path, imageName(upload)), FILE_MODE);
         return true;
       }),
     adopt: (uploads, stillWanted) =>
@@ -160,7 +160,7 @@ function pullingOf(directory: Directory): Pulling {
   };
 }
 
-/** Returns the list of pictures. null when there has never been a list. */
+/** Returns the list of images. null when there has never been a list. */
 async function readList(path: string): Promise<readonly Upload[] | null> {
   const text = await readPlainFile(join(path, LIST_NAME), LIST_LIMIT_BYTES);
   if (text === null) return null;
@@ -175,7 +175,7 @@ async function readList(path: string): Promise<readonly Upload[] | null> {
   }
 }
 
-/** Writes the list, sorted by the kind of picture. So two servers with the same pictures have exactly the same list. */
+/** Writes the list, sorted by the kind of image. So two servers with the same images have exactly the same list. */
 function writeList(path: string, uploads: readonly Upload[]): Promise<void> {
   const ordered = uploads.toSorted((left, right) => (left.kind < right.kind ? -1 : 1));
   const text = `${JSON.stringify({ version: LIST_VERSION, uploads: ordered }, null, 2)}\n`;
@@ -183,11 +183,11 @@ function writeList(path: string, uploads: readonly Upload[]): Promise<void> {
 }
 
 /**
- * Removes all picture files that are not in the list. The change itself is already complete, so errors are ignored. If a
+ * Removes all image files that are not in the list. The change itself is already complete, so errors are ignored. If a
  * file could not be removed, the next change tries again.
  */
 async function sweep({ path, reader }: Directory, kept: readonly Upload[]): Promise<void> {
-  const names = new Set(kept.map(pictureName));
+  const names = new Set(kept.map(imageName));
   try {
     for (const name of await readdir(path)) {
       if (!isOurs(name) || names.has(name)) continue;

@@ -1,6 +1,6 @@
 import { uploadSchema, uploadsSchema, type Upload } from '@proxpanel/contracts/panel/uploads';
 import { expect, test } from 'vitest';
-import { isOurs, partName, pictureName } from './upload-names.ts';
+import { isOurs, partName, imageName } from './upload-names.ts';
 
 const sha256 = 'a1'.repeat(32);
 const logo: Upload = {
@@ -11,16 +11,16 @@ const logo: Upload = {
   uploaded_at: '2026-11-22T03:00:00.000Z',
 };
 
-test('a picture is called by its kind, its content and its type, and what a pull has of it by its content', () => {
-  expect(pictureName(logo)).toBe(`logo-${sha256}.jpg`);
-  expect(pictureName({ ...logo, kind: 'login_background', media_type: 'image/webp' })).toBe(
+test('an image is called by its kind, its content and its type, and what a pull has of it by its content', () => {
+  expect(imageName(logo)).toBe(`logo-${sha256}.jpg`);
+  expect(imageName({ ...logo, kind: 'login_background', media_type: 'image/webp' })).toBe(
     `login_background-${sha256}.webp`,
   );
   expect(partName(logo)).toBe(`.${sha256}.part`);
 });
 
 test('only what this module names is ours to remove', () => {
-  expect([pictureName(logo), partName(logo)].map(isOurs)).toEqual([true, true]);
+  expect([imageName(logo), partName(logo)].map(isOurs)).toEqual([true, true]);
   const foreign = [
     'uploads.json',
     'logo.png',

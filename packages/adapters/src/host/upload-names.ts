@@ -11,19 +11,19 @@ const extensions: Record<Upload['media_type'], string> = {
   'image/jpeg': 'jpg',
   'image/webp': 'webp',
 };
-const PICTURE = /^(logo|login_background)-[0-9a-f]{64}\.(png|jpg|webp)$/;
+const IMAGE = /^(logo|login_background)-[0-9a-f]{64}\.(png|jpg|webp)$/;
 const PART = /^\.[0-9a-f]{64}\.part$/;
 
 /**
- * Returns the name of a picture's file. It contains the hash of the content. So a new picture never overwrites an old one,
+ * Returns the name of an image's file. It contains the hash of the content. So a new image never overwrites an old one,
  * and the old one is served until the list contains the new one.
  */
-export function pictureName({ kind, sha256, media_type: mediaType }: Upload): string {
+export function imageName({ kind, sha256, media_type: mediaType }: Upload): string {
   return `${kind}-${sha256}.${extensions[mediaType]}`;
 }
 
 /**
- * Returns the name of the file for a picture that this server is copying from another server. After a restart, the server
+ * Returns the name of the file for an image that this server is copying from another server. After a restart, the server
  * continues with this file.
  */
 export function partName({ sha256 }: Pick<Upload, 'sha256'>): string {
@@ -32,5 +32,5 @@ export function partName({ sha256 }: Pick<Upload, 'sha256'>): string {
 
 /** Returns true for file names that this module creates. The panel removes no other files from the directory. */
 export function isOurs(name: string): boolean {
-  return PICTURE.test(name) || PART.test(name);
+  return IMAGE.test(name) || PART.test(name);
 }

@@ -36,7 +36,7 @@ export async function runBackup(terminal: Terminal, path: string, envFile: strin
       ['panel.env', Buffer.from(ownVariables)],
       ['node.json', await readFile(join(stateDir, 'node.json'))],
     ]);
-    for (const name of await pictureNames(uploadsDir)) {
+    for (const name of await imageNames(uploadsDir)) {
       files.set(`uploads/${name}`, await readFile(join(uploadsDir, name)));
     }
     await refuseClearBackup(environment, path);
@@ -64,11 +64,11 @@ async function localesOf(environment: Environment, terminal: Terminal): Promise<
   }
 }
 
-async function pictureNames(directory: string): Promise<string[]> {
+async function imageNames(directory: string): Promise<string[]> {
   try {
     return (await readdir(directory)).filter((name) => name === LIST_NAME || isOurs(name));
   } catch (error) {
-    // This directory is made with the first uploaded picture.
+    // This directory is made with the first uploaded image.
     if (isFileError(error, 'ENOENT')) return [];
     throw error;
   }

@@ -41,7 +41,7 @@ const ANSWERS_WITHIN_MS = 4_000;
 const PANEL_ACCOUNT = 'proxpanel';
 
 /**
- * Writes the variables, a new node.json and the pictures. The panel must be stopped. Faults: HOST_FAULT for a file that is no
+ * Writes the variables, a new node.json and the images. The panel must be stopped. Faults: HOST_FAULT for a file that is no
  * backup; BLOCKED if a member of the old cluster answers, if this server is in a cluster or lacks a locale, or if the backup
  * would lead it to the database of another machine; BUSY while the panel runs.
  */
@@ -88,8 +88,8 @@ async function writeState(
   try {
     await mkdir(uploadsDir, { recursive: true, mode: 0o700 });
     for (const [name, bytes] of files) {
-      const picture = name.replace(/^uploads\//, '');
-      if (picture === LIST_NAME || isOurs(picture)) await writeFileAtomically(join(uploadsDir, picture), bytes, 0o644);
+      const image = name.replace(/^uploads\//, '');
+      if (image === LIST_NAME || isOurs(image)) await writeFileAtomically(join(uploadsDir, image), bytes, 0o644);
     }
     await writeFileAtomically(join(stateDir, 'node.json'), `${JSON.stringify(fileForm(nodeFile), null, 2)}\n`, 0o600);
   } finally {

@@ -54,7 +54,7 @@ export async function findFacts(
     // Main wrote the checklist to its database at `opened_at`. This proves that the database took writes at that time.
     writes: { allowed, sentence, said, tookWriteAt: withoutMs(list.opened_at) },
     redis: { isMain: redis.state === 'main', ...inTurn(redis.alert ?? redis) },
-    hasSamePictures: comparePictures(context, list),
+    hasSameImages: compareImages(context, list),
   };
 }
 
@@ -87,7 +87,7 @@ function stateOfOldMain({ memory }: ChecklistContext, membership: Membership, pe
   return probe.reply.standing === 'diverged' ? 'diverged' : 'returned';
 }
 
-function comparePictures({ memory }: ChecklistContext, { takeover }: Checklist): boolean | null {
+function compareImages({ memory }: ChecklistContext, { takeover }: Checklist): boolean | null {
   const theirs = takeover.from_node_id === null ? undefined : memory.probes.get(takeover.from_node_id)?.reply?.parity;
   const own = memory.parity?.uploads ?? null;
   return theirs?.uploads == null || own === null ? null : theirs.uploads === own;

@@ -16,7 +16,7 @@ export interface ParityMemory {
   /** The databases whose indexes another version of a library has sorted, as last read. */
   foreignOrders: readonly ForeignOrder[];
   unknownTimeZone: ComponentFacts['unknownTimeZone'];
-  /** On a secondary: the running fetch of main's pictures. */
+  /** On a secondary: the running fetch of main's images. */
   uploadsPull: Promise<void> | null;
 }
 

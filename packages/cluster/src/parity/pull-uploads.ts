@@ -1,5 +1,5 @@
 /**
- * A secondary copies main's pictures if they differ from its own, and main answers it. The secondary fetches them in parts,
+ * A secondary copies main's images if they differ from its own, and main answers it. The secondary fetches them in parts,
  * continues after a restart, and checks them by SHA-256 (docs/panel.md#images).
  */
 import { UPLOAD_CHUNK_BYTES, type Upload } from '@proxpanel/contracts/panel/uploads';
@@ -12,15 +12,15 @@ import { measureParity } from './compare-parity.ts';
 import type { PeerTarget } from '../ports/peer-ports.ts';
 import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 
-/** Time limit for one call. A call fetches at most 256 kB of a picture. As base64, this takes 3 s at 1 Mbit/s. */
+/** Time limit for one call. A call fetches at most 256 kB of an image. As base64, this takes 3 s at 1 Mbit/s. */
 const CALL_TIMEOUT_MS = 15_000;
 const LAST_PULL_MS = 3_000;
 const MAX_PULL_MS = 60_000;
 const FAULT_NAME = 'uploads';
 
 /**
- * Fetches main's pictures if they differ from this server's. Returns whether main was asked. When all of main's pictures are
- * complete here, deletes the pictures that main no longer has. A fault is shown as a notice until a later fetch succeeds.
+ * Fetches main's images if they differ from this server's. Returns whether main was asked. When all of main's images are
+ * complete here, deletes the images that main no longer has. A fault is shown as a notice until a later fetch succeeds.
  */
 export async function pullUploads(context: ParityContext, signal: AbortSignal): Promise<boolean> {
   const main = mainToPullFrom(context);
@@ -33,8 +33,8 @@ export async function pullUploads(context: ParityContext, signal: AbortSignal): 
 }
 
 /**
- * On the candidate of a planned change, while main still answers requests: fetches the pictures that were uploaded since the
- * last fetch. Waits at most 3 s, because a picture must not delay a change of main.
+ * On the candidate of a planned change, while main still answers requests: fetches the images that were uploaded since the
+ * last fetch. Waits at most 3 s, because an image must not delay a change of main.
  */
 export async function pullBeforeTakingOver(context: ParityContext): Promise<void> {
   const main = mainToPullFrom(context);
@@ -75,7 +75,7 @@ async function pullFrom(context: ParityContext, main: MainToPullFrom, signal: Ab
       timeoutMs: CALL_TIMEOUT_MS,
       signal,
     });
-    // A main without any list of pictures may have lost its disk. Then keep the pictures of this server.
+    // A main without any list of images may have lost its disk. Then keep the images of this server.
     if (body.uploads !== null) await takeOver(context, main, body.uploads, signal);
     standingFaults.delete(FAULT_NAME);
   } catch (error) {
@@ -95,7 +95,7 @@ interface MainToPullFrom {
 }
 
 /**
- * Returns the main from which this server fetches pictures. null: this server is no secondary, or does not know its main.
+ * Returns the main from which this server fetches images. null: this server is no secondary, or does not know its main.
  */
 function mainToPullFrom(context: ParityContext): MainToPullFrom | null {
   const { membership } = context.nodeFile.get();
@@ -105,8 +105,8 @@ function mainToPullFrom(context: ParityContext): MainToPullFrom | null {
 }
 
 /**
- * Returns whether this server has the same pictures as main. Also returns true while this server does not know which
- * pictures main has. Then it fetches nothing until main has answered.
+ * Returns whether this server has the same images as main. Also returns true while this server does not know which
+ * images main has. Then it fetches nothing until main has answered.
  */
 function hasTheSame({ memory }: ParityContext, mainNodeId: number): boolean {
   const probe = memory.probes.get(mainNodeId);
@@ -124,7 +124,7 @@ async function takeOver(
     if (!(await context.uploads.isWhole(upload))) await pullOne(context, main.target, upload, signal);
   }
   // The server that sent the list may no longer be main. This server may be main by now, and an admin may have uploaded
-  // pictures here. The old list must not replace them.
+  // images here. The old list must not replace them.
   await context.uploads.adopt(uploads, () => {
     const { membership } = context.nodeFile.get();
     return configuredRole(membership) === 'secondary' && membership?.main_node_id === main.nodeId;
@@ -132,7 +132,7 @@ async function takeOver(
   context.log.info({ pictures: uploads.length }, "took over main's images");
 }
 
-/** Fetches one picture, from where an earlier fetch ended. Throws BAD_REPLY if the received bytes are not that picture. */
+/** Fetches one image, from where an earlier fetch ended. Throws BAD_REPLY if the received bytes are not that image. */
 async function pullOne(context: ParityContext, target: PeerTarget, upload: Upload, signal: AbortSignal): Promise<void> {
   let offset = await context.uploads.pulledBytes(upload);
   while (offset < upload.size_bytes) {
@@ -155,10 +155,10 @@ async function pullOne(context: ParityContext, target: PeerTarget, upload: Uploa
 }
 
 /**
- * Returns one part of a listed picture, as base64 text in JSON. The JSON also names the file and the offset, so the reply's
+ * Returns one part of a listed image, as base64 text in JSON. The JSON also names the file and the offset, so the reply's
  * signature covers them too.
  *
- * @throws Fault NOT_FOUND if the picture is not in the panel's list of pictures, or if its file here is not complete;
+ * @throws Fault NOT_FOUND if the image is not in the panel's list of images, or if its file here is not complete;
  * HOST_FAULT if the file cannot be read.
  */
 export async function answerUpload(

@@ -1,4 +1,4 @@
-/** UPLOADS_DIR as the cluster uses it: a list of pictures, and one file for each of them (docs/panel.md#images). */
+/** UPLOADS_DIR as the cluster uses it: a list of images, and one file for each of them (docs/panel.md#images). */
 import type { Upload } from '@proxpanel/contracts/panel/uploads';
 
 export interface UploadChunk {
@@ -8,19 +8,19 @@ export interface UploadChunk {
 
 /** Every method throws HOST_FAULT if the directory cannot be used. The sentence names the directory. */
 export interface UploadFilesPort {
-  /** Returns the list of pictures, ordered by kind; null if there never was a list. */
+  /** Returns the list of images, ordered by kind; null if there never was a list. */
   list(): Promise<readonly Upload[] | null>;
-  /** Returns the listed pictures whose files are complete on this disk, checked by SHA-256. */
+  /** Returns the listed images whose files are complete on this disk, checked by SHA-256. */
   listWhole(): Promise<readonly Upload[]>;
-  /** Whether this disk has the complete file of this picture, listed or not. */
+  /** Whether this disk has the complete file of this image, listed or not. */
   isWhole(upload: Upload): Promise<boolean>;
-  /** Returns a part of a listed picture; null if the picture is not listed or its file is not complete. */
+  /** Returns a part of a listed image; null if the image is not listed or its file is not complete. */
   readChunk(sha256: string, offset: number, maxBytes: number): Promise<UploadChunk | null>;
-  /** Returns how many bytes of a picture are already here from an earlier, interrupted fetch. */
+  /** Returns how many bytes of an image are already here from an earlier, interrupted fetch. */
   pulledBytes(upload: Upload): Promise<number>;
   appendPulled(upload: Upload, bytes: Uint8Array): Promise<void>;
   /**
-   * Checks the fetched bytes by size and SHA-256, and makes them the picture's file. If they are wrong, deletes them and
+   * Checks the fetched bytes by size and SHA-256, and makes them the image's file. If they are wrong, deletes them and
    * returns false.
    */
   finishPulled(upload: Upload): Promise<boolean>;

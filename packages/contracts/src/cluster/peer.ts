@@ -278,7 +278,7 @@ export const peerStatusReplySchema = z.object({
       planned: z.array(reasonSchema),
     })
     .optional(),
-  /** What this server sees of its own paths, for the picture on the page. Missing: an older panel. */
+  /** What this server sees of its own paths, for the topology on the page. Missing: an older panel. */
   sees: whatIsSeenSchema.optional(),
   /**
    * Missing: an older panel, or a kind of installation that this version does not know. It only helps the page, so it must not

@@ -13,7 +13,7 @@ export const MAX_COMPARED_HOOKS = 50;
 
 /** Facts that a server sends to the others. These facts do not reveal any value of its environment variables. */
 export const parityFactsSchema = z.object({
-  /** SHA-256 of its list of complete pictures. null: it cannot read them. */
+  /** SHA-256 of its list of complete images. null: it cannot read them. */
   uploads: sha256Schema.nullable(),
   /**
    * `environment` contains hashes that were made with the cluster secret (HMACs). This text identifies that secret, because

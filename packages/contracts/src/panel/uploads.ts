@@ -1,5 +1,5 @@
 /**
- * The two pictures that admins can upload (docs/panel.md#images). A secondary copies the list and the pictures from main.
+ * The two images that admins can upload (docs/panel.md#images). A secondary copies the list and the images from main.
  */
 import { z } from 'zod';
 import { timestampSchema } from '../primitives.ts';
@@ -22,18 +22,18 @@ export const uploadSchema = z.object({
 });
 export type Upload = z.infer<typeof uploadSchema>;
 
-/** At most one picture of each kind. The list contains no file names or paths: each server chooses its own. */
+/** At most one image of each kind. The list contains no file names or paths: each server chooses its own. */
 export const uploadsSchema = z
   .array(uploadSchema)
   .max(uploadKindSchema.options.length)
   .refine((uploads) => new Set(uploads.map(({ kind }) => kind)).size === uploads.length, 'One image of each kind.');
 export const uploadListReplySchema = z.object({ uploads: uploadsSchema });
 
-/** `v`: the SHA-256 of the picture that the caller expects. If it matches, the browser may cache the reply for ever. */
+/** `v`: the SHA-256 of the image that the caller expects. If it matches, the browser may cache the reply for ever. */
 export const readUploadQuerySchema = z.object({ v: z.string().max(64).optional() });
 
 export const uploadManifestReplySchema = z.object({
-  /** null: this server never had a list. Other servers must then keep their pictures. */
+  /** null: this server never had a list. Other servers must then keep their images. */
   uploads: uploadsSchema.nullable(),
 });
 

@@ -7,7 +7,7 @@ const facts: AfterFailoverFacts = {
   writes: { allowed: true, sentence: 'Writes are accepted.', tookWriteAt: AT },
   redis: { isMain: true, sentence: 'Redis takes writes.' },
   oldMain: { name: 'Beirut DC1', state: 'follows', heardAt: AT, keptRows: 0 },
-  hasSamePictures: true,
+  hasSameImages: true,
   hadBackups: true,
   backup: null,
   backupCommand: 'proxpanel-cluster backup-done',
@@ -56,7 +56,7 @@ test('everything that a server can know ends by itself, the rest is for a person
 });
 
 test('a line without facts is left out; the name of the panel is asked for', () => {
-  const none = { oldMain: null, hasSamePictures: null, certificate: null, name: null };
+  const none = { oldMain: null, hasSameImages: null, certificate: null, name: null };
   expect(judged(none)).toEqual([
     'writes: accepted +',
     'redis: main +',
@@ -105,7 +105,7 @@ test.each<[string, Partial<AfterFailoverFacts>]>([
   ['certificate: ends_soon', { certificate: { daysLeft: 29, name: 'a.b', isForName: true } }],
   ['certificate: ended', { certificate: { daysLeft: -1, name: null, isForName: null } }],
   ['certificate: other_name', { certificate: { daysLeft: 71, name: 'a.b', isForName: false } }],
-  ['uploads: differs', { hasSamePictures: false }],
+  ['uploads: differs', { hasSameImages: false }],
   ['router:3: not_heard', { routers: [{ ...router, hasAsked: false }] }],
   ['router:3: asks_one', { oldMain: null, routers: [{ ...router, isCertainlyHere: false }] }],
 ])('%s is left to do', (line, changes) => {

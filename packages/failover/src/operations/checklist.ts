@@ -14,9 +14,9 @@ export interface AfterFailoverFacts {
   /** null: the old main is not known, or it has left the cluster. */
   readonly oldMain: OldMainFacts | null;
   /**
-   * True if this server has the same logo and sign-in picture as the old main had when it was last heard. null: not known.
+   * True if this server has the same logo and sign-in image as the old main had when it was last heard. null: not known.
    */
-  readonly hasSamePictures: boolean | null;
+  readonly hasSameImages: boolean | null;
   /** True if the cluster has ever had a backup. Otherwise there is none to resume. */
   readonly hadBackups: boolean;
   /** The first backup since the failover. null: none is known. */
@@ -104,7 +104,7 @@ export function evaluateAfterFailover(facts: AfterFailoverFacts): FoundLine[] {
     evaluateName(facts),
     ...(facts.certificate === null ? [] : [evaluateCertificate(facts.certificate)]),
     ...evaluateRouters(facts),
-    ...(facts.hasSamePictures === null ? [] : [evaluatePictures(facts.hasSamePictures, facts.oldMain)]),
+    ...(facts.hasSameImages === null ? [] : [evaluateImages(facts.hasSameImages, facts.oldMain)]),
     ...(facts.oldMain === null ? [] : [evaluateOldMain(facts.oldMain)]),
     ...(facts.oldMain === null || facts.oldMain.keptRows === 0 ? [] : [evaluateKeptRows(facts.oldMain)]),
     ...(facts.hadBackups ? [evaluateBackup(facts)] : []),
@@ -171,7 +171,7 @@ function evaluateKeptRows({ name, keptRows: rows }: OldMainFacts): FoundLine {
   return line(found, { kind: 'kept_rows', name, code: 'listed', params: { rows }, isDone: false, isByHand: true });
 }
 
-function evaluatePictures(isSame: boolean, oldMain: OldMainFacts | null): FoundLine {
+function evaluateImages(isSame: boolean, oldMain: OldMainFacts | null): FoundLine {
   const parts = { kind: 'uploads', code: isSame ? 'same' : 'differs', isDone: isSame, isByHand: true };
   if (oldMain === null) {
     const found = say(

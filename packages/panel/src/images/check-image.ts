@@ -5,7 +5,7 @@ import { IMAGE_TYPES, type Upload } from '@proxpanel/contracts/panel/uploads';
 import { startThread, type Thread, type ThreadLimits } from '../threads/start-thread.ts';
 import type { ImageReader } from './image-worker.ts';
 
-/** In pixels. Most photos are smaller. A browser needs at most 256 MB to show such a picture. */
+/** In pixels. Most photos are smaller. A browser needs at most 256 MB to show such an image. */
 const LONGEST_SIDE = 8_000;
 const LIMITS: ThreadLimits = { timeMs: 20_000, heapMb: 64 };
 

@@ -1,4 +1,4 @@
-/** Ports that are always well in this world: the disk's figures, pictures, DNS. */
+/** Ports that are always well in this world: the disk's figures, images, DNS. */
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { reachPostgres } from '../postgres/traffic.ts';

@@ -1,4 +1,4 @@
-/** Pictures over HTTP: what is taken, how it is served, and what is refused before it can do harm. */
+/** Images over HTTP: what is taken, how it is served, and what is refused before it can do harm. */
 import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
@@ -22,7 +22,7 @@ async function start() {
   const testApp = await startTestApp();
   const acts: AuditedAct[] = [];
   registerUploadRoutes(testApp.app.register, {
-    pictures: createUploadFiles(directory),
+    images: createUploadFiles(directory),
     audit: {
       around: async (act, work) => {
         acts.push(act);
@@ -58,7 +58,7 @@ function begin(
   return call;
 }
 
-test('a picture is served with its type, its hash and leave to keep it, to everybody', async () => {
+test('an image is served with its type, its hash and leave to keep it, to everybody', async () => {
   const { testApp, acts, token } = await start();
   const sent = await put(testApp, token, Buffer.from(png));
   expect([sent.status, await sent.json()]).toMatchObject([
@@ -87,7 +87,7 @@ test('a picture is served with its type, its hash and leave to keep it, to every
   expect(list.json.uploads).toMatchObject([{ kind: 'logo', sha256 }]);
 });
 
-test('a picture that is taken away is gone, and a second time there is none', async () => {
+test('an image that is taken away is gone, and a second time there is none', async () => {
   const { testApp, directory, acts, token } = await start();
   await put(testApp, token, Buffer.from(png));
   expect((await testApp.ask('DELETE', '/api/uploads/logo', { token })).json).toEqual({ ok: true });
@@ -97,7 +97,7 @@ test('a picture that is taken away is gone, and a second time there is none', as
   expect(await readdir(directory)).toEqual(['uploads.json']);
 });
 
-test('what is no picture, or another one than it says, is refused by its content and leaves nothing', async () => {
+test('what is no image, or another one than it says, is refused by its content and leaves nothing', async () => {
   const { testApp, directory, token } = await start();
   const svg = Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>');
   const refused: [string, Buffer, string][] = [
@@ -177,7 +177,7 @@ test('one byte over the limit is too large, and the limit itself is not', async 
   expect((await put(testApp, token, padded(limit + 1))).status).toBe(413);
 });
 
-test('an upload that ends early is refused and leaves the picture from before', async () => {
+test('an upload that ends early is refused and leaves the image from before', async () => {
   const { testApp, token } = await start();
   await put(testApp, token, Buffer.from(png));
   const call = begin(testApp, token, { 'content-length': '50000' });

@@ -148,7 +148,7 @@ function constrainedColumns({ constraint = '', table = '' }: pg.DatabaseError): 
 }
 
 /**
- * Writes rows of the audit log for changes that are not in the database, for example a new picture. The change runs inside
+ * Writes rows of the audit log for changes that are not in the database, for example a new image. The change runs inside
  * the transaction that writes the row.
  */
 export function createAuditTrail(panel: DatabasePool): AuditTrail {

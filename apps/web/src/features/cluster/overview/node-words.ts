@@ -1,4 +1,4 @@
-/** Short texts about the servers in the picture. The page of each server has the details. */
+/** Short texts about the servers in the topology. The page of each server has the details. */
 import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
@@ -30,7 +30,7 @@ export function isJoining(node: StatusNode, { join }: Pick<ClusterStatus, 'join'
   return node.status === 'joining' || node.clone !== null || (node.is_self && join?.finished === false);
 }
 
-/** The servers of the picture: main first. */
+/** The servers of the topology: main first. */
 export function shownServers(status: ClusterStatus): { main: StatusNode | null; secondaries: StatusNode[] } {
   const members = membersOf(status);
   return { main: members.find((node) => node.is_main) ?? null, secondaries: members.filter((node) => !node.is_main) };

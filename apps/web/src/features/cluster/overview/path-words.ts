@@ -1,5 +1,5 @@
 /**
- * The texts of a path between two servers in the picture: its state in the middle, and at each end what the server there
+ * The texts of a path between two servers in the topology: its state in the middle, and at each end what the server there
  * says.
  */
 import { t } from '@lingui/core/macro';

@@ -73,7 +73,7 @@ function turnOf(node: StatusNode, status: ClusterStatus): string | null {
   return node.id === change.to_node_id ? t`Becomes main` : null;
 }
 
-/** One server in the picture. The whole card leads to the server's page. */
+/** One server in the topology. The whole card leads to the server's page. */
 export function ServerCard({ nodeId }: { nodeId: number }) {
   const titleId = useId();
   const node = useStatus((status) => cardOf(status, nodeId));

@@ -1,19 +1,19 @@
 import { t } from '@lingui/core/macro';
 import type { Invoice, PanelSettings } from '@proxpanel/contracts/panel/records';
-import { pictureAddress, usePicture } from '../../../api/uploads.ts';
+import { imageAddress, useImage } from '../../../api/uploads.ts';
 import { Fact } from '../../../ui/card.tsx';
 import { dateText, moneyText } from '../../../ui/format.ts';
 import { StatusBadge } from './status-badge.tsx';
 
 /** An invoice as the subscriber gets it, on the screen and on paper. */
 export function InvoiceSheet({ invoice, company }: { invoice: Invoice; company: PanelSettings }) {
-  const logo = usePicture('logo');
+  const logo = useImage('logo');
   return (
     <article className="flex flex-col gap-8 rounded-lg border border-line bg-surface p-4 md:p-8 print:border-0 print:p-0">
       <header className="flex flex-wrap items-start justify-between gap-x-8 gap-y-4">
         <div className="min-w-0 wrap-anywhere">
           {logo === null ? null : (
-            <img src={pictureAddress(logo)} alt="" className="mb-2 max-h-16 max-w-48 object-contain" />
+            <img src={imageAddress(logo)} alt="" className="mb-2 max-h-16 max-w-48 object-contain" />
           )}
           <p className="text-lg font-semibold">
             <bdi>{company.company_name}</bdi>

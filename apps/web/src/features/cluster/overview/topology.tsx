@@ -13,7 +13,7 @@ import { ServerCard } from './server-card.tsx';
  * The servers and the paths between them, as this server sees them. Main always comes first. Each end of a path shows what
  * the server there says, because a cut link can look different from the two sides.
  */
-export function Picture() {
+export function Topology() {
   const { main, secondaries } = useStatus((status) => {
     const servers = shownServers(status);
     return { main: servers.main?.id ?? null, secondaries: servers.secondaries.map(({ id }) => id) };

@@ -1,11 +1,11 @@
 /**
- * Renews the pictures of the docs from those of the gallery, which have the same names. Needs pngquant, a package of Debian.
+ * Renews the screenshots of the docs from those of the gallery, which have the same names. Needs pngquant, a package of Debian.
  * Run it after `GALLERY_WRITE_MINUTES=45 pnpm gallery`, which fills the charts:
  *
- *   node e2e/scenes/docs-pictures.ts                        those that both have
- *   node e2e/scenes/docs-pictures.ts held-1280-light-en     also this one
+ *   node e2e/scenes/docs-screenshots.ts                        those that both have
+ *   node e2e/scenes/docs-screenshots.ts held-1280-light-en     also this one
  *
- * A picture of a narrow page shows only the first screen.
+ * A screenshot of a narrow page shows only the first screen.
  */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, parse } from 'node:path';
@@ -14,10 +14,10 @@ import { chromium } from 'playwright';
 import { chromiumOptions } from '../chromium.ts';
 
 const from = join(import.meta.dirname, '../gallery');
-const to = join(import.meta.dirname, '../../docs/pictures');
+const to = join(import.meta.dirname, '../../docs/screenshots');
 const phone = { x: 0, y: 0, width: 360, height: 780 };
 
-// After `--only`, the gallery has few pictures.
+// After `--only`, the gallery has few screenshots.
 const taken = new Set((await readdir(from)).filter((file) => file.endsWith('.png')));
 const present = (await readdir(to)).filter((file) => taken.has(file)).map((file) => parse(file).name);
 const browser = await chromium.launch(chromiumOptions);

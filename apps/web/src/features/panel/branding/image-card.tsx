@@ -3,7 +3,7 @@ import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
 import { useId, useRef, useState } from 'react';
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';
-import { pictureAddress, usePicture, usePutUpload } from '../../../api/uploads.ts';
+import { imageAddress, useImage, usePutUpload } from '../../../api/uploads.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { leftToRight } from '../../../stores/language.ts';
@@ -14,9 +14,9 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { bytesText, dateTimeText } from '../../../ui/format.ts';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
-import { acceptedTypes, limitsText, previewOf, refusalOf } from './picture-file.ts';
+import { acceptedTypes, limitsText, previewOf, refusalOf } from './image-file.ts';
 
-interface PictureCardProps {
+interface ImageCardProps {
   kind: UploadKind;
   title: string;
   explanation: string;
@@ -27,14 +27,14 @@ interface Chosen {
   preview: string;
 }
 
-const PICTURE_CLASS = 'max-h-40 max-w-full rounded-md border border-line bg-sunken object-contain';
+const IMAGE_CLASS = 'max-h-40 max-w-full rounded-md border border-line bg-sunken object-contain';
 
-/** Shows one picture. An admin can upload another one, after a preview, or remove it. */
-export function PictureCard({ kind, title, explanation }: PictureCardProps) {
+/** Shows one image. An admin can upload another one, after a preview, or remove it. */
+export function ImageCard({ kind, title, explanation }: ImageCardProps) {
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const [isRemoving, setIsRemoving] = useState(false);
   const { reasons } = useWrites();
-  const picture = usePicture(kind);
+  const image = useImage(kind);
   const put = usePutUpload(() => {
     toast.success(t`${title}: the new image is shown from now on.`);
     setChosen(null);
@@ -43,7 +43,7 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
     <Card title={title}>
       <div className="flex flex-col gap-4">
         <p className="text-muted">{explanation}</p>
-        <Present picture={picture} title={title} />
+        <Present image={image} title={title} />
         <FileChoice
           label={t`Choose an image for ${{ name: title.toLowerCase() }}`}
           isShut={reasons.length > 0}
@@ -74,7 +74,7 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
               {t`Put it away`}
             </Button>
           )}
-          {picture === null ? null : (
+          {image === null ? null : (
             <WriteButton
               reasons={reasons}
               onClick={() => {
@@ -87,7 +87,7 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
         </div>
       </div>
       {isRemoving ? (
-        <RemovePicture
+        <RemoveImage
           kind={kind}
           title={title}
           onClose={() => {
@@ -99,13 +99,13 @@ export function PictureCard({ kind, title, explanation }: PictureCardProps) {
   );
 }
 
-function Present({ picture, title }: { picture: Upload | null; title: string }) {
-  if (picture === null) return <p>{t`There is none.`}</p>;
+function Present({ image, title }: { image: Upload | null; title: string }) {
+  if (image === null) return <p>{t`There is none.`}</p>;
   return (
     <figure className="flex flex-col items-start gap-1">
-      <img src={pictureAddress(picture)} alt={t`${title} as it is now`} className={PICTURE_CLASS} />
+      <img src={imageAddress(image)} alt={t`${title} as it is now`} className={IMAGE_CLASS} />
       <figcaption className="text-sm text-muted">
-        {t`${{ size: bytesText(picture.size_bytes) }}, uploaded ${{ time: dateTimeText(picture.uploaded_at) }}`}
+        {t`${{ size: bytesText(image.size_bytes) }}, uploaded ${{ time: dateTimeText(image.uploaded_at) }}`}
       </figcaption>
     </figure>
   );
@@ -114,7 +114,7 @@ function Present({ picture, title }: { picture: Upload | null; title: string }) 
 function Preview({ chosen: { file, preview } }: { chosen: Chosen }) {
   return (
     <figure className="flex flex-col items-start gap-1">
-      <img src={preview} alt={t`Preview of ${{ name: leftToRight(file.name) }}`} className={PICTURE_CLASS} />
+      <img src={preview} alt={t`Preview of ${{ name: leftToRight(file.name) }}`} className={IMAGE_CLASS} />
       <figcaption className="text-sm break-all text-muted">
         {t`${{ name: leftToRight(file.name) }}, ${{ size: bytesText(file.size) }}; not uploaded yet`}
       </figcaption>
@@ -174,7 +174,7 @@ function FileChoice({ label, isShut, onChoose }: FileChoiceProps) {
   );
 }
 
-function RemovePicture({ kind, title, onClose }: { kind: UploadKind; title: string; onClose: () => void }) {
+function RemoveImage({ kind, title, onClose }: { kind: UploadKind; title: string; onClose: () => void }) {
   const { reasons } = useWrites();
   const remove = useApiAction('removeUpload', () => {
     toast.success(t`${title}: the image is removed.`);
