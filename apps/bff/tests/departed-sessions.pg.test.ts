@@ -76,9 +76,9 @@ test("an admin of before the join goes on with that server's cluster, and acts o
 
 test('even a member makes no session for a month, and none for a user whom main does not have', async () => {
   const month = await forge(keys.asMember, monthSeconds);
-  const stranger = await forge(keys.asMember, 60, { sub: 'only-there' });
+  const impostor = await forge(keys.asMember, 60, { sub: 'only-there' });
   const before = await forge(keys.before, 60);
-  expect([await meAt(main, month), await meAt(main, stranger), await meAt(main, before)]).toEqual([401, 401, 401]);
+  expect([await meAt(main, month), await meAt(main, impostor), await meAt(main, before)]).toEqual([401, 401, 401]);
 });
 
 test('who is switched off on main is refused there at once, and on the secondary as soon as it is replicated', async () => {

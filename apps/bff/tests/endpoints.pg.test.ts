@@ -34,13 +34,13 @@ test('every row of the endpoint table is served, but for those that are named as
 });
 
 test('without a session every route for people says so, and a row that is not served is 404', async () => {
-  const stranger = server.panel();
+  const unauthenticated = server.panel();
   for (const { method, path, access } of Object.values(endpoints)) {
     if (method !== 'GET' || !isForPeople(access)) continue;
-    const reply = await stranger.get<{ code: string }>(path.replace(':id', '1'));
+    const reply = await unauthenticated.get<{ code: string }>(path.replace(':id', '1'));
     expect([path, reply.body.code]).toEqual([path, reply.status === 404 ? 'NOT_FOUND' : 'NOT_SIGNED_IN']);
   }
-  expect((await stranger.get<{ code: string }>('/api/cluster/no-such-row')).body.code).toBe('NOT_FOUND');
+  expect((await unauthenticated.get<{ code: string }>('/api/cluster/no-such-row')).body.code).toBe('NOT_FOUND');
 });
 
 test('the API page is for admins and runs no script', async () => {

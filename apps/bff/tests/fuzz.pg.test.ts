@@ -55,15 +55,15 @@ async function asPerson(_request: FuzzRequest, index: number): Promise<Record<st
 }
 
 async function asMember({ name, method, path, body }: FuzzRequest): Promise<Record<string, string>> {
-  const isStranger = name === 'join' || name === 'preflight';
+  const isUnauthenticated = name === 'join' || name === 'preflight';
   const target = { clusterId: member.cluster_id, nodeId: membershipIn(readNodeFile(main)).node_id };
   const { token } = await signRequest({
     jti: randomUUID(),
     secret,
     nowMs: Date.now(),
     body: body ?? '',
-    issuer: isStranger ? `server:${randomUUID()}` : `node:${String(member.node_id)}`,
-    audience: audienceOf(isStranger ? null : target, method, path.split('?', 1)[0] ?? ''),
+    issuer: isUnauthenticated ? `server:${randomUUID()}` : `node:${String(member.node_id)}`,
+    audience: audienceOf(isUnauthenticated ? null : target, method, path.split('?', 1)[0] ?? ''),
   });
   return { [TOKEN_HEADER]: token };
 }

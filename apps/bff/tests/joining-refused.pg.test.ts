@@ -16,7 +16,7 @@ import {
   preflightReply,
   startFalseMain,
   startSilentServer,
-  startStranger,
+  startImpostor,
 } from './support/false-mains.ts';
 import {
   addSubscriber,
@@ -107,8 +107,8 @@ test('an address that accepts and says nothing is given up after 5 s', async () 
 });
 
 test('an address that is no panel says so', async () => {
-  await using stranger = await startStranger();
-  expectRefusal(await join({ main_address: stranger.address }), 'BAD_REPLY', 'answers, but not as a ProxPanel server');
+  await using impostor = await startImpostor();
+  expectRefusal(await join({ main_address: impostor.address }), 'BAD_REPLY', 'answers, but not as a ProxPanel server');
   // Redis closes the connection when it receives HTTP.
   const redis = `http://127.0.0.1:${String(main.ports.redis)}`;
   expectRefusal(await join({ main_address: redis }), 'MAIN_UNREACHABLE', 'without an answer');

@@ -101,7 +101,7 @@ test('leaving read-only: main is told and forgets the node, the data stay as the
   expect(await subscribersOf(main)).toEqual(['first', 'second']);
 });
 
-test('what it knew opens nothing: not the secret for a stranger, not its logins, not its sessions', async () => {
+test('what it knew opens nothing: not the secret for an unauthenticated client, not its logins, not its sessions', async () => {
   const panel = await other.panel().signIn();
   const body = { main_address: main.url, cluster_secret: secret };
   const again = await afterSlowDown(() => panel.post('/api/cluster/setup-secondary', body));

@@ -88,7 +88,7 @@ const faultsOf = async (machine: SystemdMachine) => {
   return stdout.split('\n').filter((line) => line.startsWith('FAULT'));
 };
 
-test('security.md#ports: the two servers reach each other through the firewall, and strangers do not', async () => {
+test('security.md#ports: the two servers reach each other through the firewall, and non-members do not', async () => {
   const [firewall = '', ...others] = await shellBlocksOf('security.md#ports');
   expect(others).toEqual([]);
   const isReached = async () => {

@@ -73,7 +73,7 @@ async function startAgain(port: number, members: Parameters<typeof startHttpServ
   onTestFinished(() => panel.stop(0));
 }
 
-test('a stranger at the address of main gets no login, and Redis goes on as it was', async () => {
+test('an impostor at the address of main gets no login, and Redis goes on as it was', async () => {
   await using workspace = await openWorkspace();
   const mainRedis = await startRedis({ workspace, name: 'main' });
   const otherRedis = await startRedis({ workspace, name: 'secondary' });
@@ -84,9 +84,9 @@ test('a stranger at the address of main gets no login, and Redis goes on as it w
   await main.adapter.look();
   await other.adapter.follow(main.source);
   // It speaks no TLS of the cluster, because it is in none.
-  const stranger = await startHttpServer(() => undefined, { host: '127.0.0.1', port: 0, tls: null });
-  onTestFinished(() => stranger.stop(0));
-  const panelUrl = `http://127.0.0.1:${String(stranger.address.port)}`;
+  const impostor = await startHttpServer(() => undefined, { host: '127.0.0.1', port: 0, tls: null });
+  onTestFinished(() => impostor.stop(0));
+  const panelUrl = `http://127.0.0.1:${String(impostor.address.port)}`;
   await expect(other.adapter.follow({ ...main.source, panelUrl })).rejects.toMatchObject({
     code: 'MAIN_UNREACHABLE',
     message: expect.stringContaining('cannot be reached by TLS'),

@@ -33,7 +33,7 @@ let slotName: string;
 
 beforeAll(async () => {
   testbed = await createTestbed({ timers: 'long' });
-  // The certificate of another cluster is as good as any stranger's.
+  // The certificate of another cluster is as good as any impostor's.
   relay = await startTlsRelay(await makeServerCertificate('b'.repeat(64), 1, Date.now()));
   [main, other, third] = await Promise.all([
     // The relay uses this address.
@@ -164,18 +164,18 @@ test('a new cluster secret brings new certificates, and replication goes on with
   expect(await standbysOf(main)).toBe('node_2 TLS');
 });
 
-test('a standby sends nothing to a stranger that answers at the address of main', async () => {
-  relay.isStranger = true;
+test('a standby sends nothing to an impostor that answers at the address of main', async () => {
+  relay.isImpostor = true;
   const before = relay.refusals;
   relay.cut();
-  await waitFor(() => relay.refusals > before + 2, { describe: 'the standby to refuse the stranger' });
+  await waitFor(() => relay.refusals > before + 2, { describe: 'the standby to refuse the impostor' });
   expect(await standbysOf(main)).toBe('');
   expect(relay.deceived).toBe(0);
-  relay.isStranger = false;
+  relay.isImpostor = false;
   await waitForStreaming(main, slotName);
 });
 
-test('a join refuses a stranger in one sentence, and works with main itself', async () => {
+test('a join refuses an impostor in one sentence, and works with main itself', async () => {
   const join = () =>
     panelOf(third).expectOk(
       panelOf(third).post<{ script_path: string; slot_name: string }>('/api/cluster/setup-secondary', {
@@ -184,13 +184,13 @@ test('a join refuses a stranger in one sentence, and works with main itself', as
         display_name: 'Third',
       }),
     );
-  relay.isStranger = true;
+  relay.isImpostor = true;
   relay.cut();
   const refused = await runScript(third, (await join()).script_path);
   expect(refused.output).toContain('has no certificate of this cluster');
   expect(refused.exitCode).toBe(2);
   expect(relay.deceived).toBe(0);
-  relay.isStranger = false;
+  relay.isImpostor = false;
   const { script_path: script, slot_name: slot } = await join();
   const joined = await runScript(third, script);
   expect(joined.exitCode, joined.output).toBe(0);

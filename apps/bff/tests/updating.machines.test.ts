@@ -217,7 +217,7 @@ test('one command, or a click on the page, updates both servers from an index th
     }
   };
   await runChecked(['cp', newer, join(index, 'newer.deb')]);
-  for (const name of ['owner', 'stranger']) {
+  for (const name of ['owner', 'impostor']) {
     await runChecked(['gpg', '--batch', '--passphrase', '', '--quick-generate-key', name], options);
   }
   const key = (await runChecked(['gpg', '--armor', '--export', 'owner'], options)).stdout;
@@ -227,7 +227,7 @@ test('one command, or a click on the page, updates both servers from an index th
     await bash(machine, 'cat >/etc/apt/sources.list.d/proxpanel.sources', source);
   }
   const before = await versionOf(main);
-  await sign('stranger');
+  await sign('impostor');
   expect((await secondary.run(['bash', '-c', commands.updateAll], { timeoutMs: LIMIT_MS })).exitCode).not.toBe(0);
   expect(await versionOf(secondary)).toBe(before);
 

@@ -97,18 +97,18 @@ test('with TLS, nobody hears anything of it', async () => {
   expect(await hear()).toEqual([]);
 });
 
-test('a stranger who answers in the place of main gets no session and nothing of Redis', async () => {
+test('an impostor who answers in the place of main gets no session and nothing of Redis', async () => {
   const [mainApi] = taps as [WireTap];
   mainApi.pretend(await makePanelCertificate('b'.repeat(64), 1));
   mainApi.restart();
   const before = mainApi.refusals;
   await waitFor(() => mainApi.refusals, {
-    describe: "the panel and Redis to refuse the stranger's certificate",
+    describe: "the panel and Redis to refuse the impostor's certificate",
     until: (refusals) => refusals > before + 2,
   });
   const change = () => otherPanel.patch('/api/cluster/settings', { heartbeat_interval_ms: 1_000 });
   expectRefusal(await change(), 'NOT_MAIN', 'there is no certificate of this cluster');
-  await main.redis.command('SET', 'heard', 'after the stranger');
+  await main.redis.command('SET', 'heard', 'after the impostor');
   // The servers' own calls go on, because a change of main must not need TLS.
   const text = await waitFor(() => mainApi.text(), {
     describe: 'a heartbeat',
@@ -120,7 +120,7 @@ test('a stranger who answers in the place of main gets no session and nothing of
   await otherPanel.expectOk(change());
   await waitFor(() => other.redis.command('GET', 'heard'), {
     describe: 'Redis to follow main again',
-    until: (arrived) => arrived === 'after the stranger',
+    until: (arrived) => arrived === 'after the impostor',
   });
 });
 

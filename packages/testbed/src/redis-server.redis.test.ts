@@ -12,11 +12,11 @@ import { openWorkspace } from './workspace.ts';
 
 test('it asks for its password, which no argument shows', async () => {
   await using redis = await startRedis();
-  const stranger = connect(redis.port, redis.host);
-  stranger.setTimeout(20_000, () => stranger.destroy(new Error('no answer')));
-  stranger.write('PING\r\n');
-  const [answer] = (await once(stranger, 'data')) as [Buffer];
-  stranger.destroy();
+  const unauthenticated = connect(redis.port, redis.host);
+  unauthenticated.setTimeout(20_000, () => unauthenticated.destroy(new Error('no answer')));
+  unauthenticated.write('PING\r\n');
+  const [answer] = (await once(unauthenticated, 'data')) as [Buffer];
+  unauthenticated.destroy();
   expect(answer.toString()).toMatch(/^-NOAUTH/);
   const known = new Redis(redis.url(), { lazyConnect: true, retryStrategy: () => null });
   await known.connect();

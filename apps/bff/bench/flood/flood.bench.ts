@@ -1,7 +1,7 @@
 /**
- * `npm run bench:flood`: what strangers do to a main that holds a lease of 3 s. All of it stays on the loopback, is counted,
- * and ends after some seconds. At the end two of the floods meet a build without its bounds, which must miss renewals: if it
- * does not, this machine's flood is too weak to say anything, and the run is void.
+ * `npm run bench:flood`: what unauthenticated clients do to a main that holds a lease of 3 s. All of it stays on the
+ * loopback, is counted, and ends after some seconds. At the end two of the floods meet a build without its bounds, which
+ * must miss renewals: if it does not, this machine's flood is too weak to say anything, and the run is void.
  */
 import { execFile, fork } from 'node:child_process';
 import { once } from 'node:events';

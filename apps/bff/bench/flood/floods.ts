@@ -47,11 +47,11 @@ async function everyOpenRoute(): Promise<string[]> {
     const body = method === 'GET' ? null : '{}';
     if (access === 'script') return wire(method, path, { authorization: `Bearer ${randomUUID()}` }, body);
     if (access === 'everyone') return wire(method, path, {}, body);
-    const isStranger = path === endpoints.join.path || path === endpoints.preflight.path;
+    const isNonMember = path === endpoints.join.path || path === endpoints.preflight.path;
     const { token } = await signRequest({
       jti: randomUUID(),
       secret: randomBytes(32).toString('hex'),
-      issuer: isStranger ? `server:${randomUUID()}` : 'node:2',
+      issuer: isNonMember ? `server:${randomUUID()}` : 'node:2',
       audience: audienceOf(null, method, path),
       body: Buffer.from(body ?? ''),
       nowMs: Date.now(),

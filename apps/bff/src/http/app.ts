@@ -119,7 +119,7 @@ function inTurns(work: RequestListener, browsers: AppDeps['browsers']): RequestL
 function callerOf(browsers: AppDeps['browsers'], request: IncomingMessage): Caller {
   if (!isKnownSocket(request.socket) && browsers.knows(request)) markAuthenticated(request.socket);
   if (isKnownSocket(request.socket)) return 'known';
-  return isFromLoadBalancer(request) ? 'balancer' : 'stranger';
+  return isFromLoadBalancer(request) ? 'balancer' : 'unauthenticated';
 }
 
 function setHeaders(): RequestHandler {

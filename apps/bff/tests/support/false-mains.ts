@@ -56,7 +56,7 @@ export async function closedAddress(): Promise<string> {
 }
 
 /** Starts a web server that is no panel. */
-export async function startStranger(): Promise<FalseMain> {
+export async function startImpostor(): Promise<FalseMain> {
   const server = createHttpServer((_request, response) => {
     response.setHeader('content-type', 'text/html').end('<h1>It works!</h1>');
   });

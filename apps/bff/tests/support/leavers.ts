@@ -33,7 +33,7 @@ function foreignAddress(): string {
 
 /**
  * Expects that the copied node.json opens none of the routes between servers. The calls come in the name of the removed
- * server, of each member, and of a stranger. They come from a member's address and from others. A caller in the name of a
+ * server, of each member, and of a non-member. They come from a member's address and from others. A caller in the name of a
  * member that is away may fetch the values that this member missed, but cannot decrypt them.
  */
 export async function expectNoVoice(copy: NodeFile, server: TestServer): Promise<void> {

@@ -51,11 +51,11 @@ export async function startWireTap(): Promise<WireTap> {
       if (bytes[0] !== 0x16) return passOn(caller);
       // A caller that refuses the certificate leaves before the end of the handshake, or right after it, without a word.
       const refuse = () => (pretended.refusals += 1);
-      const stranger = createTlsServer({ cert: pem, key: pem }, (deceived) => {
+      const impostor = createTlsServer({ cert: pem, key: pem }, (deceived) => {
         deceived.once('close', refuse).once('data', () => deceived.off('close', refuse));
         passOn(deceived);
       });
-      stranger.on('tlsClientError', refuse).emit('connection', caller);
+      impostor.on('tlsClientError', refuse).emit('connection', caller);
     });
   };
   const server = createServer((caller) => {

@@ -126,7 +126,7 @@ test('a file without a certificate is refused, because TLS would then trust nobo
   }
 });
 
-test('an admin sees of each endpoint whether it can be used, how fast it writes, and whether strangers can read it', async () => {
+test('an admin sees of each endpoint whether it can be used, how fast it writes, and whether unauthenticated clients can read it', async () => {
   const [open, shut, away] = [etcdInMemory(), etcdInMemory(), etcdInMemory()];
   shut.token = 'first';
   away.before = () => {

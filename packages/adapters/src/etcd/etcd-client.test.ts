@@ -127,12 +127,12 @@ test('a login is used until etcd has forgotten it, and then made anew, once', as
 });
 
 test('without an account nobody signs in, and another refusal is no reason to sign in again', async () => {
-  const stranger = aClient();
-  stranger.etcd.token = 'first';
-  await expect(stranger.put()).rejects.toThrow('user name is empty');
-  stranger.away.set('a', new Refused(16, 'etcdserver: invalid auth token'));
-  await expect(stranger.put()).rejects.toThrow('invalid auth token');
-  expect(stranger.etcd.calls).toEqual(['/v3/kv/put', '/v3/kv/put']);
+  const unauthenticated = aClient();
+  unauthenticated.etcd.token = 'first';
+  await expect(unauthenticated.put()).rejects.toThrow('user name is empty');
+  unauthenticated.away.set('a', new Refused(16, 'etcdserver: invalid auth token'));
+  await expect(unauthenticated.put()).rejects.toThrow('invalid auth token');
+  expect(unauthenticated.etcd.calls).toEqual(['/v3/kv/put', '/v3/kv/put']);
   const member = aClient(account);
   member.etcd.token = 'first';
   await member.put();

@@ -43,7 +43,7 @@ test('a watch that brings nothing ends: at first after the time-out, and later a
   expect(stopped.fault).toMatchObject({ name: 'TimeoutError' });
 });
 
-test('a stranger at the address cannot fill this server’s memory', async () => {
+test('an impostor at the address cannot fill this server’s memory', async () => {
   const long = 'x'.repeat(1_000_001);
   expect((await linesOf((reply) => reply.end(long.slice(1)))).fault).toBeNull();
   expect((await linesOf((reply) => reply.end(long))).fault).toMatchObject({

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { encodeMain, readKeys } from './keys.ts';
 
 const withKey =
-  (name: string, value = 'of a stranger') =>
+  (name: string, value = 'of a foreign client') =>
   () =>
     readKeys('c1', [{ key: `/proxpanel/c1/${name}`, value, lease: '0', mod_revision: 1 }]);
 
-test('a member that a stranger wrote is named, with the command that removes it', () => {
+test('a member that a foreign client wrote is named, with the command that removes it', () => {
   expect(withKey('members/x-9')).toThrow('Remove it: etcdctl del /proxpanel/c1/members/x-9');
 });
 

@@ -170,7 +170,7 @@ function parse<T>(kv: KeyValue, schema: z.ZodType<T>, value: unknown): T {
   if (result.success) return result.data;
   const sentence = `The arbiter's key ${JSON.stringify(kv.key)} holds what no server of this cluster wrote.`;
   // Only for the list of members, which main writes again. Without the lease or the term, two servers could write for a moment.
-  // The command is pasted into a shell, and a stranger may have chosen the name of the key.
+  // The command is pasted into a shell, and a foreign client may have chosen the name of the key.
   const remedy = /^[\w/-]+\/members\/[\w.-]+$/.test(kv.key) ? ` Remove it: etcdctl del ${kv.key}` : '';
   throw new Fault('ARBITER_AWAY', `${sentence}${remedy}`, { cause: result.error });
 }

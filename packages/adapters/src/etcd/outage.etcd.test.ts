@@ -142,9 +142,9 @@ test('TLS: its authority is trusted by ARBITER_CA_PATH alone, which must hold a 
   const arbiter = await arbiterOn(etcd);
   expect(await take(arbiter, 1)).toMatchObject({ term: 1 });
   await arbiter.close();
-  const stranger = await arbiterOn(etcd, { access: { ...nobody, urls: [etcd.url] } });
-  await expect(stranger.read(CLUSTER_ID)).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
-  await stranger.close();
+  const unauthenticated = await arbiterOn(etcd, { access: { ...nobody, urls: [etcd.url] } });
+  await expect(unauthenticated.read(CLUSTER_ID)).rejects.toMatchObject({ code: 'ARBITER_AWAY' });
+  await unauthenticated.close();
   for (const caPath of [etcd.logPath, '/nonexistent/ca.pem']) {
     const access = { ...nobody, urls: [etcd.url], caPath };
     await expect(createArbiter({ ...common, access, timeoutMs: 1_000 })).rejects.toThrow(/^ARBITER_CA_PATH names/);

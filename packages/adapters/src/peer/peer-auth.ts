@@ -39,7 +39,7 @@ interface Parts extends Surroundings {
 }
 
 /** Routes that a server may call before it is a member. */
-const strangersRoutes: readonly string[] = [endpoints.preflight.path, endpoints.join.path];
+const nonMemberRoutes: readonly string[] = [endpoints.preflight.path, endpoints.join.path];
 
 /**
  * Routes for members that still sign with an earlier cluster secret, because they missed its change. Such a member sends a
@@ -105,9 +105,9 @@ async function verify(parts: Parts, request: Request): Promise<VerifiedPeer> {
 function callerOf(claims: ClusterTokenClaims, path: string): Caller {
   const node = /^node:([1-9][0-9]{0,8})$/.exec(claims.iss);
   const server = /^server:([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})$/i.exec(claims.iss);
-  const mayBeStranger = strangersRoutes.includes(path);
-  if (mayBeStranger && server) return { nodeId: null, serverId: server[1] ?? null };
-  if (!mayBeStranger && node) return { nodeId: Number(node[1]), serverId: null };
+  const mayBeNonMember = nonMemberRoutes.includes(path);
+  if (mayBeNonMember && server) return { nodeId: null, serverId: server[1] ?? null };
+  if (!mayBeNonMember && node) return { nodeId: Number(node[1]), serverId: null };
   throw new Fault('BAD_TOKEN', 'The cluster token names no caller that may use this route.');
 }
 

@@ -33,9 +33,9 @@ test('tokens of a wrong form are refused before anything is computed', async () 
     });
     await expect(call).rejects.toMatchObject({ code: 'BAD_TOKEN' });
   }
-  // A member's issuer on a stranger's route, and the other way round.
+  // A member's issuer on a non-member's route, and the other way round.
   await expect(
-    s.client.call('preflight', { ...s.stranger, issuer: 'node:2' }, preflight, options),
+    s.client.call('preflight', { ...s.nonMember, issuer: 'node:2' }, preflight, options),
   ).rejects.toMatchObject({
     code: 'BAD_REPLY',
     message: expect.stringContaining('BAD_TOKEN'),
@@ -44,7 +44,7 @@ test('tokens of a wrong form are refused before anything is computed', async () 
 
 test('five wrong secrets in a minute slow an address; a right one passes all the same', async () => {
   await using s = await setUp();
-  const wrong = { ...s.stranger, secret: newSecret() };
+  const wrong = { ...s.nonMember, secret: newSecret() };
   for (let attempt = 1; attempt <= 5; attempt += 1) {
     const fault = await s.client.call('preflight', wrong, preflight, options).catch((error: unknown) => error);
     expect(fault).toMatchObject({ code: 'SECRET_MISMATCH', message: 'cluster secret mismatch', status: 403 });
@@ -53,7 +53,7 @@ test('five wrong secrets in a minute slow an address; a right one passes all the
   expect(slowed).toMatchObject({ code: 'TOO_MANY_REQUESTS', status: 429 });
   expect((slowed as { details: { retryAfterSeconds: number } }).details.retryAfterSeconds).toBeGreaterThan(0);
   // Behind one address there may be both; saying to be a member does not help a wrong secret.
-  const heard = s.client.call('preflight', s.stranger, preflight, options);
+  const heard = s.client.call('preflight', s.nonMember, preflight, options);
   await expect(heard).rejects.not.toMatchObject({ code: 'TOO_MANY_REQUESTS' });
   expect(s.server.accepted).toMatchObject([{ nodeId: null }]);
   await expect(
@@ -125,7 +125,7 @@ test('a removed node is told so, signed with the key that it still has; for 30 d
 
 test('a server outside a cluster, an unknown number, a disbanded cluster', async () => {
   await using alone = await setUp({ membership: null });
-  await expect(alone.client.call('preflight', alone.stranger, preflight, options)).rejects.toMatchObject({
+  await expect(alone.client.call('preflight', alone.nonMember, preflight, options)).rejects.toMatchObject({
     code: 'NOT_CONFIGURED',
     status: 409,
   });
@@ -134,7 +134,7 @@ test('a server outside a cluster, an unknown number, a disbanded cluster', async
     code: 'NODE_UNKNOWN',
   });
   await using over = await setUp({ membership: { is_active: false } });
-  await expect(over.client.call('preflight', over.stranger, preflight, options)).rejects.toMatchObject({
+  await expect(over.client.call('preflight', over.nonMember, preflight, options)).rejects.toMatchObject({
     code: 'NOT_CONFIGURED',
   });
   // A member still hears that the cluster has ended.

@@ -73,7 +73,7 @@ test.each(['SECRET_MISMATCH', 'TOO_MANY_REQUESTS'])(
 test.each([
   ['says twice that the secret is wrong', 'SECRET_MISMATCH', 2],
   ['has another reason', 'NOT_CONFIGURED', 1],
-])('safety.md#leavers: a stranger who %s does not bring the next secret into use', async (_, code, calls) => {
+])('safety.md#leavers: an impostor who %s does not bring the next secret into use', async (_, code, calls) => {
   const { call, requests, onNextSecret } = aClient(refusal(403, code));
   expect(await call({ nextSecret })).toMatchObject({ code: 'BAD_REPLY' });
   expect([requests.length, onNextSecret.mock.calls.length]).toEqual([calls, 0]);

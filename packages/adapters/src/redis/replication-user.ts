@@ -37,8 +37,8 @@ export async function ensureUsers(
     const rules = ['reset', 'on', `#${hash}`, '-@all', '+ping', '+replconf', '+get', `~${DATASET_KEY}`];
     await connection.send('ACL', 'SETUSER', user, ...rules, ...(mayCopy ? [COPY] : []));
   }
-  const strangers = ownUsers(present, '+replconf').filter((user) => users[user] === undefined);
-  if (strangers.length > 0) await connection.send('ACL', 'DELUSER', ...strangers);
+  const otherUsers = ownUsers(present, '+replconf').filter((user) => users[user] === undefined);
+  if (otherUsers.length > 0) await connection.send('ACL', 'DELUSER', ...otherUsers);
 }
 
 function isAsWanted(rules: readonly string[], hash: string, mayCopy: boolean): boolean {

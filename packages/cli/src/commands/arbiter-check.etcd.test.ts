@@ -18,7 +18,7 @@ async function badOf(etcd: EtcdServer, changes: { username?: string; isHere?: bo
 test('an arbiter with logins and a certificate has no fault; a wrong login, a wrong place and an outage are found', async () => {
   await using etcd = await startEtcd({ authentication: true, tls: true });
   expect(await badOf(etcd)).toEqual([]);
-  expect(await badOf(etcd, { username: 'stranger' })).toEqual(['fault: arbiter']);
+  expect(await badOf(etcd, { username: 'unauthenticated' })).toEqual(['fault: arbiter']);
   expect(await badOf(etcd, { isHere: true })).toEqual(['fault: place']);
   await etcd.stop();
   expect(await badOf(etcd)).toEqual(['fault: arbiter']);

@@ -1,4 +1,7 @@
-/** `proxpanel-cluster arbiter-check`: whether this server can use the arbiter, and whether strangers can (docs/arbiter.md). */
+/**
+ * `proxpanel-cluster arbiter-check`: whether this server can use the arbiter, and whether unauthenticated clients can
+ * (docs/arbiter.md).
+ */
 import { describeFindings, exitCodeOf } from '../doctor/finding.ts';
 import { evaluateArbiter, evaluateCompaction } from '../doctor/arbiter-checks.ts';
 import type { Terminal } from '../terminal.ts';

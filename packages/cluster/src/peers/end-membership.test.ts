@@ -67,7 +67,7 @@ test('safety.md#copies: a copy leaves a database alone that may be the original 
 test.each([
   ['its own answer', null],
   ['silence: a machine that was restored elsewhere', new Fault('MAIN_UNREACHABLE', 'Nobody answers.')],
-  ['a stranger', new Fault('BAD_REPLY', 'It answers without a signature.')],
+  ['an impostor', new Fault('BAD_REPLY', 'It answers without a signature.')],
 ])('safety.md#copies: a server stays a member after %s', async (_what, answer) => {
   await using main = await aMain(answer);
   expect(await leaveIfCopied(main.context)).toBe(false);

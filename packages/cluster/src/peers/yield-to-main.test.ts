@@ -75,7 +75,7 @@ test('a server that is no main is not shut by a word about two mains, and asks n
   expect(gate()).toBeNull();
 });
 
-test('main asks nobody about a claim of its own term, and believes a stranger’s claim of a newer one', async () => {
+test('main asks nobody about a claim of its own term, and believes a non-member’s claim of a newer one', async () => {
   const { server, context, calls, membership } = await aServer();
   await using _ = server;
   expect(await meetClaimedTerm(context, 2, { term: 1, mainNodeId: 2, saidBy: '"Node 2"' })).toBe(true);
@@ -177,8 +177,8 @@ test('safety.md#terms: a new main of which nothing is known yet is told without 
   const { server, context, events } = await aServer();
   await using _ = server;
   const { memory } = context;
-  const stranger = { nodeId: 3, term: 1, promotions: [promotionOf(3, 3)], timeline: 3, forks: [], askedMs: null };
-  memory.mainsPromotions = stranger;
+  const nonMember = { nodeId: 3, term: 1, promotions: [promotionOf(3, 3)], timeline: 3, forks: [], askedMs: null };
+  memory.mainsPromotions = nonMember;
   memory.positions = mainsPositions({ currentLsn: null, receiveLsn: 0x1000000n });
   await handleTerm(context, newerMain);
   const unknown = { other_timeline: null, other_promotion_ids: null, other_fork_lsn: null, other_last_lsn: null };

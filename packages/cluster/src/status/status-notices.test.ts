@@ -101,7 +101,7 @@ test('each disk that is nearly full is told once, with the time that is left', (
   expect(readHealth(context).notices).toMatchObject([{ code: 'disk_full', severity: 'critical' }]);
 });
 
-test('safety.md#access: an arbiter that strangers can use is named, unless only this machine reaches it', () => {
+test('safety.md#access: an arbiter that unauthenticated clients can use is named, unless only this machine reaches it', () => {
   const { context } = seenByMain([{}]);
   Object.assign(context.arbiter, { configured: true });
   const said = (changes: object) => {

@@ -103,8 +103,8 @@ test('safety.md#terms: a candidate learns from main itself that main has a new t
   const { context } = two.second;
   expect(await acceptPrepare(context, { ...order, term: 4, stage: 'rehearse' }, 1)).toMatchObject({ ready: true });
   expect(context.nodeFile.get().membership?.term).toBe(4);
-  const stranger = acceptPrepare(context, { ...order, term: 9, stage: 'rehearse' }, 3);
-  await expect(stranger).rejects.toMatchObject({ code: 'BAD_TOKEN' });
+  const nonMember = acceptPrepare(context, { ...order, term: 9, stage: 'rehearse' }, 3);
+  await expect(nonMember).rejects.toMatchObject({ code: 'BAD_TOKEN' });
   expect(context.nodeFile.get().membership?.term).toBe(4);
 });
 

@@ -26,23 +26,23 @@ function people(queue: SignInQueue) {
 const numbered = (name: string, count: number) => Array.from({ length: count }, (_, index) => `${name}-${index}`);
 const REFUSED = { code: 'TOO_MANY_REQUESTS', details: { retryAfterSeconds: 1 } };
 
-test('of a thousand strangers at once one is hashed, seven wait, and the rest is refused before anything is asked', async () => {
+test('of a thousand unauthenticated clients at once one is hashed, seven wait, and the rest is refused before anything is asked', async () => {
   const { signIn, atWork, asked, endOne } = people(createSignInQueue());
-  const outcomes = numbered('stranger', 1_000).map((name) => signIn(false, name));
+  const outcomes = numbered('unauthenticated', 1_000).map((name) => signIn(false, name));
   await new Promise(setImmediate);
-  expect([asked(), atWork()]).toEqual([8, ['stranger-0']]);
+  expect([asked(), atWork()]).toEqual([8, ['unauthenticated-0']]);
   for (const refused of outcomes.slice(8)) expect(await refused).toMatchObject(REFUSED);
   for (let round = 0; round < 8; round += 1) await endOne();
-  expect(await Promise.all(outcomes.slice(0, 8))).toEqual(numbered('stranger', 8));
+  expect(await Promise.all(outcomes.slice(0, 8))).toEqual(numbered('unauthenticated', 8));
   expect(atWork()).toEqual([]);
 });
 
-test('who is known finds a place behind a flood of strangers, and waits for none of them', async () => {
+test('who is known finds a place behind a flood of unauthenticated clients, and waits for none of them', async () => {
   const { signIn, atWork } = people(createSignInQueue());
-  for (const name of numbered('stranger', 50)) void signIn(false, name);
+  for (const name of numbered('unauthenticated', 50)) void signIn(false, name);
   void signIn(true, 'ann');
   await new Promise(setImmediate);
-  expect(atWork()).toEqual(['stranger-0', 'ann']);
+  expect(atWork()).toEqual(['unauthenticated-0', 'ann']);
 });
 
 test('a place is free again after a fault, and the next one has its turn', async () => {

@@ -30,8 +30,8 @@ export interface SignInQueue {
 
 export function createSignInQueue(): SignInQueue {
   const known = createLane();
-  const strangers = createLane();
-  return { enter: (isKnown, work) => (isKnown ? known : strangers)(work) };
+  const unauthenticated = createLane();
+  return { enter: (isKnown, work) => (isKnown ? known : unauthenticated)(work) };
 }
 
 function createLane() {

@@ -124,5 +124,5 @@ function whatIsWrong(
   if (parent == null) return null;
   const isParent = ({ id, values }: RowChange): boolean =>
     id === change.values?.['parent_id'] && values?.['origin'] === parent['origin'];
-  return [...changesAfter(begun, 0, config.traffic)].some(isParent) ? null : 'it refers to a row of a stranger.';
+  return [...changesAfter(begun, 0, config.traffic)].some(isParent) ? null : 'it refers to a row of another person.';
 }

@@ -101,8 +101,8 @@ function asFound(row: RowVersion): FoundRow {
 
 function versionOf({ table, act, old }: FoundRow, own: RowVersion | undefined, forkLsn: number): MainsVersion {
   if (table === 'radacct') return { act, main: own?.values ?? null, is_changed_on_main: own !== undefined };
-  const isStranger = act === 'created' && own?.values?.['origin'] !== old?.['origin'];
-  if (own === undefined || isStranger) return { act, main: null, is_changed_on_main: false };
+  const isUnauthenticated = act === 'created' && own?.values?.['origin'] !== old?.['origin'];
+  if (own === undefined || isUnauthenticated) return { act, main: null, is_changed_on_main: false };
   const isChanged = own.record.lsn > forkLsn;
   // The old main has written a note that did not exist at the fork.
   const isNew = own.values === null && !isChanged;

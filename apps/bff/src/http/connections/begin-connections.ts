@@ -58,7 +58,7 @@ export function beginConnections(server: Server, firstByteMs: number, members: M
       if (socket.destroyed) return;
       if (memberName !== undefined) beginForMember(socket, memberName);
       else begin.call(server, socket);
-    }, 'stranger');
+    }, 'unauthenticated');
   };
 
   server.on('connection', (socket: Socket) => {

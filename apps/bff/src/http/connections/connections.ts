@@ -1,7 +1,7 @@
 /**
  * Limits the connections of one server, from all addresses together. At the limit, the server accepts a new connection and
  * closes another one, if possible a connection without a running request. A caller is "known" when it has proved that it is
- * a user or another server. Every other caller is a "stranger". The connection of a known caller stays open while a request
+ * a user or another server. Every other caller is unauthenticated. The connection of a known caller stays open while a request
  * runs.
  */
 import type { IncomingMessage, Server } from 'node:http';
@@ -80,7 +80,7 @@ export function limitConnections(server: Server, limits: ConnectionLimits): (dea
   server.on(REPLICA, (socket: Socket) => {
     const connection = connections.get(keyOf(socket) ?? '');
     if (connection === undefined) return;
-    // As busy as a known caller with a running request. So no stranger takes its place.
+    // As busy as a known caller with a running request. So no unauthenticated client takes its place.
     markAuthenticated(socket);
     connection.speaker = socket;
     connection.runningReplies = 1;
@@ -108,27 +108,27 @@ export function limitConnections(server: Server, limits: ConnectionLimits): (dea
 }
 
 /**
- * Chooses the connection to close. The first choice is an idle connection of a stranger, then any idle connection, then any
- * connection of a stranger. Returns undefined when all callers are known and have running requests.
+ * Chooses the connection to close. The first choice is an idle connection of an unauthenticated client, then any idle
+ * connection, then any connection of an unauthenticated client. Returns undefined when all callers are known and have running requests.
  */
 function whoGoes(connections: Iterable<Connection>): Connection | undefined {
   let idle: Connection | undefined;
-  let stranger: Connection | undefined;
+  let unauthenticated: Connection | undefined;
   for (const each of connections) {
     // Usually the first connection is already the right one. Return at once, because an attack may cause ten thousand calls
     // of this function a second.
-    if (isIdle(each) && isStranger(each)) return each;
+    if (isIdle(each) && isUnauthenticated(each)) return each;
     if (isIdle(each)) idle ??= each;
-    if (isStranger(each)) stranger ??= each;
+    if (isUnauthenticated(each)) unauthenticated ??= each;
   }
-  return idle ?? stranger;
+  return idle ?? unauthenticated;
 }
 
 function isIdle({ runningReplies }: Connection): boolean {
   return runningReplies === 0;
 }
 
-function isStranger({ speaker }: Connection): boolean {
+function isUnauthenticated({ speaker }: Connection): boolean {
   return speaker === null || !isKnownSocket(speaker);
 }
 
@@ -138,8 +138,8 @@ function keyOf({ remoteAddress, remotePort }: Socket): string | null {
 }
 
 /**
- * Limits the request bodies that are still arriving. Above the limit, closes the connection of the stranger whose body began
- * to arrive first. Normally a body arrives within milliseconds, so the oldest one is suspicious.
+ * Limits the request bodies that are still arriving. Above the limit, closes the connection of the unauthenticated client
+ * whose body began to arrive first. Normally a body arrives within milliseconds, so the oldest one is suspicious.
  */
 function limitBodies(server: Server, most: number): void {
   const bodies = new Set<IncomingMessage>();

@@ -107,12 +107,12 @@ test("during a change of the cluster's secret, the old and the new one are both 
   const newUrl = await aPanel(main);
   expect(await (await aMember(2, 'on')).ask(url, 'personal')).toBe('TLS');
   expect(await (await aMember(2, 'on', { next_secret: next })).ask(newUrl, 'personal')).toBe('TLS');
-  const stranger = await aMember(2, 'on', { secret: newSecret() });
-  await expect(stranger.ask(url, 'personal')).rejects.toThrow('there is no certificate of this cluster');
+  const impostor = await aMember(2, 'on', { secret: newSecret() });
+  await expect(impostor.ask(url, 'personal')).rejects.toThrow('there is no certificate of this cluster');
 });
 
 /** Answers TLS with the certificate of another cluster, and everything else as a panel. Returns what it has heard by TLS. */
-async function aStranger() {
+async function anImpostor() {
   const heard: string[] = [];
   const pem = await makePanelCertificate(newSecret(), 1);
   const tls = createTlsServer({ cert: pem, key: pem }, (socket) => {
@@ -151,16 +151,16 @@ test.for(['takeLostRows', 'takeComparedRows', 'mergeLostRows'] as const)(
   "%s carries subscribers' rows, so it is not sent without TLS",
   async (name) => {
     const { peers } = await aMember(2, 'on');
-    const { url } = await aStranger();
+    const { url } = await anImpostor();
     const target = { apiUrl: url, nodeId: 1, clusterId, secret, issuer: 'node:2' };
     const body = { list_id: 'list', is_first: true, next_xid: 1, rows: [], list: null, after: 0 };
     await expect(peers.call(name, target, body, { timeoutMs: 30_000 })).rejects.toThrow('must not cross the network');
   },
 );
 
-test('a stranger with another certificate gets no session of a person, and signed calls go on', async () => {
+test('an impostor with another certificate gets no session of a person, and signed calls go on', async () => {
   const on = await aMember(2, 'on');
-  const { url, heard } = await aStranger();
+  const { url, heard } = await anImpostor();
   await expect(on.ask(url, 'personal')).rejects.toMatchObject({
     code: 'MAIN_UNREACHABLE',
     message: expect.stringContaining('sessions and rows must not cross the network in clear'),
@@ -234,7 +234,7 @@ async function echo(socket: Socket): Promise<string> {
   });
 }
 
-test("the tunnel leads to main's Redis, and a stranger reaches it from neither side", async () => {
+test("the tunnel leads to main's Redis, and an impostor reaches it from neither side", async () => {
   const [main, other] = [await aMember(1, 'on'), await aMember(2, 'on')];
   const url = await aPanel(main);
   const { tunnel } = other.panelTls;
@@ -249,8 +249,8 @@ test("the tunnel leads to main's Redis, and a stranger reaches it from neither s
     const options = { host: '127.0.0.1', port: Number(panelPort), servername: REDIS_NAME, rejectUnauthorized: false };
     expect(await echo(connectTls({ ...options, ...identity }))).toBe('');
   }
-  const { url: strangerUrl, heard } = await aStranger();
-  expect(await echoAt(await tunnel.portTowards(strangerUrl))).toBe('');
+  const { url: impostorUrl, heard } = await anImpostor();
+  expect(await echoAt(await tunnel.portTowards(impostorUrl))).toBe('');
   expect(heard).toEqual([]);
   expect(tunnel.fault()).toContain('certificate');
 });

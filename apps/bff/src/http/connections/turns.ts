@@ -3,22 +3,23 @@
  * requests ran in each of these turns, the renewal would be late (docs/safety.md#strangers).
  */
 
-/** `known`: a caller that has proved who it is. `balancer`: a load balancer's check. `stranger`: all others. */
-export type Caller = 'known' | 'balancer' | 'stranger';
+/** `known`: a caller that has proved who it is. `balancer`: a load balancer's check. `unauthenticated`: all others. */
+export type Caller = 'known' | 'balancer' | 'unauthenticated';
 
 /**
  * The kind of caller that is first in each turn. After the last entry, the list begins again. Known callers get at least half
- * of the turns, so strangers cannot delay them. The other two kinds get a quarter each. Otherwise one busy known caller could
- * shut them out. This matters because every caller counts as a stranger in the first request of a connection.
+ * of the turns, so unauthenticated clients cannot delay them. The other two kinds get a quarter each. Otherwise one busy
+ * known caller could shut them out. This matters because every caller counts as an unauthenticated client in the first
+ * request of a connection.
  */
-const FIRST: readonly Caller[] = ['known', 'balancer', 'known', 'stranger'];
+const FIRST: readonly Caller[] = ['known', 'balancer', 'known', 'unauthenticated'];
 /** If no caller of the first kind waits, the next caller is chosen in this order. */
-const ORDER: readonly Caller[] = ['known', 'balancer', 'stranger'];
+const ORDER: readonly Caller[] = ['known', 'balancer', 'unauthenticated'];
 
 export type TakeTurn = (work: () => void, caller: Caller) => void;
 
 export function createTurns(): TakeTurn {
-  const waiting: Record<Caller, (() => void)[]> = { known: [], balancer: [], stranger: [] };
+  const waiting: Record<Caller, (() => void)[]> = { known: [], balancer: [], unauthenticated: [] };
   let isTaken = false;
   let turn = 0;
 

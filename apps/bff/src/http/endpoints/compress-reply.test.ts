@@ -28,7 +28,7 @@ test('a large reply is compressed for a caller that takes gzip, and for no other
 });
 
 test.each<EndpointName>(['lostRowLists', 'rotateSecret', 'peerStatus', 'listUploads'])(
-  'the reply of %s is not compressed: it may hold a secret, is signed, or is for strangers',
+  'the reply of %s is not compressed: it may hold a secret, is signed, or is for unauthenticated clients',
   async (name) => {
     const { ask, token } = await start(name);
     const headers = { 'accept-encoding': 'gzip', 'x-cluster-token': 'good' };

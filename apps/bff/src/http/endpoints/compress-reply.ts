@@ -13,7 +13,7 @@ const compressedOf = new WeakMap<Buffer, Buffer>();
 /**
  * Says whether the replies of this endpoint may be compressed. The length of a compressed reply tells whether the caller's input
  * is similar to a secret beside it. So this is only true for what viewers or resellers may read too: they get no secret, except
- * about their own account. Signed replies stay as they were signed, and a stranger cannot cause this work.
+ * about their own account. Signed replies stay as they were signed, and an unauthenticated client cannot cause this work.
  */
 export function mayCompress({ method, access, path }: Endpoint): boolean {
   return method === 'GET' && (access === 'user' || access === 'viewer') && !path.startsWith('/api/auth/');

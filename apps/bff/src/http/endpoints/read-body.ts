@@ -11,7 +11,7 @@ import { allowSlowBody } from '../connections/body-deadline.ts';
 export const PEOPLE_LIMIT_BYTES = 256 * 1024;
 export const PEER_LIMIT_BYTES = 256 * 1024;
 /** Limit for join and preflight. Servers call these before they are members (docs/safety.md#signatures). */
-export const STRANGER_LIMIT_BYTES = 16 * 1024;
+export const UNAUTHENTICATED_LIMIT_BYTES = 16 * 1024;
 const SCRIPT_LIMIT_BYTES = 16 * 1024;
 /** After a refusal, this server still reads the rest of the body for this time, and throws it away. */
 const LINGER_MS = 2_000;
@@ -25,7 +25,7 @@ const peopleReader = express.json({ limit: PEOPLE_LIMIT_BYTES, inflate: false, v
 const scriptJsonReader = express.json({ limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const scriptFormReader = express.urlencoded({ extended: false, limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const peerReader = express.raw({ type: () => true, limit: PEER_LIMIT_BYTES, inflate: false });
-const strangerReader = express.raw({ type: () => true, limit: STRANGER_LIMIT_BYTES, inflate: false });
+const unauthenticatedReader = express.raw({ type: () => true, limit: UNAUTHENTICATED_LIMIT_BYTES, inflate: false });
 
 /** Reads the JSON body of a person's call; a call without a body is an empty object. */
 export async function readPeopleBody(request: Request, response: Response): Promise<unknown> {
@@ -44,7 +44,7 @@ export async function readScriptBody(request: Request, response: Response): Prom
 /** Reads the bytes of another server's call, exactly as they arrived, because the signature was made for these bytes. */
 export async function readPeerBytes(request: Request, response: Response, isMember: boolean): Promise<Uint8Array> {
   refuseOtherTypes(request, JSON_TYPES);
-  await runMiddleware(isMember ? peerReader : strangerReader, request, response);
+  await runMiddleware(isMember ? peerReader : unauthenticatedReader, request, response);
   return request.body instanceof Uint8Array ? request.body : new Uint8Array(0);
 }
 

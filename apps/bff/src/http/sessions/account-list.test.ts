@@ -68,7 +68,7 @@ test('a slow query does not bring back who was switched off meanwhile', async ()
   expect(accounts.roleOf('ann', 0)).toBeNull();
 });
 
-test('strangers who ask again and again cost one query in each pause, and who was just made is found by it', async () => {
+test('unauthenticated clients who ask again and again cost one query in each pause, and who was just made is found by it', async () => {
   const { accounts, state } = setUp();
   state.ann = null;
   const ask = async () => {

@@ -13,7 +13,7 @@ async function markedBrowser(testApp: TestApp): Promise<string> {
   return mark?.split(';', 1)[0] ?? '';
 }
 
-test("a stranger's guesses from the same address keep no known browser out", async () => {
+test("an unauthenticated client's guesses from the same address keep no known browser out", async () => {
   const testApp = await startTestApp();
   const cookie = await markedBrowser(testApp);
   for (let round = 0; round < 10; round += 1) await signInWith(testApp, 'guess', '');

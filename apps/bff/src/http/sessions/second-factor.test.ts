@@ -81,7 +81,7 @@ test('wrong codes are limited for each person, but a recovery code always gets i
   const limited = await signIn(testApp, codeNow(testApp));
   expect(said(limited)).toEqual([429, 'TOO_MANY_REQUESTS']);
   expect(Number(limited.headers.get('retry-after'))).toBeGreaterThan(600);
-  // The wrong codes of a stranger do not count in a browser in which the admin has signed in before.
+  // The wrong codes of an unauthenticated client do not count in a browser in which the admin has signed in before.
   const mark = testApp.browsers.mark('admin');
   const cookie = `proxpanel_device_${new URL(testApp.url).port}=${mark}`;
   expect((await signIn(testApp, codeNow(testApp), { cookie })).status).toBe(200);

@@ -99,8 +99,8 @@ test('another algorithm, another key, a missing claim or an unknown role is no s
   expect(await sessions.verify(await forge(whole, keys))).not.toBeNull();
   expect(await sessions.verify(await forge(whole, keys, 'HS256'))).toBeNull();
   expect(await sessions.verify(await forge(whole))).toBeNull();
-  const stranger = { ...makeServerKeys(), public_key: keys.public_key };
-  expect(await sessions.verify(await forge(whole, stranger))).toBeNull();
+  const impostor = { ...makeServerKeys(), public_key: keys.public_key };
+  expect(await sessions.verify(await forge(whole, impostor))).toBeNull();
   expect(await sessions.verify(await forge({ ...whole, role: 'root' }, keys))).toBeNull();
   for (const claim of Object.keys(whole)) {
     const { [claim as 'sub']: _left, ...rest } = whole;

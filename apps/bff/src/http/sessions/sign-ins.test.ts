@@ -14,7 +14,7 @@ const signInOf = (jti: string, username = 'ann'): SignIn => ({
   ...place,
   expires_at: new Date(NOW + SESSION_LIFETIME_MS).toISOString(),
 });
-const strangers = { username: 'boss', jti: 'other', sessionEndsAtMs: NOW + SESSION_LIFETIME_MS };
+const otherUser = { username: 'boss', jti: 'other', sessionEndsAtMs: NOW + SESSION_LIFETIME_MS };
 
 /** A server whose database and file outlive its process. `copy` is what replication has brought to a secondary. */
 function serverWith() {
@@ -44,7 +44,7 @@ function serverWith() {
       nowMs: () => state.nowMs,
       log: createLogger('warn', { write: (line: string) => void warnings.push(line) }),
     });
-  const listed = async (signIns = start()) => (await signIns.list('ann', strangers)).sessions.map(({ id }) => id);
+  const listed = async (signIns = start()) => (await signIns.list('ann', otherUser)).sessions.map(({ id }) => id);
   return { state, store, toMain, warnings, start, listed, onDisk: () => onDisk.map(({ jti }) => jti) };
 }
 

@@ -46,7 +46,7 @@ export async function setUp({ membership: changes = {}, tamper, answer = ok }: S
     secret: membership?.secret ?? newSecret(),
     issuer: 'node:2',
   };
-  const stranger: PeerTarget = { ...member, nodeId: null, clusterId: null, issuer: `server:${randomUUID()}` };
+  const nonMember: PeerTarget = { ...member, nodeId: null, clusterId: null, issuer: `server:${randomUUID()}` };
   return {
     nodeFile,
     server,
@@ -54,7 +54,7 @@ export async function setUp({ membership: changes = {}, tamper, answer = ok }: S
     clientClock,
     client,
     member,
-    stranger,
+    nonMember,
     async [Symbol.asyncDispose]() {
       await http.close();
       await server[Symbol.asyncDispose]();

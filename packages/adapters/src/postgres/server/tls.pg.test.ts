@@ -63,10 +63,10 @@ test('PostgreSQL gets a new certificate after a month, by a reload, long before 
   expect(await certificateOf(server)).toBeNull();
 });
 
-test('a standby changes to TLS as soon as main offers it, and then sends nothing to a stranger at the address of main', async () => {
+test('a standby changes to TLS as soon as main offers it, and then sends nothing to an impostor at the address of main', async () => {
   await using pair = await startPair();
   const { main, secondary } = pair;
-  // The certificate of another cluster is as good as any stranger's.
+  // The certificate of another cluster is as good as any impostor's.
   await using relay = await startTlsRelay(await makeServerCertificate('b'.repeat(64), 1, Date.now()));
   relay.targetPort = main.server.port;
   const tls = { secret, trustedSecrets: [secret], isRequired: false };
@@ -87,12 +87,12 @@ test('a standby changes to TLS as soon as main offers it, and then sends nothing
   expect(await refusesLogin(pair.source)).toBe(true);
   expect(await upstreamInRecovery({ ...pair.source, tls: { ...tls, isRequired: true } })).toBe(false);
 
-  relay.isStranger = true;
+  relay.isImpostor = true;
   relay.cut();
-  await waitFor(() => relay.refusals > 1, { describe: 'the standby to refuse the stranger' });
+  await waitFor(() => relay.refusals > 1, { describe: 'the standby to refuse the impostor' });
   expect(await main.replication.membersByTls()).toEqual([]);
   expect(relay.deceived).toBe(0);
-  relay.isStranger = false;
+  relay.isImpostor = false;
   await waitForStreaming(main);
 });
 

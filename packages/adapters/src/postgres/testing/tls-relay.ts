@@ -1,4 +1,4 @@
-/** A relay in front of a PostgreSQL. It can take PostgreSQL's place, as a stranger on the way between two sites could. */
+/** A relay in front of a PostgreSQL. It can take PostgreSQL's place, as an impostor on the way between two sites could. */
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
@@ -8,8 +8,8 @@ export interface TlsRelay extends AsyncDisposable {
   /** Port of the real PostgreSQL; set once it runs. */
   targetPort: number;
   /** True: offers TLS with its own certificate, passes nothing on, and asks for the password in clear. */
-  isStranger: boolean;
-  /** How many clients have sent their password to the stranger. */
+  isImpostor: boolean;
+  /** How many clients have sent their password to the impostor. */
   readonly deceived: number;
   /** How many clients have refused the relay's certificate. */
   readonly refusals: number;
@@ -34,13 +34,13 @@ export async function startTlsRelay(pem: string): Promise<TlsRelay> {
       caller.destroy();
     });
   };
-  const stranger = createTlsServer({ cert: pem, key: pem }, (socket) => {
+  const impostor = createTlsServer({ cert: pem, key: pem }, (socket) => {
     // The first message names the user and the database.
     socket.once('data', () => {
       askForPassword(socket);
     });
   });
-  stranger.on('tlsClientError', () => (counts.refusals += 1));
+  impostor.on('tlsClientError', () => (counts.refusals += 1));
   const deceive = (caller: Socket): void => {
     caller.once('data', (bytes: Buffer) => {
       if (!bytes.equals(SSL_REQUEST)) {
@@ -48,14 +48,14 @@ export async function startTlsRelay(pem: string): Promise<TlsRelay> {
         return;
       }
       caller.write('S');
-      stranger.emit('connection', caller);
+      impostor.emit('connection', caller);
     });
   };
   const server = createServer((caller) => {
     open.add(caller);
     caller.on('close', () => open.delete(caller));
     caller.on('error', () => undefined);
-    if (relay.isStranger) {
+    if (relay.isImpostor) {
       deceive(caller);
       return;
     }
@@ -73,7 +73,7 @@ export async function startTlsRelay(pem: string): Promise<TlsRelay> {
   const relay: TlsRelay = {
     port: (server.address() as AddressInfo).port,
     targetPort: 0,
-    isStranger: false,
+    isImpostor: false,
     get deceived() {
       return counts.deceived;
     },

@@ -119,7 +119,7 @@ test('a row whose number main has given away gets a new one, but only if the adm
   expect(deeds[0]?.row).toBe('people next id');
 });
 
-test('a bill never goes to the stranger who has its person’s number on main', async () => {
+test('a bill never goes to the other person who has its person’s number on main', async () => {
   const bill = { id: '1', person_id: '7', sum: '5' };
   const { add, writes } = aMain(
     [

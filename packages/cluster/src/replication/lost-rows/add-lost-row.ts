@@ -180,7 +180,7 @@ function requireUntouched({ table, row }: Work, now: RowValues): void {
 
 /**
  * A row may refer to a row that the old main has created. On main, that row may have another key, and its old key may belong to a
- * stranger. Then an invoice would go to the wrong subscriber. So returns the row with main's keys in these columns.
+ * different person. Then an invoice would go to the wrong subscriber. So returns the row with main's keys in these columns.
  */
 export async function withMainsKeys(work: Work, old: RowValues, names: readonly string[]): Promise<RowValues> {
   const values = { ...old };

@@ -26,6 +26,6 @@ test("main's reply is the caller's, refusals too", async () => {
 test('a main that is away, or does not take the session, signs nobody out here', async () => {
   const away = async () => Promise.reject(new Fault('MAIN_UNREACHABLE', 'Nobody answers.'));
   await expect(ask(away)).rejects.toMatchObject({ code: 'NOT_MAIN', message: expect.stringContaining('Nobody') });
-  const stranger = ask(async () => ({ status: 401, body: '{"code":"NOT_SIGNED_IN"}' }));
-  await expect(stranger).rejects.toMatchObject({ code: 'NOT_MAIN', message: expect.stringContaining('its own page') });
+  const impostor = ask(async () => ({ status: 401, body: '{"code":"NOT_SIGNED_IN"}' }));
+  await expect(impostor).rejects.toMatchObject({ code: 'NOT_MAIN', message: expect.stringContaining('its own page') });
 });

@@ -1,6 +1,6 @@
 /**
- * Tests that requests from strangers cannot delay main's lease (docs/safety.md#strangers). `npm run bench:flood` tests the
- * other cases.
+ * Tests that requests from unauthenticated clients cannot delay main's lease (docs/safety.md#strangers). `npm run
+ * bench:flood` tests the other cases.
  */
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
@@ -50,12 +50,12 @@ test('safety.md#strangers: 400 sign-ins at once shut no main, and who signed in 
   const first = await signIn('127.0.0.1', main.adminPassword);
   const cookie = first.headers['set-cookie']?.map((each) => each.split(';', 1)[0]).join('; ');
   const promotions = readNodeFile(main).membership?.promotions;
-  const strangers = Array.from({ length: SIGN_INS }, (_, index) =>
+  const unauthenticated = Array.from({ length: SIGN_INS }, (_, index) =>
     signIn(`127.0.1.${String(1 + (index % 200))}`, 'guess'),
   );
   const known = await signIn('127.0.0.1', main.adminPassword, cookie);
   expect(known.statusCode).toBe(200);
-  const statuses = (await Promise.all(strangers)).map(({ statusCode }) => statusCode);
+  const statuses = (await Promise.all(unauthenticated)).map(({ statusCode }) => statusCode);
   expect(new Set(statuses)).toEqual(new Set([401, 429]));
   const seen = await lastRenewal();
   await waitFor(lastRenewal, { describe: 'the next renewal', until: (renewal) => renewal > seen });
