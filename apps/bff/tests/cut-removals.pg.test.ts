@@ -8,7 +8,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killWhenWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
-import { expectNoLogin, expectNoVoice, joinOnPaper, membershipIn, signIn } from './support/leavers.ts';
+import { expectNoLogin, expectNoVoice, joinOnPaper, membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile } from './support/panel-status.ts';
 import { promote } from './support/promotions.ts';
 import { peerStatusCall, sendSigned } from './support/signed-calls.ts';
@@ -58,7 +58,7 @@ const settledWithinMs = 30_000;
 let pair: Pair;
 const gates = new Map<TestServer, StatementGate>();
 /** The complete node.json of the member that is removed. */
-let leaver: NodeFile | null = null;
+let removedMember: NodeFile | null = null;
 
 beforeAll(async () => {
   const timers = { HEARTBEAT_INTERVAL_MS: '500', PROBE_INTERVAL_MS: '500' };
@@ -187,10 +187,10 @@ test.each(places)(
   'main dies before statement %i, "%s"',
   async (place) => {
     const { main, secondary } = await waitUntilSettled(pair, settledWithinMs);
-    leaver ??= await joinOnPaper(main, membershipIn(readNodeFile(main)).secret);
+    removedMember ??= await joinOnPaper(main, membershipIn(readNodeFile(main)).secret);
     await secondary.postgres.query('SELECT pg_wal_replay_pause()');
     gateOf(main).reset(place);
-    void beginRemoval(main, leaver);
+    void beginRemoval(main, removedMember);
     await waitUntilBefore(place, gateOf(main));
     await expectUnderstood(main, secondary);
     await secondary.postgres.query('SELECT pg_wal_replay_resume()');
@@ -203,10 +203,10 @@ test.each(places)(
     await expectLogins(secondary);
     await addSubscriber(panel, `after-statement-${String(place)}`);
     if (place > firstCommit) {
-      await expectGone(leaver, secondary);
-      leaver = null;
+      await expectGone(removedMember, secondary);
+      removedMember = null;
     } else {
-      await expectStillMember(leaver, secondary);
+      await expectStillMember(removedMember, secondary);
     }
 
     gateOf(main).reset(Infinity);

@@ -8,7 +8,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { expectNoLogin, expectNoVoice, expectSealed, membershipIn, signIn } from './support/leavers.ts';
+import { expectNoLogin, expectNoVoice, expectSealed, membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { startWireTap, type WireTap } from './support/wire-tap.ts';
 

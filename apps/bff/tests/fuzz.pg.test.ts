@@ -14,7 +14,7 @@ import { audienceOf, signRequest, TOKEN_HEADER } from '@proxpanel/adapters/peer/
 import { heapBytesOf, withInspector } from './fuzz/heap.ts';
 import { requestsTo, type FuzzRequest } from './fuzz/requests.ts';
 import { fuzz } from './fuzz/run.ts';
-import { joinOnPaper, membershipIn } from './support/leavers.ts';
+import { joinOnPaper, membershipIn } from './support/removed-members.ts';
 import { readNodeFile } from './support/panel-status.ts';
 import { RESELLER } from './support/refused-bodies.ts';
 

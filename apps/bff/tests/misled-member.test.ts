@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { removeNode } from '@proxpanel/cluster/membership/remove-node';
 import { runRotationTick } from '@proxpanel/cluster/membership/rotation/watch-rotation';
 import type { Member } from './support/members-in-memory.ts';
-import { expectLeaverRefused, fourMembers, leaver, settle } from './support/rotations.ts';
+import { expectRemovedMemberRefused, fourMembers, removedNodeId, settle } from './support/rotations.ts';
 
 /**
  * Sends a member false values in the name of a server that left. The member does not know of the removal yet, and the
@@ -24,11 +24,11 @@ async function mislead(member: Member, gone: Member, firstSecret: string): Promi
   await gone.context.peers.call('takeRotation', target, { by_node_id: gone.id, sealed }, { timeoutMs: 1_000 });
 }
 
-test('a member that the leaver misled at its start misleads nobody, and main ends it', async () => {
+test('a member that the removed member misled at its start misleads nobody, and main ends it', async () => {
   const [main, second, third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   third.goAway();
-  const { cluster_secret: newSecret } = await removeNode(main.context, leaver, 'admin');
+  const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
   third.comeBack();
   await mislead(third, gone, firstSecret);
   expect(third.membership().secret).toBe('f'.repeat(64));
@@ -38,8 +38,8 @@ test('a member that the leaver misled at its start misleads nobody, and main end
   await settle([main]);
   for (const member of [main, second, third]) {
     expect(member.membership()).toMatchObject({ secret: newSecret, next_secret: null });
-    await expectLeaverRefused(gone, member, firstSecret);
-    await expectLeaverRefused(gone, member, 'f'.repeat(64));
+    await expectRemovedMemberRefused(gone, member, firstSecret);
+    await expectRemovedMemberRefused(gone, member, 'f'.repeat(64));
   }
   expect(third.membership().rotation).toEqual(main.membership().rotation);
 });
@@ -48,7 +48,7 @@ test("so does main's row in its own database", async () => {
   const [main, , third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   third.goAway();
-  const { cluster_secret: newSecret } = await removeNode(main.context, leaver, 'admin');
+  const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
   third.comeBack();
   await mislead(third, gone, firstSecret);
@@ -57,14 +57,14 @@ test("so does main's row in its own database", async () => {
   expect(third.membership()).toMatchObject({ secret: newSecret, next_secret: null });
 });
 
-test('main takes no new values from a member, also by a secret that is good: a removal ends what the leaver spread before', async () => {
+test('main takes no new values from a member, also by a secret that is good: a removal ends what the removed member spread before', async () => {
   const [main, second, third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   await mislead(third, gone, firstSecret);
   third.context.memory.lastHeartbeatFailure = { sentence: 'main does not understand it' };
   await settle([third]);
   expect(main.membership()).toMatchObject({ secret: firstSecret, next_secret: null });
-  const { cluster_secret: newSecret } = await removeNode(main.context, leaver, 'admin');
+  const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
   for (const member of [main, second, third]) expect(member.membership()).toMatchObject({ secret: newSecret });
 });
 
@@ -72,7 +72,7 @@ test('a panel that was down through a removal hears nobody before it has read wh
   const [main, , third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   third.goAway();
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   third.store.rows = structuredClone(main.store.rows);
   third.context.memory.isListOld = true;
   third.comeBack();

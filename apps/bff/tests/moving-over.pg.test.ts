@@ -10,7 +10,7 @@ import { joinServers, waitForStreaming, waitForWrites } from '@proxpanel/testbed
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { membershipIn, signIn } from './support/leavers.ts';
+import { membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile, subscribersOf } from './support/panel-status.ts';
 
 const shared = {

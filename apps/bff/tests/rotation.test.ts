@@ -3,37 +3,37 @@ import { removeNode } from '@proxpanel/cluster/membership/remove-node';
 import { confirmRotation } from '@proxpanel/cluster/membership/rotation/hand-out';
 import { rotateSecret } from '@proxpanel/cluster/membership/rotation/rotate-secret';
 import { runRotationTick, tellMembers } from '@proxpanel/cluster/membership/rotation/watch-rotation';
-import { expectLeaverRefused, fourMembers, leaver, settle } from './support/rotations.ts';
+import { expectRemovedMemberRefused, fourMembers, removedNodeId, settle } from './support/rotations.ts';
 
 /** Returns how many calls to the outside (disk, database, other servers) a complete removal makes. */
 async function callsOfRemoval(): Promise<number> {
   const [main] = await fourMembers();
   main.machine.callsLeft = 10_000;
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   return 10_000 - main.machine.callsLeft;
 }
 
-test('a removal refuses the leaver at once, by everybody, under each name; and all that stay understand each other', async () => {
+test('a removal refuses the removed member at once, by everybody, under each name; and all that stay understand each other', async () => {
   const [main, second, third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
-  const { cluster_secret: newSecret } = await removeNode(main.context, leaver, 'admin');
+  const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
   for (const member of [main, second, third]) {
     expect(member.membership()).toMatchObject({ secret: newSecret, next_secret: null });
-    await expectLeaverRefused(gone, member, firstSecret);
+    await expectRemovedMemberRefused(gone, member, firstSecret);
   }
   expect(main.store.rows.locked).toEqual(expect.arrayContaining(['replicator_4_a', 'proxpanel_cluster_4_b']));
   expect(main.store.rows.rotation).toMatchObject({ is_finished: true, sealed: {} });
   expect(await second.refusalBy(third)).toBeNull();
 });
 
-test('main dies after any step of a removal: the next main goes on with it, and refuses the leaver from its first tick', async () => {
+test('main dies after any step of a removal: the next main goes on with it, and refuses the removed member from its first tick', async () => {
   const calls = await callsOfRemoval();
   expect(calls).toBeGreaterThan(15);
   for (let alive = 0; alive < calls; alive += 1) {
     const [main, second, third, gone] = await fourMembers();
     const { secret: firstSecret } = main.membership();
     main.machine.callsLeft = alive;
-    await Promise.allSettled([removeNode(main.context, leaver, 'admin')]);
+    await Promise.allSettled([removeNode(main.context, removedNodeId, 'admin')]);
     main.goAway();
     const isRemoved = main.store.rows.rotation !== null;
     for (const { store } of [second, third]) store.rows = structuredClone(main.store.rows);
@@ -47,7 +47,7 @@ test('main dies after any step of a removal: the next main goes on with it, and 
     expect(await third.refusalBy(second), `after ${String(alive)} calls`).toBeNull();
     expect(second.membership().next_secret).toBeNull();
     if (!isRemoved) continue;
-    for (const member of [second, third]) await expectLeaverRefused(gone, member, firstSecret);
+    for (const member of [second, third]) await expectRemovedMemberRefused(gone, member, firstSecret);
   }
 });
 
@@ -56,7 +56,7 @@ test('handed out first, switched last: no main ever signs with what a member tha
   for (let alive = 0; alive < calls; alive += 1) {
     const [main, second, third] = await fourMembers();
     main.machine.callsLeft = alive;
-    await Promise.allSettled([removeNode(main.context, leaver, 'admin')]);
+    await Promise.allSettled([removeNode(main.context, removedNodeId, 'admin')]);
     // No row of main's database has reached the other members. They know only what main told them directly.
     for (const member of [second, third]) {
       expect(await main.refusalBy(member), `after ${String(alive)} calls`).toBeNull();
@@ -69,30 +69,30 @@ test('a removal that only reached one member by word is written down by it when 
   const [main, second, third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   third.goAway();
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
   third.comeBack();
   await second.becomeMain();
   await third.follow(2, second.membership().term);
   await settle([second, third]);
-  expect(second.store.rows.nodes.find(({ id }) => id === leaver)?.removed_at).not.toBeNull();
+  expect(second.store.rows.nodes.find(({ id }) => id === removedNodeId)?.removed_at).not.toBeNull();
   expect(second.store.rows.locked).toContain('replicator_4_a');
   expect(await third.refusalBy(second)).toBeNull();
-  await expectLeaverRefused(gone, third, firstSecret);
+  await expectRemovedMemberRefused(gone, third, firstSecret);
 });
 
 test('a panel that was down through a removal finds the new secret in its own database, with main dead', async () => {
   const [main, second, , gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   second.goAway();
-  const { cluster_secret: newSecret } = await removeNode(main.context, leaver, 'admin');
+  const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
   second.store.rows = structuredClone(main.store.rows);
   expect(second.membership().secret).toBe(firstSecret);
   second.comeBack();
   await runRotationTick(second.context);
   expect(second.membership().secret).toBe(newSecret);
-  await expectLeaverRefused(gone, second, firstSecret);
+  await expectRemovedMemberRefused(gone, second, firstSecret);
 });
 
 test('two rotations while a member is away: neither is refused, and it takes the newest when it is back', async () => {
@@ -113,7 +113,7 @@ test('a second rotation waits for one that was cut off: nobody is left with valu
   for (let alive = 0; alive < calls; alive += 1) {
     const [main, second, third] = await fourMembers();
     main.machine.callsLeft = alive;
-    await Promise.allSettled([removeNode(main.context, leaver, 'admin')]);
+    await Promise.allSettled([removeNode(main.context, removedNodeId, 'admin')]);
     main.goAway();
     // No row of main's database has arrived. `third` may use the new values already, while `second` may only have heard of
     // them from main.
@@ -128,7 +128,7 @@ test('a main that told nobody of a removal, and comes back under another main, i
   const [main, second, third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   for (const member of [second, third]) member.goAway();
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
   for (const member of [second, third]) member.comeBack();
   await second.becomeMain();
@@ -142,15 +142,15 @@ test('a main that told nobody of a removal, and comes back under another main, i
   for (const member of [second, third]) {
     expect(await main.refusalBy(member)).toBeNull();
     expect(await member.refusalBy(main)).toBeNull();
-    await expectLeaverRefused(gone, member, firstSecret);
+    await expectRemovedMemberRefused(gone, member, firstSecret);
   }
-  expect(second.store.rows.nodes.find(({ id }) => id === leaver)?.removed_at).not.toBeNull();
+  expect(second.store.rows.nodes.find(({ id }) => id === removedNodeId)?.removed_at).not.toBeNull();
 });
 
 test('so is one whose new main had the secret replaced meanwhile', async () => {
   const [main, second, third] = await fourMembers();
   for (const member of [second, third]) member.goAway();
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
   for (const member of [second, third]) member.comeBack();
   await second.becomeMain();
@@ -173,11 +173,11 @@ test('the last member is heard by its heartbeat: what was sealed for it leaves t
   expect(main.store.rows.rotation).toMatchObject({ is_finished: true, sealed: {} });
 });
 
-test('a member that missed two removals, and hears of the last one by word, lists neither leaver', async () => {
+test('a member that missed two removals, and hears of the last one by word, lists neither removed member', async () => {
   const [main, , third] = await fourMembers();
   third.goAway();
   await removeNode(main.context, 2, 'admin');
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   third.comeBack();
   await settle([main]);
   expect(third.membership().peers.map(({ node_id: id }) => id)).toEqual([1, 3]);
@@ -202,7 +202,7 @@ test('a member of a former version is waited for, and keeps nobody from being re
   const [main, second, third, gone] = await fourMembers();
   const { secret: firstSecret } = main.membership();
   for (const member of [main, second]) await member.changeKeyOf(3, undefined);
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   await settle([main, second]);
   expect(main.membership()).toMatchObject({ secret: firstSecret, next_secret: expect.any(String) as string });
   expect(await third.refusalBy(main)).toBeNull();
@@ -212,21 +212,21 @@ test('a member of a former version is waited for, and keeps nobody from being re
   await settle([main, second, third]);
   expect(main.membership().next_secret).toBeNull();
   expect(third.membership().secret).toBe(main.membership().secret);
-  for (const member of [main, second, third]) await expectLeaverRefused(gone, member, firstSecret);
+  for (const member of [main, second, third]) await expectRemovedMemberRefused(gone, member, firstSecret);
 });
 
 test('what waits in the rows for a member cannot be read with any secret, nor with the key of who left', async () => {
   const [main, , third, gone] = await fourMembers();
   third.goAway();
-  await removeNode(main.context, leaver, 'admin');
+  await removeNode(main.context, removedNodeId, 'admin');
   const sealed = main.store.rows.rotation?.sealed['3'] ?? '';
-  expect(main.store.rows.rotation?.sealed).not.toHaveProperty(String(leaver));
+  expect(main.store.rows.rotation?.sealed).not.toHaveProperty(String(removedNodeId));
   const mainsKey = main.file().member_keys.public_key;
   await expect(gone.context.seal.open('rotation', gone.file().member_keys, mainsKey, sealed)).rejects.toMatchObject({
     code: 'BAD_REPLY',
   });
   expect(await third.context.seal.open('rotation', third.file().member_keys, mainsKey, sealed)).toMatchObject({
-    leaver_node_id: leaver,
+    leaver_node_id: removedNodeId,
   });
 });
 

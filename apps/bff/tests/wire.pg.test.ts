@@ -8,7 +8,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { membershipIn } from './support/leavers.ts';
+import { membershipIn } from './support/removed-members.ts';
 import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
 import { startWireTap, type WireTap } from './support/wire-tap.ts';

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { runRotationTick, tellMembers } from '@proxpanel/cluster/membership/rotation/watch-rotation';
 import { makeMembers, type Member } from './members-in-memory.ts';
 
-export const leaver = 4;
+export const removedNodeId = 4;
 /** After some wrong secrets a server slows the sender down before it looks at the token. That is a refusal, too. */
 const refused = /NODE_REMOVED|SECRET_MISMATCH|TOO_MANY_REQUESTS/;
 
@@ -24,7 +24,7 @@ export async function settle(members: readonly Member[]): Promise<void> {
 /**
  * Expects that `by` refuses the removed server with the old secret: in its own name, and in the name of each other member.
  */
-export async function expectLeaverRefused(gone: Member, by: Member, firstSecret: string): Promise<void> {
+export async function expectRemovedMemberRefused(gone: Member, by: Member, firstSecret: string): Promise<void> {
   const others = [1, 2, 3].filter((id) => id !== by.id);
   expect(await gone.refusalBy(by, { secret: firstSecret })).toMatch(refused);
   for (const id of others) {

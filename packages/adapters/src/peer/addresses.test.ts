@@ -184,18 +184,18 @@ test('what answers at a port is told: PostgreSQL, Redis, something else, nothing
 
 test('what is sealed from one member to another opens for that one alone, and for its purpose', async () => {
   const seal = createSeal();
-  const [main, member, leaver] = [makeServerKeys(), makeServerKeys(), makeServerKeys()];
+  const [main, member, removedMember] = [makeServerKeys(), makeServerKeys(), makeServerKeys()];
   const sealed = await seal.seal('logins', main, member.public_key, { password: 'of-replicator' });
   expect(sealed).not.toContain(Buffer.from('of-replicator').toString('base64url').slice(0, 12));
   expect(await seal.open('logins', member, main.public_key, sealed)).toEqual({ password: 'of-replicator' });
   const [header, key, iv, text = '', tag] = sealed.split('.');
   const changed = [header, key, iv, `${text.startsWith('A') ? 'B' : 'A'}${text.slice(1)}`, tag].join('.');
-  const byLeaver = await seal.seal('logins', leaver, member.public_key, { password: 'of-a-impostor' });
+  const byRemovedMember = await seal.seal('logins', removedMember, member.public_key, { password: 'of-a-impostor' });
   for (const [purpose, own, what] of [
-    ['logins', leaver, sealed],
+    ['logins', removedMember, sealed],
     ['rotation', member, sealed],
     ['logins', member, changed],
-    ['logins', member, byLeaver],
+    ['logins', member, byRemovedMember],
     ['logins', member, 'nonsense'],
   ] as const) {
     await expect(seal.open(purpose, own, main.public_key, what)).rejects.toMatchObject({ code: 'BAD_REPLY' });

@@ -6,7 +6,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { forgetLeaver, readArbiter, withoutInArbiter } from './read-arbiter.ts';
+import { forgetRemovedMember, readArbiter, withoutInArbiter } from './read-arbiter.ts';
 
 const LEASE = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 99_000, lost: false };
 
@@ -132,10 +132,10 @@ test('safety.md#leavers: main forgets only the server that leaves, and invents n
   const { context } = main;
   context.memory.lease = LEASE;
   await withoutInArbiter(context, 3, () => Promise.resolve());
-  forgetLeaver(context, 3);
+  forgetRemovedMember(context, 3);
   expect(context.memory.arbiter.view).toBeNull();
   await main.look();
-  forgetLeaver(context, 3);
+  forgetRemovedMember(context, 3);
   expect(context.memory.arbiter.view?.memberNodeIds).toEqual([1, 2]);
 });
 

@@ -14,7 +14,7 @@ import { restoreMainsEnd, saveMainsEnd } from '../observing/save-mains-end.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { renewLease } from './hold-lease.ts';
-import { forgetLeaver, readArbiter, withoutInArbiter } from './read-arbiter.ts';
+import { forgetRemovedMember, readArbiter, withoutInArbiter } from './read-arbiter.ts';
 
 /** Creates a server with an arbiter. `written` has the lists of members that this server writes there. */
 async function aServerWithArbiter(changes: Partial<Membership> = {}) {
@@ -209,7 +209,7 @@ test('safety.md#arbiter-away: main needs the promise of each server that may tak
   const { view } = context.memory.arbiter;
   context.memory.arbiter.view = view && { ...view, memberNodeIds: [1, 2, 3] };
   expect(deadlineMs()).toBeNull();
-  forgetLeaver(context, 3);
+  forgetRemovedMember(context, 3);
   expect(deadlineMs()).toBeGreaterThan(server.outside.bootMs);
 });
 

@@ -208,10 +208,10 @@ export async function withoutInArbiter<Result>(
  * Called when a member has said that it leaves. It does not take the lease any more, so main does not need its promise. The arbiter
  * may be away, and lists it until main can write there again.
  */
-export function forgetLeaver({ memory }: Pick<LeaseContext, 'memory'>, leaverId: number): void {
+export function forgetRemovedMember({ memory }: Pick<LeaseContext, 'memory'>, removedNodeId: number): void {
   const { view } = memory.arbiter;
   if (view === null) return;
-  memory.arbiter.view = { ...view, memberNodeIds: view.memberNodeIds.filter((nodeId) => nodeId !== leaverId) };
+  memory.arbiter.view = { ...view, memberNodeIds: view.memberNodeIds.filter((nodeId) => nodeId !== removedNodeId) };
 }
 
 async function tellLost(context: LeaseContext, nowMs: number): Promise<void> {

@@ -7,7 +7,7 @@ import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
-import { forgetLeaver, withoutInArbiter } from '../lease/read-arbiter.ts';
+import { forgetRemovedMember, withoutInArbiter } from '../lease/read-arbiter.ts';
 import { copyMemberRows, databaseUsersOf } from '../state/member-keys.ts';
 import { hbaLinesFor, isFormerMain, otherPeers, slotNameOf } from '../state/membership.ts';
 import type { ClusterRows } from '../ports/ports.ts';
@@ -78,7 +78,7 @@ export async function acceptFarewell(
     requireWritableMain(context);
     const row = await nodeOf(context, nodeId);
     const message = say('"{name}" left the cluster.', { name: row.display_name });
-    forgetLeaver(context, nodeId);
+    forgetRemovedMember(context, nodeId);
     await takeOut(context, row, { type: 'node_left', actor: row.display_name, message });
   });
 }
@@ -110,7 +110,7 @@ async function takeOut(context: MembershipContext, row: ClusterNodeRow, event: L
       await rows.appendEvents([makeEvent(context, { ...event, nodeId: row.id, severity: 'warning' })]);
     };
     const closeDoors = (): Promise<void> => closeAccess(context, row);
-    ({ secret } = await rotateLocked(context, { actor: event.actor, leaverNodeId: row.id, write, closeDoors }));
+    ({ secret } = await rotateLocked(context, { actor: event.actor, removedNodeId: row.id, write, closeDoors }));
   } else {
     await closeAccess(context, row);
     await continueRotation(context);

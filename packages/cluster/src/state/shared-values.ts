@@ -66,10 +66,10 @@ export function withRotationReceived(file: NodeFile, grant: RotationGrant, nowMs
     // this: that member may not know of a removal, and may pass on false values from the removed server.
     return isSwitched && configuredRole(membership) !== 'main' ? withNextSecretInUse(known) : known;
   }
-  const { term, number, leaver_node_id: leaver } = grant;
+  const { term, number, leaver_node_id: removedNodeId } = grant;
   // Also record a server that this server never listed. It may have joined a moment ago. An older reply of main, or an older
   // row of the database, may still name it as a member.
-  const gone = leaver === null ? grant.gone_node_ids : [...grant.gone_node_ids, leaver];
+  const gone = removedNodeId === null ? grant.gone_node_ids : [...grant.gone_node_ids, removedNodeId];
   const remaining = gone.reduce((known, id) => withoutMember(known, id, nowMs), membership);
   const known: NodeFile = {
     ...file,
@@ -78,10 +78,10 @@ export function withRotationReceived(file: NodeFile, grant: RotationGrant, nowMs
       rotation: {
         term,
         number,
-        leaver_node_id: leaver,
+        leaver_node_id: removedNodeId,
         ...(giver === 'main' ? {} : { mains_last: newestRotationFrom(membership, 'main') }),
       },
-      renewal: leaver === null ? 'due' : remaining.renewal,
+      renewal: removedNodeId === null ? 'due' : remaining.renewal,
     },
   };
   // This server may have missed the previous rotation. Then it does not know the present secret either, so store both
@@ -192,10 +192,10 @@ export function nodeIdsWithoutNewestSecret(membership: Membership): number[] {
 export function currentRotationGrant(file: NodeFile): RotationGrant | null {
   const { membership } = file;
   if (membership === null) return null;
-  const { term, number, leaver_node_id: leaver } = membership.rotation;
+  const { term, number, leaver_node_id: removedNodeId } = membership.rotation;
   const from = sharedValuesOf(file);
   const by = { by_main: configuredRole(membership) === 'main' };
-  const known = { ...by, term, number, leaver_node_id: leaver, gone_node_ids: goneNodeIds(file), from };
+  const known = { ...by, term, number, leaver_node_id: removedNodeId, gone_node_ids: goneNodeIds(file), from };
   return { ...known, to: membership.next_secret === null ? from : { cluster_secret: membership.next_secret } };
 }
 

@@ -37,7 +37,7 @@ export interface RotatedSecret extends Sentence {
 
 export interface RotationCause {
   readonly actor: string;
-  readonly leaverNodeId: number | null;
+  readonly removedNodeId: number | null;
   /** Writes more rows in the transaction that begins the rotation. */
   readonly write?: (rows: ClusterRows) => Promise<void>;
   /**
@@ -48,7 +48,7 @@ export interface RotationCause {
 
 /** Replaces the cluster secret, even while other members are away. */
 export async function rotateSecret(context: MembershipContext, actor: string): Promise<RotatedSecret> {
-  return context.lock.run(say('a change of the secret'), () => rotateLocked(context, { actor, leaverNodeId: null }));
+  return context.lock.run(say('a change of the secret'), () => rotateLocked(context, { actor, removedNodeId: null }));
 }
 
 /** Like `rotateSecret`, but the caller already holds the lock for operations. */
@@ -59,16 +59,16 @@ export async function rotateLocked(context: MembershipContext, cause: RotationCa
   // and one member already uses secret 2. The next rotation would then go from secret 1 to secret 3, and this member would
   // know neither of them.
   if (asked.next_secret !== null) await continueRotation(context);
-  const grant = await newGrant(context, asked, cause.leaverNodeId);
+  const grant = await newGrant(context, asked, cause.removedNodeId);
   const row = await rowOf(context, grant);
   const fingerprint = fingerprintOf(grant.to.cluster_secret);
   await context.rows.transaction(async (rows) => {
     await cause.write?.(rows);
-    if (cause.leaverNodeId !== null) await closeMember(rows, cause.leaverNodeId);
+    if (cause.removedNodeId !== null) await closeMember(rows, cause.removedNodeId);
     await rows.saveRotation(row);
     const { actor } = cause;
     const message = inTurn(
-      cause.leaverNodeId === null
+      cause.removedNodeId === null
         ? say('The cluster secret is a new one: {actor} had it replaced.', { actor })
         : say('The cluster secret is a new one: a server that left knew the old one.'),
       say('A server that joins needs it; "Rotate secret" shows one.'),
@@ -108,7 +108,7 @@ function sayWhoFetches(names: readonly string[]): Sentence {
 async function newGrant(
   context: MembershipContext,
   { term }: Membership,
-  leaverNodeId: number | null,
+  removedNodeId: number | null,
 ): Promise<RotationGrant> {
   const newest = await context.rows.newestRotation();
   const file = context.nodeFile.get();
@@ -118,7 +118,7 @@ async function newGrant(
   return {
     term: Math.max(term, last.term),
     number,
-    leaver_node_id: leaverNodeId,
+    leaver_node_id: removedNodeId,
     gone_node_ids: goneNodeIds(file),
     by_main: true,
     from: sharedValuesOf(file),
@@ -141,11 +141,11 @@ async function rowOf(context: MembershipContext, grant: RotationGrant): Promise<
   for (const { node_id: nodeId, public_key: key } of receivers) {
     if (key !== undefined) sealed[String(nodeId)] = await context.seal.seal('rotation', keys, key, grant);
   }
-  const { term, number, leaver_node_id: leaver } = grant;
+  const { term, number, leaver_node_id: removedNodeId } = grant;
   return {
     term,
     number,
-    leaver_node_id: leaver,
+    leaver_node_id: removedNodeId,
     by_node_id: membership.node_id,
     sealed,
     is_switched: grant.from.cluster_secret === grant.to.cluster_secret,

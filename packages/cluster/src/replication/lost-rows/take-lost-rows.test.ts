@@ -70,8 +70,8 @@ test('a server hands over only its own rows, and not with a secret that has been
   for (const other of [{ node_id: 3 }, { id: 'a3f0c1de-0000-4000-8000-000000000008' }]) {
     await expect(main.take({ list: { ...list, ...other } })).rejects.toMatchObject({ code: 'NODE_UNKNOWN' });
   }
-  const leaver = { ...caller, usedPreviousSecret: true };
-  await expect(main.take({ is_first: true }, leaver)).rejects.toMatchObject({ code: 'NODE_UNKNOWN' });
+  const removedMember = { ...caller, usedPreviousSecret: true };
+  await expect(main.take({ is_first: true }, removedMember)).rejects.toMatchObject({ code: 'NODE_UNKNOWN' });
   expect(main.kept).toEqual({ lists: [], rows: [] });
 });
 
