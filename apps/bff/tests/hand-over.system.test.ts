@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findOverlap } from '@proxpanel/testbed/ha/judge';
+import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { rejoin } from '@proxpanel/testbed/ha/repair';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';

@@ -1,5 +1,5 @@
 /** Main gives a member another name (docs/joining.md#names). */
-import { judgeNodes } from '@proxpanel/cluster/heartbeat/judge-nodes';
+import { evaluateNodes } from '@proxpanel/cluster/heartbeat/evaluate-nodes';
 import { renameNode } from '@proxpanel/cluster/membership/rename-node';
 import { expect, test } from 'vitest';
 import { makeMembers, type Member } from './support/members-in-memory.ts';
@@ -49,6 +49,6 @@ test('a secondary refuses; and if it becomes main before it has heard its new na
   second.store.rows = structuredClone(main.store.rows);
   await second.becomeMain();
   expect(second.membership().display_name).not.toBe('Tripoli');
-  await judgeNodes(second.context);
+  await evaluateNodes(second.context);
   expect(second.membership().display_name).toBe('Tripoli');
 });

@@ -3,7 +3,7 @@
  * answer that it did not use the grant (docs/safety.md#grant).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findOverlap } from '@proxpanel/testbed/ha/judge';
+import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fileForm } from '@proxpanel/cluster/ports/file-form';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { findOverlap } from '@proxpanel/testbed/ha/judge';
+import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';

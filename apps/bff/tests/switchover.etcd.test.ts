@@ -3,7 +3,7 @@
  * taken back, main gets the lease back before it takes writes.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findOverlap } from '@proxpanel/testbed/ha/judge';
+import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { readNodeFile, readStatus } from './support/panel-status.ts';

@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { plainEnvironment, runChecked } from '@proxpanel/testbed/command';
-import { findLostRows } from '@proxpanel/testbed/ha/judge';
+import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
 import { whileWriting, startWriters } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';

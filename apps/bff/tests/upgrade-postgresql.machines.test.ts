@@ -4,7 +4,7 @@
  */
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { findLostRows } from '@proxpanel/testbed/ha/judge';
+import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
 import { startWriters, whileWriting } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { PanelClient } from '@proxpanel/testbed/panel-client';

@@ -11,7 +11,7 @@ import type { LogLevel } from '@stryker-mutator/api/core';
 import { Stryker } from '@stryker-mutator/core';
 import { ALL_AT_ONCE } from './all-at-once.ts';
 import { IGNORE_WORDS } from './ignore-words.ts';
-import { describeScore, describeSurvivors, judgeMutants } from './judge-mutants.ts';
+import { describeScore, describeSurvivors, evaluateMutants } from './evaluate-mutants.ts';
 import { MODULES } from './modules.ts';
 import { CONFIG_FILE } from './try-all.ts';
 
@@ -50,10 +50,10 @@ async function main(): Promise<number> {
   const directory = makeDirectory();
   for (const { name, mutate } of groups) {
     const startedMs = performance.now();
-    const judged = judgeMutants(await runStryker(mutate, directory), mutate);
-    findings += judged.survivors.length + judged.staleMarks.length;
-    process.stdout.write(describeSurvivors(judged));
-    scores.push(describeScore(name, judged, (performance.now() - startedMs) / 60_000));
+    const evaluated = evaluateMutants(await runStryker(mutate, directory), mutate);
+    findings += evaluated.survivors.length + evaluated.staleMarks.length;
+    process.stdout.write(describeSurvivors(evaluated));
+    scores.push(describeScore(name, evaluated, (performance.now() - startedMs) / 60_000));
   }
   process.stdout.write(scores.length === 0 ? 'Nothing has changed in the modules.\n' : `\n${scores.join('\n')}\n`);
   return values.check && findings > 0 ? 1 : 0;

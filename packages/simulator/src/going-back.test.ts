@@ -6,7 +6,7 @@ import { stepNames } from '@proxpanel/failover/operations/plans';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import type { MissingRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import { endHold } from '@proxpanel/cluster/promotion/set-hold';
-import { judgeRejoin, rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
+import { evaluateRejoin, rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
 import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
 import { checkGoBack } from '@proxpanel/cluster/switchover/go-back/check-go-back';
 import { checkWriters } from './invariants.ts';
@@ -186,7 +186,7 @@ test.each([
   if (state === 'completed') return;
   expect(operation?.outcome).toContain('not complete');
   expectOneSide(world, main, old);
-  expect([isPaused(main), isPaused(old), judgeRejoin(contextOf(old))]).toEqual([false, false, []]);
+  expect([isPaused(main), isPaused(old), evaluateRejoin(contextOf(old))]).toEqual([false, false, []]);
 });
 
 test('no rejoin begins from the trial on', async () => {
@@ -208,9 +208,9 @@ test("the old main may rejoin again although main's message of the failure was l
     return Promise.resolve({});
   });
   const { world, old, main } = await press(sides);
-  expect([operationsOf(main)[0]?.state, judgeRejoin(contextOf(old))[0]?.code]).toEqual(['failed', 'going_back']);
+  expect([operationsOf(main)[0]?.state, evaluateRejoin(contextOf(old))[0]?.code]).toEqual(['failed', 'going_back']);
   await goOn(world, 20_000);
-  expect(judgeRejoin(contextOf(old))).toEqual([]);
+  expect(evaluateRejoin(contextOf(old))).toEqual([]);
 });
 
 test('main reopens if the old main dies after main has listed for minutes', async () => {

@@ -27,7 +27,7 @@ export const MUTANTS_OF_HISTORIES: Readonly<Record<string, Mutant>> = {
     ],
   },
   newest_list: {
-    what: "safety.md#promotions: a server is judged by a list that main said before that server's own end was known",
+    what: "safety.md#promotions: a server is evaluated by a list that main said before that server's own end was known",
     scenario: 'mainCrashesAgain',
     edits: [
       cluster(

@@ -117,7 +117,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     ],
   },
   lost_wal: {
-    what: 'safety.md#fresh: a standby that has lost acknowledged writes is judged by the limits for a lag',
+    what: 'safety.md#fresh: a standby that has lost acknowledged writes is evaluated by the limits for a lag',
     scenario: 'standbyIsSetBack',
     edits: [failover('blockers/data-blockers.ts', 'if (bytes === 0)', 'if (bytes >= 0)')],
   },

@@ -1,4 +1,4 @@
-/** Switchovers and kills of main under a steady load, judged by what the router has seen. */
+/** Switchovers and kills of main under a steady load, evaluated by what the router has seen. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { report, say } from '@proxpanel/testbed/bench-report';
 import { askForSwitchover, waitForCompletion } from '@proxpanel/testbed/ha/change-main';

@@ -63,7 +63,7 @@ export function startFollowingWriters({ panels, clients, prefix }: FollowingOpti
       const reply = await add(panel, username);
       const answer = describeAnswer(reply);
       answers.set(answer, (answers.get(answer) ?? 0) + 1);
-      const outcome = judge(reply, wasUnknown);
+      const outcome = evaluate(reply, wasUnknown);
       if (outcome === 'violation') violations.push(`${username} on ${server.name}: ${answer} ${bodyOf(reply)}`);
       if (outcome === 'acknowledged') {
         acknowledged.add(username);
@@ -103,7 +103,7 @@ export function startFollowingWriters({ panels, clients, prefix }: FollowingOpti
  * Returns what the client knows about its row after this answer. A 503 means that nothing was written, unless the reply says
  * that the outcome is unknown. Without an answer the outcome is unknown too: a process that ends may have written the row.
  */
-function judge(reply: PanelReply | null, wasUnknown: boolean): Outcome {
+function evaluate(reply: PanelReply | null, wasUnknown: boolean): Outcome {
   if (reply === null) return 'unknown';
   if (reply.status === 201) return 'acknowledged';
   const body = errorReplySchema.safeParse(reply.body);

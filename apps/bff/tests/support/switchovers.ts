@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { findLostRows } from '@proxpanel/testbed/ha/judge';
+import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
 import { startWriters, type Writers } from '@proxpanel/testbed/ha/writers';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';

@@ -113,8 +113,8 @@ export function joiningStatus(
     sentence: 'One step left: run the script on DC2 Secondary.',
     consequence: 'It copies the database of DC1 Primary.',
   });
-  const judged = join?.finished === true ? verdict() : join?.phases.length === 0 ? waits : base.verdict;
-  return { ...base, verdict: judged, nodes, database: { ...base.database, state }, join };
+  const evaluated = join?.finished === true ? verdict() : join?.phases.length === 0 ? waits : base.verdict;
+  return { ...base, verdict: evaluated, nodes, database: { ...base.database, state }, join };
 }
 
 /** What the script reports when its copy breaks off. */

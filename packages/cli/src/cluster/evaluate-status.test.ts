@@ -49,8 +49,8 @@ test.each([
 ] as const)('a verdict that is %s ends with %i, as the headline and under "also"', (level, exitCode) => {
   const { verdict } = wellMain();
   for (const changes of [{ level }, { also: [{ ...verdict, level }] }]) {
-    const judged = evaluateStatus(on(wellMain({ verdict: { ...verdict, ...changes } })));
-    expect([judged.exitCode, judged.next === 'Nothing.']).toEqual([exitCode, exitCode === 0]);
+    const evaluated = evaluateStatus(on(wellMain({ verdict: { ...verdict, ...changes } })));
+    expect([evaluated.exitCode, evaluated.next === 'Nothing.']).toEqual([exitCode, exitCode === 0]);
   }
 });
 

@@ -16,7 +16,7 @@ export interface StatusFacts {
   readonly mainTakesWrites: boolean | null;
 }
 
-export interface StatusJudgement {
+export interface StatusEvaluation {
   /** 0: all is well. 1: something is not well. 2: act now, or this server knows no main that takes writes. */
   readonly exitCode: 0 | 1 | 2;
   /** The problems, one sentence for each. */
@@ -25,13 +25,13 @@ export interface StatusJudgement {
   readonly next: string;
 }
 
-export function evaluateStatus(facts: StatusFacts): StatusJudgement {
+export function evaluateStatus(facts: StatusFacts): StatusEvaluation {
   const faults = faultsOf(facts);
   const writable = isSomebodyWritable(facts);
   return { exitCode: writable ? exitCodeOf(facts) : 2, faults, next: nextStep(facts, writable) };
 }
 
-function exitCodeOf({ status, panelRuns }: StatusFacts): StatusJudgement['exitCode'] {
+function exitCodeOf({ status, panelRuns }: StatusFacts): StatusEvaluation['exitCode'] {
   const problems = problemsOf(status, panelRuns);
   if (problems.some(({ severity }) => severity === 'critical')) return 2;
   // A stopped panel has no verdict.

@@ -7,12 +7,12 @@ import { bytesInWords, durationInWords } from '@proxpanel/contracts/messages/say
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import type { StatusFacts, StatusJudgement } from './evaluate-status.ts';
+import type { StatusFacts, StatusEvaluation } from './evaluate-status.ts';
 import { placementLines } from './placement-lines.ts';
 
 const LABEL_WIDTH = 11;
 
-export function showStatus(facts: StatusFacts, { faults, next }: StatusJudgement): string {
+export function showStatus(facts: StatusFacts, { faults, next }: StatusEvaluation): string {
   const { status, panelRuns } = facts;
   const lines = [
     `${titleOf(status)}`,

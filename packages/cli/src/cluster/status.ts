@@ -13,10 +13,10 @@ export async function runStatus(
 ): Promise<number> {
   const status = await panel.api.call('clusterStatus');
   const facts = { status, panelRuns: panel.runs, mainTakesWrites: await asksMain(panel, status) };
-  const judgement = evaluateStatus(facts);
+  const evaluation = evaluateStatus(facts);
   if (options.json === true) terminal.print(JSON.stringify(status, null, 2));
-  else terminal.say(showStatus(facts, judgement).trimEnd());
-  return judgement.exitCode;
+  else terminal.say(showStatus(facts, evaluation).trimEnd());
+  return evaluation.exitCode;
 }
 
 /** Returns whether main takes writes. null: main did not answer, or this server is no secondary. */

@@ -1,4 +1,4 @@
-/** Judges the arbiter as one server reaches it (docs/arbiter.md). */
+/** Evaluates the arbiter as one server reaches it (docs/arbiter.md). */
 import type { ArbiterEndpointFacts } from '@proxpanel/cluster/ports/arbiter-ports';
 import { fault, ok, warning, type Finding } from './finding.ts';
 

@@ -1,4 +1,4 @@
-/** Judges what only a superuser of the local PostgreSQL can see. */
+/** Evaluates what only a superuser of the local PostgreSQL can see. */
 import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 import { remakeIndexesCommand } from '@proxpanel/contracts/messages/reindex';
 import {

@@ -1,4 +1,4 @@
-/** Examines one server: asks its panel, its database and its host, and judges what they say. */
+/** Examines one server: asks its panel, its database and its host, and evaluates what they say. */
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import type { PostgresControl } from '@proxpanel/cluster/ports/postgres-control';
 import { Fault } from '@proxpanel/contracts/fault';

@@ -1,4 +1,4 @@
-/** Judges what `lookAtHost` has found. */
+/** Evaluates what `lookAtHost` has found. */
 import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { fault, ok, warning, type Finding } from './finding.ts';
 import { evaluateDisk } from './database-checks.ts';

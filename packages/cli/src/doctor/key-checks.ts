@@ -1,4 +1,4 @@
-/** Judges whether PANEL_ENCRYPTION_KEY belongs to the database (docs/backup.md#a-wrong-or-lost-key). */
+/** Evaluates whether PANEL_ENCRYPTION_KEY belongs to the database (docs/backup.md#a-wrong-or-lost-key). */
 import type { KeyFacts } from '@proxpanel/cluster/ports/diagnostics-ports';
 import { fault, ok, warning, type Finding } from './finding.ts';
 

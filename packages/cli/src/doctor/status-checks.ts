@@ -1,4 +1,4 @@
-/** Judges what the panel itself knows: its status has been measured already (docs/api.md#the-status). */
+/** Evaluates what the panel itself knows: its status has been measured already (docs/api.md#the-status). */
 import { problemsOf, type Problem } from '@proxpanel/contracts/health/problems';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';

@@ -59,7 +59,7 @@ export async function acceptHeartbeat(
 }
 
 /**
- * Writes the reported values to the secondary's row. Does not write the status in this row, because `judgeNodes` decides it.
+ * Writes the reported values to the secondary's row. Does not write the status in this row, because `evaluateNodes` decides it.
  */
 async function writeRow(context: HeartbeatContext, body: HeartbeatBody): Promise<void> {
   await context.rows.patchNode(body.node_id, {

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { assertCluster } from '../tick/assert-cluster.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { fixReplay } from '../replication/fix-replay.ts';
-import { writeOwnRow } from '../heartbeat/judge-nodes.ts';
+import { writeOwnRow } from '../heartbeat/evaluate-nodes.ts';
 import { watchRecoverySettings } from '../observing/recovery-settings.ts';
 import { watchDisks } from '../observing/watch-disks.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';

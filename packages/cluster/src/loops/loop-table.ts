@@ -4,7 +4,7 @@
  */
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { updateChecklist } from '../checklist/update-checklist.ts';
-import { judgeNodes } from '../heartbeat/judge-nodes.ts';
+import { evaluateNodes } from '../heartbeat/evaluate-nodes.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { resumeDisbanding } from '../membership/end-protection.ts';
 import { runRotationTick, tellMembers } from '../membership/rotation/watch-rotation.ts';
@@ -108,7 +108,7 @@ export const LOOPS: readonly Loop[] = [
     create: (context: ClusterContext, _: unknown, wake: (name: string) => void) =>
       createExchangeTask(context, () => ['heartbeat', 'probe'].forEach(wake)),
   },
-  { name: 'judge', intervalMs: 1_000, tick: patient(judgeNodes), restsWhile: notMain },
+  { name: 'evaluate', intervalMs: 1_000, tick: patient(evaluateNodes), restsWhile: notMain },
   // Every member must refuse a removed server within 2 s. Faster after a start, until it has read who has left meanwhile.
   { name: 'rotation', intervalMs: ({ memory }) => (memory.rotationRead ? 1_000 : 50), tick: patient(runRotationTick) },
   { name: 'hand-out', intervalMs: 1_000, tick: patient(tellMembers) },

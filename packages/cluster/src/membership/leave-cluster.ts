@@ -15,7 +15,7 @@ import { changeMembership } from '../state/change-membership.ts';
 import { withoutFence } from '../state/who-may-write.ts';
 
 /** Returns why this server cannot leave a cluster. Empty: it can. */
-export function judgeLeave(membership: Membership | null): Reason[] {
+export function evaluateLeave(membership: Membership | null): Reason[] {
   // The former main of a disbanded cluster has nothing to leave. It keeps the old secret, to tell the others of the end.
   if (membership === null || isFormerMain(membership)) {
     return [{ code: 'not_configured', ...say('This server belongs to no cluster.') }];
@@ -44,7 +44,7 @@ export interface LeaveReply extends Sentence {
 export async function leaveCluster(context: MembershipContext, promoteDatabase: boolean): Promise<LeaveReply> {
   return context.lock.run(say('leaving the cluster'), async () => {
     const { membership } = context.nodeFile.get();
-    const [reason] = judgeLeave(membership);
+    const [reason] = evaluateLeave(membership);
     if (membership === null || reason !== undefined) {
       throw new Fault(reason?.code === 'is_main' ? 'NOT_SECONDARY' : 'NOT_CONFIGURED', reason?.sentence ?? '');
     }

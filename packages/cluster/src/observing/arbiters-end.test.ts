@@ -7,7 +7,7 @@ import { renewLease } from '../lease/hold-lease.ts';
 import { saveMainsEnd, restoreMainsEnd } from './save-mains-end.ts';
 import { arbitersEndOf, lastMainsPosition, mainsEndOf } from './note-mains-end.ts';
 import { observeReplication } from './observe-replication.ts';
-import { describeReplacedMain } from '../promotion/judge-promotion.ts';
+import { describeReplacedMain } from '../promotion/evaluate-promotion.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { aSecondaryInMemory, arbiterWith } from '../testing/secondary-in-memory.ts';
 

@@ -32,7 +32,7 @@ async function startAgain(secondary: Secondary): Promise<void> {
   await observeReplication(secondary.context);
 }
 
-function judge(secondary: Secondary) {
+function evaluate(secondary: Secondary) {
   const policy = policyOf(secondary.context, membershipOf(secondary));
   return evaluateFreshness(mainsEndOf(secondary.context), secondary.outside.positions.receiveLsn, policy);
 }
@@ -47,16 +47,16 @@ test('safety.md#fresh: a panel that was started again knows main’s end and ver
   await endPanelInOrder(secondary);
   secondary.pass(20_000);
   await startAgain(secondary);
-  expect(judge(secondary).state).toBe('fresh');
+  expect(evaluate(secondary).state).toBe('fresh');
   const [main] = observeForDecision(secondary.context, membershipOf(secondary)).peers;
   expect(main).toMatchObject({ heardMs: null, version: '1.0.0' });
   // The panel ends once more before it hears main. Now both absences count.
   await endPanelInOrder(secondary);
   secondary.pass(20_000);
   await startAgain(secondary);
-  expect(judge(secondary)).toMatchObject({ state: 'unknown', cause: 'own_absence' });
+  expect(evaluate(secondary)).toMatchObject({ state: 'unknown', cause: 'own_absence' });
   await hearMain(secondary);
-  expect(judge(secondary).state).toBe('fresh');
+  expect(evaluate(secondary).state).toBe('fresh');
 });
 
 test('safety.md#fresh: after a power cut main may have been away as well, for so long as the wall clock says', async () => {
@@ -75,7 +75,7 @@ test('safety.md#fresh: after a power cut main may have been away as well, for so
     restoreMainsEnd(context);
     await observeReplication(context);
     outside.wallMs = before;
-    return judge(secondary);
+    return evaluate(secondary);
   };
   expect(await startAfterCut(10 * 60_000)).toMatchObject({ state: 'fresh' });
   expect(await startAfterCut(16 * 60_000)).toMatchObject({ cause: 'own_absence' });
@@ -90,27 +90,27 @@ test('safety.md#fresh: a PostgreSQL of this server that was away for long may la
   outside.seeDatabase('down');
   pass(31_000);
   outside.seeDatabase('recovery');
-  expect(judge(secondary)).toMatchObject({ state: 'unknown', cause: 'own_absence' });
+  expect(evaluate(secondary)).toMatchObject({ state: 'unknown', cause: 'own_absence' });
   // If main's panel has told how far main had written, nothing is unknown.
   await hearMain(secondary);
-  expect(judge(secondary).state).toBe('fresh');
+  expect(evaluate(secondary).state).toBe('fresh');
   outside.seeDatabase('down');
   pass(31_000);
   await hearMain(secondary);
   outside.seeDatabase('recovery');
-  expect(judge(secondary).state).toBe('fresh');
+  expect(evaluate(secondary).state).toBe('fresh');
   await running.stop();
 });
 
 test('a panel that had kept nothing does not know what it missed, until it has all that main wrote', async () => {
   await using secondary = await aSecondaryInMemory();
   await startAgain(secondary);
-  expect(judge(secondary).state).toBe('unknown');
+  expect(evaluate(secondary).state).toBe('unknown');
   const { receiveLsn } = secondary.outside.positions;
   // Main has written a little more than this server holds. It could have done so at any time while this panel was away.
   secondary.outside.positions = { ...secondary.outside.positions, receiveLsn: (receiveLsn ?? 0n) - 1_000n };
   await hearMain(secondary);
-  expect(judge(secondary).state).toBe('stale');
+  expect(evaluate(secondary).state).toBe('stale');
   secondary.outside.positions = { ...secondary.outside.positions, receiveLsn };
-  expect(judge(secondary).state).toBe('fresh');
+  expect(evaluate(secondary).state).toBe('fresh');
 });

@@ -85,7 +85,7 @@ export function compareParity(main: ParitySide, other: ParitySide, nowMs: number
   return [
     compareUploads(main, other, line('uploads')),
     compareEnvironment(main, other, line('environment')),
-    judgeCertificates(main, other, nowMs, line('certificate')),
+    evaluateCertificates(main, other, nowMs, line('certificate')),
     compareClocks(main, other, line('clock')),
     comparePanels(main, other, line('panel_version')),
     comparePostgres(main, other, line('postgres_version')),
@@ -123,7 +123,7 @@ function compareEnvironment(main: ParitySide, other: ParitySide, line: Line): Pa
   return differing.length === 0 ? line('same', say('The environment agrees.')) : line('differs', inTurn(...differing));
 }
 
-function judgeCertificates(main: ParitySide, other: ParitySide, nowMs: number, line: Line): ParityLine {
+function evaluateCertificates(main: ParitySide, other: ParitySide, nowMs: number, line: Line): ParityLine {
   if (main.facts === null || other.facts === null) return line('unknown', say('The certificates are not known now.'));
   const sentences: Sentence[] = [];
   let state: ParityLine['state'] = 'same';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { membershipOf, peerOf, temporaryNodeFile } from '../testing/node-file.ts';
-import { claimMain, judgeClaim } from './claim-main.ts';
+import { claimMain, evaluateClaim } from './claim-main.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { DatabaseView, NodeFilePort } from '../ports/ports.ts';
@@ -11,7 +11,7 @@ import { arbiterWith, aSecondaryInMemory } from '../testing/secondary-in-memory.
 const fence = { kind: 'superseded', at: '2026-01-01T00:00:00.000Z', reason: 'Two mains.', term: 1 } as const;
 
 /** Creates node 1 of two. Returns the codes of the reasons why an admin cannot say that node 1 is the only main. */
-async function judged(
+async function evaluated(
   changes: Partial<Membership>,
   state: DatabaseView['state'] = 'recovery',
   other: Partial<PeerStatusReply> = {},
@@ -34,29 +34,29 @@ async function judged(
     lock: { running: () => null },
     database: { view: () => ({ state, sentence: '' }) as DatabaseView },
   } as unknown as ClusterContext;
-  return judgeClaim(context).map(({ code }) => code);
+  return evaluateClaim(context).map(({ code }) => code);
 }
 
 test('safety.md#only-main: may be said by a main that waits, and by one of two that were shut', async () => {
-  expect(await judged({})).toEqual([]);
+  expect(await evaluated({})).toEqual([]);
   const twin = { main_node_id: 2 };
-  expect(await judged({ ...twin, fence: { ...fence, kind: 'equal_term' } })).toEqual([]);
+  expect(await evaluated({ ...twin, fence: { ...fence, kind: 'equal_term' } })).toEqual([]);
 });
 
 test('safety.md#only-main: is no way past a higher term, another writing main, or a main that was superseded', async () => {
   const twin = { main_node_id: 2 };
-  expect(await judged({}, 'writable')).toEqual(['is_main']);
-  expect(await judged({ ...twin, term: 2, fence: { ...fence, term: 2 } })).toEqual(['not_main']);
+  expect(await evaluated({}, 'writable')).toEqual(['is_main']);
+  expect(await evaluated({ ...twin, term: 2, fence: { ...fence, term: 2 } })).toEqual(['not_main']);
   // This server was first fenced together with another main of the same term. Later a main of a higher term replaced both.
-  expect(await judged({ ...twin, term: 2, fence: { ...fence, kind: 'equal_term' } })).toEqual(['not_main']);
-  expect(await judged(twin)).toEqual(['not_main']);
-  expect(await judged({}, 'down')).toEqual(['database_down']);
-  expect(await judged({}, 'recovery', { term: 2 })).toEqual(['newer_main']);
+  expect(await evaluated({ ...twin, term: 2, fence: { ...fence, kind: 'equal_term' } })).toEqual(['not_main']);
+  expect(await evaluated(twin)).toEqual(['not_main']);
+  expect(await evaluated({}, 'down')).toEqual(['database_down']);
+  expect(await evaluated({}, 'recovery', { term: 2 })).toEqual(['newer_main']);
   const writing = { role: 'main', effective_role: 'main', database_state: 'writable' } as const;
-  expect(await judged({}, 'recovery', writing)).toEqual(['other_main']);
-  expect(await judged({ is_active: false })).toEqual(['not_configured']);
+  expect(await evaluated({}, 'recovery', writing)).toEqual(['other_main']);
+  expect(await evaluated({ is_active: false })).toEqual(['not_configured']);
   // A secondary that somebody has promoted by hand.
-  expect(await judged(twin, 'writable')).toEqual(['not_main']);
+  expect(await evaluated(twin, 'writable')).toEqual(['not_main']);
 });
 
 test.each([
@@ -64,14 +64,14 @@ test.each([
   ['is main, and takes no writes', { role: 'main', effective_role: 'main', database_state: 'down' }],
   ['takes writes, and is not main', { role: 'secondary', effective_role: 'main', database_state: 'writable' }],
 ] as const)('safety.md#only-main: another server is no obstacle if it %s', async (_, other) => {
-  expect(await judged({}, 'recovery', other)).toEqual([]);
+  expect(await evaluated({}, 'recovery', other)).toEqual([]);
 });
 
 test('safety.md#only-main: what another server said before it died is no obstacle', async () => {
   const died = { lastFailedAtMs: 2 };
-  expect(await judged({}, 'recovery', { term: 2 }, died)).toEqual([]);
-  expect(await judged({}, 'recovery', {}, { ...died, reply: null })).toEqual([]);
-  expect(await judged({}, 'recovery', {}, { reply: null })).toEqual([]);
+  expect(await evaluated({}, 'recovery', { term: 2 }, died)).toEqual([]);
+  expect(await evaluated({}, 'recovery', {}, { ...died, reply: null })).toEqual([]);
+  expect(await evaluated({}, 'recovery', {}, { reply: null })).toEqual([]);
 });
 
 /**

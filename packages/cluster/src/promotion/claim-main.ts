@@ -21,7 +21,7 @@ import { readArbiter } from '../lease/read-arbiter.ts';
 import { waitBeforeRetry } from '../operations/run-plan.ts';
 import { probePeers } from '../peers/probe-peers.ts';
 import { resumeMain } from './resume-main.ts';
-import { judgeLostWal } from './returned-main.ts';
+import { evaluateLostWal } from './returned-main.ts';
 import { changeMembership, isShutTwin, withTwinChosen } from '../state/change-membership.ts';
 
 const PROBE_LIMIT_MS = 4_000;
@@ -36,7 +36,7 @@ const newerMain: Reason = {
  * Returns the reasons why an admin cannot say "I am the only main" on this server now. Uses the last answers of the other
  * servers. If there are reasons, the page disables its button and shows them.
  */
-export function judgeClaim(context: PromotionContext): Reason[] {
+export function evaluateClaim(context: PromotionContext): Reason[] {
   const { membership } = context.nodeFile.get();
   if (membership?.is_active !== true) {
     return [{ code: 'not_configured', ...say('This server belongs to no cluster.') }];
@@ -103,7 +103,7 @@ export async function claimMain(
     throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'confirm' });
   }
   await Promise.all([context.database.look(), probePeers(context, context.clock.timeout(PROBE_LIMIT_MS))]);
-  refuse(judgeClaim(context));
+  refuse(evaluateClaim(context));
   const isTwin = isShutTwin(membership);
   // If there are two mains of the same term, do not ask the other servers: the second main would always answer that it is
   // main itself. The admin has chosen this server.
@@ -170,7 +170,7 @@ async function untilNoOperation(context: PromotionContext): Promise<void> {
  * of them, and the admin continues without them.
  */
 function whatIsGivenUp(context: PromotionContext): string {
-  const returned = judgeLostWal(context);
+  const returned = evaluateLostWal(context);
   return returned.state === 'lacks' ? `. Given up: ${bytesInWords(returned.bytes)} that another server holds.` : '';
 }
 

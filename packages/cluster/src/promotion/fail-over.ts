@@ -12,7 +12,7 @@ import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import type { PromotionContext } from './context.ts';
 import { requireMembership } from '../state/membership.ts';
 import { beginOperation, startOperation, requireNoOperation } from '../operations/operation-record.ts';
-import { describeReplacedMain, judgeOwnPromotion } from './judge-promotion.ts';
+import { describeReplacedMain, evaluateOwnPromotion } from './evaluate-promotion.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { runPlan, type PlanRun } from '../operations/run-plan.ts';
 import { releaseLease } from '../lease/hold-lease.ts';
@@ -128,17 +128,17 @@ async function lookAfresh(context: PromotionContext): Promise<void> {
 
 function refuse(context: PromotionContext, body: PromoteBody): void {
   const { confirm, without_arbiter: withoutArbiter } = body;
-  const judgement = judgeOwnPromotion(context);
-  const blockers = judgement.blockers.filter(({ code }) => withoutArbiter !== true || code !== 'arbiter_away');
+  const evaluation = evaluateOwnPromotion(context);
+  const blockers = evaluation.blockers.filter(({ code }) => withoutArbiter !== true || code !== 'arbiter_away');
   const [blocker] = blockers;
   if (blocker !== undefined) throw new Fault('BLOCKED', blocker.sentence, { reasons: blockers });
-  const { confirmName: name, nameToType } = judgement;
+  const { confirmName: name, nameToType } = evaluation;
   if (name === null || isSameName(confirm, name)) return;
   const sentence =
     nameToType === 'main'
       ? say('Type the name of main, "{name}", to confirm that it is off.', { name })
       : say('Type the name of this server, "{name}", to promote it although a check warns.', { name });
-  throw new Fault('CONFIRMATION_NEEDED', sentence, { reasons: judgement.warnings, field: 'confirm' });
+  throw new Fault('CONFIRMATION_NEEDED', sentence, { reasons: evaluation.warnings, field: 'confirm' });
 }
 
 /** Records which admin asked for the promotion, before the promotion changes anything. */

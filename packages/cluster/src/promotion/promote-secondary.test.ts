@@ -15,7 +15,7 @@ import { readPromote } from '../status/status-promote.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { aSecondaryInMemory, arbiterWith } from '../testing/secondary-in-memory.ts';
 import { WELL } from '../testing/seen-cluster.ts';
-import { judgeOwnPromotion } from './judge-promotion.ts';
+import { evaluateOwnPromotion } from './evaluate-promotion.ts';
 import { promoteSecondary } from './fail-over.ts';
 import { promotionSteps } from './promotion-steps.ts';
 import { takeLeaseStep } from './take-lease-step.ts';
@@ -79,7 +79,7 @@ test('safety.md#the-other-secondaries: the name is needed if another secondary h
     code: 'CONFIRMATION_NEEDED',
     reasons: ['other_is_ahead', 'loss_expected'],
   });
-  const { warnings, forecast, insteadNodeId } = judgeOwnPromotion(secondary.context);
+  const { warnings, forecast, insteadNodeId } = evaluateOwnPromotion(secondary.context);
   expect(warnings[0]?.sentence).toMatch(/^Tripoli has 1\.2 MB more .* Promote Tripoli instead/);
   expect([forecast.lossBytes, insteadNodeId]).toEqual([1_200_000, 3]);
 });
@@ -87,7 +87,7 @@ test('safety.md#the-other-secondaries: the name is needed if another secondary h
 test('main’s machine refuses both ports and no other secondary has more: nothing warns, and no name is needed', async () => {
   await using secondary = await afterMainsDeath();
   const { context } = secondary;
-  expect(judgeOwnPromotion(context)).toMatchObject({ warnings: [], blockers: [], insteadNodeId: null });
+  expect(evaluateOwnPromotion(context)).toMatchObject({ warnings: [], blockers: [], insteadNodeId: null });
   expect(readPromote(context)).toMatchObject({ allowed: true, mode: 'emergency', confirm_name: null });
 });
 
@@ -121,7 +121,7 @@ test('safety.md#silence: a main whose panel is dead and whose PostgreSQL answers
   const { code, reasons } = await secondary.refusal();
   expect([code, reasons?.[0]]).toEqual(['CONFIRMATION_NEEDED', 'main_answers']);
   context.memory.upstreamInRecovery = true;
-  expect(judgeOwnPromotion(context).warnings).toEqual([]);
+  expect(evaluateOwnPromotion(context).warnings).toEqual([]);
 });
 
 test('safety.md#arbiter-away: without the arbiter, the promotion is refused before main is shut', async () => {
@@ -144,7 +144,7 @@ test('safety.md#arbiter-away: a promise counts after a restart of the machine, t
   expect(await acceptPromise(context, ask, 1)).toEqual({ promised: true, reason: null });
   pass(30_000);
   Object.assign(outside, { bootId: 'next-boot', bootMs: 10_000 });
-  const codes = () => judgeOwnPromotion(context).blockers.map(({ code }) => code);
+  const codes = () => evaluateOwnPromotion(context).blockers.map(({ code }) => code);
   expect(codes()).toContain('promise_runs');
   const operation = { kind: 'emergency_promotion', without_arbiter: true } as Operation;
   await expect(takeLeaseStep(context, operation, AbortSignal.abort())).rejects.toThrow(/promised main/);
@@ -162,7 +162,7 @@ test.each([
   const promise = { boot_id: 'last-boot', boot_ms: 1, until, duration_ms: written, to_node_id: 1, term: 1 };
   await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, promise })));
   outside.bootMs = lastsMs - 1;
-  const codes = () => judgeOwnPromotion(context).blockers.map(({ code }) => code);
+  const codes = () => evaluateOwnPromotion(context).blockers.map(({ code }) => code);
   expect(codes()).toContain('promise_runs');
   pass(1);
   expect(codes()).not.toContain('promise_runs');

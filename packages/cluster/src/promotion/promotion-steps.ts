@@ -4,7 +4,7 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
 import type { PromotionContext } from './context.ts';
 import { fenceMain } from './fence-main.ts';
-import { judgeOwnPromotion } from './judge-promotion.ts';
+import { evaluateOwnPromotion } from './evaluate-promotion.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { makeSlotsOfOthers } from '../replication/ensure-slots.ts';
 import { copyMemberRows } from '../state/member-keys.ts';
@@ -28,13 +28,13 @@ const check: RunStep<PromotionContext> = async (context, { id, kind, without_arb
   // server would take writes.
   if (kind === 'emergency_promotion') await finishReplay(context);
   context.memory.checkedOn = { operationId: id, view: context.memory.arbiter.view };
-  const judgement = judgeOwnPromotion(context, true);
-  const { forecast } = judgement;
+  const evaluation = evaluateOwnPromotion(context, true);
+  const { forecast } = evaluation;
   const blockers =
     kind === 'automatic_failover'
       ? whatBlocksHere(context, 'automatic', true)
       : // If the arbiter has fallen silent since the admin's request, refuse before main is shut.
-        judgement.blockers.filter(({ code }) => !withoutArbiter || code !== 'arbiter_away');
+        evaluation.blockers.filter(({ code }) => !withoutArbiter || code !== 'arbiter_away');
   const [blocker] = blockers;
   if (blocker !== undefined) throw new Fault('BLOCKED', blocker, { reasons: blockers });
   // The former main of a disbanded cluster comes back writable, and the next heartbeat may be half a minute away.

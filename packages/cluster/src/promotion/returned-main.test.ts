@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterContext } from '../loops/cluster-context.ts';
-import { judgeLostWal, saveOwnWalPosition, waitForEndOfReplay } from './returned-main.ts';
+import { evaluateLostWal, saveOwnWalPosition, waitForEndOfReplay } from './returned-main.ts';
 import { withMembership } from '../state/membership.ts';
 import { aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
 
@@ -60,14 +60,14 @@ test('after a start of its machine it waits for the end of its replay, once, and
   letReplayEnd(context, pass, 0x2000000n);
   await waitForEndOfReplay(context, never);
   // Only PostgreSQL has crashed, not the machine.
-  expect([context.memory.endOfWal, judgeLostWal(context).state]).toEqual([null, 'whole']);
+  expect([context.memory.endOfWal, evaluateLostWal(context).state]).toEqual([null, 'whole']);
   outside.bootId = 'next-boot';
-  expect(judgeLostWal(context).state).toBe('comparing');
+  expect(evaluateLostWal(context).state).toBe('comparing');
   await waitForEndOfReplay(context, never);
   const seen = { lsn: 0x2000000n, atMs: 105_000 };
   expect(context.memory.endOfWal).toEqual(seen);
   await waitForEndOfReplay(context, never);
-  expect([context.memory.endOfWal, judgeLostWal(context).state]).toEqual([seen, 'comparing']);
+  expect([context.memory.endOfWal, evaluateLostWal(context).state]).toEqual([seen, 'comparing']);
 });
 
 test('a replay that does not end is said on the page; one that an admin ended by a promotion is not', async () => {
@@ -112,7 +112,7 @@ test('a server that belongs to no cluster has lost nothing that another one hold
   await using main = await aMain();
   await main.context.nodeFile.update((file) => ({ ...file, membership: null }));
   await saveOwnWalPosition(main.context);
-  expect(judgeLostWal(main.context).state).toBe('whole');
+  expect(evaluateLostWal(main.context).state).toBe('whole');
 });
 
 test('safety.md#copies: a server saves no end of its WAL while it is not certain that it is main, or its database is not', async () => {

@@ -73,7 +73,7 @@ export async function waitForEndOfReplay(context: PromotionContext, signal: Abor
  * Returns whether this main lacks WAL that another server holds. If the result is not `whole`, only the panel's loop
  * (`tick/`) or an admin may decide that this server takes writes.
  */
-export function judgeLostWal(context: PromotionContext): ReturnedMain {
+export function evaluateLostWal(context: PromotionContext): ReturnedMain {
   const { membership } = context.nodeFile.get();
   if (membership === null) return { state: 'whole' };
   return evaluateReturnedMain({ ...observeForDecision(context, membership), memory: context.memory.decisionMemory });

@@ -9,7 +9,7 @@ import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testin
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { beginHandover } from '../state/handover.ts';
 import type { PostgresControlPort, ShutdownRecord, ArchiverFacts, SenderFacts } from '../ports/postgres-ports.ts';
-import { shutDatabase, judgeStop } from './shut-database.ts';
+import { shutDatabase, evaluateStop } from './shut-database.ts';
 import { testClock } from '../testing/test-clock.ts';
 
 const id = 'aaaaaaaa-0000-4000-8000-000000000000';
@@ -148,7 +148,7 @@ test('a stop that fails by itself says why, and no record is looked for', async 
 
 const codesOf = (facts: Partial<ArchiverFacts>): string[] => {
   const idle = { waiting: 0, oldestMs: null, lastSuccessMs: null, lastFailureMs: null };
-  const { refusals, warnings } = judgeStop({ archiver: { ...idle, ...facts }, senders: [] });
+  const { refusals, warnings } = evaluateStop({ archiver: { ...idle, ...facts }, senders: [] });
   return [...refusals, ...warnings].map(({ code }) => code);
 };
 
@@ -170,26 +170,26 @@ test('safety.md#limits: an archiver that hangs or is far behind is seen before m
 });
 
 test('safety.md#limits: a backup that runs, and a receiver of WAL that is far behind, are named', () => {
-  const judgeSender = (facts: SenderFacts) => judgeStop({ archiver: null, senders: [facts] }).refusals;
+  const evaluateSender = (facts: SenderFacts) => evaluateStop({ archiver: null, senders: [facts] }).refusals;
   const sender = { name: 'pg_basebackup', address: '203.0.113.9', state: 'streaming', sinceMs: 61_000 };
-  expect(judgeSender({ ...sender, behindBytes: 1_000 })).toEqual([]);
-  expect(judgeSender({ ...sender, behindBytes: null })).toEqual([]);
-  expect(judgeSender({ ...sender, behindBytes: MAX_LAG_BYTES })).toEqual([]);
-  const [local] = judgeSender({ ...sender, address: null, behindBytes: 900_000_000 });
+  expect(evaluateSender({ ...sender, behindBytes: 1_000 })).toEqual([]);
+  expect(evaluateSender({ ...sender, behindBytes: null })).toEqual([]);
+  expect(evaluateSender({ ...sender, behindBytes: MAX_LAG_BYTES })).toEqual([]);
+  const [local] = evaluateSender({ ...sender, address: null, behindBytes: 900_000_000 });
   expect(local?.sentence).toMatch(/^"pg_basebackup" receives WAL/);
-  const [far] = judgeSender({ ...sender, behindBytes: 900_000_000 });
+  const [far] = evaluateSender({ ...sender, behindBytes: 900_000_000 });
   expect(far).toMatchObject({ code: 'WAL_SENDER_BEHIND' });
   expect(far?.sentence).toContain('"pg_basebackup" at 203.0.113.9 receives WAL and is 900 MB behind');
-  const [backup] = judgeSender({ ...sender, state: 'backup', behindBytes: null });
+  const [backup] = evaluateSender({ ...sender, state: 'backup', behindBytes: null });
   expect(backup).toMatchObject({ code: 'BACKUP_RUNS' });
   expect(backup?.sentence).toMatch(
     /^"pg_basebackup" at 203\.0\.113\.9 has been taking a backup of PostgreSQL for 61 s/,
   );
-  const [localBackup] = judgeSender({ ...sender, address: null, state: 'backup', behindBytes: null });
+  const [localBackup] = evaluateSender({ ...sender, address: null, state: 'backup', behindBytes: null });
   expect(localBackup?.sentence).toMatch(/^"pg_basebackup" has been taking/);
 });
 
 test('safety.md#limits: an archiver whose last failure is no newer than its last success is behind, and does not fail', () => {
   const archiver = { waiting: 9, oldestMs: 3_600_000, lastSuccessMs: 1_000, lastFailureMs: 1_000 };
-  expect(judgeStop({ archiver, senders: [] }).refusals).toMatchObject([{ code: 'ARCHIVER_BEHIND' }]);
+  expect(evaluateStop({ archiver, senders: [] }).refusals).toMatchObject([{ code: 'ARCHIVER_BEHIND' }]);
 });

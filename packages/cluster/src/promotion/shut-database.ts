@@ -26,28 +26,28 @@ const ARCHIVED_WITHIN_MS = 15_000;
  */
 const FAILED_LATELY_MS = 150_000;
 
-interface Judgement {
+interface Evaluation {
   readonly refusals: readonly Reason[];
   readonly warnings: readonly Reason[];
 }
 
-const none: Judgement = { refusals: [], warnings: [] };
+const none: Evaluation = { refusals: [], warnings: [] };
 
 /**
  * Checks what a fast stop of main's PostgreSQL would wait for or interrupt (docs/safety.md#limits). A planned change of
  * main does this before it ends any writes. A demotion does not need this check: it also kills the archiver and the WAL
  * senders.
  */
-export function judgeStop({ archiver, senders }: StopHindrances): Judgement {
-  const { refusals, warnings } = archiver === null ? none : judgeArchiver(archiver);
-  return { refusals: [...refusals, ...senders.flatMap(judgeSender)], warnings };
+export function evaluateStop({ archiver, senders }: StopHindrances): Evaluation {
+  const { refusals, warnings } = archiver === null ? none : evaluateArchiver(archiver);
+  return { refusals: [...refusals, ...senders.flatMap(evaluateSender)], warnings };
 }
 
 /**
  * Returns a warning if the archiver's command fails: during a stop, the archiver then gives up after some tries. Returns a
  * refusal if the archiver hangs or has much to do: PostgreSQL would wait for it and not end.
  */
-function judgeArchiver({ waiting, oldestMs, lastSuccessMs, lastFailureMs }: ArchiverFacts): Judgement {
+function evaluateArchiver({ waiting, oldestMs, lastSuccessMs, lastFailureMs }: ArchiverFacts): Evaluation {
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (oldestMs === null || oldestMs <= ARCHIVED_WITHIN_MS) return none;
   const state = inTurn(
@@ -71,7 +71,7 @@ function judgeArchiver({ waiting, oldestMs, lastSuccessMs, lastFailureMs }: Arch
   return { refusals: [{ code: 'ARCHIVER_BEHIND', ...inTurn(state, why) }], warnings: [] };
 }
 
-function judgeSender({ name, address, state, sinceMs, behindBytes }: SenderFacts): Reason[] {
+function evaluateSender({ name, address, state, sinceMs, behindBytes }: SenderFacts): Reason[] {
   if (state === 'backup') {
     const values = { name, since_ms: sinceMs };
     const who =
@@ -129,7 +129,7 @@ async function stop(context: PromotionContext, operationId: string, signal: Abor
     await control.stop(limit);
   } catch (error) {
     if (!limit.aborted) throw error;
-    return await judgeLongStop(context, operationId, limitMs);
+    return await evaluateLongStop(context, operationId, limitMs);
   } finally {
     resumeConnections();
   }
@@ -137,14 +137,14 @@ async function stop(context: PromotionContext, operationId: string, signal: Abor
 }
 
 /**
- * Judges a stop that has not ended in time. If PostgreSQL's control file records the shutdown, no client can write any more.
+ * Evaluates a stop that has not ended in time. If PostgreSQL's control file records the shutdown, no client can write any more.
  * Then the change of main continues, although some processes have not ended. Main still grants the promotion only to a
  * candidate that has replayed this shutdown record.
  *
  * @throws Fault HOST_FAULT if the shutdown is not recorded: the caller then takes the change back, and ends PostgreSQL at
  * once.
  */
-async function judgeLongStop(context: PromotionContext, operationId: string, limitMs: number): Promise<Shut> {
+async function evaluateLongStop(context: PromotionContext, operationId: string, limitMs: number): Promise<Shut> {
   const { shut } = context.memory.handover;
   const record = await context.postgresControl
     .shutdownRecord(context.clock.timeout(READ_LIMIT_MS))

@@ -7,7 +7,7 @@ import { untilAwaited } from '../testing/main-with-standbys.ts';
 import { senderOfNode } from '../testing/seen-cluster.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { allowAsync, judgeAllowAsync } from './allow-async.ts';
+import { allowAsync, evaluateAllowAsync } from './allow-async.ts';
 import { inDurabilityTurn } from './durability-turn.ts';
 
 /** Creates a main whose commits wait for node 2. `steps` has what happens, in this order. */
@@ -64,12 +64,12 @@ test('safety.md#durability: nobody lets commits go on alone while a standby stre
   await using _ = main;
   const { context, outside } = main;
   outside.arbiter = arbiterWith({});
-  expect(judgeAllowAsync(context)).toMatchObject([{ code: 'has_arbiter' }]);
+  expect(evaluateAllowAsync(context)).toMatchObject([{ code: 'has_arbiter' }]);
   outside.arbiter = null;
   const reached = { sentLsn: 1n, flushLsn: 1n, replayLsn: 1n, replyAgeMs: 0 };
   const sender = { applicationName: 'node_2', clientAddress: null, state: 'streaming', ...reached };
   context.memory.positions = { ...outside.positions, senders: [sender] };
-  expect(judgeAllowAsync(context)).toMatchObject([{ code: 'standby_streams' }]);
+  expect(evaluateAllowAsync(context)).toMatchObject([{ code: 'standby_streams' }]);
   await expect(run('DC1 Primary')).rejects.toMatchObject({ code: 'BLOCKED' });
   expect(steps).toEqual([]);
 });
@@ -115,7 +115,7 @@ test.each([
     const { main } = await aWaitingMain();
     await using _main = main;
     await change(main.context);
-    expect(judgeAllowAsync(main.context)).toMatchObject([{ code }]);
+    expect(evaluateAllowAsync(main.context)).toMatchObject([{ code }]);
   },
 );
 
@@ -126,7 +126,7 @@ test('safety.md#durability: one of two standbys that streams is enough, and one 
   context.memory.synchronous &&= { ...context.memory.synchronous, nodeIds: [2, 3] };
   const streams = (state: string) => {
     context.memory.positions = { ...outside.positions, senders: [senderOfNode(3, { state })] };
-    return judgeAllowAsync(context).map(({ code }) => code);
+    return evaluateAllowAsync(context).map(({ code }) => code);
   };
   expect(streams('catchup')).toEqual([]);
   expect(streams('streaming')).toEqual(['standby_streams']);

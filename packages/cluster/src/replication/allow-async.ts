@@ -22,7 +22,7 @@ export const PROMISE_MS = 300_000;
  * Returns why an admin cannot let writes go on now, or why this is not needed. Empty: the admin may do it. The page shows
  * these reasons beside its disabled button.
  */
-export function judgeAllowAsync(context: ReplicationContext): Reason[] {
+export function evaluateAllowAsync(context: ReplicationContext): Reason[] {
   const { membership } = context.nodeFile.get();
   const { positions, synchronous } = context.memory;
   // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
@@ -55,7 +55,7 @@ export function judgeAllowAsync(context: ReplicationContext): Reason[] {
 export async function allowAsync(context: ReplicationContext, confirm: string, actor: string): Promise<void> {
   await context.lock.run(say('letting writes go on'), async () => {
     const membership = requireMembership(context.nodeFile.get());
-    const reasons = judgeAllowAsync(context);
+    const reasons = evaluateAllowAsync(context);
     const [first] = reasons;
     if (first !== undefined) throw new Fault('BLOCKED', first.sentence, { reasons });
     if (!isSameName(confirm, membership.display_name)) {

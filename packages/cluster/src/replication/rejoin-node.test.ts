@@ -3,7 +3,7 @@ import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { expect, test } from 'vitest';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { completeRejoin, judgeRejoin } from './rejoin-node.ts';
+import { completeRejoin, evaluateRejoin } from './rejoin-node.ts';
 
 const promotion: Promotion = {
   promotion_id: 'a3f0c1de-0000-4000-8000-000000000002',
@@ -39,17 +39,17 @@ test('safety.md#rejoin: with main’s promotion it follows again, but not while 
   await using former = await aFormerMain([promotion]);
   const { context, outside } = former.server;
   outside.seeDatabase('writable');
-  expect(judgeRejoin(context)).toMatchObject([{ code: 'writable' }]);
+  expect(evaluateRejoin(context)).toMatchObject([{ code: 'writable' }]);
   await expect(completeRejoin(context)).rejects.toMatchObject({ code: 'BLOCKED' });
   expect(former.isFenced()).toBe(true);
   outside.seeDatabase('recovery');
-  expect(judgeRejoin(context)).toEqual([]);
+  expect(evaluateRejoin(context)).toEqual([]);
   await completeRejoin(context);
   expect(former.isFenced()).toBe(false);
-  expect(judgeRejoin(context)).toMatchObject([{ code: 'not_diverged' }]);
+  expect(evaluateRejoin(context)).toMatchObject([{ code: 'not_diverged' }]);
 });
 
 test('safety.md#rejoin: nobody repairs a main, because that would delete its rows', async () => {
   await using main = await aServerInMemory({ fence });
-  expect(judgeRejoin(main.context)).toMatchObject([{ code: 'is_main' }]);
+  expect(evaluateRejoin(main.context)).toMatchObject([{ code: 'is_main' }]);
 });

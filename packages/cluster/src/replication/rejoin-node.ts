@@ -37,7 +37,7 @@ const LIST_LIMIT_MS = 25_000;
  * Returns why this server cannot be repaired now; empty if the repair may start. The page shows these reasons beside its
  * disabled button.
  */
-export function judgeRejoin(context: ReplicationContext): Reason[] {
+export function evaluateRejoin(context: ReplicationContext): Reason[] {
   const { membership } = context.nodeFile.get();
   if (membership === null) return [{ code: 'not_configured', ...say('This server belongs to no cluster.') }];
   if (membership.node_id === membership.main_node_id) {
@@ -109,7 +109,7 @@ export function beginRejoin(context: ReplicationContext, attempt: number): Promi
 
 function requireRepairable(context: ReplicationContext): void {
   refuseWhileScriptRuns(context);
-  const reasons = judgeRejoin(context);
+  const reasons = evaluateRejoin(context);
   const [first] = reasons;
   if (first !== undefined) throw new Fault('BLOCKED', first.sentence, { reasons });
 }

@@ -4,13 +4,13 @@ import { aFollower, second } from '../testing/follower-in-memory.ts';
 import { rejoinScriptOf } from '../testing/node-file.ts';
 import { AT } from '../testing/old-main-in-memory.ts';
 import { attachToMain } from './attach-to-main.ts';
-import { judgeRejoin, rejoinNode } from './rejoin-node.ts';
+import { evaluateRejoin, rejoinNode } from './rejoin-node.ts';
 
 test('no clone replaces a server that was promoted since its last comparison', async () => {
   const membership = { attached: { main_node_id: 1, term: 2 } };
   await using follower = await aFollower({ membership, rows: [second], timeline: 3, end: 0x400_0000n });
   const { context } = follower;
-  expect(judgeRejoin(context)).toMatchObject([{ code: 'not_diverged' }]);
+  expect(evaluateRejoin(context)).toMatchObject([{ code: 'not_diverged' }]);
   context.memory.receiverError = { kind: 'slot_lost' };
   await expect(rejoinNode(context, { without_list: true })).rejects.toMatchObject({
     details: { reasons: [{ code: 'unproved' }] },
@@ -24,7 +24,7 @@ test('after a failed clone, it is compared with a new main and can rejoin again'
   const script = rejoinScriptOf({ phases: [{ phase: 'rolled_back', state: 'completed', detail: '', at: AT }] });
   await context.nodeFile.update((file) => ({ ...file, join_script: script }));
   context.memory.receiverError = { kind: 'slot_lost' };
-  expect(judgeRejoin(context)).toHaveLength(1);
+  expect(evaluateRejoin(context)).toHaveLength(1);
   expect(await attachToMain(context, context.ending)).toBe('attached');
-  expect(judgeRejoin(context)).toEqual([]);
+  expect(evaluateRejoin(context)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { anOldMain, AT, divergence, foundRow, promotion, supersededFence } from 
 import { withMembership } from '../state/membership.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
-import { beginRejoin, completeRejoin, completeRejoinWhenStreaming, judgeRejoin, rejoinNode } from './rejoin-node.ts';
+import { beginRejoin, completeRejoin, completeRejoinWhenStreaming, evaluateRejoin, rejoinNode } from './rejoin-node.ts';
 
 type OldMain = Awaited<ReturnType<typeof anOldMain>>;
 const scriptOf = ({ context }: OldMain) => context.nodeFile.get().join_script;
@@ -94,18 +94,18 @@ test('safety.md#rejoin: no repair begins by itself if PostgreSQL changed its sta
 test('safety.md#rejoin: why a server cannot be repaired', async () => {
   await using old = await anOldMain({ fence: null });
   const { context } = old;
-  expect(judgeRejoin(context)).toEqual([]);
+  expect(evaluateRejoin(context)).toEqual([]);
   await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, peers: [peerOf(2)] })));
-  expect(judgeRejoin(context)).toMatchObject([{ code: 'main_unknown' }]);
+  expect(evaluateRejoin(context)).toMatchObject([{ code: 'main_unknown' }]);
   const removed = (nodeId: number) => ({ node_id: nodeId, secret: 'ab'.repeat(32), until: AT });
   await changeMembership(context, (now) => ({ ...now, removed_nodes: [removed(9)] }));
-  expect(judgeRejoin(context)).toMatchObject([{ code: 'main_unknown' }]);
+  expect(evaluateRejoin(context)).toMatchObject([{ code: 'main_unknown' }]);
   await changeMembership(context, (now) => ({ ...now, removed_nodes: [removed(9), removed(now.main_node_id)] }));
-  expect(judgeRejoin(context)).toMatchObject([
+  expect(evaluateRejoin(context)).toMatchObject([
     { code: 'main_removed', sentence: expect.stringMatching(/join again/) as string },
   ]);
   await context.nodeFile.update((file) => ({ ...file, membership: null }));
-  expect(judgeRejoin(context)).toMatchObject([{ code: 'not_configured' }]);
+  expect(evaluateRejoin(context)).toMatchObject([{ code: 'not_configured' }]);
   await completeRejoin(context);
 });
 

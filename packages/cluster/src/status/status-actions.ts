@@ -7,12 +7,12 @@ import type { Availability } from '@proxpanel/contracts/cluster/nodes';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import { judgeAllowAsync } from '../replication/allow-async.ts';
-import { judgeLeave } from '../membership/leave-cluster.ts';
-import { judgeClaim } from '../promotion/claim-main.ts';
+import { evaluateAllowAsync } from '../replication/allow-async.ts';
+import { evaluateLeave } from '../membership/leave-cluster.ts';
+import { evaluateClaim } from '../promotion/claim-main.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
-import { judgeRejoin } from '../replication/rejoin-node.ts';
+import { evaluateRejoin } from '../replication/rejoin-node.ts';
 import { mainDoesItsPart } from './status-promote.ts';
 
 export function readActions(context: StatusContext): ClusterStatus['actions'] {
@@ -44,7 +44,7 @@ export function readActions(context: StatusContext): ClusterStatus['actions'] {
   return {
     setup_main: available(onlyStandalone, onlyWritable, notBusy),
     join: available(onlyStandalone, onlyRunning, notBusy),
-    leave: available(judgeLeave(membership), notBusy),
+    leave: available(evaluateLeave(membership), notBusy),
     disband: available(onlyMain, role === 'main' ? onlyWritable : [], notBusy),
     rotate_secret: available(onlyMain, role === 'main' ? onlyWritable : [], notBusy),
     change_settings: available(onlyMain, role === 'main' ? onlyWritable : [], notBusy),
@@ -77,15 +77,15 @@ function readChangeActions(context: StatusContext, notBusy: Reason[]) {
     hold: available(member),
     end_hold: available(member, member.length > 0 || isOnHold ? [] : [noHold]),
     acknowledge_failover: available(member, member.length > 0 || last?.acknowledged === false ? [] : [nothingNew]),
-    claim_main: available(judgeClaim(context)),
-    allow_async: available(member.length > 0 ? member : judgeAllowAsync(context)),
+    claim_main: available(evaluateClaim(context)),
+    allow_async: available(member.length > 0 ? member : evaluateAllowAsync(context)),
     rehearse: available(
       member,
       member.length > 0 || hasOthers ? [] : [alone],
       needsMain && !mainDoesItsPart(context, membership) ? [mainAway] : [],
       notBusy,
     ),
-    rejoin: available(judgeRejoin(context), notBusy),
+    rejoin: available(evaluateRejoin(context), notBusy),
   };
 }
 

@@ -9,7 +9,7 @@ import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
 import { commandsOfMember } from '../ports/host-commands.ts';
-import { judgeNode } from '../heartbeat/judge-nodes.ts';
+import { evaluateNode } from '../heartbeat/evaluate-nodes.ts';
 import { configuredRole, peerById, slotNameOf, standingOf } from '../state/membership.ts';
 import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -123,7 +123,7 @@ function ownFigures(context: StatusContext): Partial<StatusNode> {
 }
 
 /**
- * Returns the status of a node and the reason for it. Main judges the other nodes by their heartbeats. A secondary judges
+ * Returns the status of a node and the reason for it. Main evaluates the other nodes by their heartbeats. A secondary evaluates
  * main by its own probes. For the other secondaries it repeats main's last status.
  */
 function healthOf(
@@ -135,7 +135,7 @@ function healthOf(
 ): Health {
   const weAreMain = configuredRole(membership) === 'main';
   if (isSelf) return ownHealth(context, membership);
-  if (weAreMain) return judgeNode(context, membership, row);
+  if (weAreMain) return evaluateNode(context, membership, row);
   if (!isMain) return { status: row.status, reason: say('Main reported this. Secondaries do not check each other.') };
   const probe = context.memory.probes.get(row.id);
   if (probe === undefined) return { status: row.status, reason: say('Not probed yet.') };

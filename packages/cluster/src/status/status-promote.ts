@@ -5,9 +5,9 @@
 import type { ClusterStatus, Obstacle } from '@proxpanel/contracts/health/status';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { inFields, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { judgeSwitchover } from '../switchover/choose-candidate.ts';
+import { evaluateSwitchover } from '../switchover/choose-candidate.ts';
 import type { StatusContext } from './context.ts';
-import { judgeOwnPromotion } from '../promotion/judge-promotion.ts';
+import { evaluateOwnPromotion } from '../promotion/evaluate-promotion.ts';
 import { configuredRole, mainPeer } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { ownLag } from '../observing/observe-replication.ts';
@@ -47,7 +47,7 @@ export function readPromote(context: StatusContext): Promote {
 }
 
 function promoteOther(context: StatusContext): Promote {
-  const { candidate, blockers, warnings } = judgeSwitchover(context);
+  const { candidate, blockers, warnings } = evaluateSwitchover(context);
   return planned(candidate?.node_id ?? null, candidate?.display_name ?? null, blockers, warnings);
 }
 
@@ -94,7 +94,7 @@ export function mainDoesItsPart(context: StatusContext, membership: Membership):
 
 function promoteSelf(context: StatusContext): Promote {
   const { membership } = context.nodeFile.get();
-  const { blockers, warnings, confirmName, forecast, insteadNodeId } = judgeOwnPromotion(context);
+  const { blockers, warnings, confirmName, forecast, insteadNodeId } = evaluateOwnPromotion(context);
   return {
     allowed: blockers.length === 0,
     node_id: membership?.node_id ?? null,

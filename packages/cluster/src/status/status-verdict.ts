@@ -1,5 +1,5 @@
 /**
- * Judges the state of the cluster as this server sees it, and remembers since when this state has lasted (docs/verdict.md).
+ * Evaluates the state of the cluster as this server sees it, and remembers since when this state has lasted (docs/verdict.md).
  */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterStatus, Notice } from '@proxpanel/contracts/health/status';
@@ -108,7 +108,7 @@ function keptMs({ nodeFile, clock }: StatusContext, code: string): number | null
 /** Pause after a failed write. Otherwise a full disk would cause an attempt and a log line every second. */
 const AGAIN_AFTER_MS = 10_000;
 
-/** Judges the state at fixed intervals, even if no page is open. So the panel knows since when the state has lasted. */
+/** Evaluates the state at fixed intervals, even if no page is open. So the panel knows since when the state has lasted. */
 export async function saveVerdict(context: StatusContext): Promise<void> {
   const { code, since } = readVerdict(context);
   const kept = context.nodeFile.get().membership?.verdict;

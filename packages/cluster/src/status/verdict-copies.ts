@@ -3,7 +3,7 @@ import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { CloneProgress } from '@proxpanel/contracts/cluster/script';
 import type { CopyFacts } from '@proxpanel/failover/health/facts';
 import { diskFullInMs } from '@proxpanel/failover/health/wal-fills-disk';
-import { judgeNode } from '../heartbeat/judge-nodes.ts';
+import { evaluateNode } from '../heartbeat/evaluate-nodes.ts';
 import { isolationReport } from '../observing/isolation-facts.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { lagSeenByMain, ownLag, receiverStreams, senderOf, cloneOf } from '../observing/observe-replication.ts';
@@ -36,7 +36,7 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
   const sender = positions === null ? null : senderOf(positions, peer.node_id);
   const streams = positions === null ? null : sender?.state === 'streaming' || sender?.state === 'catchup';
   const { silentMs, answers } = silenceOfPeer(context, peer.node_id);
-  const health = judgeNode(context, membership, rowOfPeer(peer));
+  const health = evaluateNode(context, membership, rowOfPeer(peer));
   const clone = cloneOf(positions, peer, membership);
   const lag = lagSeenByMain(context, positions, peer.node_id);
   // A server that was lost during its copy, or just after it, cannot say any more that the copy has ended.

@@ -21,8 +21,8 @@ import { receiverStreams } from '../observing/observe-replication.ts';
 import type { Fence } from '../ports/fence-schema.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { fenceFaultOf } from '../peers/fence-database.ts';
-import { judgeLeave } from '../membership/leave-cluster.ts';
-import { judgeOwnPromotion } from '../promotion/judge-promotion.ts';
+import { evaluateLeave } from '../membership/leave-cluster.ts';
+import { evaluateOwnPromotion } from '../promotion/evaluate-promotion.ts';
 import { readEnd } from '../peers/end-membership.ts';
 import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
 import type { StatusContext } from './context.ts';
@@ -54,7 +54,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
       start: commands.restart_redis,
     },
     restart,
-    ended: ended === null ? null : { ...ended, mayLeave: judgeLeave(membership).length === 0 },
+    ended: ended === null ? null : { ...ended, mayLeave: evaluateLeave(membership).length === 0 },
     ...backupFacts(context),
   };
   if (membership === null || configuredRole(membership) === 'standalone') {
@@ -260,7 +260,7 @@ function lossFacts(context: StatusContext, membership: Membership): MainLossFact
     heardAt: main.heardMs === null ? null : inFuture(context, -silentMs),
     takesOverAt: leftMs === null || obstacles.length > 0 ? null : inFuture(context, leftMs),
     blockers: [...blockers.filter((blocker) => !isSignOfLife(blocker)), ...obstacles],
-    forecast: judgeOwnPromotion(context).forecast,
+    forecast: evaluateOwnPromotion(context).forecast,
   };
 }
 

@@ -19,7 +19,7 @@ import { beginOperationWithoutWaiting, startOperation } from '../operations/oper
 import { PREPARED_FOR_MS, prepareForPromotion, undoPreparation } from './prepare-for-promotion.ts';
 import { probePeer, mainTakesWrites } from '../peers/probe-peers.ts';
 import { pullBeforeTakingOver } from '../parity/pull-uploads.ts';
-import { describeReplacedMain } from '../promotion/judge-promotion.ts';
+import { describeReplacedMain } from '../promotion/evaluate-promotion.ts';
 import { runPlan } from '../operations/run-plan.ts';
 import { recordContact } from '../state/peer-contact.ts';
 import { beginCandidacy, candidateRun } from './switchover-candidate.ts';
@@ -48,7 +48,7 @@ export async function acceptPrepare(
   callerNodeId: number | null,
 ): Promise<PrepareReply> {
   await requireOwnMain(context, body, callerNodeId);
-  const reasons = body.stage === 'take_over' ? await takeOver(context, body) : await judge(context, body);
+  const reasons = body.stage === 'take_over' ? await takeOver(context, body) : await evaluate(context, body);
   const replayed = context.memory.positions?.replayLsn ?? null;
   return { ready: reasons.length === 0, reasons, replay_lsn: replayed === null ? null : formatLsn(replayed) };
 }
@@ -78,8 +78,8 @@ export async function requireOwnMain(
   recordContact(context, callerNodeId);
 }
 
-async function judge(context: SwitchoverContext, body: PrepareBody): Promise<string[]> {
-  const reasons = await judgeCandidate(context);
+async function evaluate(context: SwitchoverContext, body: PrepareBody): Promise<string[]> {
+  const reasons = await evaluateCandidate(context);
   if (reasons.length > 0 || body.stage === 'rehearse') return reasons.map(({ sentence }) => sentence);
   await prepareForPromotion(context, body.operation_id);
   await pullBeforeTakingOver(context);
@@ -163,7 +163,10 @@ const PREFLIGHT_TIMEOUT_MS = 5_000;
  * Reads the state of the database and of WAL, and applies the rules of every planned promotion. If these rules allow the
  * promotion, also compares main's PostgreSQL limits and panel version with this server's.
  */
-export async function judgeCandidate(context: SwitchoverContext, ignored: readonly string[] = []): Promise<Reason[]> {
+export async function evaluateCandidate(
+  context: SwitchoverContext,
+  ignored: readonly string[] = [],
+): Promise<Reason[]> {
   await context.database.look();
   await observeReplication(context);
   const reasons = whatBlocksHere(context, 'planned').filter(({ code }) => !ignored.includes(code));

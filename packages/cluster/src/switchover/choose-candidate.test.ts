@@ -2,10 +2,10 @@ import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import { expect, test } from 'vitest';
 import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
 import { BOOT_MS, mainsPositions, seenByMain, senderOfNode } from '../testing/seen-cluster.ts';
-import { judgeSwitchover } from './choose-candidate.ts';
+import { evaluateSwitchover } from './choose-candidate.ts';
 
 const codesWith = (version: string) => {
-  const { blockers, warnings } = judgeSwitchover(seenByMain([{ version }]).context);
+  const { blockers, warnings } = evaluateSwitchover(seenByMain([{ version }]).context);
   return { blockers: blockers.map(({ code }) => code), warnings: warnings.map(({ code }) => code) };
 };
 
@@ -20,7 +20,7 @@ test('a candidate with another C library takes over only after the admin has rea
   const warningsWith = (version: string) => {
     const { context } = seenByMain([{ parity: factsOf(version) }]);
     context.memory.parity = factsOf('glibc 2.36');
-    return judgeSwitchover(context).warnings;
+    return evaluateSwitchover(context).warnings;
   };
   expect(warningsWith('glibc 2.36')).toEqual([]);
   expect(warningsWith('glibc 2.41')).toMatchObject([
@@ -40,23 +40,23 @@ function withLags(replayedLsns: readonly bigint[], endLsn = 1_000_000_000n) {
 
 test('the secondary with the least lag takes over, unless the admin chooses another one', () => {
   const { context } = withLags([999_000_000n, 999_999_999n, 999_999_000n]);
-  expect(judgeSwitchover(context).candidate?.node_id).toBe(3);
-  expect(judgeSwitchover(context, 4).candidate?.node_id).toBe(4);
+  expect(evaluateSwitchover(context).candidate?.node_id).toBe(3);
+  expect(evaluateSwitchover(context, 4).candidate?.node_id).toBe(4);
   const nobody = { candidate: null, warnings: [] };
-  expect(judgeSwitchover(context, 1)).toMatchObject({ ...nobody, blockers: [{ code: 'no_such_node' }] });
-  expect(judgeSwitchover(seenByMain([]).context)).toMatchObject({ ...nobody, blockers: [{ code: 'no_secondary' }] });
+  expect(evaluateSwitchover(context, 1)).toMatchObject({ ...nobody, blockers: [{ code: 'no_such_node' }] });
+  expect(evaluateSwitchover(seenByMain([]).context)).toMatchObject({ ...nobody, blockers: [{ code: 'no_secondary' }] });
   const secondary = seenByMain([{}], { main_node_id: 2 });
-  expect(judgeSwitchover(secondary.context)).toMatchObject({ ...nobody, blockers: [{ code: 'not_main' }] });
+  expect(evaluateSwitchover(secondary.context)).toMatchObject({ ...nobody, blockers: [{ code: 'not_main' }] });
   // A secondary without a WAL sender comes last.
   const positions = mainsPositions({ currentLsn: 1_000_000_000n, senders: [senderOfNode(3, { replayLsn: 1n })] });
   context.memory.positions = positions;
-  expect(judgeSwitchover(context).candidate?.node_id).toBe(3);
+  expect(evaluateSwitchover(context).candidate?.node_id).toBe(3);
 });
 
 test('safety.md#limits: a candidate that is too far behind would keep everybody from writing', () => {
   const end = 1_000_000_000n;
   const codesAt = (lagBytes: number) => {
-    const { blockers } = judgeSwitchover(withLags([end - BigInt(lagBytes)], end).context);
+    const { blockers } = evaluateSwitchover(withLags([end - BigInt(lagBytes)], end).context);
     return blockers.map(({ code }) => code);
   };
   expect([codesAt(MAX_LAG_BYTES), codesAt(MAX_LAG_BYTES + 1)]).toEqual([[], ['lag']]);
@@ -70,7 +70,7 @@ test('an admin who would stop writes for more than 5 s is told before', () => {
       { lsn: 1_000n, atMs: BOOT_MS - 100_000 },
       { lsn: 1_001n, atMs: BOOT_MS - seconds * 1_000 },
     ];
-    return judgeSwitchover(context).warnings;
+    return evaluateSwitchover(context).warnings;
   };
   expect(warningsAt(5)).toEqual([]);
   expect(warningsAt(6)).toMatchObject([{ code: 'lag_over_5_s', sentence: expect.stringContaining('6 s') as string }]);
@@ -134,13 +134,13 @@ test.each<[string, string[], (context: Seen) => unknown]>([
 ])('a planned change is refused if %s', (_, codes, change) => {
   const { context } = seenByMain();
   change(context);
-  expect(judgeSwitchover(context).blockers.map(({ code }) => code)).toEqual(codes);
+  expect(evaluateSwitchover(context).blockers.map(({ code }) => code)).toEqual(codes);
 });
 
 test('safety.md#grant: a change that is not settled yet forbids another one, and a settled one does not', () => {
   const codesWith = (change: object) => {
     const { context } = seenByMain([{}], { handover: { ...handover, ...change } });
-    return judgeSwitchover(context).blockers.map(({ code }) => code);
+    return evaluateSwitchover(context).blockers.map(({ code }) => code);
   };
   expect(codesWith({})).toEqual(['handover_open']);
   expect(codesWith({ side: 'candidate', state: 'discarded' })).toEqual([]);
@@ -150,15 +150,15 @@ test('main believes what its candidate says of itself, but for streaming and lag
   const says = (code: string) => ({ code, sentence: 'Its disk is full.' });
   const planned = ['not_streaming', 'disk_full', 'lag'].map(says);
   const { context } = seenByMain([{ blocks: { automatic: [], hand_over: [], planned } }]);
-  const { blockers } = judgeSwitchover(context);
+  const { blockers } = evaluateSwitchover(context);
   expect(blockers).toMatchObject([{ code: 'disk_full', sentence: '"Node 2" says: Its disk is full.' }]);
   const older = seenByMain([{ blocks: undefined }]);
-  expect(judgeSwitchover(older.context).blockers).toEqual([]);
+  expect(evaluateSwitchover(older.context).blockers).toEqual([]);
 });
 
 test('the admin reads which versions do not fit, and why a candidate does not answer', () => {
   const { context } = seenByMain([{ version: '2.0.0' }]);
-  const why = () => judgeSwitchover(context).blockers[0]?.sentence;
+  const why = () => evaluateSwitchover(context).blockers[0]?.sentence;
   expect(why()).toBe('"Node 2" has version 2.0.0, this server 1.0.0.');
   Object.assign(context.memory.probes.get(2) ?? {}, { lastFailure: 'Its certificate has expired.' });
   expect(why()).toContain('Its certificate has expired.');

@@ -17,7 +17,7 @@ import { lagSeenByMain, senderOf } from '../observing/observe-replication.ts';
 /** If the candidate's lag is longer, the admin has to type the candidate's name (docs/failover.md#at-3-am). */
 const WARN_LAG_SECONDS = 5;
 
-export interface SwitchoverJudgement {
+export interface SwitchoverEvaluation {
   readonly candidate: Peer | null;
   readonly blockers: readonly Reason[];
   /** There are blockers, and all come from the candidate's status, which is as old as its last poll of PostgreSQL. */
@@ -27,11 +27,11 @@ export interface SwitchoverJudgement {
 }
 
 /**
- * Judges a planned change of main.
+ * Evaluates a planned change of main.
  *
  * @param nodeId the secondary that the admin has chosen. If undefined, main takes the secondary with the least lag.
  */
-export function judgeSwitchover(context: SwitchoverContext, nodeId?: number): SwitchoverJudgement {
+export function evaluateSwitchover(context: SwitchoverContext, nodeId?: number): SwitchoverEvaluation {
   const { membership } = context.nodeFile.get();
   // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') {
@@ -50,7 +50,7 @@ export function judgeSwitchover(context: SwitchoverContext, nodeId?: number): Sw
   return { candidate, blockers, mayBeStale, warnings: warningsOf(context, candidate) };
 }
 
-function refuse(code: string, why: Sentence): SwitchoverJudgement {
+function refuse(code: string, why: Sentence): SwitchoverEvaluation {
   return { candidate: null, blockers: [{ code, ...why }], mayBeStale: false, warnings: [] };
 }
 

@@ -19,7 +19,7 @@ export async function rehearseSwitchover(
 ): Promise<RehearseReply> {
   const begunMs = context.clock.steadyMs();
   const way = wayToShut(context);
-  const { judgement, shutdown, candidateReasons, blockers } = await checkSwitchover(context, {
+  const { evaluation, shutdown, candidateReasons, blockers } = await checkSwitchover(context, {
     nodeId: undefined,
     actor,
     reason: null,
@@ -29,9 +29,9 @@ export async function rehearseSwitchover(
     if (problems.length === 0) checks.push({ name, ok: true, warning: false, ...inFields('detail', fine) });
     for (const problem of problems) checks.push({ name, ok: false, warning: false, ...inFields('detail', problem) });
   };
-  const name = judgement.candidate?.display_name ?? '';
-  add('state', judgement.blockers, say('"{name}" follows main and could take over.', { name }));
-  for (const warning of judgement.warnings)
+  const name = evaluation.candidate?.display_name ?? '';
+  add('state', evaluation.blockers, say('"{name}" follows main and could take over.', { name }));
+  for (const warning of evaluation.warnings)
     checks.push({ name: 'lag', ok: true, warning: true, ...inFields('detail', warning) });
   if (shutdown !== null) {
     add('settings', shutdown.refusals, say("Main's PostgreSQL can be shut and made a standby."));

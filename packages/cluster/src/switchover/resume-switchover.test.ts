@@ -25,7 +25,7 @@ function operationOf(state: Operation['state'], phases: readonly string[]): Oper
   };
 }
 
-async function judge(operations: readonly Operation[]): Promise<boolean> {
+async function evaluate(operations: readonly Operation[]): Promise<boolean> {
   // node.json of an old main that knows the new main: it has no handover any more, and names the other server as main.
   const membership = membershipOf({ main_node_id: 2, peers: [peerOf(1), peerOf(2)] });
   await using temporary = await temporaryNodeFile(membership);
@@ -39,13 +39,13 @@ const read = () => Promise.reject(new Error('not asked for here'));
 const mainsHalf = ['shut_database', 'await_grant', 'await_new_main', 'follow_new_main'];
 
 test('an old main that was cut off before it started its database again goes on though nothing answers', async () => {
-  expect(await judge([operationOf('running', mainsHalf)])).toBe(true);
+  expect(await evaluate([operationOf('running', mainsHalf)])).toBe(true);
 });
 
 test('a database that is away for another reason is waited for', async () => {
-  expect(await judge([])).toBe(false);
-  expect(await judge([operationOf('completed', mainsHalf)])).toBe(false);
-  expect(await judge([operationOf('running', ['ask_grant', 'promote_database'])])).toBe(false);
+  expect(await evaluate([])).toBe(false);
+  expect(await evaluate([operationOf('completed', mainsHalf)])).toBe(false);
+  expect(await evaluate([operationOf('running', ['ask_grant', 'promote_database'])])).toBe(false);
 });
 
 test.each([

@@ -10,9 +10,9 @@ import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { askToPrepare } from './ask-candidate.ts';
-import { judgeSwitchover, type SwitchoverJudgement } from './choose-candidate.ts';
+import { evaluateSwitchover, type SwitchoverEvaluation } from './choose-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
-import { judgeStop } from '../promotion/shut-database.ts';
+import { evaluateStop } from '../promotion/shut-database.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { beginOperation, requireNoOperation, startOperation } from '../operations/operation-record.ts';
 import type { ShutdownChecks } from '../ports/postgres-ports.ts';
@@ -27,7 +27,7 @@ const PROBE_LIMIT_MS = 4_000;
 const REHEARSE_TIMEOUT_MS = 15_000;
 
 export interface SwitchoverChecks {
-  readonly judgement: SwitchoverJudgement;
+  readonly evaluation: SwitchoverEvaluation;
   /** Null if other reasons already forbid the change: then PostgreSQL is not checked. */
   readonly shutdown: ShutdownChecks | null;
   readonly candidateReasons: readonly string[] | null;
@@ -45,29 +45,32 @@ export async function checkSwitchover(
   context: SwitchoverContext,
   request: SwitchoverRequest,
 ): Promise<SwitchoverChecks> {
-  let judgement = await probeAndJudge(context, request);
-  if (judgement.candidate !== null && judgement.mayBeStale) {
+  let evaluation = await probeAndEvaluate(context, request);
+  if (evaluation.candidate !== null && evaluation.mayBeStale) {
     // A rehearsal makes the candidate poll now. Its reply has no codes, so read them from its next status.
-    await askToRehearse(context, request, judgement.candidate.node_id, PROBE_LIMIT_MS);
-    judgement = await probeAndJudge(context, request);
+    await askToRehearse(context, request, evaluation.candidate.node_id, PROBE_LIMIT_MS);
+    evaluation = await probeAndEvaluate(context, request);
   }
   // Equivalent mutant (ConditionalExpression 3): Without a candidate, there is always a blocker. The code is there for
   // the compiler.
-  if (judgement.candidate === null || judgement.blockers.length > 0) {
-    return { judgement, shutdown: null, candidateReasons: null, blockers: judgement.blockers };
+  if (evaluation.candidate === null || evaluation.blockers.length > 0) {
+    return { evaluation, shutdown: null, candidateReasons: null, blockers: evaluation.blockers };
   }
   const [shutdown, candidateReasons] = await Promise.all([
     checkForShutdown(context),
-    askToRehearse(context, request, judgement.candidate.node_id, REHEARSE_TIMEOUT_MS),
+    askToRehearse(context, request, evaluation.candidate.node_id, REHEARSE_TIMEOUT_MS),
   ]);
   const said = candidateReasons.map((sentence) => ({ code: 'candidate_not_ready', sentence }));
-  return { judgement, shutdown, candidateReasons, blockers: [...shutdown.refusals, ...said] };
+  return { evaluation, shutdown, candidateReasons, blockers: [...shutdown.refusals, ...said] };
 }
 
-async function probeAndJudge(context: SwitchoverContext, { nodeId }: SwitchoverRequest): Promise<SwitchoverJudgement> {
+async function probeAndEvaluate(
+  context: SwitchoverContext,
+  { nodeId }: SwitchoverRequest,
+): Promise<SwitchoverEvaluation> {
   await Promise.all([context.database.look(), probePeers(context, context.clock.timeout(PROBE_LIMIT_MS))]);
   await observeReplication(context);
-  return judgeSwitchover(context, nodeId);
+  return evaluateSwitchover(context, nodeId);
 }
 
 /** Returns the candidate's reasons against the change. */
@@ -92,7 +95,7 @@ function askToRehearse(
 export async function checkForShutdown(context: SwitchoverContext): Promise<ShutdownChecks> {
   const checks = await context.replication.checkForShutdown();
   if (wayToShut(context) === 'demote') return checks;
-  const ofStop = judgeStop(checks.hindrances);
+  const ofStop = evaluateStop(checks.hindrances);
   return {
     ...checks,
     refusals: [...checks.refusals, ...ofStop.refusals],
@@ -122,16 +125,16 @@ export async function switchOver(
 ): Promise<Operation> {
   requireNoOperation(context);
   const request = { nodeId: body.node_id, actor, reason: body.reason ?? null };
-  const { judgement, blockers } = await checkSwitchover(context, request);
+  const { evaluation, blockers } = await checkSwitchover(context, request);
   const [blocker] = blockers;
-  const { candidate } = judgement;
+  const { candidate } = evaluation;
   if (blocker !== undefined) throw new Fault('BLOCKED', blocker.sentence, { reasons: [...blockers] });
   // Equivalent mutant (CallExpression 1, ConditionalExpression 2): Without a candidate, there is always a blocker. The
   // code is there for the compiler.
   if (candidate === null) throw new Fault('BLOCKED', 'There is no other server that could become main.');
-  if (judgement.warnings.length > 0 && !isSameName(body.confirm, candidate.display_name)) {
+  if (evaluation.warnings.length > 0 && !isSameName(body.confirm, candidate.display_name)) {
     const sentence = `Type the name of the candidate, "${candidate.display_name}", to promote it although a check warns.`;
-    throw new Fault('CONFIRMATION_NEEDED', sentence, { reasons: [...judgement.warnings], field: 'confirm' });
+    throw new Fault('CONFIRMATION_NEEDED', sentence, { reasons: [...evaluation.warnings], field: 'confirm' });
   }
   const plan: SwitchoverPlan = { candidateNodeId: candidate.node_id, way: wayToShut(context) };
   const begin = async (): Promise<Operation> => {

@@ -18,7 +18,7 @@ import { probePeers } from '../peers/probe-peers.ts';
 import { promoteAndSave } from '../promotion/promote-database.ts';
 import { recordPromotion as recordAnyPromotion } from '../promotion/record-promotion.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
-import { judgeLostWal } from '../promotion/returned-main.ts';
+import { evaluateLostWal } from '../promotion/returned-main.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { RunStep, StepTable } from '../operations/run-plan.ts';
 
@@ -61,7 +61,7 @@ const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, si
   // says that this server is main.
   if (!mayGoBack) return { detail: say('No other server says whether this one is still main.'), skipped: true };
   // If main's machine lost power, another server may hold writes that are missing here.
-  const returned = judgeLostWal(context);
+  const returned = evaluateLostWal(context);
   if (returned.state !== 'whole') return { detail: returned.why, skipped: true };
   if (!(await mayWrite(context)))
     return { detail: say('The lease is not this server’s now; it waits.'), skipped: true };

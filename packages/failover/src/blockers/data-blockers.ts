@@ -81,7 +81,7 @@ function isSynchronous({ arbiter, self }: CandidateView): boolean {
 }
 
 /**
- * Judges whether this server has enough of main's writes (docs/safety.md#fresh). null: the observation has no facts about the
+ * Evaluates whether this server has enough of main's writes (docs/safety.md#fresh). null: the observation has no facts about the
  * end of main's WAL, or `acknowledgedWal` tells it better.
  */
 function freshnessOf(view: CandidateView): Freshness | null {

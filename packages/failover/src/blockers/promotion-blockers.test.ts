@@ -56,10 +56,10 @@ test('main’s machine refuses all calls, and nothing is lost: one click, no nam
 test('safety.md#two-servers-alone: a silent main may only be cut off, so main’s name is asked', () => {
   const silent: PromotionFacts = { ...mainDead, mainContact: 'silent' };
   for (const mainAnsweredAgeMs of [300_000, 20_000, null]) {
-    const judgement = evaluatePromotion({ ...silent, mainAnsweredAgeMs, ...livelySigns() });
-    expect(judgement.blockers).toEqual([]);
-    expect(judgement.warnings.map(({ code }) => code)).toEqual(['main_silent']);
-    expect(judgement.nameToType).toBe('main');
+    const evaluation = evaluatePromotion({ ...silent, mainAnsweredAgeMs, ...livelySigns() });
+    expect(evaluation.blockers).toEqual([]);
+    expect(evaluation.warnings.map(({ code }) => code)).toEqual(['main_silent']);
+    expect(evaluation.nameToType).toBe('main');
   }
   // Another warning does not change whose name it is.
   expect(evaluatePromotion({ ...silent, lossForecast: someLoss }).nameToType).toBe('main');
@@ -73,10 +73,10 @@ test('safety.md#two-servers-alone: an arbiter can tell a dead main from a cut li
 });
 
 test('main answers: the name is asked, for this one reason', () => {
-  const judgement = evaluatePromotion(mainAlive);
-  expect(judgement.blockers).toEqual([]);
-  expect(judgement.nameToType).toBe('candidate');
-  expect(judgement.warnings).toMatchObject([
+  const evaluation = evaluatePromotion(mainAlive);
+  expect(evaluation.blockers).toEqual([]);
+  expect(evaluation.nameToType).toBe('candidate');
+  expect(evaluation.warnings).toMatchObject([
     { code: 'main_answers', sentence: 'Main answered 1 s ago: if it is alive, there would be two mains.' },
   ]);
 });
@@ -94,10 +94,10 @@ test('main answered just within offline_after_ms, and just not', () => {
 
 test('safety.md#standings: one that is not proved goes on by its typed name where nobody takes writes, and never beside a main', () => {
   for (const standing of ['unproved', 'diverged'] as const) {
-    const judgement = evaluatePromotion({ ...mainDead, standing });
-    expect(judgement.blockers).toEqual([]);
-    expect(judgement.nameToType).toBe('candidate');
-    expect(judgement.warnings.map(({ code }) => code)).toEqual([`node_${standing}`]);
+    const evaluation = evaluatePromotion({ ...mainDead, standing });
+    expect(evaluation.blockers).toEqual([]);
+    expect(evaluation.nameToType).toBe('candidate');
+    expect(evaluation.warnings.map(({ code }) => code)).toEqual([`node_${standing}`]);
     const beside = evaluatePromotion({ ...mainAlive, standing, mainTakesWrites: true });
     expect(beside.blockers.map(({ code }) => code)).toEqual(['main_takes_writes']);
   }
@@ -144,9 +144,9 @@ function livelySigns(): Partial<PromotionFacts> {
 }
 
 test.each(WARNED_ALWAYS)('%s warns and asks the name, though main is dead', (code, facts) => {
-  const judgement = evaluatePromotion({ ...mainDead, ...facts });
-  expect(judgement.warnings.map((warning) => warning.code)).toEqual([code]);
-  expect(judgement.nameToType).toBe('candidate');
+  const evaluation = evaluatePromotion({ ...mainDead, ...facts });
+  expect(evaluation.warnings.map((warning) => warning.code)).toEqual([code]);
+  expect(evaluation.nameToType).toBe('candidate');
 });
 
 test('a replay that runs is no warning, and one that the promotion cannot repair is a blocker instead', () => {
@@ -158,10 +158,10 @@ test('a main that may be alive always asks for the name', () => {
   fc.assert(
     fc.property(fc.option(fc.nat({ max: 300_000 })), fc.boolean(), (mainAnsweredAgeMs, refuses) => {
       const mainContact = refuses ? 'refuses' : 'silent';
-      const judgement = evaluatePromotion({ ...mainDead, mainAnsweredAgeMs, mainContact });
-      for (const { sentence } of judgement.warnings) expect(sentence).toMatch(/^[A-Z].*\.$/);
+      const evaluation = evaluatePromotion({ ...mainDead, mainAnsweredAgeMs, mainContact });
+      for (const { sentence } of evaluation.warnings) expect(sentence).toMatch(/^[A-Z].*\.$/);
       const wasAlive = mainAnsweredAgeMs === null || mainAnsweredAgeMs < 120_000;
-      expect(judgement.nameToType !== null).toBe(wasAlive || !refuses);
+      expect(evaluation.nameToType !== null).toBe(wasAlive || !refuses);
     }),
   );
 });

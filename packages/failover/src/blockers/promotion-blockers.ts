@@ -68,7 +68,7 @@ export interface PromotionFacts extends Omit<IndicatorFacts, 'secondaryInRecover
   readonly replay?: ReplayFacts | null;
 }
 
-export interface PromotionJudgement {
+export interface PromotionEvaluation {
   /** If this list is not empty, the server refuses the promotion. The page disables its button and shows these sentences. */
   readonly blockers: readonly Reason[];
   readonly warnings: readonly Reason<PromotionWarningCode>[];
@@ -80,7 +80,7 @@ export interface PromotionJudgement {
 }
 
 /**
- * Judges whether an admin may promote this secondary in an emergency, and lists the warnings that the admin must see first
+ * Evaluates whether an admin may promote this secondary in an emergency, and lists the warnings that the admin must see first
  * (docs/api.md#one-button-one-confirmation, docs/failover.md).
  *
  * Some facts can come only from a living main: heartbeats, the state of its slot, and the lag. After main has been silent
@@ -88,7 +88,7 @@ export interface PromotionJudgement {
  * further warning. The loss forecast covers the same risk. If missing facts caused warnings, every emergency would have
  * warnings, and admins would type the name without thinking.
  */
-export function evaluatePromotion(facts: PromotionFacts): PromotionJudgement {
+export function evaluatePromotion(facts: PromotionFacts): PromotionEvaluation {
   const warnings = [
     ...warnOfMain(facts),
     ...warnOfIndicators(facts),
@@ -105,7 +105,7 @@ export function evaluatePromotion(facts: PromotionFacts): PromotionJudgement {
  * If main may only be cut off, the admin must type main's name: it is main that must be off. For any other warning it is the
  * name of the candidate.
  */
-function nameToType(facts: PromotionFacts, warnings: readonly Reason[]): PromotionJudgement['nameToType'] {
+function nameToType(facts: PromotionFacts, warnings: readonly Reason[]): PromotionEvaluation['nameToType'] {
   if (mainMayBeCutOff(facts)) return 'main';
   return warnings.length > 0 ? 'candidate' : null;
 }

@@ -27,7 +27,7 @@ type Known = Omit<Observation, 'wallMs'> & { readonly memory: Pick<Memory, 'ownL
 const whole: ReturnedMain = { state: 'whole' };
 
 /**
- * Judges whether main lost WAL that another server still has. It compares only complete records: a secondary may have
+ * Evaluates whether main lost WAL that another server still has. It compares only complete records: a secondary may have
  * received half of a record, which is useless.
  */
 export function evaluateReturnedMain(view: Known): ReturnedMain {

@@ -3,14 +3,14 @@
  * its facts, so they never contradict the headline of the page.
  */
 import type { Answer, Finding, VerdictParams } from '@proxpanel/contracts/health/verdict';
-import type { Judged, Reply } from './answer.ts';
+import type { Evaluated, Reply } from './answer.ts';
 import { whoDecides, withoutWrites } from './takeover-answers.ts';
 import { inFields, inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
 import { goodCopy } from './secondary-rules.ts';
 import { consequenceOf } from './rule.ts';
 
-const ANSWERS: Readonly<Record<Answer['question'], (judged: Judged) => Reply>> = {
+const ANSWERS: Readonly<Record<Answer['question'], (evaluated: Evaluated) => Reply>> = {
   data_lost: canDataBeLost,
   two_writers: canTwoWrite,
   without_writes: withoutWrites,
@@ -22,9 +22,9 @@ const ANSWERS: Readonly<Record<Answer['question'], (judged: Judged) => Reply>> =
 export function answerQuestions(facts: VerdictFacts, verdict: Finding & { also: readonly Finding[] }): Answer[] {
   // A standalone server is in no cluster, so the questions do not apply to it.
   if (facts.role === 'standalone') return [];
-  const judged = { facts, findings: [verdict, ...verdict.also] };
+  const evaluated = { facts, findings: [verdict, ...verdict.also] };
   const questions = Object.keys(ANSWERS) as Answer['question'][];
-  return questions.map((question) => answerOf(question, ANSWERS[question](judged)));
+  return questions.map((question) => answerOf(question, ANSWERS[question](evaluated)));
 }
 
 function answerOf(question: Answer['question'], { code, params, answer, reason }: Reply): Answer {
@@ -35,8 +35,8 @@ function reply(code: string, params: VerdictParams, answer: Phrase, reason: Phra
   return { code, params, answer, reason };
 }
 
-function canDataBeLost(judged: Judged): Reply {
-  const { facts, findings } = judged;
+function canDataBeLost(evaluated: Evaluated): Reply {
+  const { facts, findings } = evaluated;
   const { self, main, loss, copies, durability } = facts;
   const has = (code: string) => findings.some((finding) => finding.code === code);
   if (has('starting')) {
@@ -70,11 +70,11 @@ function canDataBeLost(judged: Judged): Reply {
     });
     return reply('not_copied', { main, others }, say('Yes, what {main} writes now', { main }), reason);
   }
-  return dataOnItsWay(judged);
+  return dataOnItsWay(evaluated);
 }
 
 /** Answers for a cluster in which a second server receives what main writes. */
-function dataOnItsWay({ facts, findings }: Judged): Reply {
+function dataOnItsWay({ facts, findings }: Evaluated): Reply {
   const { main, durability, takeOver } = facts;
   const behind = findings.find(({ code }) => code === 'behind');
   const copy = goodCopy(facts);
@@ -111,7 +111,7 @@ function sayLagNow(other: string, lagSeconds: number): Phrase {
     : say('{other} is {lag_ms} behind now.', { other, lag_ms: lagSeconds * 1_000 });
 }
 
-function canTwoWrite({ facts, findings }: Judged): Reply {
+function canTwoWrite({ facts, findings }: Evaluated): Reply {
   const { self, main, copies, arbiter, takeOver } = facts;
   const find = (code: string) => findings.find((finding) => finding.code === code);
   const outside = find('promoted_outside');
@@ -163,7 +163,7 @@ function canTwoWriteWithArbiter({ main, self, arbiter }: VerdictFacts): Reply {
   return reply('lease', {}, say('No'), say('The arbiter gives the right to write to one server at a time.'));
 }
 
-function whatIsNotCovered({ facts: { arbiter, durability } }: Judged): Reply {
+function whatIsNotCovered({ facts: { arbiter, durability } }: Evaluated): Reply {
   const mistakes = say('What is deleted on one server is deleted on all: keep backups.');
   // A paused machine does not notice that its lease has ended (docs/arbiter.md).
   const frozen =

@@ -12,7 +12,7 @@ export interface Reply {
 }
 
 /** What the answers are made from: the facts of the verdict, and what the verdict has found in them. */
-export interface Judged {
+export interface Evaluated {
   readonly facts: VerdictFacts;
   /** The headline of the verdict, and then its other findings. */
   readonly findings: readonly Finding[];

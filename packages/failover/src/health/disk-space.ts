@@ -1,4 +1,4 @@
-/** Judges how full the disks of a server are. A full disk ends PostgreSQL, and the panel can write nothing down. */
+/** Evaluates how full the disks of a server are. A full disk ends PostgreSQL, and the panel can write nothing down. */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 /** `data` and `wal` are PostgreSQL's. `state`: the panel's own files (STATE_DIR). */

@@ -6,7 +6,7 @@ import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
 import type { ReadinessFacts } from './readiness.ts';
 
 /**
- * What one server knows when it judges the cluster. The panel builds it from its last tick: the observation, the decision
+ * What one server knows when it evaluates the cluster. The panel builds it from its last tick: the observation, the decision
  * and the blockers. Instants are ISO 8601, because people read them. null: not known.
  */
 export interface VerdictFacts {

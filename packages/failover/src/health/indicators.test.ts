@@ -12,7 +12,7 @@ const good: IndicatorFacts = {
   secondaryVersion: '1.0.0',
 };
 
-function judge(facts: Partial<IndicatorFacts>): Map<IndicatorName, boolean | null> {
+function evaluate(facts: Partial<IndicatorFacts>): Map<IndicatorName, boolean | null> {
   return new Map(readinessIndicators({ ...good, ...facts }).map(({ name, ok }) => [name, ok]));
 }
 
@@ -30,8 +30,8 @@ test('all six are there, in the order of the runbook, and good', () => {
 });
 
 test('a heartbeat is late after the time that the admin has set', () => {
-  expect(judge({ lateAfterMs: 5_000 }).get('secondary_heartbeat')).toBe(false);
-  expect(judge({ lateAfterMs: 5_000 }).get('main_heartbeat')).toBe(true);
+  expect(evaluate({ lateAfterMs: 5_000 }).get('secondary_heartbeat')).toBe(false);
+  expect(evaluate({ lateAfterMs: 5_000 }).get('main_heartbeat')).toBe(true);
 });
 
 const OFF: readonly [name: IndicatorName, facts: Partial<IndicatorFacts>, ok: boolean | null][] = [
@@ -51,10 +51,10 @@ const OFF: readonly [name: IndicatorName, facts: Partial<IndicatorFacts>, ok: bo
 ];
 
 test.each(OFF)('%s, and no other, is off with %j', (name, facts, ok) => {
-  const judged = judge(facts);
-  expect(judged.get(name)).toBe(ok);
-  judged.delete(name);
-  expect([...judged.values()]).toEqual(Array.from({ length: 5 }, () => true));
+  const evaluated = evaluate(facts);
+  expect(evaluated.get(name)).toBe(ok);
+  evaluated.delete(name);
+  expect([...evaluated.values()]).toEqual(Array.from({ length: 5 }, () => true));
 });
 
 test.each<[IndicatorName, Partial<IndicatorFacts>, string]>([

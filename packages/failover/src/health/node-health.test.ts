@@ -102,11 +102,11 @@ test('online is said only with flowing WAL, an answered probe, and a young heart
   );
 });
 
-test('judging again with the judged status changes nothing', () => {
+test('evaluating again with the evaluated status changes nothing', () => {
   fc.assert(
     fc.property(anyFacts, (facts) => {
       const { status } = evaluateNodeHealth(facts);
-      // An earlier main called the node offline, although its heartbeat was young. Then the first judgement corrects that.
+      // An earlier main called the node offline, although its heartbeat was young. Then the first evaluation corrects that.
       fc.pre(facts.storedStatus !== 'offline' || status !== 'late');
       expect(evaluateNodeHealth({ ...facts, storedStatus: status }).status).toBe(status);
     }),

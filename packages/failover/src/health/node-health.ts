@@ -163,7 +163,7 @@ const ROWS: readonly Row[] = [
 ];
 
 /**
- * Judges the status of a secondary from main's point of view (docs/glossary.md#failure-detection). "Late" and "offline" depend on
+ * Evaluates the status of a secondary from main's point of view (docs/glossary.md#failure-detection). "Late" and "offline" depend on
  * the age of the last heartbeat. "Unreachable" means one failed probe. "Online" needs a recent heartbeat and flowing WAL.
  */
 export function evaluateNodeHealth(facts: NodeHealthFacts): NodeHealth {

@@ -33,7 +33,7 @@ describe('who could take over', () => {
     ['one is behind, the other is good', mainFacts(copies({ lagSeconds: 9 }, {})), { code: 'protected' }],
     ['it is behind by the limit', mainFacts(copies({ lagSeconds: 5 })), { code: 'protected' }],
     ['it is behind by more', mainFacts(copies({ lagSeconds: 5.1 })), { code: 'behind' }],
-    ['a secondary does not judge this', secondaryFacts({ ...off, ...copies(silent) }), { code: 'auto_off' }],
+    ['a secondary does not evaluate this', secondaryFacts({ ...off, ...copies(silent) }), { code: 'auto_off' }],
     [
       'one catches up, the other is good',
       mainFacts(copies({ isCatchingUp: true, lagSeconds: null }, {})),

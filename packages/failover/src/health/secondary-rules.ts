@@ -43,7 +43,7 @@ function onlyCopyThatIs(facts: VerdictFacts, trouble: Trouble): CopyFacts | unde
 }
 
 /**
- * Only on main: if every copy is silent or has diverged, returns the first copy with this trouble. A secondary cannot judge
+ * Only on main: if every copy is silent or has diverged, returns the first copy with this trouble. A secondary cannot evaluate
  * this, because it knows only its own copy.
  */
 export function awayForAll(facts: VerdictFacts, trouble: 'diverged' | 'silent'): CopyFacts | undefined {

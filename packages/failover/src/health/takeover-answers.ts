@@ -1,6 +1,6 @@
 /** Two answers of the page Protection: for how long nobody writes if main is lost, and who decides about a new main. */
 import type { Finding, VerdictParams } from '@proxpanel/contracts/health/verdict';
-import type { Judged, Reply } from './answer.ts';
+import type { Evaluated, Reply } from './answer.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
 import { consequenceOf } from './rule.ts';
@@ -111,7 +111,7 @@ const OF_A_COPY: ReadonlySet<string> = new Set([
   ...['behind', 'no_wal', 'catching_up'],
 ]);
 
-function takeOverOf({ facts, findings }: Judged): Both & Pick<Reply, 'code' | 'params'> {
+function takeOverOf({ facts, findings }: Evaluated): Both & Pick<Reply, 'code' | 'params'> {
   for (const finding of findings) {
     const telling = NOW[finding.code];
     if (telling !== undefined) return { code: finding.code, params: finding.params, ...telling(finding, facts) };
@@ -144,20 +144,20 @@ function takeOverOf({ facts, findings }: Judged): Both & Pick<Reply, 'code' | 'p
   };
 }
 
-export function withoutWrites(judged: Judged): Reply {
+export function withoutWrites(evaluated: Evaluated): Reply {
   const {
     code,
     params,
     withoutWrites: [answer, reason],
-  } = takeOverOf(judged);
+  } = takeOverOf(evaluated);
   return { code, params, answer, reason };
 }
 
-export function whoDecides(judged: Judged): Reply {
+export function whoDecides(evaluated: Evaluated): Reply {
   const {
     code,
     params,
     whoDecides: [answer, reason],
-  } = takeOverOf(judged);
+  } = takeOverOf(evaluated);
   return { code, params, answer, reason };
 }

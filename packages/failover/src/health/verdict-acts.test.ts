@@ -6,7 +6,7 @@ import { AT, copyFacts, lossFacts, mainFacts, secondaryFacts } from '../testing/
 import type { StandingFacts, VerdictFacts } from './facts.ts';
 import { evaluateVerdict } from './verdict.ts';
 
-const judge = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
+const evaluate = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
 const standing = (changes: Partial<StandingFacts>) => ({ standing: { ...mainFacts().standing, ...changes } });
 
 test('a command stands in no sentence: it is the next act', () => {
@@ -24,7 +24,7 @@ test('a command stands in no sentence: it is the next act', () => {
     mainFacts({ redis: { isDown: false, alert: inTurn(say('Redis has lost its data.'), run) } }),
     mainFacts({ role: 'standalone', copies: [], ended }),
   ]) {
-    const { code, sentence, consequence, params, act } = judge(facts);
+    const { code, sentence, consequence, params, act } = evaluate(facts);
     expect([act?.code, params['command']], code).toEqual(['copy_command', command]);
     expect(`${sentence} ${consequence}`, code).not.toMatch(/psql|[Rr]un/);
   }
@@ -32,7 +32,7 @@ test('a command stands in no sentence: it is the next act', () => {
 
 test('an act that is better than the command of an admin stays', () => {
   const reason = inTurn(say('karim shut the writes.'), say('Run: {command}', { command: 'proxpanel-cluster promote' }));
-  const verdict = judge(mainFacts(standing({ fence: { at: AT, kind: 'ordered', reason } })));
+  const verdict = evaluate(mainFacts(standing({ fence: { at: AT, kind: 'ordered', reason } })));
   expect([verdict.act?.code, verdict.consequence]).toEqual(['claim_main', 'karim shut the writes.']);
 });
 
@@ -42,7 +42,7 @@ test.each([
   [null, 'act_now', 'promote', /But Beirut DC1 is not heard now\./],
 ] as const)('a main that was replaced, and its successor takes writes: %s', (mainTakesWrites, level, act, says) => {
   const fence = { at: AT, kind: 'superseded', reason: 'Superseded.' } as const;
-  const verdict = judge(secondaryFacts({ ...standing({ fence }), mainTakesWrites }));
+  const verdict = evaluate(secondaryFacts({ ...standing({ fence }), mainTakesWrites }));
   expect([verdict.code, verdict.level, verdict.act?.code]).toEqual(['fenced', level, act]);
   expect(verdict.sentence).toMatch(says);
 });
@@ -57,7 +57,9 @@ test.each([
 ] as const)(
   '%s: a server that had removed its new main is told to leave, and not to take over',
   (code, changes, first) => {
-    const verdict = judge(secondaryFacts({ ...standing({ ...changes, isMainRemoved: true }), mainTakesWrites: null }));
+    const verdict = evaluate(
+      secondaryFacts({ ...standing({ ...changes, isMainRemoved: true }), mainTakesWrites: null }),
+    );
     expect(verdict).toMatchObject({
       code,
       level: 'act_now',
@@ -70,7 +72,7 @@ test.each([
 );
 
 test('a member that missed the join of the new main is told to join again', () => {
-  expect(judge(secondaryFacts({ ...standing({ isMainUnknown: true }), mainTakesWrites: null }))).toMatchObject({
+  expect(evaluate(secondaryFacts({ ...standing({ isMainUnknown: true }), mainTakesWrites: null }))).toMatchObject({
     code: 'fenced',
     act: { code: 'leave' },
     sentence: 'Tripoli DC2 cannot follow the new main, which joined while Tripoli DC2 was away.',
@@ -81,7 +83,7 @@ test('where the writes could not be stopped, the verdict says why, and promises 
   const fenceFault = 'PostgreSQL has restart_after_crash = off.';
   const fence = { at: AT, kind: 'superseded', reason: 'Superseded.' } as const;
   for (const changes of [{ promotedOutside: true }, { fence }]) {
-    const verdict = judge(secondaryFacts(standing({ ...changes, fenceFault })));
+    const verdict = evaluate(secondaryFacts(standing({ ...changes, fenceFault })));
     expect([verdict.level, verdict.consequence]).toEqual(['act_now', fenceFault]);
     expect(verdict.sentence).toMatch(/takes writes/);
   }
@@ -89,35 +91,35 @@ test('where the writes could not be stopped, the verdict says why, and promises 
 
 test('on a secondary, a main whose PostgreSQL is down is not fixed by a command for this server', () => {
   const facts = { databaseState: 'recovery', mainsDatabase: 'down', startCommand: null } as const;
-  const { act, consequence } = judge(secondaryFacts(facts));
+  const { act, consequence } = evaluate(secondaryFacts(facts));
   expect([act, consequence]).toEqual([null, 'Start it there. If it does not start, promote Tripoli DC2.']);
 });
 
 test('while the PostgreSQL of main starts, nobody can save, and the verdict says so', () => {
-  const { code, sentence } = judge(
+  const { code, sentence } = evaluate(
     mainFacts({ isStarting: true, databaseState: 'starting', mainsDatabase: 'starting' }),
   );
   expect([code, sentence]).toEqual(['starting', "Beirut DC1's PostgreSQL is starting: nobody can save yet."]);
 });
 
-test('a server that cannot judge yet says what it waits for, and where to look if that lasts', () => {
-  const starts = judge(secondaryFacts({ isStarting: true, databaseState: 'starting' }));
+test('a server that cannot evaluate yet says what it waits for, and where to look if that lasts', () => {
+  const starts = evaluate(secondaryFacts({ isStarting: true, databaseState: 'starting' }));
   expect(starts.sentence).toBe("Tripoli DC2's PostgreSQL is starting, so Tripoli DC2 cannot take over yet.");
-  const unknown = judge(mainFacts({ copies: [copyFacts({ lagSeconds: null })] }));
+  const unknown = evaluate(mainFacts({ copies: [copyFacts({ lagSeconds: null })] }));
   expect(unknown).toMatchObject({ code: 'starting', act: { code: 'look_at_server' }, params: { node_id: 2 } });
   expect(unknown.sentence).toBe('It is not known yet how far Tripoli DC2 is behind Beirut DC1.');
 });
 
 test('a copy that falls further behind is not called better, and one that keeps its distance is called neither', () => {
   const says = (lagTrend: number | null) =>
-    judge(mainFacts({ copies: [copyFacts({ lagSeconds: 9, lagTrend })] })).consequence;
+    evaluate(mainFacts({ copies: [copyFacts({ lagSeconds: 9, lagTrend })] })).consequence;
   expect(says(0.4)).toMatch(/^Tripoli DC2 falls further behind\./);
   for (const trend of [null, 0, -0.01]) expect(says(trend)).toMatch(/^If Beirut DC1 is lost/);
 });
 
 test('the promise to take over names the worst lag of the hour, not that of this second', () => {
   const says = (worstLagSeconds: number) =>
-    judge(mainFacts({ copies: [copyFacts({ lagSeconds: 0, worstLagSeconds })] })).consequence;
+    evaluate(mainFacts({ copies: [copyFacts({ lagSeconds: 0, worstLagSeconds })] })).consequence;
   expect(says(3)).toContain('In the last hour, Tripoli DC2 was at most 3 s behind.');
   expect(says(0.004), 'never "at most 0 s"').toContain('In the last hour, Tripoli DC2 was at most 0.1 s behind.');
 });
@@ -125,7 +127,7 @@ test('the promise to take over names the worst lag of the hour, not that of this
 test('writes that have arrived at the copy are not called lost, even if it replays them late', () => {
   const facts = (notArrivedSeconds: number | null) =>
     mainFacts({ copies: [copyFacts({ lagSeconds: 9, notArrivedSeconds })] });
-  expect(judge(facts(0)).consequence).toMatch(/none is lost, but Tripoli DC2 must replay them/);
-  expect(judge(facts(2)).consequence).toContain('up to 2 s of writes are lost');
-  expect(judge(facts(null)).consequence).toContain('up to 9 s of writes are lost');
+  expect(evaluate(facts(0)).consequence).toMatch(/none is lost, but Tripoli DC2 must replay them/);
+  expect(evaluate(facts(2)).consequence).toContain('up to 2 s of writes are lost');
+  expect(evaluate(facts(null)).consequence).toContain('up to 9 s of writes are lost');
 });

@@ -14,8 +14,8 @@ import { CASES } from '../testing/verdict-cases.ts';
 import type { ArbiterVerdictFacts, CopyFacts, StandingFacts, VerdictFacts } from './facts.ts';
 import { evaluateVerdict } from './verdict.ts';
 
-const judge = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
-const codesOf = (facts: VerdictFacts) => [judge(facts), ...judge(facts).also].map(({ code }) => code);
+const evaluate = (facts: VerdictFacts) => evaluateVerdict(facts, () => null);
+const codesOf = (facts: VerdictFacts) => [evaluate(facts), ...evaluate(facts).also].map(({ code }) => code);
 
 type Case = readonly [what: string, facts: VerdictFacts, expected: Partial<Finding>];
 const says = (text: string) => ({ sentence: expect.stringContaining(text) as string });
@@ -45,7 +45,7 @@ describe('when a problem began', () => {
 
 test('the facts of a finding for programs have no sentences', () => {
   for (const { facts } of Object.values(CASES)) {
-    const { code, params } = judge(facts);
+    const { code, params } = evaluate(facts);
     for (const value of Object.values(params))
       expect(value === null || typeof value !== 'object' || Array.isArray(value), code).toBe(true);
   }
@@ -82,7 +82,7 @@ describe('main is lost', () => {
     ['its lease has to end', lost({ silentMs: 19_999 }, lease), { code: 'main_lost_arbiter', level: 'act_now' }],
     ['its lease should have ended', lost({ silentMs: 20_000 }, lease), { code: 'main_lost_arbiter', level: 'at_risk' }],
   ])('%s', (_what, facts, expected) => {
-    expect(judge(facts)).toMatchObject(expected);
+    expect(evaluate(facts)).toMatchObject(expected);
   });
 
   test('without an arbiter, nobody speaks of a lease', () => {
@@ -138,7 +138,7 @@ describe('main hears no secondary', () => {
       { code: 'starting' },
     ],
   ])('%s', (_what, facts, expected) => {
-    expect(judge(facts)).toMatchObject(expected);
+    expect(evaluate(facts)).toMatchObject(expected);
   });
 });
 
@@ -171,7 +171,7 @@ describe('the database of main', () => {
       { code: 'diverged_here', sentence: 'Tripoli DC2 has data that Beirut DC1 does not have.' },
     ],
   ])('%s', (_what, facts, expected) => {
-    expect(judge(facts)).toMatchObject(expected);
+    expect(evaluate(facts)).toMatchObject(expected);
   });
 });
 
@@ -223,11 +223,11 @@ describe('a change of main', () => {
       { code: 'starting' },
     ],
   ])('%s', (_, facts, expected) => {
-    expect(judge(facts)).toMatchObject(expected);
+    expect(evaluate(facts)).toMatchObject(expected);
   });
 });
 
 test('a secondary names itself as the server that can take over from a dead database, and not another one', () => {
   const facts = secondaryFacts({ mainsDatabase: 'down', mainTakesWrites: false, ...copies({}) });
-  expect(judge(facts)).toMatchObject({ code: 'database_down', params: { other: 'Tripoli DC2' } });
+  expect(evaluate(facts)).toMatchObject({ code: 'database_down', params: { other: 'Tripoli DC2' } });
 });

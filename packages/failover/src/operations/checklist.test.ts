@@ -25,24 +25,24 @@ const router: RouterFacts = {
 };
 
 /** Returns `kind: code`, with a `+` if the line is done. */
-function judged(changes: Partial<AfterFailoverFacts>): string[] {
+function evaluated(changes: Partial<AfterFailoverFacts>): string[] {
   return evaluateAfterFailover({ ...facts, ...changes }).map(
     ({ key, code, isDone }) => `${key}: ${code}${isDone ? ' +' : ''}`,
   );
 }
 
 test('rows that only the old main had are for a person, until somebody has looked at them', () => {
-  const judgeRows = (keptRows: number) =>
+  const evaluateRows = (keptRows: number) =>
     evaluateAfterFailover({ ...facts, oldMain: { name: 'Beirut DC1', state: 'follows', heardAt: AT, keptRows } })
       .filter(({ kind }) => kind === 'kept_rows')
       .map(({ sentence, isDone, isByHand }) => [sentence, isDone, isByHand]);
-  expect(judgeRows(0)).toEqual([]);
-  expect(judgeRows(1)).toEqual([['The new main lacks one row of Beirut DC1.', false, true]]);
-  expect(judgeRows(12)).toEqual([['The new main lacks 12 rows of Beirut DC1.', false, true]]);
+  expect(evaluateRows(0)).toEqual([]);
+  expect(evaluateRows(1)).toEqual([['The new main lacks one row of Beirut DC1.', false, true]]);
+  expect(evaluateRows(12)).toEqual([['The new main lacks 12 rows of Beirut DC1.', false, true]]);
 });
 
 test('everything that a server can know ends by itself, the rest is for a person', () => {
-  expect(judged({ routers: [router] })).toEqual([
+  expect(evaluated({ routers: [router] })).toEqual([
     'writes: accepted +',
     'redis: main +',
     'dns: leads_here +',
@@ -57,7 +57,7 @@ test('everything that a server can know ends by itself, the rest is for a person
 
 test('a line without facts is left out; the name of the panel is asked for', () => {
   const none = { oldMain: null, hasSameImages: null, certificate: null, name: null };
-  expect(judged(none)).toEqual([
+  expect(evaluated(none)).toEqual([
     'writes: accepted +',
     'redis: main +',
     'dns: no_name',
@@ -67,7 +67,7 @@ test('a line without facts is left out; the name of the panel is asked for', () 
 });
 
 test('a cluster without routers or backups has no task for them', () => {
-  expect(judged({ routers: [], hadBackups: false }).filter((line) => /^(router|backup)/.test(line))).toEqual([]);
+  expect(evaluated({ routers: [], hadBackups: false }).filter((line) => /^(router|backup)/.test(line))).toEqual([]);
 });
 
 test('the line that overwrites all entries of a router is always labelled', () => {
@@ -81,9 +81,9 @@ test('the line that overwrites all entries of a router is always labelled', () =
 
 test('a router may go on asking the old main once that one follows', () => {
   const routers = [{ ...router, isCertainlyHere: false }];
-  expect(judged({ routers })).toContain('router:3: asks_one +');
+  expect(evaluated({ routers })).toContain('router:3: asks_one +');
   const oldMain = { name: 'Beirut DC1', state: 'diverged', heardAt: null, keptRows: 0 } as const;
-  expect(judged({ routers, oldMain })).toContain('router:3: asks_one');
+  expect(evaluated({ routers, oldMain })).toContain('router:3: asks_one');
 });
 
 test('the line about backups has the command that ends it', () => {
@@ -109,20 +109,20 @@ test.each<[string, Partial<AfterFailoverFacts>]>([
   ['router:3: not_heard', { routers: [{ ...router, hasAsked: false }] }],
   ['router:3: asks_one', { oldMain: null, routers: [{ ...router, isCertainlyHere: false }] }],
 ])('%s is left to do', (line, changes) => {
-  expect(judged(changes)).toContain(line);
+  expect(evaluated(changes)).toContain(line);
 });
 
 test('the old main is settled once it is a copy of this server or main again, and not before', () => {
   const states = ['silent', 'returned', 'copying', 'diverged', 'follows', 'main'] as const;
   const isDone = (state: OldMainFacts['state']) =>
-    judged({ oldMain: { name: 'Beirut DC1', state, heardAt: null, keptRows: 0 } }).includes(`old_main: ${state} +`);
+    evaluated({ oldMain: { name: 'Beirut DC1', state, heardAt: null, keptRows: 0 } }).includes(`old_main: ${state} +`);
   expect(states.filter(isDone)).toEqual(['follows', 'main']);
 });
 
 test('a name that leads to a load balancer is right if that one has found the new main', () => {
   const name = { name: 'a.b', addresses: ['10.0.0.9'], fault: null, server: null };
-  expect(judged({ name: { ...name, isPassedOn: true } })).toContain('dns: passed_on +');
-  expect(judged({ name: { ...name, isPassedOn: false } })).toContain('dns: leads_elsewhere');
+  expect(evaluated({ name: { ...name, isPassedOn: true } })).toContain('dns: passed_on +');
+  expect(evaluated({ name: { ...name, isPassedOn: false } })).toContain('dns: leads_elsewhere');
 });
 
 const named = { name: 'panel.example.net', addresses: ['10.0.0.1'], fault: null, server: null, isPassedOn: false };
@@ -150,7 +150,7 @@ test.each<[kind: string, changes: Partial<AfterFailoverFacts>, sentence: RegExp]
 });
 
 test('a backup since the failover settles its line', () => {
-  expect(judged({ backup: { tool: 'pgbackrest', server: 'Tripoli' } })).toContain('backup: made +');
+  expect(evaluated({ backup: { tool: 'pgbackrest', server: 'Tripoli' } })).toContain('backup: made +');
 });
 
 test('a person may tick off what no server can know for certain, and only that', () => {

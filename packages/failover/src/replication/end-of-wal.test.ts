@@ -35,10 +35,10 @@ test('a busy main that dies leaves a fresh secondary: something is always on its
 
 test('few bytes that are missing for long are too much', () => {
   const end = steadyMain(3_600, 1_000n);
-  const judged = evaluateFreshness(end, 1_000n, policy);
+  const evaluated = evaluateFreshness(end, 1_000n, policy);
   // A long history keeps fewer samples, so old times are exact only to a few per cent.
-  expect(judged).toMatchObject({ state: 'stale', lackingBytes: 3_599_000 });
-  expect(judged.state === 'stale' ? judged.behindMs : 0).toBeGreaterThan(3_500_000);
+  expect(evaluated).toMatchObject({ state: 'stale', lackingBytes: 3_599_000 });
+  expect(evaluated.state === 'stale' ? evaluated.behindMs : 0).toBeGreaterThan(3_500_000);
 });
 
 test('a position that was long under way does not take a newer one back', () => {
@@ -97,6 +97,6 @@ test('safety.md#fresh: an answer from before the end of an absence does not say 
 test('safety.md#fresh: what main wrote during an absence is old, also if main was asked for it before the absence ended', () => {
   const away = unknownEnd('main', { forMs: 60_000, wasOrderly: false, endedMs: 100_000 });
   const end = notePosition(notePosition(away, 500n * MB, 99_500), 500n * MB, 101_000);
-  const judged = evaluateFreshness(end, 10n * MB, { ...policy, maxFailoverLagBytes: null });
-  expect(judged).toMatchObject({ state: 'stale', behindMs: 61_000 });
+  const evaluated = evaluateFreshness(end, 10n * MB, { ...policy, maxFailoverLagBytes: null });
+  expect(evaluated).toMatchObject({ state: 'stale', behindMs: 61_000 });
 });

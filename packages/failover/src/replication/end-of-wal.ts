@@ -1,7 +1,7 @@
 /**
  * What a secondary knows about the end of main's WAL (docs/safety.md#fresh). The functions below change nothing: each
  * returns a new copy of this knowledge with one more fact. The panel stores the copy, and `freshness.ts`
- * judges it. All instants are milliseconds of this machine's boot clock.
+ * evaluates it. All instants are milliseconds of this machine's boot clock.
  */
 import { recordLsnSample, type LsnSample } from './lsn.ts';
 

@@ -15,8 +15,8 @@ test.each<readonly [limits: Partial<FreshnessPolicy>, says: string]>([
   [{ maxFailoverLagMs: null }, 'Allowed are 1.0 kB.'],
   [{ maxFailoverLagBytes: null }, 'Allowed are 30 s.'],
 ])('what is missing is said beside the limits that are set: %j', (limits, says) => {
-  const judged = evaluateFreshness(end, 1_000n, { ...policy, ...limits });
-  expect('why' in judged && judged.why.sentence).toContain(says);
+  const evaluated = evaluateFreshness(end, 1_000n, { ...policy, ...limits });
+  expect('why' in evaluated && evaluated.why.sentence).toContain(says);
 });
 
 test('an absence that ended before it began has an unknown length, and one of no length counts for nothing', () => {

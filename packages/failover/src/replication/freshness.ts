@@ -1,5 +1,5 @@
 /**
- * Judges whether this secondary has enough of main's writes to become main (docs/safety.md#fresh). The caller must ask again
+ * Evaluates whether this secondary has enough of main's writes to become main (docs/safety.md#fresh). The caller must ask again
  * for each decision, because an earlier answer may be out of date.
  */
 import { lsnDistanceBytes } from './lsn.ts';
@@ -20,7 +20,7 @@ export type FreshnessPolicy = Pick<
 >;
 
 /**
- * Judges whether the data is fresh enough. First checks whether main may have written something that this server never heard
+ * Evaluates whether the data is fresh enough. First checks whether main may have written something that this server never heard
  * of. In that case, a small number of missing bytes proves nothing, and the result is `unknown`.
  *
  * @param heldLsn the higher of the received and the replayed LSN. null: not known.

@@ -7,7 +7,7 @@ import { installUpdate as installOnAll } from '@proxpanel/cluster/peers/install-
 import { claimMain } from '@proxpanel/cluster/promotion/claim-main';
 import { demoteMain, endDemotion } from '@proxpanel/cluster/promotion/demote-main';
 import { promoteSecondary } from '@proxpanel/cluster/promotion/fail-over';
-import { judgeOwnPromotion } from '@proxpanel/cluster/promotion/judge-promotion';
+import { evaluateOwnPromotion } from '@proxpanel/cluster/promotion/evaluate-promotion';
 import { acknowledgeFailover, endHold, setHold } from '@proxpanel/cluster/promotion/set-hold';
 import { isShutTwin } from '@proxpanel/cluster/state/change-membership';
 import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership';
@@ -184,7 +184,7 @@ async function promoteWithName(
   withoutArbiter: boolean,
   namesLeft = NAMES_TYPED,
 ): Promise<unknown> {
-  const confirm = judgeOwnPromotion(context).confirmName ?? '';
+  const confirm = evaluateOwnPromotion(context).confirmName ?? '';
   try {
     return await promoteSecondary(context, { mode: 'emergency', confirm, without_arbiter: withoutArbiter }, ADMIN);
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Buttons on main's page that need no other input. An admin may press them at any moment. */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { rotateSecret } from '@proxpanel/cluster/membership/rotation/rotate-secret';
-import { allowAsync, judgeAllowAsync, PROMISE_MS } from '@proxpanel/cluster/replication/allow-async';
+import { allowAsync, evaluateAllowAsync, PROMISE_MS } from '@proxpanel/cluster/replication/allow-async';
 import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switchover';
 import type { Button } from '../schedule/fault.ts';
 import { addRows } from './add-rows.ts';
@@ -14,7 +14,7 @@ const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, worl
   rehearse: (context) => rehearseSwitchover(context, ADMIN),
   // The panel refuses this if there is an arbiter. Without one, no check counts on `sync`.
   allow_async: (context, { name }, world) => {
-    if (judgeAllowAsync(context).length === 0) world.promisesEndMs = world.time.nowMs + PROMISE_MS;
+    if (evaluateAllowAsync(context).length === 0) world.promisesEndMs = world.time.nowMs + PROMISE_MS;
     return allowAsync(context, name, ADMIN);
   },
   rotate_secret: (context) => rotateSecret(context, ADMIN),

@@ -12,7 +12,7 @@ import { TestbedError } from '../errors.ts';
 import { waitFor } from '../wait-for.ts';
 import { askForSwitchover, waitForCompletion } from './change-main.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
-import { findWriteGap } from './judge.ts';
+import { findWriteGap } from './evaluate.ts';
 import { monotonicMs } from './monotonic.ts';
 import { pairOf } from './scenario.ts';
 import { streamingNodes, waitUntilSteady } from './wait-until-steady.ts';

@@ -6,7 +6,7 @@ import type { EtcdServer } from '../etcd-server.ts';
 import type { PanelClient } from '../panel-client.ts';
 import type { TestServer } from '../server.ts';
 import type { Testbed } from '../testbed.ts';
-import type { Acknowledgement } from './judge.ts';
+import type { Acknowledgement } from './evaluate.ts';
 import type { PowerLossDisk } from './perishable-disk.ts';
 import type { StatusView } from './status-view.ts';
 import type { WriterTarget } from './writer-program.ts';

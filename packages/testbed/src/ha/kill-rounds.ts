@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { askForSwitchover } from './change-main.ts';
 import { bootHost, killHost, startServices } from './faults.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
-import { countTurns, findLostRows } from './judge.ts';
+import { countTurns, findLostRows } from './evaluate.ts';
 import { monotonicMs } from './monotonic.ts';
 import type { Random } from './random.ts';
 import { repairAsAdmin } from './repair.ts';

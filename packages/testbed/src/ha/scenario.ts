@@ -1,6 +1,6 @@
 /** Defines the scenarios of the failover benchmark, and how one round of them runs. */
 import { type HaCluster, type HaNode, mergeAcks, WRITER_ROLE } from './ha-cluster.ts';
-import type { Acknowledgement } from './judge.ts';
+import type { Acknowledgement } from './evaluate.ts';
 import { makeCluster, type ClusterOptions } from './make-cluster.ts';
 import type { Writers } from './writers.ts';
 

@@ -6,7 +6,7 @@
 import { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import pg from 'pg';
-import type { Acknowledgement } from './judge.ts';
+import type { Acknowledgement } from './evaluate.ts';
 import { monotonicMs } from './monotonic.ts';
 
 export interface WriterTarget {

@@ -13,7 +13,7 @@ import { nodeCommand } from '../node-snapshot.ts';
 import { loopback, type Placement } from '../placement.ts';
 import { waitFor } from '../wait-for.ts';
 import type { Workspace } from '../workspace.ts';
-import type { Acknowledgement } from './judge.ts';
+import type { Acknowledgement } from './evaluate.ts';
 import { monotonicMs } from './monotonic.ts';
 import type { WriterConfig, WriterLine } from './writer-program.ts';
 

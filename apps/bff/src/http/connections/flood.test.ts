@@ -1,4 +1,4 @@
-/** Floods of one server in this process, judged by who is served and who has to go, never by a time. */
+/** Floods of one server in this process, evaluated by who is served and who has to go, never by a time. */
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage, type RequestListener } from 'node:http';
 import { Agent, request as httpsRequest } from 'node:https';

@@ -55,7 +55,7 @@ test('who has proved nothing gets nothing signed', async () => {
   expect(answer.headers.has('x-cluster-reply')).toBe(false);
 });
 
-test('size and content type are judged before the proof: 16 kB on join and preflight, 256 kB elsewhere', async () => {
+test('size and content type are evaluated before the proof: 16 kB on join and preflight, 256 kB elsewhere', async () => {
   const testApp = await startTestApp();
   testApp.app.register('farewell', async () => ({ ok: true }));
   testApp.app.register('join', async () => ({ sealed: 'x', by: 'x'.repeat(43) }));

@@ -23,10 +23,10 @@ export async function compareRows(
       const unchanged = await findByPlace(session, table, ofTable, options);
       const others = ofTable.filter((row) => !unchanged.has(row));
       const sameKey = await findByKey(session, table, others, options);
-      for (const row of ofTable) versions.set(row, judge(row, unchanged.get(row), sameKey.get(row)));
+      for (const row of ofTable) versions.set(row, evaluate(row, unchanged.get(row), sameKey.get(row)));
     }
   });
-  return rows.map((row) => versions.get(row) ?? judge(row, undefined, undefined));
+  return rows.map((row) => versions.get(row) ?? evaluate(row, undefined, undefined));
 }
 
 interface SameKey {
@@ -37,7 +37,7 @@ interface SameKey {
   readonly is_unedited: boolean;
 }
 
-function judge(row: FoundRow, atFork: RowValues | undefined, sameKey: SameKey | undefined): MainsVersion {
+function evaluate(row: FoundRow, atFork: RowValues | undefined, sameKey: SameKey | undefined): MainsVersion {
   if (atFork !== undefined) return { act: row.act, main: atFork, is_changed_on_main: false };
   const main = sameKey?.row ?? null;
   if (sameKey?.is_unedited === true) return { act: 'changed', main, is_changed_on_main: false };

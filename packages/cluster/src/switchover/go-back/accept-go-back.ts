@@ -17,7 +17,7 @@ import { swapLists } from '../../replication/lost-rows/swap-lists.ts';
 import { mainPeer, requireMembership, targetOf } from '../../state/membership.ts';
 import { bootMs } from '../../state/peer-contact.ts';
 import { isScriptUnderway, leavesDataIncomplete } from '../../state/script-progress.ts';
-import { judgeCandidate, requireOwnMain, takeOver } from '../accept-prepare.ts';
+import { evaluateCandidate, requireOwnMain, takeOver } from '../accept-prepare.ts';
 import type { SwitchoverContext } from '../context.ts';
 import { prepareForPromotion, undoPreparation } from '../prepare-for-promotion.ts';
 import { askGrant, candidateRun, type MainsWalEnd } from '../switchover-candidate.ts';
@@ -47,7 +47,7 @@ export async function acceptGoBack(
     if (refusals.length === 0) live.reserved = null;
     return { reasons: refusals.map((sentence) => ({ code: 'candidate_not_ready', sentence })) };
   }
-  const blockers = await judgeCandidate(context, EXPECTED);
+  const blockers = await evaluateCandidate(context, EXPECTED);
   const reasons = [...whyNotOwnData(context), ...blockers];
   if (reasons.length === 0) reasons.push(...(await whyOtherMembers(context)));
   if (reasons.length > 0 || body.stage === 'rehearse') return { reasons };

@@ -9,7 +9,7 @@ import { probePeers } from '../../peers/probe-peers.ts';
 import { isOpenHandover } from '../../state/handover.ts';
 import { configuredRole, requireMembership } from '../../state/membership.ts';
 import { bootMs } from '../../state/peer-contact.ts';
-import { judgeSwitchover } from '../choose-candidate.ts';
+import { evaluateSwitchover } from '../choose-candidate.ts';
 import type { SwitchoverContext } from '../context.ts';
 import { switchOver } from '../switch-over.ts';
 import { PLACEMENT_ACTOR, savePlacement } from './save-placement.ts';
@@ -72,7 +72,7 @@ async function catchUp(context: SwitchoverContext): Promise<Placement> {
 function withFailure(context: SwitchoverContext, placement: Placement, cause: Sentence | null): Placement {
   const { attempt } = placement;
   if (attempt?.is_open !== true) return placement;
-  const name = judgeSwitchover(context, attempt.node_id).candidate?.display_name ?? '';
+  const name = evaluateSwitchover(context, attempt.node_id).candidate?.display_name ?? '';
   const failure = inTurn(say('The switchover to "{name}" at {at} failed.', { name, at: attempt.at }), cause);
   return { ...placement, attempt: { ...attempt, is_open: false }, failure };
 }
@@ -80,7 +80,7 @@ function withFailure(context: SwitchoverContext, placement: Placement, cause: Se
 function observeTarget(context: SwitchoverContext, nodeId: number, faultOf: FaultOf): TargetFacts {
   const { placement: memory, probes } = context.memory;
   const { hold, term } = requireMembership(context.nodeFile.get());
-  const { candidate, blockers, warnings } = judgeSwitchover(context, nodeId);
+  const { candidate, blockers, warnings } = evaluateSwitchover(context, nodeId);
   const name = candidate?.display_name ?? '';
   const reply = probes.get(nodeId)?.reply;
   const wallMs = context.clock.nowMs();

@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { waitFor } from '../../wait-for.ts';
 import { bootHost, cutCable, killHost } from '../faults.ts';
 import { WRITER_TABLE, type HaCluster, type HaNode } from '../ha-cluster.ts';
-import { findLostRows } from '../judge.ts';
+import { findLostRows } from '../evaluate.ts';
 import type { ClusterOptions } from '../make-cluster.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { inOneCluster, none, observeEvent, pairOf, printed, type Scenario, type ScenarioRun } from '../scenario.ts';

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { cutCable, endBffGroup } from '../faults.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
-import { findCutOffRows, findLostRows, findOverlap, findWriteGap } from '../judge.ts';
+import { findCutOffRows, findLostRows, findOverlap, findWriteGap } from '../evaluate.ts';
 import type { ClusterOptions } from '../make-cluster.ts';
 import { monotonicMs } from '../monotonic.ts';
 import {

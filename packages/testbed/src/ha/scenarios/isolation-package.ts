@@ -4,7 +4,7 @@ import { openHostNetwork, type DirectLink } from '../../hosts.ts';
 import { StrictRouter } from '../../router/strict-router.ts';
 import { waitFor } from '../../wait-for.ts';
 import { openWorkspace } from '../../workspace.ts';
-import { findLostRows, findWriteGap } from '../judge.ts';
+import { findLostRows, findWriteGap } from '../evaluate.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { installPair, readWrittenIds, startWriter, type Member } from '../package-cluster.ts';
 import { none, printed, type Measure, type Scenario, type ScenarioRun } from '../scenario.ts';

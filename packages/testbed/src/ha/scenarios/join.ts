@@ -10,7 +10,7 @@ import type { Workspace } from '../../workspace.ts';
 import { cloneByHand, letBareClonesIn, waitForStandby } from '../bare-clone.ts';
 import { delayBetween } from '../delay-link.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
-import { findWriteGap } from '../judge.ts';
+import { findWriteGap } from '../evaluate.ts';
 import { environmentOf } from '../make-cluster.ts';
 import { describeMedianRound, type Round } from '../median-round.ts';
 import { monotonicMs } from '../monotonic.ts';

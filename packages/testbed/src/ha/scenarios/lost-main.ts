@@ -1,6 +1,6 @@
 /** Main's host or database dies. Measures how long clients cannot write. */
 import { bootHost, killHost } from '../faults.ts';
-import { findLostRows, findOverlap, findWriteGap } from '../judge.ts';
+import { findLostRows, findOverlap, findWriteGap } from '../evaluate.ts';
 import type { ClusterOptions } from '../make-cluster.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { initialisePgbench, startPgbench } from '../pgbench.ts';

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { killHost } from '../faults.ts';
 import type { HaCluster } from '../ha-cluster.ts';
-import { countSilentSeconds, findLostRows, findOverlap, findWriteGap } from '../judge.ts';
+import { countSilentSeconds, findLostRows, findOverlap, findWriteGap } from '../evaluate.ts';
 import { monotonicMs } from '../monotonic.ts';
 import {
   inFreshClusters,

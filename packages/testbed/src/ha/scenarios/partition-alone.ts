@@ -5,7 +5,7 @@
 import { waitFor } from '../../wait-for.ts';
 import { cutCable } from '../faults.ts';
 import type { HaCluster } from '../ha-cluster.ts';
-import { findLostRows } from '../judge.ts';
+import { findLostRows } from '../evaluate.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { inFreshClusters, none, pairOf, printed, type Scenario, type ScenarioRun } from '../scenario.ts';
 

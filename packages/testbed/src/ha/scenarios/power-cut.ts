@@ -2,7 +2,7 @@
 import { waitFor } from '../../wait-for.ts';
 import { bootHost, cutPower } from '../faults.ts';
 import { mergeAcks, type HaCluster, type HaNode } from '../ha-cluster.ts';
-import { findCutOffRows, findLostRows } from '../judge.ts';
+import { findCutOffRows, findLostRows } from '../evaluate.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { inFreshClusters, none, pairOf, printed, type Figures, type Scenario, type ScenarioRun } from '../scenario.ts';
 import { streamingNodes } from '../wait-until-steady.ts';

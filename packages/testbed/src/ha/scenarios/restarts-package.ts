@@ -2,7 +2,7 @@
 import { openHostNetwork } from '../../hosts.ts';
 import type { SystemdMachine } from '../../systemd-machine.ts';
 import { openWorkspace } from '../../workspace.ts';
-import { findLostRows, findWriteGap } from '../judge.ts';
+import { findLostRows, findWriteGap } from '../evaluate.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { addArbiter, installPair, readWrittenIds, startWriter, waitUntilProtected } from '../package-cluster.ts';
 import { none, printed, type Measure, type Scenario } from '../scenario.ts';

@@ -3,7 +3,7 @@ import { openHostNetwork } from '../../hosts.ts';
 import { waitFor } from '../../wait-for.ts';
 import { openWorkspace } from '../../workspace.ts';
 import { describePhases, waitForCompletion } from '../change-main.ts';
-import { findLostRows, findWriteGap } from '../judge.ts';
+import { findLostRows, findWriteGap } from '../evaluate.ts';
 import { describeMedianRound, type Round } from '../median-round.ts';
 import { monotonicMs } from '../monotonic.ts';
 import { installPair, readWrittenIds, startWriter, type Member } from '../package-cluster.ts';

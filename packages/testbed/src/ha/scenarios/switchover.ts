@@ -4,7 +4,7 @@ import { waitFor } from '../../wait-for.ts';
 import { askForSwitchover, describePhases, waitForCompletion } from '../change-main.ts';
 import { retirePanels, switchByHand } from '../bare-change.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
-import { findLostRows, findOverlap, findWriteGap } from '../judge.ts';
+import { findLostRows, findOverlap, findWriteGap } from '../evaluate.ts';
 import { makeCluster } from '../make-cluster.ts';
 import { describeMedianRound, type Round } from '../median-round.ts';
 import { monotonicMs } from '../monotonic.ts';

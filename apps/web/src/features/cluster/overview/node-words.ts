@@ -20,7 +20,7 @@ export function isSilent(node: StatusNode, { nodes, paths }: Pick<ClusterStatus,
   const between = paths.filter(
     ({ kind, node_id: id }) => kind !== 'redis' && id === (self?.is_main === true ? node.id : self?.id),
   );
-  // The status has no path between two secondaries. So use the status of `node`, which main has judged.
+  // The status has no path between two secondaries. So use the status of `node`, which main has evaluated.
   if (between.length === 0 || (self?.is_main !== true && !node.is_main)) return silentStates.has(node.status);
   return !between.some((path) => path[self?.is_main === true ? 'main' : 'secondary'].works === true);
 }

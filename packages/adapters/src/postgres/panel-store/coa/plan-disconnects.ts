@@ -66,7 +66,7 @@ const POSTPONE_SQL = `
   UPDATE ${CHANGES} AS change SET due_at = expires_at, is_planned = false FROM subscribers
    WHERE change.id = ANY ($1) AND kind = 'expired' AND subscribers.id = subscriber_id AND expires_at > now()`;
 
-/** Returns the ids of the changes that it has added. Call it before any session is judged. */
+/** Returns the ids of the changes that it has added. Call it before any session is evaluated. */
 export async function unbindRemoved(session: Session, changeIds: readonly string[]): Promise<string[]> {
   return (await session.query<{ id: string }>(UNBIND_SQL, [changeIds])).map(({ id }) => id);
 }

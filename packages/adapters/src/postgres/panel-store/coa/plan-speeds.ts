@@ -19,7 +19,7 @@ export const FINGERPRINT = `encode(sha256(convert_to(concat_ws('|',
 /** A session that is seen for the first time has the present speed, unless something has changed since its sign-in. */
 const queueSpeeds = (picked: string): string => `
   WITH ${describeSessions(picked)}, ${SERVICE_RATES},
-  judged AS MATERIALIZED (
+  evaluated AS MATERIALIZED (
     SELECT sessions.*, ${RATE} AS rate,
            (NOT is_known AND began_at - ${ACCEPT_MARGIN} > (SELECT greatest(changed_at, now() - interval '24 hours') FROM cluster_coa_state)
              AND NOT EXISTS (SELECT FROM ${CHANGES} WHERE username = sessions.username AND kind = 'speed'
@@ -28,7 +28,7 @@ const queueSpeeds = (picked: string): string => `
   INSERT INTO ${QUEUE} AS queued (radacctid, acctsessionid, task, source, subscriber_id, rate, due_at)
   SELECT radacctid, acctsessionid, 'speed', source, subscriber_id,
          CASE WHEN is_current THEN rate END, CASE WHEN NOT is_current AND rate IS NOT NULL THEN now() END
-    FROM judged WHERE NOT is_known OR (rate IS NOT NULL AND rate IS DISTINCT FROM known_rate)
+    FROM evaluated WHERE NOT is_known OR (rate IS NOT NULL AND rate IS DISTINCT FROM known_rate)
                    OR (subscriber_id IS NOT NULL AND known_subscriber_id IS NULL)
   ON CONFLICT (radacctid, acctsessionid, task) DO UPDATE
     SET source = excluded.source, subscriber_id = excluded.subscriber_id, rate = NULL, due_at = now(), turn = queued.turn + 1, tries = 0,

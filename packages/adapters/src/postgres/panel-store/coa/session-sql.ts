@@ -1,4 +1,4 @@
-/** The parts of SQL with which all statements of Disconnect and CoA judge a session. */
+/** The parts of SQL with which all statements of Disconnect and CoA evaluate a session. */
 
 export const ORDER_KINDS = "'disabled', 'expired', 'removed'";
 export const QUEUE = 'cluster_coa_queue';

@@ -18,7 +18,7 @@ import {
   evaluatePromotion,
   type MainContact,
   type PromotionFacts,
-  type PromotionJudgement,
+  type PromotionEvaluation,
 } from '@proxpanel/failover/blockers/promotion-blockers';
 import { mainOf } from '@proxpanel/failover/decision/silence';
 import { whatWarnsAdmin } from '@proxpanel/failover/blockers/find-blockers';
@@ -33,7 +33,7 @@ import { standingForDecision } from '../observing/own-standing.ts';
 import { bootMs, contactWith, lastHeardAtMs } from '../state/peer-contact.ts';
 import { candidateView, whatBlocksHere } from '../observing/what-blocks-here.ts';
 
-export interface Judgement extends PromotionJudgement {
+export interface Evaluation extends PromotionEvaluation {
   readonly forecast: LossForecast;
   /** The secondary that an admin should promote instead, because it has more of main's writes. null: none is known. */
   readonly insteadNodeId: number | null;
@@ -42,34 +42,34 @@ export interface Judgement extends PromotionJudgement {
 }
 
 /**
- * Judges an emergency promotion of this server.
+ * Evaluates an emergency promotion of this server.
  *
  * @param ignoreLock true if the running promotion itself calls this. It holds the lock for operations, so the lock is no
  * obstacle.
  * @throws Fault NOT_CONFIGURED if this server belongs to no cluster.
  */
-export function judgeOwnPromotion(context: PromotionContext, ignoreLock = false): Judgement {
+export function evaluateOwnPromotion(context: PromotionContext, ignoreLock = false): Evaluation {
   const membership = requireMembership(context.nodeFile.get());
   const view = candidateView(context, membership);
   const facts = promotionFacts(context, membership, view, ignoreLock);
   const better = secondariesAhead(view).find(({ apiSilent }) => !apiSilent);
-  const judgement = evaluatePromotion(facts);
-  const named = judgement.nameToType === 'main' ? mainPeer(membership) : membership;
+  const evaluation = evaluatePromotion(facts);
+  const named = evaluation.nameToType === 'main' ? mainPeer(membership) : membership;
   // This holds in nearly every emergency, so it changes the forecast but adds no warning.
   const mayWriteUnseen =
     facts.mainContact !== 'refuses' && !receiverStreams(context.memory.positions) && !hasEveryCommit(view);
   return {
-    ...judgement,
+    ...evaluation,
     forecast: mayWriteUnseen ? withUnseenWrites(facts.lossForecast) : facts.lossForecast,
     insteadNodeId: better?.nodeId ?? null,
-    confirmName: judgement.nameToType === null ? null : (named?.display_name ?? null),
+    confirmName: evaluation.nameToType === null ? null : (named?.display_name ?? null),
   };
 }
 
 /** Returns what this server knows of main when it takes over from it. The checklist after the failover shows it. */
 export function describeReplacedMain(context: PromotionContext): ReplacedMain {
   const membership = requireMembership(context.nodeFile.get());
-  const { lossBytes, knownAt } = judgeOwnPromotion(context).forecast;
+  const { lossBytes, knownAt } = evaluateOwnPromotion(context).forecast;
   // An answer is no sign of writes: after a reboot, main answers and sends WAL while it is read-only.
   const { writableMs } = contactWith(context, membership.main_node_id);
   const heardAt = writableMs === undefined ? null : instant(context.clock.nowMs() - (bootMs(context) - writableMs));

@@ -6,7 +6,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { recordingLog } from '../testing/node-file.ts';
 import { BOOT_MS, mainsPositions, NOW_MS, seenByMain, senderOfNode } from '../testing/seen-cluster.ts';
-import { judgeNode, judgeNodes, writeOwnRow } from './judge-nodes.ts';
+import { evaluateNode, evaluateNodes, writeOwnRow } from './evaluate-nodes.ts';
 
 const timeOf = (agoMs: number) => new Date(NOW_MS - agoMs).toISOString();
 
@@ -80,14 +80,14 @@ test.each<[string, string, Partial<ClusterNodeRow>, Change]>([
 ])('a node counts thus if %s: %s', (_, status, row, change) => {
   const main = aMain();
   change(main);
-  expect(judgeNode(main.context, main.membership, rowOf(2, row)).status).toBe(status);
+  expect(evaluateNode(main.context, main.membership, rowOf(2, row)).status).toBe(status);
 });
 
 test('a node that answers no probe is unreachable', () => {
   const { context, membership } = aMain();
   const probe = context.memory.probes.get(2) ?? expect.fail('Node 2 was not probed.');
   context.memory.probes.set(2, { ...probe, lastFailedAtMs: NOW_MS });
-  expect(judgeNode(context, membership, rowOf(2)).status).toBe('unreachable');
+  expect(evaluateNode(context, membership, rowOf(2)).status).toBe('unreachable');
 });
 
 test('a new main gives its secondaries time for their first heartbeat, and so does a panel that has just started', () => {
@@ -103,7 +103,7 @@ test('a new main gives its secondaries time for their first heartbeat, and so do
   const statusWith = (changes: Partial<Membership>, startedMs = 0) => {
     const { context, membership } = aMain([], changes);
     Object.assign(context.own, { startedMs });
-    return judgeNode(context, membership, silent).status;
+    return evaluateNode(context, membership, silent).status;
   };
   expect(statusWith({ promotions: [promotionOf(1)] })).toBe('online');
   expect(statusWith({ promotions: [promotionOf(2)] })).toBe('offline');
@@ -118,7 +118,7 @@ test('main tells once that a node is offline, and again when it is back; a late 
   const seen: unknown[] = [];
   for (const agoMs of [0, lateMs, 0, day, day, lateMs, 0, lateMs, 0]) {
     beats(agoMs)(main);
-    await judgeNodes(context);
+    await evaluateNodes(context);
     seen.push([statusOf(2), table.events.length]);
   }
   expect(seen).toEqual([
@@ -145,30 +145,30 @@ test('main tells once that a node is offline, and again when it is back; a late 
   const warnings = lines.filter(({ level }) => level === 'warn');
   expect(warnings).toMatchObject([{ fields: { event: 'node_offline' } }]);
   await context.rows.patchNode(2, { status: 'unreachable' });
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(table.events).toHaveLength(2);
   // A node whose copy has ended is news.
   await context.rows.patchNode(2, { status: 'syncing' });
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(table.events).toHaveLength(3);
 });
 
 test.each([
   ['removed', { removed_at: timeOf(0) }],
   ['joined again', { status: 'joining' as const }],
-])('a node that is %s while main judges it keeps that status', async (_, change) => {
+])('a node that is %s while main evaluates it keeps that status', async (_, change) => {
   const { context, table, rows } = aMain([rowOf(1), rowOf(2, { last_heartbeat_at: timeOf(day) })]);
   const transaction = async (work: (inside: unknown) => Promise<unknown>) => {
     await rows.patchNode(2, change);
     return work(rows);
   };
   Object.assign(context, { rows: { ...rows, transaction } });
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(table.rows[1]).toMatchObject(change);
   expect([table.events, context.memory.calledOffline.size]).toEqual([[], 0]);
 });
 
-test('main does not judge itself, nor who has left, and shares the list of members', async () => {
+test('main does not evaluate itself, nor who has left, and shares the list of members', async () => {
   const silent = { last_heartbeat_at: null };
   const left = rowOf(3, { ...silent, removed_at: timeOf(5) });
   const { context, table, rows } = aMain([rowOf(1, silent), rowOf(2, { display_name: 'Renamed' }), left]);
@@ -176,10 +176,10 @@ test('main does not judge itself, nor who has left, and shares the list of membe
   const names = () => context.nodeFile.get().membership?.peers.map((peer) => peer.display_name);
   // A join or a removal that runs may change the list itself.
   Object.assign(context, { lock: { running: () => ({ kind: 'join' }) } });
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(names()).toEqual(['Node 1', 'Node 2']);
   Object.assign(context, { lock: { running: () => null } });
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(names()).toEqual(['Node 1', 'Renamed']);
   expect(table.rows.map(({ status }) => status)).toEqual(['online', 'online', 'online']);
   expect(transaction).not.toHaveBeenCalled();
@@ -225,10 +225,10 @@ test.each([
     ({ context }: ReturnType<typeof aMain>) =>
       Object.assign(context, { database: { view: () => ({ state: 'recovery' }) } }),
   ],
-])('%s judges nobody and writes no row', async (_, become) => {
+])('%s evaluates nobody and writes no row', async (_, become) => {
   const main = aMain([rowOf(1, { version: 'old' }), rowOf(2, { last_heartbeat_at: null })]);
   await become(main);
-  await judgeNodes(main.context);
+  await evaluateNodes(main.context);
   await writeOwnRow(main.context);
   expect(main.table).toMatchObject({ rows: [{ version: 'old' }, { status: 'online' }], events: [], metrics: [] });
 });
@@ -236,9 +236,9 @@ test.each([
 test('the rows are read a second time only after a status has changed', async () => {
   const { context, rows, table } = aMain();
   const listNodes = vi.spyOn(rows, 'listNodes');
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(listNodes).toHaveBeenCalledOnce();
   table.rows = [rowOf(1), rowOf(2, { last_heartbeat_at: timeOf(day) })];
-  await judgeNodes(context);
+  await evaluateNodes(context);
   expect(context.nodeFile.get().membership?.peers.map(({ status }) => status)).toEqual(['online', 'offline']);
 });

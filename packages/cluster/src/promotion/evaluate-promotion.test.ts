@@ -4,7 +4,7 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { probeMainPort } from '../peers/probe-peers.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
-import { describeReplacedMain, judgeOwnPromotion } from './judge-promotion.ts';
+import { describeReplacedMain, evaluateOwnPromotion } from './evaluate-promotion.ts';
 
 type Lost = Awaited<ReturnType<typeof afterLossOfMain>>;
 
@@ -32,39 +32,39 @@ async function port(
 }
 
 /** Returns the first reason or warning, and the name that the admin has to type. */
-function judged({ context }: Lost): (string | null)[] {
-  const { blockers, warnings, confirmName } = judgeOwnPromotion(context);
+function evaluated({ context }: Lost): (string | null)[] {
+  const { blockers, warnings, confirmName } = evaluateOwnPromotion(context);
   return [[...blockers, ...warnings][0]?.code ?? null, confirmName];
 }
 
 test('safety.md#two-servers-alone: main’s name is asked for while nobody can tell a dead main from a cut link', async () => {
   await using lost = await afterLossOfMain({ hasArbiter: false });
   // Main's panel refuses connections, and nobody has asked for its PostgreSQL yet.
-  expect(judged(lost)).toEqual(['main_silent', MAIN]);
+  expect(evaluated(lost)).toEqual(['main_silent', MAIN]);
   await port(lost, silent);
-  expect(judged(lost)).toEqual(['main_silent', MAIN]);
+  expect(evaluated(lost)).toEqual(['main_silent', MAIN]);
   await port(lost, answers);
-  expect(judged(lost)).toEqual(['main_answers', 'Tripoli']);
+  expect(evaluated(lost)).toEqual(['main_answers', 'Tripoli']);
   lost.clock.pass(120_000);
   expect(describeReplacedMain(lost.context).heard_at).toBe('2026-01-01T00:05:02Z');
   await port(lost, silent);
-  expect(judged(lost)).toEqual(['main_silent', MAIN]);
+  expect(evaluated(lost)).toEqual(['main_silent', MAIN]);
 });
 
 test('a main whose panel is silent and whose PostgreSQL answers is alive, unless it only reads', async () => {
   await using lost = await afterLossOfMain({ hasArbiter: false });
   await panel(lost, silent);
   await port(lost, answers);
-  expect(judged(lost)).toEqual(['main_answers', 'Tripoli']);
+  expect(evaluated(lost)).toEqual(['main_answers', 'Tripoli']);
   lost.context.memory.upstreamInRecovery = true;
-  expect(judged(lost)).toEqual(['main_silent', MAIN]);
+  expect(evaluated(lost)).toEqual(['main_silent', MAIN]);
 });
 
 test('a main whose panel answers is not silent, although its database is dead', async () => {
   await using lost = await afterLossOfMain({ hasArbiter: false });
   await panel(lost, silent);
   await panel(lost, () => ({ ...lost.outside.status, database_state: 'down' }));
-  expect(judged(lost)).toEqual(['main_answers', 'Tripoli']);
+  expect(evaluated(lost)).toEqual(['main_answers', 'Tripoli']);
   expect(describeReplacedMain(lost.context).heard_at).toBe('2026-01-01T00:00:00Z');
   await panel(lost, silent);
   expect(describeReplacedMain(lost.context).heard_at).toBe('2026-01-01T00:00:00Z');
@@ -77,16 +77,16 @@ test('a main whose WAL arrives is not silent, although nothing else answers', as
   await panel(lost, silent);
   lost.disk.receives();
   await lost.look();
-  expect(judged(lost)[1]).toBe('Tripoli');
+  expect(evaluated(lost)[1]).toBe('Tripoli');
   // WAL arrives only through a slot.
-  expect(judgeOwnPromotion(lost.context).warnings.map(({ code }) => code)).not.toContain('slot_inactive');
+  expect(evaluateOwnPromotion(lost.context).warnings.map(({ code }) => code)).not.toContain('slot_inactive');
 });
 
 test('a panel that was started after the death of main has never heard it, and says so', async () => {
   await using lost = await afterLossOfMain();
   await lost.restart('panel');
   await panel(lost, silent);
-  expect(judged(lost)).toEqual(['main_never_heard', 'Tripoli']);
+  expect(evaluated(lost)).toEqual(['main_never_heard', 'Tripoli']);
   expect(describeReplacedMain(lost.context).heard_at).toBeNull();
 });
 
@@ -95,7 +95,7 @@ test('the forecast says what never arrived, and what is here and not replayed ye
   const { outside, context, look } = lost;
   outside.positions = { ...outside.positions, receiveLsn: 0x2fff000n, replayLsn: 0x2ffe000n };
   await look();
-  expect(judgeOwnPromotion(context)).toMatchObject({
+  expect(evaluateOwnPromotion(context)).toMatchObject({
     forecast: { lossBytes: 0x1000, waitBytes: 0x1000, knownAt: '2026-01-01T00:00:00Z' },
     warnings: [{ code: 'other_is_ahead' }, { code: 'loss_expected' }],
     insteadNodeId: 3,
@@ -106,44 +106,44 @@ test('the forecast says what never arrived, and what is here and not replayed ye
 test('a server that was fenced or not compared with main says so, and is not promoted beside a main that writes', async () => {
   const fence = { kind: 'superseded', at: '2026-01-01T00:00:00.000Z', reason: 'Two mains.', term: 1 } as const;
   await using fenced = await afterLossOfMain({ changes: { fence } });
-  expect(judged(fenced)).toEqual(['node_fenced', 'Tripoli']);
+  expect(evaluated(fenced)).toEqual(['node_fenced', 'Tripoli']);
   const unproved = { since: fence.at, reason: 'It took writes.', took_writes: true };
   await using lost = await afterLossOfMain({ changes: { unproved } });
-  expect(judged(lost)).toEqual(['node_unproved', 'Tripoli']);
+  expect(evaluated(lost)).toEqual(['node_unproved', 'Tripoli']);
   await panel(lost, () => lost.outside.status);
-  expect(judged(lost)[0]).toBe('main_takes_writes');
+  expect(evaluated(lost)[0]).toBe('main_takes_writes');
   await panel(lost, () => ({ ...lost.outside.status, database_state: 'recovery' }));
-  expect(judged(lost)[0]).toBe('main_answers');
+  expect(evaluated(lost)[0]).toBe('main_answers');
 });
 
 test('while this server is busy, the page offers no promotion', async () => {
   await using lost = await afterLossOfMain();
   await lost.context.lock.run(say('a rejoin'), () => {
-    expect(judged(lost)[0]).toBe('operation_running');
+    expect(evaluated(lost)[0]).toBe('operation_running');
     return Promise.resolve();
   });
-  expect(judged(lost)).toEqual([null, null]);
+  expect(evaluated(lost)).toEqual([null, null]);
 });
 
 test('safety.md#two-servers-alone: an arbiter without data cannot tell a dead main from a cut link either', async () => {
   await using lost = await afterLossOfMain();
   const { arbiter } = lost.context.memory;
-  expect(judged(lost)[0]).not.toBe('main_silent');
+  expect(evaluated(lost)[0]).not.toBe('main_silent');
   arbiter.view = arbiter.view === null ? null : { ...arbiter.view, term: null };
-  expect(judged(lost)).toEqual(['main_silent', MAIN]);
+  expect(evaluated(lost)).toEqual(['main_silent', MAIN]);
 });
 
 test('safety.md#two-servers-alone: a main that this panel has not asked yet does not count as one that answers', async () => {
   await using lost = await afterLossOfMain({ hasArbiter: false });
   await lost.restart('panel');
-  expect(judged(lost)[1]).toBe(MAIN);
+  expect(evaluated(lost)[1]).toBe(MAIN);
 });
 
 test('a former main that somebody has promoted by hand does not count as a main that takes writes', async () => {
   const unproved = { since: '2026-01-01T00:00:00.000Z', reason: 'It took writes.', took_writes: true };
   await using lost = await afterLossOfMain({ changes: { unproved } });
   await panel(lost, () => ({ ...lost.outside.status, role: 'secondary' }));
-  expect(judgeOwnPromotion(lost.context).blockers).toEqual([]);
+  expect(evaluateOwnPromotion(lost.context).blockers).toEqual([]);
 });
 
 test('the forecast counts what only another secondary has received, although main never told of it', async () => {
@@ -151,7 +151,7 @@ test('the forecast counts what only another secondary has received, although mai
   const reply = lost.context.memory.probes.get(3)?.reply;
   Object.assign(lost.members.get(3)?.answers ?? {}, { peerStatus: () => ({ ...reply, receive_lsn: '0/3000100' }) });
   await lost.look();
-  expect(judgeOwnPromotion(lost.context).forecast).toMatchObject({ lossBytes: 0x100 });
+  expect(evaluateOwnPromotion(lost.context).forecast).toMatchObject({ lossBytes: 0x100 });
 });
 
 test('the time without writes includes a whole reboot, although main answers again before the failover', async () => {
@@ -173,7 +173,7 @@ test.each([false, true])('the loss behind a cut link is unknown, not 0 (arbiter:
   await using lost = await afterLossOfMain({ hasArbiter });
   await panel(lost, silent);
   await port(lost, silent);
-  expect(judgeOwnPromotion(lost.context).forecast).toMatchObject({
+  expect(evaluateOwnPromotion(lost.context).forecast).toMatchObject({
     lossBytes: null,
     sentence: 'The loss is unknown: anything written after 2026-01-01T00:00:00Z.',
   });

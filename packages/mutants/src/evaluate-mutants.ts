@@ -16,7 +16,7 @@ interface Survivor {
   readonly isReached: boolean;
 }
 
-interface Judged {
+interface Evaluated {
   readonly killed: number;
   readonly equivalent: number;
   readonly survivors: readonly Survivor[];
@@ -27,10 +27,10 @@ interface Judged {
 type Result = Pick<MutantResult, 'id' | 'fileName' | 'location' | 'mutatorName' | 'replacement' | 'status'>;
 
 /** @param mutate what Stryker was told to mutate. With `FILE:FIRST-LAST`, only the marks in these lines count. */
-export function judgeMutants(results: readonly Result[], mutate: readonly string[] = []): Judged {
+export function evaluateMutants(results: readonly Result[], mutate: readonly string[] = []): Evaluated {
   const alive = new Set(results.filter(({ status }) => status === 'Survived' || status === 'NoCoverage'));
   const survivors: Survivor[] = [];
-  const staleMarks: Judged['staleMarks'][number][] = [];
+  const staleMarks: Evaluated['staleMarks'][number][] = [];
   for (const [fileName, mutants] of Map.groupBy(results, (result) => result.fileName)) {
     const lines = readFileSync(fileName, 'utf8').split('\n');
     const unmarked = new Set(mutants.filter((mutant) => alive.has(mutant)));
@@ -81,7 +81,7 @@ const LONGEST_CODE = 160;
  * Describes the survivors. If no test reaches some code, all its mutants survive. So for such code, this only names the
  * lines.
  */
-export function describeSurvivors({ survivors, staleMarks }: Pick<Judged, 'survivors' | 'staleMarks'>): string {
+export function describeSurvivors({ survivors, staleMarks }: Pick<Evaluated, 'survivors' | 'staleMarks'>): string {
   const rows = survivors
     .filter(({ isReached }) => isReached)
     .map(({ file, lineNumber, name, original, replacement }) => {
@@ -102,7 +102,7 @@ function shorten(code: string): string {
 }
 
 /** Returns one sentence: how many of the mutants that can be noticed were noticed. */
-export function describeScore(name: string, { killed, equivalent, survivors }: Judged, minutes: number): string {
+export function describeScore(name: string, { killed, equivalent, survivors }: Evaluated, minutes: number): string {
   const percent = (100 * killed) / Math.max(1, killed + survivors.length);
   const counts = `${String(killed)} killed, ${String(survivors.length)} survived, ${String(equivalent)} equivalent`;
   return `${name}: ${percent.toFixed(1)} % (${counts}), ${minutes.toFixed(1)} min`;

@@ -7,7 +7,7 @@ import {
   findOverlap,
   findWriteGap,
   type Acknowledgement,
-} from './judge.ts';
+} from './evaluate.ts';
 
 const ack = (server: string, heardMs: number): Acknowledgement => ({
   id: `${server}-${heardMs}`,

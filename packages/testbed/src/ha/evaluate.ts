@@ -1,5 +1,5 @@
 /**
- * Judges a change of main or a failure (an "event") only by the writes that servers acknowledged. Finds out how long no
+ * Evaluates a change of main or a failure (an "event") only by the writes that servers acknowledged. Finds out how long no
  * client could write, which rows were lost, and whether two servers took writes.
  */
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { describeScore, describeSurvivors, judgeMutants } from './judge-mutants.ts';
+import { describeScore, describeSurvivors, evaluateMutants } from './evaluate-mutants.ts';
 
 const MARK = '// Equivalent mutant (ConditionalExpression 2): It is an example.';
 
@@ -21,28 +21,32 @@ function mutantsOf(code: string, statuses: Record<string, 'Survived' | 'Killed' 
 }
 
 test('a survivor is reported with the name that would mark it', () => {
-  const judged = judgeMutants(mutantsOf('red || green || blue', { red: 'Killed', green: 'Survived', blue: 'Ignored' }));
+  const evaluated = evaluateMutants(
+    mutantsOf('red || green || blue', { red: 'Killed', green: 'Survived', blue: 'Ignored' }),
+  );
   const survivor = { lineNumber: 1, original: 'green', name: 'ConditionalExpression 2' };
-  expect(judged).toMatchObject({ killed: 1, equivalent: 0, survivors: [survivor] });
-  expect(describeScore('lease', judged, 1)).toContain('50.0 %');
+  expect(evaluated).toMatchObject({ killed: 1, equivalent: 0, survivors: [survivor] });
+  expect(describeScore('lease', evaluated, 1)).toContain('50.0 %');
 });
 
 test('a marked mutant counts neither as killed nor as survived, also after a rename that breaks the line', () => {
   const expected = { killed: 1, equivalent: 1, survivors: [], staleMarks: [] };
-  expect(judgeMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Killed', green: 'Survived' }))).toEqual(expected);
-  expect(judgeMutants(mutantsOf(`\n${MARK}\nruby ||\n  jade`, { jade: 'Survived', ruby: 'Killed' }))).toEqual(expected);
+  expect(evaluateMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Killed', green: 'Survived' }))).toEqual(expected);
+  expect(evaluateMutants(mutantsOf(`\n${MARK}\nruby ||\n  jade`, { jade: 'Survived', ruby: 'Killed' }))).toEqual(
+    expected,
+  );
 });
 
 test('a mark exempts no other mutant of its line, and is stale if its own is killed', () => {
-  const judged = judgeMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Survived', green: 'Killed' }));
-  expect(judged).toMatchObject({ equivalent: 0, survivors: [{ original: 'red' }] });
-  expect(describeSurvivors(judged)).toContain('code.ts:1: the mark "ConditionalExpression 2" names no survivor');
+  const evaluated = evaluateMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Survived', green: 'Killed' }));
+  expect(evaluated).toMatchObject({ equivalent: 0, survivors: [{ original: 'red' }] });
+  expect(describeSurvivors(evaluated)).toContain('code.ts:1: the mark "ConditionalExpression 2" names no survivor');
 });
 
 test('a mark outside the mutated lines has no effect', () => {
   const mutants = mutantsOf(`${MARK}\nruby || jade;\nred || green`, { red: 'Killed', green: 'Survived' });
-  const judged = judgeMutants(mutants, [`${mutants[0]?.fileName}:3-3`]);
-  expect(judged).toMatchObject({ survivors: [{ original: 'green' }], staleMarks: [] });
+  const evaluated = evaluateMutants(mutants, [`${mutants[0]?.fileName}:3-3`]);
+  expect(evaluated).toMatchObject({ survivors: [{ original: 'green' }], staleMarks: [] });
 });
 
 test('of code that no test runs, only the lines are named', () => {

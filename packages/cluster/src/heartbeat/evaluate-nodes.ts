@@ -15,7 +15,7 @@ import { bootMs } from '../state/peer-contact.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { changeMembership } from '../state/change-membership.ts';
 
-export function judgeNode(context: HeartbeatContext, membership: Membership, row: ClusterNodeRow): NodeHealth {
+export function evaluateNode(context: HeartbeatContext, membership: Membership, row: ClusterNodeRow): NodeHealth {
   const nowMs = context.clock.nowMs();
   const heartbeat = context.memory.heartbeats.get(row.id);
   const storedAtMs = row.last_heartbeat_at === null ? null : Date.parse(row.last_heartbeat_at);
@@ -50,7 +50,7 @@ function listeningMs(context: HeartbeatContext, { promotions, node_id: nodeId }:
  * Writes each changed status to the node's row, with an event for online and offline. Then writes the list of members to
  * node.json. Does nothing on a secondary.
  */
-export async function judgeNodes(context: HeartbeatContext): Promise<void> {
+export async function evaluateNodes(context: HeartbeatContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.
   if (membership === null || configuredRole(membership) !== 'main') return;
@@ -59,7 +59,7 @@ export async function judgeNodes(context: HeartbeatContext): Promise<void> {
   let hasChanged = false;
   for (const row of rows) {
     if (row.id === membership.node_id || row.removed_at !== null) continue;
-    const health = judgeNode(context, membership, row);
+    const health = evaluateNode(context, membership, row);
     if (health.status === row.status) continue;
     await changeStatus(context, row, health);
     hasChanged = true;
@@ -69,8 +69,8 @@ export async function judgeNodes(context: HeartbeatContext): Promise<void> {
 
 /**
  * Writes the status and its event in one transaction. Otherwise main could stop between the two writes, and the event would
- * be missing for ever. A removal or a join may have changed the row since `judgeNodes` read it. Then this function writes
- * nothing, and the next call of `judgeNodes` judges the row again.
+ * be missing for ever. A removal or a join may have changed the row since `evaluateNodes` read it. Then this function writes
+ * nothing, and the next call of `evaluateNodes` evaluates the row again.
  */
 async function changeStatus(context: HeartbeatContext, row: ClusterNodeRow, health: NodeHealth): Promise<void> {
   const news = newsOf(context, row, health);
