@@ -1,5 +1,5 @@
 /**
- * Tests three real servers after a change of main: who follows by itself, who has diverged, and what the pages say
+ * Tests three real servers after a role change: who follows by itself, who has diverged, and what the pages say
  * (docs/safety.md#standings).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';

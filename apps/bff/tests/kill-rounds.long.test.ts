@@ -6,7 +6,7 @@ import { makeCluster } from '@proxpanel/testbed/ha/make-cluster';
 import { withLogs } from '@proxpanel/testbed/ha/scenario';
 
 test(
-  'random kills during changes of main leave one writable main, one history and every acknowledged row',
+  'random kills during role changes leave one writable main, one history and every acknowledged row',
   async () => {
     const seed = Number(process.env['KILL_SEED'] ?? Date.now() % 1_000_000);
     const rounds = Number(process.env['KILL_ROUNDS'] ?? 10);

@@ -1,5 +1,5 @@
 /**
- * Tests RADIUS on two joined servers: who may sign in, at what speed, and whether accounting survives a change of main
+ * Tests RADIUS on two joined servers: who may sign in, at what speed, and whether accounting survives a role change
  * (docs/radius.md).
  */
 import { writeFileSync } from 'node:fs';

@@ -167,7 +167,7 @@ async function waitForRecords(sender: Router): Promise<void> {
   });
 }
 
-test('through a planned change of main every acknowledged byte counts, and counts once', async () => {
+test('through a switchover every acknowledged byte counts, and counts once', async () => {
   const sender = startRouter('planned');
   await waitForRecords(sender);
   const operation = await waitForOperation(pair, pair.other, await askToSwitch(pair, pair.one));

@@ -1,5 +1,5 @@
 /**
- * Tests planned changes of main with an arbiter: the lease moves to the candidate before `pg_promote`. If the change is
+ * Tests switchovers with an arbiter: the lease moves to the candidate before `pg_promote`. If the change is
  * taken back, main gets the lease back before it takes writes.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Tests planned changes of main on real servers while clients write: no row is lost, and the old main follows the new one by
+ * Tests switchovers on real servers while clients write: no row is lost, and the old main follows the new one by
  * itself (docs/failover.md#switchover).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Tests that a planned change of main loses no image, not even one that was uploaded a moment before
+ * Tests that a switchover loses no image, not even one that was uploaded a moment before
  * (docs/failover.md#switchover, docs/panel.md#images).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';

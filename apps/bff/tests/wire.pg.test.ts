@@ -109,7 +109,7 @@ test('an impostor who answers in the place of main gets no session and nothing o
   const change = () => otherPanel.patch('/api/cluster/settings', { heartbeat_interval_ms: 1_000 });
   expectRefusal(await change(), 'NOT_MAIN', 'there is no certificate of this cluster');
   await main.redis.command('SET', 'heard', 'after the impostor');
-  // The servers' own calls go on, because a change of main must not need TLS.
+  // The servers' own calls go on, because a role change must not need TLS.
   const text = await waitFor(() => mainApi.text(), {
     describe: 'a heartbeat',
     until: (heard) => heard.includes('POST /api/cluster/heartbeat'),

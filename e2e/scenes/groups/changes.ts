@@ -1,4 +1,4 @@
-/** A planned change of main, and changes that do not succeed. */
+/** A switchover, and changes that do not succeed. */
 import { hang, promoteInEmergency, release, switchTo, waitForNodeFile, waitUntilSwitchable } from '../acts.ts';
 import { inRecovery, runs } from '../facts.ts';
 import type { Scenario } from '../scene.ts';

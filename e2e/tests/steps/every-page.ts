@@ -15,7 +15,7 @@ export const languages = [
 type Path = (typeof pagePaths)[number];
 type Place = 'main' | 'secondary' | 'alone';
 
-/** These need a change of main. verdict.e2e.ts opens them after its failover. */
+/** These need a role change. verdict.e2e.ts opens them after its failover. */
 const afterChange: ReadonlySet<Path> = new Set<Path>([
   '/settings/cluster/change/:id',
   '/settings/cluster/after/:promotionId',

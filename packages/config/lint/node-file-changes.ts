@@ -3,7 +3,7 @@ import type { ESTree, Range, Rule } from '@oxlint/plugins';
 import type { Node } from 'typescript-7/unstable/ast';
 import { API, type Project } from 'typescript-7/unstable/sync';
 
-/** Fields that together only one type has: a membership, a change of main, or the whole of node.json. */
+/** Fields that together only one type has: a membership, a role change, or the whole of node.json. */
 const PARTS = [
   ['main_node_id', 'taken_term'],
   ['candidate_node_id', 'side', 'state'],

@@ -78,7 +78,7 @@ const vitestAsWeUseIt: DummyRuleMap = {
   'vitest/no-disabled-tests': 'off',
   // The second argument of vitest's expect is what a failure says.
   'vitest/valid-expect': ['error', { maxArgs: 2 }],
-  // These functions throw by themselves: a wait at its deadline, and a change of main that has failed.
+  // These functions throw by themselves: a wait at its deadline, and a role change that has failed.
   'vitest/expect-expect': ['error', { assertFunctionNames: ['expect*', 'wait*', 'change*', 'screen.findBy*'] }],
   // The function `test` may come from `test.extend`. And `beforeAll` may check that the preparation has worked.
   'vitest/no-standalone-expect': ['error', { additionalTestBlockFunctions: ['test', 'test.for', 'beforeAll'] }],

@@ -70,7 +70,7 @@ export async function measureRuleHour(provider: Provider): Promise<void> {
   row('other sessions ended', 'sessions', ended, '0', ended === 0);
   row('requests', 'packets', requests, '', true);
   row('least lease left', 'ms', leaseMs, `over ${String(MIN_LEASE_MS)} ms`, leaseMs > MIN_LEASE_MS);
-  row('other changes of main', 'times', moreTerms, '0', moreTerms === 0);
+  row('other role changes', 'times', moreTerms, '0', moreTerms === 0);
   await switchCoa(other, false);
   await other.server.postgres.query(
     'DELETE FROM bandwidth_rules; UPDATE subscribers SET is_active = true WHERE NOT is_active',

@@ -71,7 +71,7 @@ import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
 import { createReplicaAnswer } from '@proxpanel/adapters/redis/answer-replica';
 import { createRedisAdapter } from '@proxpanel/adapters/redis/redis-adapter';
 import { registerAboutRoutes } from '../routes/about-routes.ts';
-import { registerChangeOfMainRoutes } from '../routes/change-of-main-routes.ts';
+import { registerRoleChangeRoutes } from '../routes/role-change-routes.ts';
 import { registerChannelRoutes } from '../routes/channel-routes.ts';
 import { registerChecklistRoutes } from '../routes/checklist-routes.ts';
 import { registerClusterPeopleRoutes } from '../routes/cluster-people-routes.ts';
@@ -301,7 +301,7 @@ function createRoutes(
   registerClusterServerRoutes(register, cluster, status);
   registerLostRowRoutes(register, cluster);
   registerRetentionRoutes(register, outside.retention);
-  registerChangeOfMainRoutes(register, cluster, status);
+  registerRoleChangeRoutes(register, cluster, status);
   registerSwitchoverRoutes(register, cluster, status, forwardCall);
   registerBackupRoutes(register, cluster, status);
   return withMetrics(app, register, cluster);

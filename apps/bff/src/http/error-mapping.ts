@@ -8,7 +8,7 @@ import { faultOfZodError } from '@proxpanel/contracts/api/parse-input';
  * refuses the write.
  */
 export const READ_ONLY_SENTENCE = 'secondary server is read-only';
-/** In seconds. A planned change of main takes about this long. */
+/** In seconds. A switchover takes about this long. */
 export const READ_ONLY_RETRY_AFTER_S = 5;
 
 export interface ErrorAnswer {

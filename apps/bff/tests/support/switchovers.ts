@@ -165,7 +165,7 @@ export async function askToSwitch(pair: Pair, on: TestServer, body: object = {})
     until: ({ promote }) => promote.allowed && promote.mode === 'switchover',
   });
   const ask = () => panel.post<{ operation_id: string }>('/api/cluster/promote', { mode: 'switchover', ...body });
-  // Directly after a change of main, the candidate refuses until main's newest promotion has reached its data. The page may
+  // Directly after a role change, the candidate refuses until main's newest promotion has reached its data. The page may
   // not know that yet.
   const reply = await panel.expectOk(
     waitFor(ask, {

@@ -44,7 +44,7 @@ export function eventFileAddress(format: 'csv' | 'json', filters: EventFilters):
     : addressOf('eventsAsJson', { query: filters });
 }
 
-/** Reads the last rehearsals of a planned change of main. `lastAt`: the time of the newest one. */
+/** Reads the last rehearsals of a switchover. `lastAt`: the time of the newest one. */
 export function useRehearsals(lastAt: string) {
   return useQuery({
     queryKey: queryKeys.rehearsals(lastAt),

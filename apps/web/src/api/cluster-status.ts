@@ -25,12 +25,12 @@ export function pollAfterMs(status: ClusterStatus | undefined): number {
   return Math.min(SLOWEST_POLL_MS, Math.max(FASTEST_POLL_MS, status.poll_after_ms));
 }
 
-/** Says whether an operation still runs. A change of main runs until both servers have ended their steps. */
+/** Says whether an operation still runs. A role change runs until both servers have ended their steps. */
 export function isRunning({ state, change }: ShownOperation): boolean {
   return (change?.state ?? state) === 'running';
 }
 
-/** Returns the change of main that runs now. */
+/** Returns the role change that runs now. */
 export function runningChange({ operation }: Pick<ClusterStatus, 'operation'>): ShownOperation | null {
   return operation?.change?.state === 'running' ? operation : null;
 }

@@ -54,7 +54,7 @@ const POLL_MS = 5_000;
 /**
  * Reads the signed-in user, and whether this server takes writes. `data` is null if nobody is signed in.
  *
- * Only the frame around all pages uses `poll`. So every page shows a change of main within 5 s, while it is visible.
+ * Only the frame around all pages uses `poll`. So every page shows a role change within 5 s, while it is visible.
  */
 export function useMe({ poll = false }: { poll?: boolean } = {}): UseQueryResult<MeReply | null> {
   return useQuery({

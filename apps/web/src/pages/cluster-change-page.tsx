@@ -15,7 +15,7 @@ import { ClusterPageSkeleton } from './cluster-skeleton.tsx';
 import { ClusterVerdict } from './cluster-verdict.tsx';
 import { useClusterView } from './cluster-view.ts';
 
-/** One change of main, while it runs and afterwards. A link to this page works for a second admin too. */
+/** One role change, while it runs and afterwards. A link to this page works for a second admin too. */
 export function ClusterChangePage() {
   const { status, verdict } = useClusterView();
   const { id = '' } = useParams();

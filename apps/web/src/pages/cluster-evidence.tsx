@@ -93,7 +93,7 @@ function Alone() {
   );
 }
 
-/** The running change of main, or the report of the last one. */
+/** The running role change, or the report of the last one. */
 function Change() {
   const { code, level } = useShownFinding();
   const { operation, nodes } = useStatus((status) => ({

@@ -7,12 +7,12 @@ import { VerdictCard } from '../features/cluster/verdict/verdict-card.tsx';
 
 interface ClusterVerdictProps {
   verdict: Verdict;
-  /** The change of main that runs now. */
+  /** The role change that runs now. */
   change: ShownOperation | null;
   children?: ReactNode;
 }
 
-/** The verdict. During a change of main, it also says who began the change, and how long the change has run. */
+/** The verdict. During a role change, it also says who began the change, and how long the change has run. */
 export function ClusterVerdict({ verdict, change, children }: ClusterVerdictProps) {
   // If another finding is more urgent than the change, show the buttons for that finding.
   if (change === null || verdict.level !== 'changing') return <VerdictCard verdict={verdict}>{children}</VerdictCard>;

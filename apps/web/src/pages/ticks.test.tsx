@@ -32,7 +32,7 @@ test('while all is well, the ages go on without a render', async () => {
   await expectTextWithoutRender();
 });
 
-test('during a change of main, its times go on without a render', async () => {
+test('during a role change, its times go on without a render', async () => {
   const change = { ...changeOf('two servers', 'grant'), writes_shut_at: agoIso(2_000), writes_shut_ms: null };
   const operation = switchover('grant', { change });
   const changing = verdict({ code: 'changing', level: 'changing', act: null });

@@ -35,7 +35,7 @@ export const settingChoices = [
 export type SettingChoice = (typeof settingChoices)[number];
 
 /**
- * Returns the address of the page about one change of main. The page shows the progress of the change, and later its report.
+ * Returns the address of the page about one role change. The page shows the progress of the change, and later its report.
  */
 export function changeAddress(operationId: string): string {
   return `${CLUSTER_TAB}/change/${operationId}`;

@@ -1,4 +1,4 @@
-/** Test data: the parts of the status that concern a change of main. */
+/** Test data: the parts of the status that concern a role change. */
 import type { Divergence } from '@proxpanel/contracts/cluster/role-change';
 import type { Availability } from '@proxpanel/contracts/cluster/nodes';
 import type {
@@ -19,7 +19,7 @@ type ChangeAction =
   | 'rehearse'
   | 'rejoin';
 
-/** Returns the same answer for each action that concerns a change of main. */
+/** Returns the same answer for each action that concerns a role change. */
 export function changeActions(availability: Availability): Pick<ClusterStatus['actions'], ChangeAction> {
   return {
     hold: availability,

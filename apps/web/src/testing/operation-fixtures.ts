@@ -1,4 +1,4 @@
-/** Test data: changes of main, with the steps of both servers. */
+/** Test data: role changes, with the steps of both servers. */
 import type { Change, ChangeStep, ChangeStepName, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import { agoIso } from './node-fixtures.ts';
 

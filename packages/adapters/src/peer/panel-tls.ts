@@ -1,5 +1,5 @@
 /**
- * Calls the other panels by TLS while the setting `tls` is on (docs/security.md#tls). No change of main waits for TLS, and none
+ * Calls the other panels by TLS while the setting `tls` is on (docs/security.md#tls). No role change waits for TLS, and none
  * fails because of it: a signed call may go without it. A call with a session or with subscribers' rows never does.
  */
 import type { ClientRequest, IncomingMessage } from 'node:http';

@@ -49,7 +49,7 @@ test.each<[string, Partial<DatabaseFacts>, string]>([
   expect(describeFindings(bad)).toContain(text);
 });
 
-test('a secondary keeps slots for a change of main, and nobody reads them', () => {
+test('a secondary keeps slots for a role change, and nobody reads them', () => {
   const slots = [{ name: 'replica_1', ...kept }];
   expect(badOf(evaluateDatabaseFacts({ ...database, slots, inRecovery: true }, commands))).toEqual([]);
 });

@@ -49,7 +49,7 @@ function evaluateSlots({ slots, inRecovery }: DatabaseFacts, commands: HostComma
       const fix = isOurs ? 'Copy main again: Settings → Cluster, on the page of that server.' : drop;
       return [fault('slots', `The reader of "${name}" was away for too long, and WAL is missing for it.`, fix)];
     }
-    // On a secondary, our slots wait for a change of main. Any other slot was most probably left behind by such a change.
+    // On a secondary, our slots wait for a role change. Any other slot was most probably left behind by such a change.
     const isHarmless = inRecovery ? isOurs || keptBytes === 0 : keptBytes < MUCH_WAL_BYTES;
     if (active || isHarmless) return [];
     const fix = isOurs ? 'Start that server, or remove it in Settings → Cluster.' : drop;

@@ -86,7 +86,7 @@ export function createUploadsTask(context: ClusterContext): Task {
 }
 
 /**
- * Makes this server follow main. Does nothing while an operation runs, because a change of main has its own step for this.
+ * Makes this server follow main. Does nothing while an operation runs, because a role change has its own step for this.
  */
 export async function follow(context: ClusterContext, signal: AbortSignal): Promise<void> {
   if (context.lock.running() !== null) return;

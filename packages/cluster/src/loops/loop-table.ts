@@ -120,7 +120,7 @@ export const LOOPS: readonly Loop[] = [
     restsWhile: (membership) => membership?.is_disbanding !== true,
   },
   { name: 'assert', intervalMs: bySetting('probe_interval_ms', 10_000), tick: assertAndFix },
-  // Short, because after a change of main a secondary gets no new data until it follows the new one.
+  // Short, because after a role change a secondary gets no new data until it follows the new one.
   { name: 'follow', intervalMs: 200, tick: follow, restsWhile: notSecondary },
   { name: 'health-facts', intervalMs: memberSetting('heartbeat_interval_ms', 5_000), tick: refreshHealthFacts },
   { name: 'missing rows', intervalMs: 1_000, tick: patient(updateMissingRows) },

@@ -25,7 +25,7 @@ export async function ensureWalTimeouts(context: MembershipContext): Promise<voi
   const { membership } = context.nodeFile.get();
   const { state } = context.database.view();
   if (membership?.is_active !== true || (state !== 'recovery' && state !== 'writable')) return;
-  // A change of main has its own values for some of these settings.
+  // A role change has its own values for some of these settings.
   if (context.lock.running() !== null) return;
   const { leaseTtlMs } = policyOf(context, membership);
   const walTimeoutMs = context.arbiter.configured ? Math.floor(leaseTtlMs / 2) : WITHOUT_ARBITER_MS;

@@ -47,7 +47,7 @@ async function formerName(rows: ClusterRows, nodeId: number, name: string): Prom
 }
 
 /**
- * Throws Fault DUPLICATE if another member has this name. An admin types a server's name to confirm a change of main, so two
+ * Throws Fault DUPLICATE if another member has this name. An admin types a server's name to confirm a role change, so two
  * names must not look the same. A removed server's name is free.
  *
  * @param nodeId the member that gets the name. null: a server that joins for the first time.

@@ -110,7 +110,7 @@ function askOf(context: MembershipContext, main: Peer) {
 }
 
 /**
- * Returns whether main refuses this server's logins. This can happen after a change of main: the former main made the
+ * Returns whether main refuses this server's logins. This can happen after a role change: the former main made the
  * logins, and died before the new main received them. This server then gets no WAL, so it must ask the new main for new
  * logins.
  */

@@ -27,7 +27,7 @@ export function ownReplication(memory: Memory): OwnReplication {
   };
 }
 
-/** A slot keeps WAL on a secondary too. Nothing drops it there after a change of main. */
+/** A slot keeps WAL on a secondary too. Nothing drops it there after a role change. */
 function foreignSlots(memory: Memory, positions: WalPositions): ForeignSlot[] {
   const end = positions.currentLsn ?? positions.receiveLsn;
   return positions.slots

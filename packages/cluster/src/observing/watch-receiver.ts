@@ -5,7 +5,7 @@ import type { ObservingContext } from './context.ts';
 import { receiverStreams } from './observe-replication.ts';
 
 /**
- * Keeps the cause in `memory.receiverError`. It asks only at the second call in a row: after a restart or a change of main,
+ * Keeps the cause in `memory.receiverError`. It asks only at the second call in a row: after a restart or a role change,
  * the receiver needs a moment.
  *
  * @throws Fault if PostgreSQL cannot be asked. The cause is then unknown.

@@ -44,7 +44,7 @@ export function candidateView(context: ObservingContext, membership: Membership)
  *
  * - `automatic`: the reasons that would count if main were lost now.
  * - `hand_over`: the reasons that would count if only main's database were lost.
- * - `planned`: the reasons that would count if an admin asked for a change of main now.
+ * - `planned`: the reasons that would count if an admin asked for a role change now.
  */
 export function blocksForOthers(context: ObservingContext): PeerStatusReply['blocks'] {
   if (configuredRole(context.nodeFile.get().membership) !== 'secondary') return undefined;

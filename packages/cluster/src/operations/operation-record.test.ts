@@ -42,7 +42,7 @@ test('a panel that is killed while it writes an operation has not begun it', asy
   expect([server.operations.size, server.calls]).toEqual([0, ['operationFiles.save']]);
 });
 
-test('other work under the lock is not called a change of main that has ended long ago', async () => {
+test('other work under the lock is not called a role change that has ended long ago', async () => {
   await using server = await aServerInMemory();
   const { context } = server;
   context.memory.operation = { ...(await beginOperation(context, input)), state: 'completed' };

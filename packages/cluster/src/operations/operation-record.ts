@@ -9,7 +9,7 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { OperationsContext } from './context.ts';
 
 /**
- * Throws if a change of main already runs. The fault says who began that change, and contains its id, so that the page can
+ * Throws if a role change already runs. The fault says who began that change, and contains its id, so that the page can
  * show it.
  */
 export function requireNoOperation({ clock, lock, memory }: OperationsContext): void {

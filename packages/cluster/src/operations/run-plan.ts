@@ -209,7 +209,7 @@ async function stateNow(context: OperationsContext): Promise<Sentence> {
 }
 
 /**
- * Undoes the change of main. Repeats each step until it succeeds, because no server takes writes until all these steps are
+ * Undoes the switchover. Repeats each step until it succeeds, because no server takes writes until all these steps are
  * done.
  */
 export async function takeBack<Context extends OperationsContext>(

@@ -34,7 +34,7 @@ export async function pullUploads(context: ParityContext, signal: AbortSignal): 
 
 /**
  * On the candidate of a planned change, while main still answers requests: fetches the images that were uploaded since the
- * last fetch. Waits at most 3 s, because an image must not delay a change of main.
+ * last fetch. Waits at most 3 s, because an image must not delay a switchover.
  */
 export async function pullBeforeTakingOver(context: ParityContext): Promise<void> {
   const main = mainToPullFrom(context);

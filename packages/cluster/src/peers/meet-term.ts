@@ -251,7 +251,7 @@ function isGrantedTo({ handover }: Membership, nodeId: number | null): boolean {
   return handover?.state === 'granted' && handover.candidate_node_id === nodeId;
 }
 
-/** Ends a planned change of main: the candidate is main now, this server follows it, and nothing is fenced. */
+/** Ends a switchover: the candidate is main now, this server follows it, and nothing is fenced. */
 async function handOver(context: PeersContext, met: NamedTerm): Promise<void> {
   context.memory.lease = null;
   await changeMembership(context, (now) => withMainHandedOver(now, met));

@@ -78,7 +78,7 @@ export interface LeaseRequest {
   readonly nodeId: number;
   readonly ttlMs: number;
   /**
-   * What the arbiter said when this server decided to take the lease. null: a planned change of main. Then `takeLease`
+   * What the arbiter said when this server decided to take the lease. null: a switchover. Then `takeLease`
    * compares only the holder of the lease, because no other server changes the keys during a planned change.
    */
   readonly decidedOn: DecidedOn | null;

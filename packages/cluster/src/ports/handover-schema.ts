@@ -1,5 +1,5 @@
 /**
- * A change of main in which this server takes part, as node.json keeps it (docs/safety.md#grant). Main and the candidate
+ * A role change in which this server takes part, as node.json keeps it (docs/safety.md#grant). Main and the candidate
  * each have their own states.
  */
 import { z } from 'zod';

@@ -170,7 +170,7 @@ test('safety.md#grant: with an arbiter, an admin’s word ends the wait for a ca
   await change;
 });
 
-test('safety.md#grant: if the change of main makes this server take writes again, an admin’s word promotes nothing more', async () => {
+test('safety.md#grant: if the switchover makes this server take writes again, an admin’s word promotes nothing more', async () => {
   const id = 'a3f0c1de-0000-4000-8000-000000000009';
   const asked = { operation_id: id, candidate_node_id: 2, term: 1, own_timeline: 1 };
   const handover = { ...asked, side: 'main', state: 'granted', way: 'stop', good_until: null } as const;

@@ -53,7 +53,7 @@ export function evaluateClaim(context: PromotionContext): Reason[] {
   }
   if (state !== 'recovery')
     return [{ code: 'database_down', ...inTurn(say('PostgreSQL has to run first:'), database) }];
-  // A change of main may be waiting because its candidate does not answer. The admin's decision ends that wait, so this
+  // A switchover may be waiting because its candidate does not answer. The admin's decision ends that wait, so this
   // operation is no obstacle.
   const busy = isWaitingForSilentCandidate(context) ? null : context.lock.running();
   if (busy !== null) return [{ code: 'busy', ...say('This server is busy with {operation}.', { operation: busy }) }];
@@ -116,7 +116,7 @@ export async function claimMain(
   // Equivalent mutant (ConditionalExpression 3): Only an operation that runs can wait for a candidate. The condition is
   // there for the compiler.
   if (operation !== null && giveUpWaiting(context, `${actor} says that this is the only main.`)) {
-    // Without an arbiter, the change of main makes this server take writes again. With one, it needs the lease first.
+    // Without an arbiter, the switchover makes this server take writes again. With one, it needs the lease first.
     if (!context.arbiter.configured) return operation;
     await untilNoOperation(context);
     if (context.database.view().state === 'writable') return operation;
@@ -155,7 +155,7 @@ function hasWaitingTwin({ arbiter, memory }: PromotionContext, { term }: Members
   return arbiter.configured && probes.some(({ reply }) => reply?.role === 'main' && reply.term === term);
 }
 
-/** A change of main asks its candidate for 4 s, and the arbiter twice for some seconds, before it ends. */
+/** A switchover asks its candidate for 4 s, and the arbiter twice for some seconds, before it ends. */
 const END_LIMIT_MS = 12_000;
 const END_POLL_MS = 50;
 

@@ -83,7 +83,7 @@ const handover = { ...change, ...way };
 
 test.each([
   ['it is a secondary', 'NOT_MAIN', { main_node_id: 2 }, 'writable'],
-  ['a change of main is under way', 'BUSY', { handover }, 'writable'],
+  ['a role change is under way', 'BUSY', { handover }, 'writable'],
   ['its database is down', 'DATABASE_DOWN', {}, 'down'],
 ] as const)('safety.md#demote: a server is not demoted if %s', async (_, code, changes, state) => {
   const { main, run } = await aMain(() => undefined, [], changes);

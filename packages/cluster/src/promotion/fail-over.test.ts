@@ -117,7 +117,7 @@ test('an admin’s promotion shuts main before all else, and its events name the
   expect(context.nodeFile.get().membership).toMatchObject({ main_node_id: 2, term: 2, last_failover: null });
 });
 
-test('an emergency promotion is asked for on the server that becomes main, and not beside another change of main', async () => {
+test('an emergency promotion is asked for on the server that becomes main, and not beside another role change', async () => {
   await using server = await afterLossOfMain();
   const { context, clock, operations } = server;
   const promote = (nodeId?: number) =>

@@ -34,8 +34,8 @@ interface Evaluation {
 const none: Evaluation = { refusals: [], warnings: [] };
 
 /**
- * Checks what a fast stop of main's PostgreSQL would wait for or interrupt (docs/safety.md#limits). A planned change of
- * main does this before it ends any writes. A demotion does not need this check: it also kills the archiver and the WAL
+ * Checks what a fast stop of main's PostgreSQL would wait for or interrupt (docs/safety.md#limits). A switchover
+ * does this before it ends any writes. A demotion does not need this check: it also kills the archiver and the WAL
  * senders.
  */
 export function evaluateStop({ archiver, senders }: StopHindrances): Evaluation {
@@ -138,7 +138,7 @@ async function stop(context: PromotionContext, operationId: string, signal: Abor
 
 /**
  * Evaluates a stop that has not ended in time. If PostgreSQL's control file records the shutdown, no client can write any more.
- * Then the change of main continues, although some processes have not ended. Main still grants the promotion only to a
+ * Then the switchover continues, although some processes have not ended. Main still grants the promotion only to a
  * candidate that has replayed this shutdown record.
  *
  * @throws Fault HOST_FAULT if the shutdown is not recorded: the caller then takes the change back, and ends PostgreSQL at

@@ -1,4 +1,4 @@
-/** Each change of main that asks for a server's name takes it as it looks. */
+/** Each role change that asks for a server's name takes it as it looks. */
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { changeMembership } from '../state/change-membership.ts';

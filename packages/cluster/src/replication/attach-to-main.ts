@@ -1,5 +1,5 @@
 /**
- * Decides whether this node may follow its main (docs/safety.md#following-main). After a change of main, a node attaches by
+ * Decides whether this node may follow its main (docs/safety.md#following-main). After a role change, a node attaches by
  * itself only if it holds nothing that main lacks. Its list of promotions and its last LSN show this. Equal timeline
  * numbers prove nothing, and WAL that streams proves nothing.
  */

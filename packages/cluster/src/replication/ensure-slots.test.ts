@@ -72,7 +72,7 @@ test('safety.md#slots: a candidate’s slots are not dropped before the old main
   await makeSlotsOfOthers(context, requireMembership(context.nodeFile.get()));
   await drop();
   expect(names()).toEqual(['replica_1', 'replica_3']);
-  // Without a change of main, a slot of its time as main goes at once.
+  // Without a role change, a slot of its time as main goes at once.
   await markSlotsOfFormerReign(context);
   await drop();
   expect(names()).toEqual([]);

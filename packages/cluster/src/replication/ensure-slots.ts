@@ -9,7 +9,7 @@ import { receiverStreams } from '../observing/observe-replication.ts';
 import { bootMs } from '../state/peer-contact.ts';
 
 /**
- * How long an unused slot stays. In a change of main, the candidate makes slots for the other members before main's writes
+ * How long an unused slot stays. In a role change, the candidate makes slots for the other members before main's writes
  * are stopped. The time from then until the grant (main's permission to be promoted) is shorter than this limit.
  */
 const GRACE_MS = 120_000;
@@ -57,7 +57,7 @@ export async function makeSlotsOfOthers(context: SlotKeeping, membership: Member
 
 /**
  * On a secondary: drops the slots that it kept as main, or made as a candidate and never used. Drops nothing while this
- * server does not follow main (fenced or diverged), because it may become main again. Drops nothing while a change of main
+ * server does not follow main (fenced or diverged), because it may become main again. Drops nothing while a role change
  * runs.
  */
 export async function dropIdleSlots(context: SlotKeeping, membership: Membership): Promise<void> {

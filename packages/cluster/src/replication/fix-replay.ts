@@ -1,4 +1,4 @@
-/** Repairs a secondary whose replay has stopped, before a change of main needs this server (docs/safety.md#replay). */
+/** Repairs a secondary whose replay has stopped, before a role change needs this server (docs/safety.md#replay). */
 import { sayLowerSettings, whyAndRemedy } from '@proxpanel/failover/replication/replay';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
@@ -51,7 +51,7 @@ export async function fixReplay(context: ReplicationContext): Promise<void> {
   }
 }
 
-/** Returns false for a server that waits for its repair, or takes part in a change of main. */
+/** Returns false for a server that waits for its repair, or takes part in a role change. */
 function mayBeFixed(context: ReplicationContext): boolean {
   const { membership, join_script: script } = context.nodeFile.get();
   // Equivalent mutant (ConditionalExpression 3): Without a membership, the configured role is standalone.

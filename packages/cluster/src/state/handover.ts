@@ -1,5 +1,5 @@
 /**
- * The change of main that runs now (docs/safety.md#grant). These functions read and write its state in node.json, and wait
+ * The role change that runs now (docs/safety.md#grant). These functions read and write its state in node.json, and wait
  * until this state changes. In the code, this state is called a handover, also in a planned change (switchover).
  */
 import { Fault } from '@proxpanel/contracts/fault';
@@ -13,7 +13,7 @@ import { bootMs } from './peer-contact.ts';
 
 type Side = Handover['side'];
 type HandoverOf<S extends Side> = Extract<Handover, { side: S }>;
-/** The fields of the membership that a change of main may write in one step. */
+/** The fields of the membership that a role change may write in one step. */
 type HandoverPatch = Partial<Pick<Membership, 'fence' | 'handover' | 'term'>>;
 
 export function currentHandover(context: StateContext): Handover | null {
@@ -21,7 +21,7 @@ export function currentHandover(context: StateContext): Handover | null {
 }
 
 /**
- * Returns the state of this operation's change of main; null if this server does not take part in it on this side (any
+ * Returns the state of this operation's role change; null if this server does not take part in it on this side (any
  * more).
  */
 export function handoverOf<S extends Side>(context: StateContext, side: S, operationId: string): HandoverOf<S> | null {
@@ -41,7 +41,7 @@ export function requireHandover<S extends Side>(context: StateContext, side: S, 
 }
 
 /**
- * Returns whether this change of main is still open. It is open as long as it may end in a promotion, or main refuses
+ * Returns whether this role change is still open. It is open as long as it may end in a promotion, or main refuses
  * writes because of it.
  */
 export function isOpenHandover(handover: Handover | null): handover is Handover {
@@ -166,8 +166,8 @@ export async function discardHandover(context: StateContext, operationId: string
 }
 
 /**
- * Candidate: records that an operation which it does not know must never promote it. Changes nothing while another change of
- * main is open here.
+ * Candidate: records that an operation which it does not know must never promote it. Changes nothing while another role
+ * change is open here.
  */
 export function withUnknownDiscarded(membership: Membership, operationId: string): Membership {
   if (isOpenHandover(membership.handover)) return membership;
@@ -176,7 +176,7 @@ export function withUnknownDiscarded(membership: Membership, operationId: string
   return { ...membership, handover: { ...change, side: 'candidate', state: 'discarded' } };
 }
 
-/** Main: removes the state of a change of main that is over. */
+/** Main: removes the state of a role change that is over. */
 export async function endHandover(context: StateContext, operationId: string): Promise<void> {
   await changeHandover(context, 'main', operationId, () => ({ handover: null }));
   context.memory.handover.givenUp.delete(operationId);

@@ -28,7 +28,7 @@ export function isFormerMain(membership: Membership | null): boolean {
   return membership?.is_active === false && membership.main_node_id === membership.node_id;
 }
 
-/** A new member's state for changes of main: nothing is promised, granted, held or lost. */
+/** A new member's state for role changes: nothing is promised, granted, held or lost. */
 export const initialChangeState = {
   awaits_copy: false,
   hold: null,

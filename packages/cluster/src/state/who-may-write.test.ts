@@ -20,7 +20,7 @@ test('safety.md#durability: without a standby, commits wait for nobody', () => {
   expect(withDurability(secondary, [], since).durability).toEqual({ state: 'async', node_ids: [], since });
 });
 
-test('safety.md#grant: an unknown change of main is discarded, but never in place of one that is open', () => {
+test('safety.md#grant: an unknown role change is discarded, but never in place of one that is open', () => {
   const discarded = withUnknownDiscarded(secondary, 'a');
   expect(discarded.handover).toMatchObject({ operation_id: 'a', side: 'candidate', state: 'discarded' });
   expect(withUnknownDiscarded(discarded, 'b').handover?.operation_id).toBe('b');

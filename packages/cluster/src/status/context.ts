@@ -14,7 +14,7 @@ import type { Ports } from '../ports/ports.ts';
 import type { RadiusContext } from '../radius/context.ts';
 import type { SwitchoverContext } from '../switchover/context.ts';
 
-/** What another server said of its own steps in a change of main. */
+/** What another server said of its own steps in a switchover. */
 interface HeardPart {
   /** null: the other server takes no part in this change yet, or has never answered. */
   readonly operation: Operation | null;
@@ -28,7 +28,7 @@ interface HeardPart {
 export interface StatusMemory {
   /** Key: the id of the operation. */
   readonly heardParts: Map<string, HeardPart>;
-  /** The last rehearsal of a change of main, as last read from the database. */
+  /** The last rehearsal of a switchover, as last read from the database. */
   rehearsal: Rehearsal | null;
   /** The last backup of the database. null: none is known. undefined: the database was not asked yet. */
   backup: Backup | null | undefined;

@@ -1,5 +1,5 @@
 /**
- * Shows a change of main with the steps of both servers (docs/api.md#switchover-and-failover). Each server records only its own
+ * Shows a role change with the steps of both servers (docs/api.md#switchover-and-failover). Each server records only its own
  * steps, so this server asks the other one for the rest.
  */
 import type { Change, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';
@@ -34,7 +34,7 @@ const KEPT_PARTS = 8;
 const otherSide: Readonly<Record<Side, Side>> = { main: 'candidate', candidate: 'main' };
 
 /**
- * Returns the running change of main, or the last operation of this server. The candidate begins its own operation only
+ * Returns the running role change, or the last operation of this server. The candidate begins its own operation only
  * when main's writes have ended. Until then, this function returns main's operation there, if main has sent it.
  */
 export function currentOperation({ memory }: StatusContext): Operation | null {
@@ -48,7 +48,7 @@ export function currentOperation({ memory }: StatusContext): Operation | null {
 export async function readCurrentOperation(context: StatusContext): Promise<ShownOperation | null> {
   const { operation: own, handover } = context.memory;
   const { preparedId } = handover;
-  // This server is or was prepared for a change of main, so ask the members about that change. Do not ask while this server
+  // This server is or was prepared for a role change, so ask the members about that change. Do not ask while this server
   // runs another operation, for example the change back: the questions would delay it.
   if (preparedId !== null && preparedId !== own?.id && own?.state !== 'running') {
     await briefly(context, askMembers(context, preparedId));

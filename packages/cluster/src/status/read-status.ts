@@ -21,7 +21,7 @@ import { observeReplication } from '../observing/observe-replication.ts';
 import { apiUrlAt, mayRunRepair } from '../ports/own-server.ts';
 import { readReadiness } from '../readiness/read-readiness.ts';
 import { readActions } from './status-actions.ts';
-import { readChangeOfMain } from './status-failover.ts';
+import { readRoleChange } from './status-failover.ts';
 import { readIsolation } from './status-isolation.ts';
 import { readJoinProgress } from './status-join.ts';
 import { promisesOf } from './status-promises.ts';
@@ -50,7 +50,7 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
   // After a disbanding, the old members are in node.json until they leave. But the cluster does not exist any more.
   const membership = file.membership?.is_active === true ? file.membership : null;
   const join = readJoinProgress(context);
-  const change = readChangeOfMain(context);
+  const change = readRoleChange(context);
   const operation = await readCurrentOperation(context);
   const busy = (operation?.change?.state ?? operation?.state) === 'running' || (join !== null && !join.finished);
   const health = readHealth(context);

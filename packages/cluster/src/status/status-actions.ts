@@ -54,7 +54,7 @@ export function readActions(context: StatusContext): ClusterStatus['actions'] {
 }
 
 /**
- * Lists the actions around a change of main. `hold`, `end_hold`, `acknowledge_failover` and `rehearse` are possible on any
+ * Lists the actions around a role change. `hold`, `end_hold`, `acknowledge_failover` and `rehearse` are possible on any
  * member. The other actions depend on the state of this server.
  */
 function readChangeActions(context: StatusContext, notBusy: Reason[]) {

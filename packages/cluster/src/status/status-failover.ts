@@ -19,7 +19,7 @@ import { takeOverOutlook } from './take-over-outlook.ts';
 
 type Shown = Pick<ClusterStatus, 'failover' | 'arbiter' | 'durability' | 'divergence'>;
 
-export function readChangeOfMain(context: StatusContext): Shown {
+export function readRoleChange(context: StatusContext): Shown {
   const { membership } = context.nodeFile.get();
   if (membership === null || configuredRole(membership) === 'standalone') {
     return { failover: null, arbiter: null, durability: null, divergence: null };

@@ -20,7 +20,7 @@ type Promote = ClusterStatus['promote'];
 const WARN_LAG_SECONDS = 5;
 
 /**
- * Offers a switchover (a planned change of main) while main's panel answers and main takes writes. Main's page and the
+ * Offers a switchover while main's panel answers and main takes writes. Main's page and the
  * secondary's page offer it. In all other cases only the secondary's page offers a promotion: an emergency promotion.
  */
 export function readPromote(context: StatusContext): Promote {

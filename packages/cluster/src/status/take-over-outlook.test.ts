@@ -1,7 +1,7 @@
 import { defaultPlacement } from '@proxpanel/contracts/cluster/placement';
 import { expect, test } from 'vitest';
 import { mainsPositions, seenByMain, WELL, type SeenCluster } from '../testing/seen-cluster.ts';
-import { readChangeOfMain } from './status-failover.ts';
+import { readRoleChange } from './status-failover.ts';
 import { readHealth, readVerdict } from './status-verdict.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
 
@@ -53,14 +53,14 @@ test('the verdict and the failover card never contradict each other', () => {
   for (const replies of [[{}], [{ receiver_streaming: false }], [{ version: '2.0.0' }], [{ standing: 'fenced' }], []]) {
     const main = seenByMain(replies as Parameters<typeof seenByMain>[0]);
     const { level, also } = readVerdict(main.context);
-    const isArmed = readChangeOfMain(main.context).failover?.armed;
+    const isArmed = readRoleChange(main.context).failover?.armed;
     expect([level, ...also.map((finding) => finding.level)].includes('protected'), JSON.stringify(replies)).toBe(
       isArmed,
     );
   }
   const main = seenByMain();
   main.context.memory.positions = mainsPositions({ senders: [] });
-  expect(readChangeOfMain(main.context).failover?.armed).toBe(false);
+  expect(readRoleChange(main.context).failover?.armed).toBe(false);
 });
 
 test.each([

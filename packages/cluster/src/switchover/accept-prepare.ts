@@ -104,7 +104,7 @@ async function askMainHowFar(context: SwitchoverContext): Promise<void> {
 }
 
 /**
- * Starts the candidate's own operation for this change of main, with the same operation id as main's operation. If the
+ * Starts the candidate's own operation for this switchover, with the same operation id as main's operation. If the
  * operation runs already, a repeated call changes nothing.
  *
  * @param ignored codes of the reasons that do not count.

@@ -172,7 +172,7 @@ test('a disk that cannot be written keeps no candidate from its next promotion',
   expect(candidate.server.outside.database.state).toBe('writable');
 });
 
-test('safety.md#grant: while another change of main is open here, the old one is not called discarded', async () => {
+test('safety.md#grant: while another role change is open here, the old one is not called discarded', async () => {
   await using candidate = await aCandidate();
   const { context } = candidate.server;
   const unknown = 'a3f0c1de-0000-4000-8000-000000000008';

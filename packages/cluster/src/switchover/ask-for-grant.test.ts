@@ -152,7 +152,7 @@ test('safety.md#grant: a candidate asks only after its disk says that it asks, h
   expect(second.calls).toContain('grant 1');
   handover.asking = { operationId: operation.id, written: Promise.reject(new Fault('HOST_FAULT', 'It is full.')) };
   await expect(run('ask_grant')).rejects.toMatchObject({ code: 'HOST_FAULT' });
-  // An earlier change of main does not matter.
+  // An earlier switchover does not matter.
   handover.asking = { operationId: 'an earlier one', written: new Promise(() => undefined) };
   await run('ask_grant');
 });

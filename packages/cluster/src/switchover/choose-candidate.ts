@@ -27,7 +27,7 @@ export interface SwitchoverEvaluation {
 }
 
 /**
- * Evaluates a planned change of main.
+ * Evaluates a switchover.
  *
  * @param nodeId the secondary that the admin has chosen. If undefined, main takes the secondary with the least lag.
  */

@@ -1,5 +1,5 @@
 /**
- * Tests planned changes of main in which something fails. Either main takes writes again, or the candidate does, never both
+ * Tests switchovers in which something fails. Either main takes writes again, or the candidate does, never both
  * (docs/safety.md#grant).
  */
 import { Fault } from '@proxpanel/contracts/fault';

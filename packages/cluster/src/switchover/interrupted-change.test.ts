@@ -1,5 +1,5 @@
 /**
- * Tests a planned change of main in which one of the two panels is killed and started again. Whenever that happens, exactly one
+ * Tests a switchover in which one of the two panels is killed and started again. Whenever that happens, exactly one
  * server takes writes at the end, and the other one follows it (docs/safety.md#grant).
  */
 import { expect, test } from 'vitest';

@@ -1,5 +1,5 @@
 /**
- * Continues a planned change of main after a restart of main's or the candidate's panel. node.json says whether main has
+ * Continues a switchover after a restart of main's or the candidate's panel. node.json says whether main has
  * given the grant (its permission to be promoted).
  */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
@@ -105,7 +105,7 @@ export async function resumeCandidatesHalf(context: SwitchoverContext, operation
 }
 
 /**
- * Ends a handover (the state of a change of main in node.json) whose operation has ended already. This happens if the panel
+ * Ends a handover (the state of a switchover in node.json) whose operation has ended already. This happens if the panel
  * died after it had written the operation's file, and before it wrote node.json. Also undoes the preparation of a candidate
  * that was not promoted.
  */

@@ -1,4 +1,4 @@
-/** Tests what a restarted panel does with a change of main whose operation has ended already (docs/safety.md#grant). */
+/** Tests what a restarted panel does with a switchover whose operation has ended already (docs/safety.md#grant). */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { Handover } from '../ports/handover-schema.ts';

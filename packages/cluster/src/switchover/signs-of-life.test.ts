@@ -1,4 +1,4 @@
-/** Tests that each message of a change of main counts as a sign of life (docs/glossary.md#failure-detection). */
+/** Tests that each message of a switchover counts as a sign of life (docs/glossary.md#failure-detection). */
 import { expect, test } from 'vitest';
 import { contactWith } from '../state/peer-contact.ts';
 import { twoServersInMemory, type Server } from '../testing/two-servers.ts';

@@ -80,7 +80,7 @@ test('an admin confirms a warning with the name of the candidate', async () => {
   expect(await switchOver(main.context, { ...wish, confirm: 'Node 2' }, 'rania')).toMatchObject({ to_node_id: 2 });
 });
 
-test('a second change of main is refused while one runs, and names the first', async () => {
+test('a second role change is refused while one runs, and names the first', async () => {
   await using two = await twoServersInMemory();
   const { main } = two;
   const { id } = await switchOver(main.context, wish, 'rania');

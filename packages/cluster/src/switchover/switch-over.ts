@@ -1,5 +1,5 @@
 /**
- * Main starts a planned change of main for an admin, or refuses it with reasons before it changes anything. If the admin
+ * Main starts a switchover for an admin, or refuses it with reasons before it changes anything. If the admin
  * asks on a secondary, the secondary passes the request on to main (docs/failover.md#switchover).
  */
 import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operations';
@@ -112,7 +112,7 @@ export function wayToShut(context: SwitchoverContext): 'stop' | 'demote' {
 }
 
 /**
- * Starts a planned change of main. Resolves once the operation is on disk and running.
+ * Starts a switchover. Resolves once the operation is on disk and running.
  *
  * @param beforeBegin runs after the checks, with the operation lock. If it throws, nothing begins.
  * @throws Fault BLOCKED or CONFIRMATION_NEEDED with reasons; BUSY when another operation runs.

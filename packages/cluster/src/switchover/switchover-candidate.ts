@@ -1,5 +1,5 @@
 /**
- * The candidate's operation in a planned change of main. The candidate receives all WAL, asks main for the grant (its
+ * The candidate's operation in a switchover. The candidate receives all WAL, asks main for the grant (its
  * permission to be promoted), and promotes itself while the grant is valid (docs/safety.md#grant).
  */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';

@@ -1,5 +1,5 @@
 /**
- * Takes a change of main back: the old main takes writes again. If main has given the grant (its permission to be promoted),
+ * Takes a switchover back: the old main takes writes again. If main has given the grant (its permission to be promoted),
  * main first needs the lease. Without an arbiter, it needs the candidate's confirmation that the grant was not used
  * (docs/failover.md#switchover).
  */

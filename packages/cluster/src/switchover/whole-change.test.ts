@@ -1,4 +1,4 @@
-/** Tests whole planned changes of main between two servers (docs/failover.md#switchover). */
+/** Tests whole switchovers between two servers (docs/failover.md#switchover). */
 import { expect, test } from 'vitest';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { lastOperation, twoServersInMemory, type Server } from '../testing/two-servers.ts';

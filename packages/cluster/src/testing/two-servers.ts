@@ -1,6 +1,6 @@
 /**
  * Main (node 1) and its secondary (node 2), both in memory. Each answers the other as a real panel does, and time goes on for both
- * together. Tests of whole changes of main use them.
+ * together. Tests of whole role changes use them.
  */
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
@@ -105,7 +105,7 @@ export function lastOperation({ operations }: Server): Operation | undefined {
   return [...operations.values()].at(-1);
 }
 
-/** Lets `from` ask `to`. Adds the messages of the change of main to `said`. */
+/** Lets `from` ask `to`. Adds the messages of the role change to `said`. */
 function connect(from: Server, to: Server, said: Message[]): void {
   const [nodeId, otherId] = from.context.nodeFile.get().membership?.node_id === 1 ? [1, 2] : [2, 1];
   const answer = (name: (typeof ROUTES)[number]) => (body: never) => {

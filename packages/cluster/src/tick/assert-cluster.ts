@@ -190,7 +190,7 @@ async function ensureOwnRoles({ replication, nodeFile }: TickContext): Promise<v
 }
 
 /**
- * Sets main as the source of WAL in PostgreSQL, if `attachToMain` has attached this server to main. After a change of main,
+ * Sets main as the source of WAL in PostgreSQL, if `attachToMain` has attached this server to main. After a role change,
  * this server is not attached any more. Then this function does nothing until `attachToMain` has attached it to the new
  * main.
  */

@@ -32,7 +32,7 @@ export type ReplacedMain = z.infer<typeof replacedMainSchema>;
 export const operationSchema = z.object({
   id: uuidSchema,
   /**
-   * - `switchover`: a planned change of main. Main and the candidate each have a file for their own part, with the same id.
+   * - `switchover`: a planned role change. Main and the candidate each have a file for their own part, with the same id.
    * - `resume_main`: main's database came up in recovery, and main promotes itself again.
    * - `hand_over`: main's database is dead or has lost WAL, and main gives its role away.
    */
@@ -92,7 +92,7 @@ const changeStepSchema = z.object({
 });
 export type ChangeStep = z.infer<typeof changeStepSchema>;
 
-/** A change of main with the steps of both servers. All times are by the clock of the server that answers. */
+/** A role change with the steps of both servers. All times are by the clock of the server that answers. */
 const changeSchema = z.object({
   /**
    * The state of the whole change: it runs until both servers have ended their steps. The `state` of an operation is about

@@ -270,7 +270,7 @@ export const peerStatusReplySchema = z.object({
   writes_without_lease: z.literal(true).optional(),
   /** This panel has the variables of an arbiter. Missing: an older panel. */
   has_arbiter: z.boolean().optional(),
-  /** From a secondary: why it may not become main now, for each kind of change of main. Missing: an older panel. */
+  /** From a secondary: why it may not become main now, for each kind of role change. Missing: an older panel. */
   blocks: z
     .object({
       automatic: z.array(reasonSchema),

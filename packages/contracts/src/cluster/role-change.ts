@@ -1,5 +1,5 @@
 /**
- * Requests and replies for a change of main (docs/safety.md). Servers send them to each other, and admins send them to a
+ * Requests and replies for a role change (docs/safety.md). Servers send them to each other, and admins send them to a
  * server.
  */
 import { z } from 'zod';
@@ -207,7 +207,7 @@ export type RehearseReply = z.infer<typeof rehearseReplySchema>;
 
 /**
  * The last rehearsal. It is stored as an event. PostgreSQL replicates events, so every server knows the last rehearsal, also
- * after a change of main.
+ * after a role change.
  */
 export const rehearsalSchema = z.object({
   at: timestampSchema,

@@ -78,14 +78,14 @@ const GOES_ON: readonly Situation[] = [
   ],
   ['during an operation', { self: { operation: 'a rejoin' } }, [24], [], 'An operation decides now: a rejoin.'],
   [
-    'in a change of main, before the grant',
+    'in a role change, before the grant',
     { self: handover('shutting') },
     [24],
     [],
     'An operation decides now: a role change.',
   ],
-  ['in a change of main, after the grant', { self: handover('granted'), database: inRecovery }, [24], []],
-  ['after a change of main that was taken back', { self: handover('rolled_back') }, [39], []],
+  ['in a role change, after the grant', { self: handover('granted'), database: inRecovery }, [24], []],
+  ['after a role change that was taken back', { self: handover('rolled_back') }, [39], []],
 ];
 
 const IN_RECOVERY: readonly Situation[] = [

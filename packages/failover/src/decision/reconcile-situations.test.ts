@@ -19,7 +19,7 @@ const WORK: readonly (readonly [name: string, rows: readonly Situation[]])[] = [
       ['is put back', { database: { standbySignal: false } }, [39, 40]],
       ['is left alone during an operation', { database: { standbySignal: false }, self: busy }, [24]],
       [
-        'is put back while a change of main waits',
+        'is put back while a role change waits',
         { database: { standbySignal: false }, self: { ...busy, handover: { side: 'main', state: 'shutting' } } },
         [24, 40],
       ],

@@ -60,7 +60,7 @@ const hasProtection = ({ database, self }: View): boolean =>
 export const UPKEEP_TRANSITIONS: readonly Transition[] = [
   {
     rule: 40,
-    // A change of main may wait for minutes, and somebody may promote main's PostgreSQL by hand in that time.
+    // A role change may wait for minutes, and somebody may promote main's PostgreSQL by hand in that time.
     when: (view) =>
       serves(view) &&
       view.database.standbySignal === false &&

@@ -68,7 +68,7 @@ const IN_RECOVERY: readonly Situation[] = [
     'Main has been silent on every path for too long: this server takes over.',
   ],
   [
-    'an earlier change of main was given up',
+    'an earlier role change was given up',
     { self: { handover: { side: 'candidate', state: 'discarded' } } },
     [61],
     ['fail_over'],

@@ -1,5 +1,5 @@
 /**
- * Rows about a change of main, while it runs and after it. The verdict, the headline of the Cluster page, is made from such
+ * Rows about a role change, while it runs and after it. The verdict, the headline of the Cluster page, is made from such
  * rows (docs/verdict.md#codes).
  */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -10,7 +10,7 @@ import { row, type VerdictRow } from './rule.ts';
 /** A new main makes its checklist within this time. */
 const CHECKLIST_LIMIT_MS = 30_000;
 
-/** The verdict shows the report of a failed or undone change of main for one day. */
+/** The verdict shows the report of a failed or undone role change for one day. */
 const REPORT_MS = 86_400_000;
 
 const PLANNED: ReadonlySet<string> = new Set(['switchover', 'hand_over']);
@@ -24,7 +24,7 @@ function startedAt({ operation }: VerdictFacts): string | null {
   return operation?.startedAt ?? null;
 }
 
-/** Returns the outcome of the last change of main, if it ended in this state less than a day ago. */
+/** Returns the outcome of the last role change, if it ended in this state less than a day ago. */
 function ended({ operation }: VerdictFacts, state: OperationFacts['state']): { outcome: Sentence } | null {
   if (operation?.state !== state || !(PLANNED.has(operation.kind) || FAILOVERS.has(operation.kind))) return null;
   return (operation.endedAgoMs ?? 0) > REPORT_MS ? null : { outcome: inTurn(operation.outcome) };

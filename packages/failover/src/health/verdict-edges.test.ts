@@ -175,7 +175,7 @@ describe('the database of main', () => {
   });
 });
 
-describe('a change of main', () => {
+describe('a role change', () => {
   const report = (changes: Parameters<typeof operationFacts>[0]) =>
     mainFacts({ operation: operationFacts({ state: 'failed', outcome: 'It failed.', ...changes }) });
   const unnamed = { from: null, awaitedNodeId: 2 };

@@ -1,5 +1,5 @@
 /**
- * Tests what a page shows of a change of main in the middle of it, or after a part has failed. The times are in ms, by main's
+ * Tests what a page shows of a role change in the middle of it, or after a part has failed. The times are in ms, by main's
  * clock. The candidate's clock is 5 s ahead.
  */
 import { describe, expect, test } from 'vitest';

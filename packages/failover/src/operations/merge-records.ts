@@ -1,5 +1,5 @@
 /**
- * Merges the records of a change of main into one list of steps (docs/api.md#switchover-and-failover). Each of the two servers
+ * Merges the records of a role change into one list of steps (docs/api.md#switchover-and-failover). Each of the two servers
  * records only its own steps, with the time of its own clock.
  */
 import type { StepName } from './plans.ts';

@@ -1,10 +1,10 @@
 /**
- * The steps of every change of main, in order, as data (docs/safety.md). `packages/cluster/src/operations/run-plan.ts` runs
+ * The steps of every role change, in order, as data (docs/safety.md). `packages/cluster/src/operations/run-plan.ts` runs
  * them.
  */
 
 /**
- * A planned change of main is refused above this lag. PostgreSQL needs a few seconds to replay this much WAL, and nobody can
+ * A switchover is refused above this lag. PostgreSQL needs a few seconds to replay this much WAL, and nobody can
  * write during that time.
  */
 export const MAX_LAG_BYTES = 64 * 1024 * 1024;

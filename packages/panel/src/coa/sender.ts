@@ -7,7 +7,7 @@ import type { ColumnSeal } from '../seal-column.ts';
 /** `off`: no router has the switch on, or this server takes no writes. */
 const PAUSE_MS = { behind: 10, busy: 250, off: 3_000 } as const;
 const PRUNE_INTERVAL_MS = 60_000;
-/** A few faults in a row are normal at a start, and during a change of main. */
+/** A few faults in a row are normal at a start, and during a role change. */
 const FAULTS_BEFORE_WARNING = 10;
 /** A request that could not start this soon after its check stays queued, and is checked again. */
 const MAX_CHECK_AGE_MS = 3_000;

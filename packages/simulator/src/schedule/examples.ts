@@ -234,7 +234,7 @@ const CHANGES: readonly Example[] = [
   {
     ...two,
     name: 'switchover',
-    title: 'A planned change of main',
+    title: 'A switchover',
     about: 'Shut, hand over, grant, lease, promotion; the old main follows by itself.',
     script: [at(25, { kind: 'switchover', to: 2 })],
     lengthMs: 40 * SECOND_MS,

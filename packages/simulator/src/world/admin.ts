@@ -50,7 +50,7 @@ export function makeMain(world: World, nodeId: number): void {
   const main = mainOf(world);
   if (main === undefined || main.id === nodeId) return;
   const candidate = serverOf(world, nodeId);
-  ask(world, main, 'a planned change of main', (context) =>
+  ask(world, main, 'a switchover', (context) =>
     switchOver(context, { mode: 'switchover', node_id: nodeIdOf(candidate), confirm: candidate.name }, ADMIN),
   );
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:failover` (root): measures every kind of change of main that can happen on real servers. Each server runs
+ * `npm run bench:failover` (root): measures every kind of role change that can happen on real servers. Each server runs
  * on its own virtual host. Clients write all the time, and the results come from the acknowledgements that they get. Prints
  * one table at the end. All scenarios together take hours, so you can choose some:
  *

@@ -93,7 +93,7 @@ export const steps = {
     run: command('packages/mutants/src/command.ts --all --check'),
   },
   'kill-rounds': {
-    title: 'random kills during changes of main',
+    title: 'random kills during role changes',
     needs: ['servers', 'etcd', 'mounts', 'namespaces'],
     needsRoot: true,
     run: vitest(['long'], OWN_NETWORK),

@@ -1,6 +1,6 @@
 /**
- * Measures a planned change of main without the panel: only a fast stop and `pg_promote`, with the same PostgreSQL settings.
- * No change of main can be faster on this machine. The panels are stopped before the measurement. The test knows that both
+ * Measures a switchover without the panel: only a fast stop and `pg_promote`, with the same PostgreSQL settings.
+ * No switchover can be faster on this machine. The panels are stopped before the measurement. The test knows that both
  * databases are healthy, so it needs none of the panel's checks.
  */
 import { chown, readFile, stat, writeFile } from 'node:fs/promises';

@@ -5,7 +5,7 @@ import { waitFor } from '../wait-for.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
 import type { OperationView } from './status-view.ts';
 
-/** Starts a planned change of main. Returns the operation's id. `via`: the server whose API is called. */
+/** Starts a switchover. Returns the operation's id. `via`: the server whose API is called. */
 export async function askForSwitchover(cluster: HaCluster, to: HaNode, via: HaNode): Promise<string> {
   const body = { mode: 'switchover', node_id: to.nodeId, reason: 'measured' };
   return askToPromote(cluster, via, body);

@@ -1,5 +1,5 @@
 /**
- * Evaluates a change of main or a failure (an "event") only by the writes that servers acknowledged. Finds out how long no
+ * Evaluates a role change or a failure (an "event") only by the writes that servers acknowledged. Finds out how long no
  * client could write, which rows were lost, and whether two servers took writes.
  */
 
@@ -118,7 +118,7 @@ export function findLostRows(acks: readonly Acknowledgement[], kept: ReadonlySet
 
 /**
  * Clients should get all acknowledgements from one server until main changes. Counts how often they came from another server
- * than the one before. If this number is higher than the number of changes of main, two servers were main at the same time.
+ * than the one before. If this number is higher than the number of role changes, two servers were main at the same time.
  */
 export function countTurns(acks: readonly Acknowledgement[]): number {
   const heard = acks.toSorted((one, other) => one.heardMs - other.heardMs);

@@ -1,5 +1,5 @@
 /**
- * A cluster for measurements of changes of main. Each server runs on its own virtual host, and has a client that is signed
+ * A cluster for measurements of role changes. Each server runs on its own virtual host, and has a client that is signed
  * in as admin.
  */
 import type { EtcdServer } from '../etcd-server.ts';

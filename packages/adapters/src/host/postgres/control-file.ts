@@ -1,5 +1,5 @@
 /**
- * Reads PostgreSQL's control file directly. During a change of main, the panel reads this file while no client can write.
+ * Reads PostgreSQL's control file directly. During a role change, the panel reads this file while no client can write.
  * The program pg_controldata would need more time than everything else that the panel reads then.
  */
 import { readFile } from 'node:fs/promises';

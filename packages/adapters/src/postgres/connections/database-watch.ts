@@ -29,7 +29,7 @@ export interface DatabaseWatchOptions {
   readonly intervalMs?: number;
 }
 
-/** Time limit for closing the connection. A planned change of main waits for this, while nobody can write. */
+/** Time limit for closing the connection. A switchover waits for this, while nobody can write. */
 const CLOSE_LIMIT_MS = 500;
 /** Time limit of one look, including the connection. */
 const LOOK_LIMIT_MS = 2_000;

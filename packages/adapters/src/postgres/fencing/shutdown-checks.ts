@@ -17,7 +17,7 @@ import { RECOVERY_TARGETS } from '../server/recovery-settings.ts';
 
 const CHECK_TIMEOUT_MS = 60_000;
 
-/** A change of main writes these settings with ALTER SYSTEM. A value on PostgreSQL's command line would override them. */
+/** A switchover writes these settings with ALTER SYSTEM. A value on PostgreSQL's command line would override them. */
 const WRITTEN_SETTINGS = [
   'primary_conninfo',
   'primary_slot_name',

@@ -53,7 +53,7 @@ const CASTAGNOLI = 0x82f63b78;
 
 /**
  * Calculates the checksum CRC-32C, which Node's zlib does not have. This simple method is slow. But there are only a few
- * hundred bytes, and it runs only once in a change of main.
+ * hundred bytes, and it runs only once in a role change.
  */
 export function crc32c(bytes: Uint8Array): number {
   let crc = 0xffffffff;

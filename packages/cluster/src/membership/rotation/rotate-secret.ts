@@ -186,7 +186,7 @@ export function waitsForOldVersion(membership: Membership): boolean {
 }
 
 /**
- * Writes the rotation into the database if it is missing there. This happens after a change of main: the former main had
+ * Writes the rotation into the database if it is missing there. This happens after a role change: the former main had
  * sent the new secret directly to this server, and died before the row was replicated. The former main's last removals may
  * be missing for the same reason. So this function also removes the servers that have left.
  */

@@ -2,7 +2,7 @@ import { faultsOf, runKillRound } from '../kill-rounds.ts';
 import { Random } from '../random.ts';
 import { inOneCluster, none, printed, type Scenario } from '../scenario.ts';
 
-/** Kills random processes during changes of main. For a long run: `--only kill-rounds --rounds 200`. */
+/** Kills random processes during role changes. For a long run: `--only kill-rounds --rounds 200`. */
 export const killRounds: Scenario = {
   name: 'kill-rounds',
   measures: {

@@ -51,7 +51,7 @@ export const arbiterKilled: Scenario = {
   name: 'arbiter-killed',
   measures: {
     silent: { what: 'arbiter killed for 60 s: seconds without writes', unit: 's', ...none },
-    changes: { what: 'arbiter killed for 60 s: changes of main', unit: 'times', ...none },
+    changes: { what: 'arbiter killed for 60 s: role changes', unit: 'times', ...none },
   },
   run: (run) => inOneCluster(run, {}, (cluster) => killArbiter(cluster, run)),
 };

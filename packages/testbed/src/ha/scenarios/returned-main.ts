@@ -131,7 +131,7 @@ function offUnderCopy(name: string, title: string, off: Off): Scenario {
     run: (run) => {
       const random = new Random(run.seed);
       // Main's machine runs again long before `DB_DOWN_AFTER_MS` has passed. So this short interruption alone causes no
-      // change of main.
+      // role change.
       const options = {
         arbiter: false,
         control: true,

@@ -1,4 +1,4 @@
-/** Planned changes of main. No row may be lost. Measures how long clients cannot write. */
+/** Switchovers. No row may be lost. Measures how long clients cannot write. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { waitFor } from '../../wait-for.ts';
 import { askForSwitchover, describePhases, waitForCompletion } from '../change-main.ts';

@@ -73,7 +73,7 @@ interface ReportProps extends ChangeCardProps {
   children?: ReactNode;
 }
 
-/** A change of main: who began it, how it ended, and its steps. */
+/** A role change: who began it, how it ended, and its steps. */
 export function ChangeCard({ operation, nodes, isWhole = false, isTold = false, children }: ReportProps) {
   const state = stateOf(operation);
   const places = placesOf(operation, nodes);

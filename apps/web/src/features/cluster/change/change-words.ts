@@ -1,4 +1,4 @@
-/** Describes a change of main in words. The page never shows the codes of the steps. */
+/** Describes a role change in words. The page never shows the codes of the steps. */
 import { t } from '@lingui/core/macro';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { Change, ChangeStepName, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';

@@ -31,7 +31,7 @@ function waitingState(status: ClusterStatus): Waiting | null {
   if (toldByVerdict.has(status.verdict.code) || database.state === 'writable') return null;
   // This server waits for nothing: it can never follow its main.
   if (status.verdict.act?.code === 'leave') return null;
-  // During a change of main a server has the same states for a short time. The operation's own card explains them.
+  // During a role change a server has the same states for a short time. The operation's own card explains them.
   if (server.role === 'standalone' || operation?.state === 'running') return null;
   if (server.role === 'main' && !writes.allowed && database.state === 'recovery') return 'main';
   if (nodes.find((node) => node.is_self)?.status === 'fenced') return 'fenced';

@@ -15,7 +15,7 @@ interface RowDetailsProps {
   names: ReadonlyMap<number, string>;
 }
 
-/** The details of a row: the steps of a change of main, and the facts of the event. */
+/** The details of a row: the steps of a role change, and the facts of the event. */
 export function RowDetails({ row: { head, events }, names }: RowDetailsProps) {
   const operation = operationOf(head);
   const address = operation === null ? null : changeAddress(operation);

@@ -1,4 +1,4 @@
-/** Puts events together for the timeline: one row for each change of main, and a heading for each day. */
+/** Puts events together for the timeline: one row for each role change, and a heading for each day. */
 import { t } from '@lingui/core/macro';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { EventType, Severity } from '@proxpanel/contracts/roles';
@@ -29,13 +29,13 @@ function compareTime(one: ClusterEvent, other: ClusterEvent): number {
   return Date.parse(one.at) - Date.parse(other.at);
 }
 
-/** Returns the id of the change of main to which the event belongs. null: it belongs to none. */
+/** Returns the id of the role change to which the event belongs. null: it belongs to none. */
 export function operationOf({ details }: ClusterEvent): string | null {
   const id = details['operation_id'];
   return typeof id === 'string' ? id : null;
 }
 
-/** Puts all events of one change of main into one row. The newest row comes first. `events` may contain an event twice. */
+/** Puts all events of one role change into one row. The newest row comes first. `events` may contain an event twice. */
 export function rowsOf(events: readonly ClusterEvent[]): TimelineRow[] {
   const groups = new Map<string, ClusterEvent[]>();
   for (const event of new Map(events.map((each) => [each.id, each])).values()) {

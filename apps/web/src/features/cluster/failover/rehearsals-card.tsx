@@ -17,7 +17,7 @@ import { actorText } from '../words.ts';
 /** After this time, the servers and the network have probably changed. */
 const REMIND_MS = 90 * 86_400_000;
 
-/** The last rehearsals of a planned change of main, and a reminder if the last one is long ago. */
+/** The last rehearsals of a switchover, and a reminder if the last one is long ago. */
 export function RehearsalsCard({ status }: { status: ClusterStatus }) {
   const open = useOpenDialog();
   const { rehearsal, actions, cluster } = status;

@@ -65,7 +65,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
 
 type ShownServer = NonNullable<ReturnType<typeof cardOf>>;
 
-/** Says what this server does in the present change of main. null: nothing. */
+/** Says what this server does in the present role change. null: nothing. */
 function turnOf(node: StatusNode, status: ClusterStatus): string | null {
   const change = runningChange(status);
   if (change === null || change.kind === 'resume_main') return null;

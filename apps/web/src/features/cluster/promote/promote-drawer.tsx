@@ -29,7 +29,7 @@ interface DrawerProps {
 }
 
 /**
- * Confirms and starts a change of main, planned or in an emergency (docs/api.md#one-button-one-confirmation). If there are
+ * Confirms and starts a role change, planned or in an emergency (docs/api.md#one-button-one-confirmation). If there are
  * no warnings, one click is enough. After the start, the page of the change opens. If another change already runs, its page
  * opens.
  */

@@ -21,7 +21,7 @@ const noNews: Verdict = {
   also: [],
 };
 
-/** Findings that report how the last change of main ended. */
+/** Findings that report how the last role change ended. */
 const reports: ReadonlySet<string> = new Set(['change_taken_back', 'change_failed']);
 
 /**

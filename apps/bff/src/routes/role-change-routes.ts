@@ -9,7 +9,7 @@ import type { Register } from '../http/endpoints/call.ts';
 
 const ok = { ok: true } as const;
 
-export function registerChangeOfMainRoutes(register: Register, context: ClusterContext, status: StatusCache): void {
+export function registerRoleChangeRoutes(register: Register, context: ClusterContext, status: StatusCache): void {
   register('hold', async ({ body, user }) => ({
     hold: await status.after(() => setHold(context, body, user.username)),
   }));
