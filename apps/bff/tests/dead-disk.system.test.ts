@@ -22,7 +22,7 @@ beforeAll(async () => {
 afterAll(async () => {
   const { postgres, redis, bff } = pair.one;
   await Promise.all([postgres, redis, bff].map((service) => service.kill()));
-  await disk.comeBack();
+  await disk.restore();
   await pair.testbed.dispose();
 });
 

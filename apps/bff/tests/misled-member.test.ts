@@ -29,7 +29,7 @@ test('a member that the removed member misled at its start misleads nobody, and 
   const { secret: firstSecret } = main.membership();
   third.goAway();
   const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
-  third.comeBack();
+  third.reconnect();
   await mislead(third, gone, firstSecret);
   expect(third.membership().secret).toBe('f'.repeat(64));
   third.context.memory.lastHeartbeatFailure = { sentence: 'main does not understand it' };
@@ -50,7 +50,7 @@ test("so does main's row in its own database", async () => {
   third.goAway();
   const { cluster_secret: newSecret } = await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
-  third.comeBack();
+  third.reconnect();
   await mislead(third, gone, firstSecret);
   third.store.rows = structuredClone(main.store.rows);
   await settle([third]);
@@ -75,7 +75,7 @@ test('a panel that was down through a removal hears nobody before it has read wh
   await removeNode(main.context, removedNodeId, 'admin');
   third.store.rows = structuredClone(main.store.rows);
   third.context.memory.isListOld = true;
-  third.comeBack();
+  third.reconnect();
   const readRows = async (): Promise<void> => {
     await runRotationTick(third.context);
     third.context.memory.isListOld = false;

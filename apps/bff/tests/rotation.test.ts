@@ -71,7 +71,7 @@ test('a removal that only reached one member by word is written down by it when 
   third.goAway();
   await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
-  third.comeBack();
+  third.reconnect();
   await second.becomeMain();
   await third.follow(2, second.membership().term);
   await settle([second, third]);
@@ -89,7 +89,7 @@ test('a panel that was down through a removal finds the new secret in its own da
   main.goAway();
   second.store.rows = structuredClone(main.store.rows);
   expect(second.membership().secret).toBe(firstSecret);
-  second.comeBack();
+  second.reconnect();
   await runRotationTick(second.context);
   expect(second.membership().secret).toBe(newSecret);
   await expectRemovedMemberRefused(gone, second, firstSecret);
@@ -101,7 +101,7 @@ test('two rotations while a member is away: neither is refused, and it takes the
   expect((await rotateSecret(main.context, 'admin')).waiting).toEqual(['Node 3']);
   const { secret } = await rotateSecret(main.context, 'admin');
   expect(third.membership().secret).not.toBe(secret);
-  third.comeBack();
+  third.reconnect();
   await settle([main]);
   expect(third.membership()).toMatchObject({ secret, next_secret: null });
   expect(main.membership()).toMatchObject({ previous_secret: null, earlier_secrets: [] });
@@ -130,14 +130,14 @@ test('a main that told nobody of a removal, and comes back under another main, i
   for (const member of [second, third]) member.goAway();
   await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
-  for (const member of [second, third]) member.comeBack();
+  for (const member of [second, third]) member.reconnect();
   await second.becomeMain();
   await third.follow(2, second.membership().term);
   await settle([second, third]);
   expect(second.membership().secret).toBe(firstSecret);
 
   main.store.isShut = true;
-  main.comeBack();
+  main.reconnect();
   await settle([main, second, third]);
   for (const member of [second, third]) {
     expect(await main.refusalBy(member)).toBeNull();
@@ -152,12 +152,12 @@ test('so is one whose new main had the secret replaced meanwhile', async () => {
   for (const member of [second, third]) member.goAway();
   await removeNode(main.context, removedNodeId, 'admin');
   main.goAway();
-  for (const member of [second, third]) member.comeBack();
+  for (const member of [second, third]) member.reconnect();
   await second.becomeMain();
   await third.follow(2, second.membership().term);
   const { secret } = await rotateSecret(second.context, 'admin');
   main.store.isShut = true;
-  main.comeBack();
+  main.reconnect();
   await settle([main, second, third]);
   for (const member of [main, second, third]) expect(member.membership().secret).toBe(secret);
 });
@@ -178,7 +178,7 @@ test('a member that missed two removals, and hears of the last one by word, list
   third.goAway();
   await removeNode(main.context, 2, 'admin');
   await removeNode(main.context, removedNodeId, 'admin');
-  third.comeBack();
+  third.reconnect();
   await settle([main]);
   expect(third.membership().peers.map(({ node_id: id }) => id)).toEqual([1, 3]);
 });
@@ -242,7 +242,7 @@ test('safety.md#leavers: main goes on handing out the secret while its node.json
   };
   const hanging = { ...main.context, nodeFile, clock: { ...main.context.clock, startTimer } };
   for (const member of [second, third]) {
-    member.comeBack();
+    member.reconnect();
     await tellMembers(hanging);
     expect(member.membership().secret).toBe(secret);
   }

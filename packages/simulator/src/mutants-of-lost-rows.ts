@@ -9,7 +9,7 @@ export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   list_with_gap: {
     what: 'failover.md#rows-of-the-old-main: a server repairs itself although its list lacks rows',
     scenario: null,
-    edits: [cluster('replication/come-back.ts', 'isComplete: list.gaps.length === 0', 'isComplete: true')],
+    edits: [cluster('replication/auto-rejoin.ts', 'isComplete: list.gaps.length === 0', 'isComplete: true')],
   },
   added_twice: {
     what: 'failover.md#add-a-row-to-main: a second click adds the row again',
@@ -39,7 +39,7 @@ export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
     scenario: 'newMainIsAway',
     edits: [
       failover(DECIDING, '!hasArbiter && !mainTakesWrites', 'false'),
-      cluster('replication/come-back.ts', '!context.arbiter.configured && ', 'false && '),
+      cluster('replication/auto-rejoin.ts', '!context.arbiter.configured && ', 'false && '),
     ],
   },
   rows_not_merged: {

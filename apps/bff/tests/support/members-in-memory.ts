@@ -249,7 +249,7 @@ function makeMember(parts: {
       await changeKey(nodeFile, other, key);
     },
     goAway: () => servers.delete(url),
-    comeBack: () => servers.set(url, answer),
+    reconnect: () => servers.set(url, answer),
     becomeMain: () =>
       nodeFile.update((file) =>
         file.membership === null

@@ -198,7 +198,7 @@ test('without an arbiter, an old main rejoins by itself, but never with business
   expect(screen.queryByRole('button', { name: 'Always automatic…' })).toBeNull();
 });
 
-test('with an arbiter, the admin may let an old main come back by itself, also always', async () => {
+test('with an arbiter, the admin may let an old main rejoin by itself, also always', async () => {
   statusIs(() => ({ ...mainStatus(), arbiter: arbiterAnswers() }));
   const bodies = settingsAreSaved();
   const user = openPanel('/settings/cluster/protection');

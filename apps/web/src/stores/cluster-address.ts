@@ -12,7 +12,7 @@ export function serverAddress(nodeId: number): string {
 }
 
 /**
- * Settings without a number: an admin chooses the durability, who decides about a failover, how an old main comes back,
+ * Settings without a number: an admin chooses the durability, who decides about a failover, how an old main rejoins,
  * TLS between the servers, write forwarding, and the isolation checks.
  */
 export const settingChoices = [

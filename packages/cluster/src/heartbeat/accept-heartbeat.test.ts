@@ -93,7 +93,7 @@ test('main keeps what a secondary reports, and answers with all that it must kno
     ['metric', 2, { ...figures, at }],
     ['events', [event]],
   ]);
-  expect(context.memory.heartbeats.get(2)).toMatchObject({ atWallMs: outside.wallMs - 10, comesBack: false });
+  expect(context.memory.heartbeats.get(2)).toMatchObject({ atWallMs: outside.wallMs - 10, isRejoining: false });
   expect(context.memory.peerContacts.get(2)?.heardMs).toBe(beganMs);
   expect(context.memory.beats.get(2)).toEqual([beganMs]);
   expect(membership?.peers.find((peer) => peer.node_id === 2)?.seen_address).toBe('10.0.0.2');

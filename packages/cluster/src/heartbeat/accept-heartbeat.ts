@@ -43,8 +43,8 @@ export async function acceptHeartbeat(
   if (body.was_main === true && body.term === membership.term) await meetEqualTerm(context, peer.node_id);
   recordContact(context, body.node_id);
   noteBeat(context, body.node_id);
-  const { cloning, standing, comes_back: comesBack = false } = body;
-  context.memory.heartbeats.set(body.node_id, { atWallMs: context.clock.nowMs(), cloning, standing, comesBack });
+  const { cloning, standing, comes_back: isRejoining = false } = body;
+  context.memory.heartbeats.set(body.node_id, { atWallMs: context.clock.nowMs(), cloning, standing, isRejoining });
   await mergeHoldAndFailover(context, body);
   await rememberAddress(context, membership, body.node_id, remoteAddress);
   await confirmRotation(context, [body.node_id], caller.secret);

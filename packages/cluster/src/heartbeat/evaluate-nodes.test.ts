@@ -56,7 +56,7 @@ function aMain(given: readonly ClusterNodeRow[] = [rowOf(1), rowOf(2)], changes:
 type Change = (main: ReturnType<typeof aMain>) => void;
 const nothing: Change = () => undefined;
 const beats = (agoMs: number, said: object = {}): Change => {
-  const heartbeat = { atWallMs: NOW_MS - agoMs, cloning: false, standing: 'following', comesBack: false, ...said };
+  const heartbeat = { atWallMs: NOW_MS - agoMs, cloning: false, standing: 'following', isRejoining: false, ...said };
   return ({ context }) => void context.memory.heartbeats.set(2, heartbeat as never);
 };
 const sees = (positions: Parameters<typeof mainsPositions>[0]): Change => {

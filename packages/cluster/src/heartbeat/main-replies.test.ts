@@ -249,7 +249,7 @@ test('only a heartbeat with newer fields is sent again without them, and only if
   const { membership } = file();
   const diverged = { ...file(), membership: { ...membership, divergence: {} } };
   Object.assign(context, { nodeFile: { ...context.nodeFile, get: () => diverged } });
-  Object.assign(context.memory, { comesBack: { state: 'lists' } });
+  Object.assign(context.memory, { autoRejoin: { state: 'lists' } });
   await beat();
   expect(sent.slice(1).map((body) => 'comes_back' in body)).toEqual([true, false]);
   refuse(new Fault('BUSY', 'Main is busy.'));
@@ -261,7 +261,7 @@ test('an old main tells that it repairs itself, so that main’s page asks no ad
   const { server, memory, sent, beat } = await aSecondary({ divergence });
   await using _ = server;
   await beat();
-  memory.comesBack = { state: 'repairs', code: 'repairs', sentence: 'It comes back.' };
+  memory.autoRejoin = { state: 'repairs', code: 'repairs', sentence: 'It rejoins.' };
   await beat();
   expect(sent.map((body) => body.comes_back)).toEqual([undefined, true]);
 });

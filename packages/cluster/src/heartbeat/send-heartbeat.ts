@@ -14,7 +14,7 @@ import type { Membership } from '../ports/node-file.ts';
 import type { PeerTarget } from '../ports/peer-ports.ts';
 import { noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
 import { ownLag, receiverStreams } from '../observing/observe-replication.ts';
-import { isComingBack } from '../replication/come-back.ts';
+import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 import { isScriptUnderway } from '../state/script-progress.ts';
 import { removeTakenEvents, journalToSend, tagOfUnchangedPeers, noteBeat } from './heartbeat-parts.ts';
 import { takeRotationOfReply } from '../membership/rotation/take-rotation.ts';
@@ -66,11 +66,11 @@ export async function sendHeartbeat(context: HeartbeatContext, signal: AbortSign
 /** Sends the heartbeat. A main of an older version refuses the newer fields, so it gets the heartbeat without them. */
 async function callMain(context: HeartbeatContext, main: PeerTarget, body: HeartbeatBody, signal: AbortSignal) {
   const options = { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal };
-  const { was_main: wasMain, comes_back: comesBack, ...olderBody } = body;
+  const { was_main: wasMain, comes_back: isRejoining, ...olderBody } = body;
   try {
     return await context.peers.call('heartbeat', main, body, options);
   } catch (error) {
-    const isOlder = wasMain === undefined && comesBack === undefined;
+    const isOlder = wasMain === undefined && isRejoining === undefined;
     if (isOlder || !(error instanceof Fault) || error.code !== 'INVALID_REQUEST') throw error;
     return context.peers.call('heartbeat', main, olderBody, options);
   }
@@ -100,7 +100,7 @@ function heartbeatOf(context: HeartbeatContext, membership: Membership, serverId
     journal: journalToSend(context),
     standing: standingOf(membership),
     ...(tellsThatItWasMain(membership) ? { was_main: true } : {}),
-    ...(isComingBack(context) ? { comes_back: true } : {}),
+    ...(isAutoRejoining(context) ? { comes_back: true } : {}),
     database_state: state,
     receiver_streaming: state === 'recovery' ? receiverStreams(positions) : null,
     receive_lsn: positions?.receiveLsn == null ? null : formatLsn(positions.receiveLsn),

@@ -13,7 +13,7 @@ import { observeReplication } from '../observing/observe-replication.ts';
 import { ensureWalTimeouts } from '../membership/ensure-wal-timeouts.ts';
 import { readPromotionRows } from '../observing/promotions.ts';
 import { attachToMain } from '../replication/attach-to-main.ts';
-import { isComingBack } from '../replication/come-back.ts';
+import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 import { releaseSlotsOfAbsent } from '../replication/release-slots.ts';
 import { sendHeartbeat } from '../heartbeat/send-heartbeat.ts';
 import { startAfterCrash } from '../peers/start-after-crash.ts';
@@ -52,7 +52,9 @@ export async function heartbeat(context: ClusterContext, signal: AbortSignal): P
 
 export function heartbeatIntervalMs(context: ClusterContext): number {
   if (context.memory.isListOld) return FIRST_HEARTBEAT_MS;
-  return isCloning(context) || isComingBack(context) ? CLONING_HEARTBEAT_MS : settingsOf(context).heartbeat_interval_ms;
+  return isCloning(context) || isAutoRejoining(context)
+    ? CLONING_HEARTBEAT_MS
+    : settingsOf(context).heartbeat_interval_ms;
 }
 
 export async function assertAndFix(context: ClusterContext): Promise<void> {

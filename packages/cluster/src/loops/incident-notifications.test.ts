@@ -97,7 +97,7 @@ test('a failover and a harmless return are four notifications, and the last two 
   expect(await titles(5 * MINUTE)).toEqual([]);
   one.start();
   setLink(true);
-  bothSee(2, PAUSED, { comesBack: true, streams: false });
+  bothSee(2, PAUSED, { isRejoining: true, streams: false });
   expect(await titles(5 * MINUTE)).toEqual([]);
   bothSee(2, PAUSED);
   expect(await told(30 * MINUTE)).toMatchObject([

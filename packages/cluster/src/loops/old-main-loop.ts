@@ -1,5 +1,5 @@
 import { Fault } from '@proxpanel/contracts/fault';
-import { comeBack } from '../replication/come-back.ts';
+import { autoRejoin } from '../replication/auto-rejoin.ts';
 import { swapLists } from '../replication/lost-rows/swap-lists.ts';
 import { isGoingBack } from '../state/handover.ts';
 import { readCurrentOperation } from '../status/read-change.ts';
@@ -25,7 +25,7 @@ export function createOldMainTask(context: ClusterContext): Task {
         if (context.lock.running() === null) await swapLists(context);
         await endStaleReservation(context, signal);
         // The verdict needs main's steps also while no page is open.
-        await (isGoingBack(context) ? readCurrentOperation(context) : comeBack(context, signal));
+        await (isGoingBack(context) ? readCurrentOperation(context) : autoRejoin(context, signal));
       } catch (error) {
         if (signal.aborted) return;
         if (!(error instanceof Fault)) throw error;

@@ -1,6 +1,6 @@
 import { answerPeerStatus } from '../peers/answer-peer-status.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { isComingBack } from '../replication/come-back.ts';
+import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 import { isScriptUnderway } from '../state/script-progress.ts';
 import type { ClusterContext } from './cluster-context.ts';
 
@@ -38,7 +38,7 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.parity?.keyed_by,
     status.parity?.environment,
     script !== null && isScriptUnderway(script),
-    isComingBack(context),
+    isAutoRejoining(context),
     memory.resources.subscriberCount,
   ]);
 }

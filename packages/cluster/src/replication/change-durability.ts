@@ -122,7 +122,7 @@ export async function waitForNobody(context: ReplicationContext, since: string):
  * Writes "async" into the record that a new main inherits from the former main. The new main also inherits the names of the
  * standbys. As soon as these names are removed, the new main acknowledges writes that no other server has. So the record
  * must say "async" before the names are removed: another candidate that trusts the old record would lack such writes. The same
- * is true for node.json, from which this server later learns whether it may come back by itself.
+ * is true for node.json, from which this server later learns whether it may rejoin by itself.
  */
 export async function recordAsyncBeforeWrites(context: ReplicationContext): Promise<void> {
   const membership = requireMembership(context.nodeFile.get());

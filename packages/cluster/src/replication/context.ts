@@ -1,6 +1,6 @@
 /** What the code in `replication/` uses, and what it keeps in memory. */
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import type { ComeBack } from '@proxpanel/failover/decision/auto-rejoin';
+import type { AutoRejoinDecision } from '@proxpanel/failover/decision/auto-rejoin';
 import type { BootMs } from '../ports/clocks.ts';
 import type { PeersContext } from '../peers/context.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -28,10 +28,10 @@ export interface ReplicationMemory {
   durabilityTurn: Promise<void> | null;
   /** The running attempt to list this server's rows for a comparison, and with which server and fork it is. */
   listingRows: { readonly key: string; readonly done: Promise<unknown> } | null;
-  /** On an old main that has diverged: whether it comes back by itself, and if not, why. null: not known yet. */
-  comesBack: ComeBack | null;
+  /** On an old main that has diverged: whether it rejoins by itself, and if not, why. null: not known yet. */
+  autoRejoin: AutoRejoinDecision | null;
   /** The code of the last decision about that which is in the log. */
-  comesBackLogged: string | null;
+  autoRejoinLogged: string | null;
   /** On an old main: what main of this term has answered when it was asked to merge the rows of this list. */
   merged: { readonly listId: string; readonly term: number; readonly outcome: 'done' | 'refused' } | null;
 }
@@ -46,8 +46,8 @@ export function createReplicationMemory(): ReplicationMemory {
     keepingRows: null,
     durabilityTurn: null,
     listingRows: null,
-    comesBack: null,
-    comesBackLogged: null,
+    autoRejoin: null,
+    autoRejoinLogged: null,
     merged: null,
   };
 }

@@ -7,7 +7,7 @@ import type { VerifiedPeer } from '../ports/peer-ports.ts';
 import { withMembership } from '../state/membership.ts';
 import { AT, anOldMain, divergence, foundRow, promotion } from '../testing/old-main-in-memory.ts';
 import { statusOfMain } from '../testing/secondary-in-memory.ts';
-import { comeBack } from './come-back.ts';
+import { autoRejoin } from './auto-rejoin.ts';
 import { acceptMerge } from './lost-rows/merge-list.ts';
 
 const noLimit = new AbortController().signal;
@@ -25,8 +25,8 @@ async function withoutArbiter(tables: readonly string[] = []) {
   const says = (changes: Partial<PeerStatusReply>) => void (answers['peerStatus'] = () => ({ ...reply, ...changes }));
   says({});
   const rounds = async () => {
-    for (let round = 0; round < 3; round += 1) await comeBack(context, noLimit);
-    return [context.memory.comesBack?.code, world.scripts.length];
+    for (let round = 0; round < 3; round += 1) await autoRejoin(context, noLimit);
+    return [context.memory.autoRejoin?.code, world.scripts.length];
   };
   return { ...old, answers, says, rounds };
 }
@@ -84,7 +84,7 @@ test('it waits for an admin if main refuses a row, and says why if main cannot m
   await using old = await withoutArbiter(['radacct']);
   old.answers['mergeLostRows'] = () => Promise.reject(new Fault('BAD_REPLY', 'An older panel.'));
   await expect(old.rounds()).rejects.toThrow('An older panel.');
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'not_merged' });
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'not_merged' });
   const skipped = [{ number: 0, table: 'radacct', name: null, reason: { code: 'DUPLICATE', sentence: 'No.' } }];
   old.answers['mergeLostRows'] = () => ({ ...merged, skipped, skipped_count: 1 });
   expect(await old.rounds()).toEqual(['row_refused', 0]);

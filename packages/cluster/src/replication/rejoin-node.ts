@@ -89,7 +89,7 @@ export function rejoinNode(
 }
 
 /**
- * Begins the repair without an admin. The caller has checked that this is allowed (see `decideComeBack`).
+ * Begins the repair without an admin. The caller has checked that this is allowed (see `decideAutoRejoin`).
  *
  * @param attempt 1 for the first repair since this server diverged.
  * @throws Fault as `rejoinNode`.
@@ -194,7 +194,7 @@ export async function completeRejoin(context: ReplicationContext): Promise<void>
   if (!isFirst) return;
   if (context.nodeFile.get().membership?.fence === null) context.roles.openGate('fence');
   context.memory.standingFaults.delete('fence');
-  context.memory.comesBack = null;
+  context.memory.autoRejoin = null;
   await tellEnd(context, before);
 }
 

@@ -8,7 +8,7 @@ import type { JoinScript } from '../ports/node-file.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { rejoinScriptOf } from '../testing/node-file.ts';
 import { anOldMain, AT, foundRow } from '../testing/old-main-in-memory.ts';
-import { comeBack } from './come-back.ts';
+import { autoRejoin } from './auto-rejoin.ts';
 import { spanMsOf } from './lost-rows/lost-row.ts';
 
 type OldMain = Awaited<ReturnType<typeof anOldMain>>;
@@ -62,7 +62,7 @@ test.each([
   await keepScript(old, script);
   endWalAt(old, COMPARED_LSN + 1n);
   await observeReplication(old.context);
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(old.context.nodeFile.get().membership).toMatchObject(comparedAgain);
   expect([old.world.lists, old.world.scripts]).toEqual([[], []]);
   // Nothing is compared while node.json has a script that has begun.
@@ -77,7 +77,7 @@ test.each([
   await observeReplication(old.context);
   // The panel has not looked at PostgreSQL since.
   endWalAt(old, endLsn);
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(old.context.nodeFile.get().membership).toMatchObject(membership);
   expect([old.world.lists.length, old.world.scripts.length]).toEqual([1, repairs]);
 });
@@ -92,7 +92,7 @@ test.each([
   if (receives) old.server.disk.receives();
   endWalAt(old, COMPARED_LSN + 1n);
   await observeReplication(old.context);
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(old.context.nodeFile.get().membership).toMatchObject({ divergence: { code: 'past_fork' }, unproved: null });
 });
 
@@ -116,8 +116,8 @@ test.each([
       rowOf('users', null),
       rowOf('plans', null),
     ];
-    await comeBack(old.context, noLimit);
-    expect(old.context.memory.comesBack).toMatchObject({ code });
+    await autoRejoin(old.context, noLimit);
+    expect(old.context.memory.autoRejoin).toMatchObject({ code });
     expect(old.world.lists[0]?.tables.find(({ name }) => name === 'users')?.oldest_at).toBe(AT);
   },
 );
@@ -134,7 +134,7 @@ test.each([
   const at = new Date(Date.parse(AT) + afterMs).toISOString();
   const phases = [{ phase: 'done', state: 'completed', detail: '', at } as const];
   await keepScript(old, rejoinScriptOf({ finished: true, attempt: 3, phases, ...changes }));
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect([old.world.scripts.length, old.context.nodeFile.get().join_script?.attempt]).toEqual([1, 1]);
 });
 
@@ -144,13 +144,13 @@ test('safety.md#rejoin: a minute after its repair, a server that has still diver
   endWalAt(old, COMPARED_LSN + 1n);
   await observeReplication(old.context);
   old.server.outside.wallMs = Date.parse(AT) + 60_000;
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect([old.context.nodeFile.get().membership?.divergence, old.world.lists]).toEqual([null, []]);
 });
 
 test('safety.md#rejoin: no repair begins on a server that has begun to follow main while its list was made', async () => {
   await using old = await anOldMain();
-  const looked = comeBack(old.context, noLimit);
+  const looked = autoRejoin(old.context, noLimit);
   await changeMembership(old.context, (now) => ({ ...now, divergence: null, fence: null }));
   await expect(looked).rejects.toBeInstanceOf(Fault);
   expect(old.world.scripts).toEqual([]);

@@ -125,7 +125,7 @@ test('safety.md#rejoin: the repair counts as ended once WAL arrives from main, a
   await endRepair(old, null);
   context.roles.shutGate('fence');
   context.memory.standingFaults.set('fence', 'Its writes could not be stopped.');
-  context.memory.comesBack = { state: 'repairs', code: 'repairs', sentence: 'It comes back.' };
+  context.memory.autoRejoin = { state: 'repairs', code: 'repairs', sentence: 'It comes back.' };
   await completeRejoinWhenStreaming(context);
   expect(context.nodeFile.get().membership?.divergence).not.toBeNull();
   context.memory.positions = server.outside.positions;
@@ -136,7 +136,7 @@ test('safety.md#rejoin: the repair counts as ended once WAL arrives from main, a
   });
   expect(context.roles.view().gateShutBy).toBeNull();
   expect(context.memory.standingFaults.has('fence')).toBe(false);
-  expect(context.memory.comesBack).toBeNull();
+  expect(context.memory.autoRejoin).toBeNull();
   expect(context.nodeFile.get().journal).toMatchObject([
     {
       type: 'rejoin_completed',
@@ -255,7 +255,7 @@ test('safety.md#rejoin: WAL that arrives ends a repair only if rejoin.sh has run
   expect(isRepaired()).toBe(true);
 });
 
-test('an old main that came back without a list names none', async () => {
+test('an old main that rejoined without a list names none', async () => {
   await using old = await anOldMain();
   await endRepair(old, 1);
   await completeRejoin(old.context);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { diskTool } from './render-script.ts';
 
-// A clone or a repair may be killed half-way, and then the old data must come back (docs/joining.md#the-script). These tests
+// A clone or a repair may be killed half-way, and then the old data must be restored (docs/joining.md#the-script). These tests
 // kill it at every single step on the disk.
 
 // Each test runs hundreds of short programs, on a machine that other programs use too.
@@ -100,7 +100,7 @@ test.for([
   ['rename', 'after', 'rejoin'],
   ['contents', 'before', 'rejoin'],
   ['contents', 'after', 'rejoin'],
-] as const)('mode %s, killed %s each move and each removal of a %s: the old data come back whole', async (each) => {
+] as const)('mode %s, killed %s each move and each removal of a %s: the old data are restored whole', async (each) => {
   const [mode, when, label] = each;
   const base = await mkdtemp(join(tmpdir(), 'proxpanel-disk-'));
   try {

@@ -79,7 +79,7 @@ async function failingCopy(fixture: JoinFixture): Promise<string> {
   return directory;
 }
 
-test('copy fails: the old data come back, read-only', async ({ standing }) => {
+test('copy fails: the old data are restored, read-only', async ({ standing }) => {
   const { fixture } = standing;
   fixture.panel.forget();
   const directory = await failingCopy(fixture);
@@ -98,7 +98,7 @@ test.for([
   ['base_backup', 'pg_basebackup', `${notVersion}echo "no luck" >&2\nexit 1\n`, [], 'base_backup'],
   ['configure', 'postgres', 'echo "no luck" >&2\nexit 1\n', [], 'rewind'],
 ] as const)(
-  '%s fails: the old data come back, read-only',
+  '%s fails: the old data are restored, read-only',
   async ([phase, program, body, args, repair], { standing }) => {
     const { fixture } = standing;
     fixture.panel.forget();
@@ -126,7 +126,7 @@ test('stop fails: nothing was moved, and the server runs on, read-only', async (
   await expectPartedAgain(standing);
 });
 
-test('start fails: the old data come back, read-only', async ({ standing }) => {
+test('start fails: the old data are restored, read-only', async ({ standing }) => {
   const { fixture } = standing;
   fixture.panel.forget();
   const programs = await programsWith(fixture, 'pg_ctl', failsOnce('start'));
@@ -136,7 +136,7 @@ test('start fails: the old data come back, read-only', async ({ standing }) => {
   await expectPartedAgain(standing);
 });
 
-test('nothing streams in time: the old data come back, read-only', async ({ standing }) => {
+test('nothing streams in time: the old data are restored, read-only', async ({ standing }) => {
   const { fixture, own } = standing;
   fixture.panel.forget();
   const psql = `${join(own.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;
@@ -153,7 +153,9 @@ test('nothing streams in time: the old data come back, read-only', async ({ stan
   await expectPartedAgain(standing);
 });
 
-test('SIGTERM in the middle of the rewind: the old data come back by themselves, read-only', async ({ standing }) => {
+test('SIGTERM in the middle of the rewind: the old data are restored automatically, read-only', async ({
+  standing,
+}) => {
   const { fixture } = standing;
   fixture.panel.forget();
   const programs = await programsWith(fixture, 'pg_rewind', ENDLESS);

@@ -71,7 +71,7 @@ test('docker, data on a mount point: joins by moving the contents, and --rollbac
 });
 
 test.for(['SIGTERM', 'SIGKILL'] as const)(
-  'docker, %s in the middle of the clone: the old data come back',
+  'docker, %s in the middle of the clone: the old data are restored',
   async (signal) => {
     await using fixture = await openJoinFixture();
     const own = await startOwnServer(fixture.workspace);

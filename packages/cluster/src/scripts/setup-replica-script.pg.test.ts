@@ -117,7 +117,7 @@ test('SIGKILL in the middle of the clone: the next run puts the old data back be
   expect(await subscribersOf(own)).toEqual(['on main']);
 });
 
-test('main dying in the middle of the clone: the old data come back by themselves', async ({ servers }) => {
+test('main dying in the middle of the clone: the old data are restored automatically', async ({ servers }) => {
   const { fixture, control } = servers;
   const running = await fixture.startSlowClone(await fixture.write(control));
   await fixture.main.kill();
@@ -127,7 +127,7 @@ test('main dying in the middle of the clone: the old data come back by themselve
   await expectOldDataBack(servers);
 });
 
-test('the slot vanishing after the check: the old data come back', async ({ servers }) => {
+test('the slot vanishing after the check: the old data are restored', async ({ servers }) => {
   const { fixture, control } = servers;
   const psql = `${join(fixture.main.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;
   const body = `if [[ $* == *--version* ]]; then exec "$real" "$@"; fi\n${psql} -qc "SELECT pg_drop_replication_slot('${SLOT_NAME}')" postgres >&2\nexec "$real" "$@"\n`;
@@ -176,7 +176,7 @@ exit 1
   expect(joined.output).toContain('[done]');
 });
 
-test('a clone that does not stream in time: the old data come back', async ({ servers }) => {
+test('a clone that does not stream in time: the old data are restored', async ({ servers }) => {
   const { fixture, control } = servers;
   // After the complete clone this drops the slot on main, so the WAL receiver cannot start.
   const psql = `${join(fixture.main.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;

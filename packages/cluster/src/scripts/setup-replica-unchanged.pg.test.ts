@@ -41,7 +41,7 @@ test.for([
   ['SIGINT', 130],
   ['SIGHUP', 129],
 ] as const)(
-  '%s in the middle of the clone: the old data come back by themselves',
+  '%s in the middle of the clone: the old data are restored automatically',
   async ([signal, exitCode], { standing }) => {
     const { fixture, control } = standing;
     fixture.panel.forget();

@@ -74,7 +74,7 @@ export interface ReceivedHeartbeat {
   readonly atWallMs: WallMs;
   readonly cloning: boolean;
   readonly standing?: Standing;
-  readonly comesBack?: boolean;
+  readonly isRejoining?: boolean;
 }
 
 export type Standing = PeerStatusReply['standing'];

@@ -11,7 +11,7 @@ import { MIN_KEPT_BYTES } from '../observing/own-replication.ts';
 import { freeForWal } from '../observing/watch-disks.ts';
 import { isAttaching } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
-import { isComingBack } from '../replication/come-back.ts';
+import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 import { scriptCommand } from '../scripts/join-script.ts';
 import { isScriptUnderway } from '../state/script-progress.ts';
 import type { StatusContext } from './context.ts';
@@ -53,7 +53,7 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
     hasWitnesses: (memory.probes.get(peer.node_id)?.reply?.isolation?.witnesses.length ?? 0) > 0,
     standing: standingOfPeer(context, peer),
-    comesBack: !isLost && streams !== true && memory.heartbeats.get(peer.node_id)?.comesBack === true,
+    isRejoining: !isLost && streams !== true && memory.heartbeats.get(peer.node_id)?.isRejoining === true,
     missing: memory.sharedVerdict.missing_rows?.find(({ node_id: nodeId }) => nodeId === peer.node_id),
     wasMain: memory.probes.get(peer.node_id)?.reply?.role === 'main',
     isInDoubt: isInDoubt(context, peer.node_id, streams) && answers,
@@ -126,7 +126,7 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
     hasWitnesses: (isolationReport(context, membership)?.witnesses.length ?? 0) > 0,
     standing: 'following',
-    comesBack: isComingBack(context),
+    isRejoining: isAutoRejoining(context),
     streams: memory.positions === null ? null : receiverStreams(memory.positions),
     isCatchingUp: false,
     lagSeconds: lag.seconds,

@@ -36,7 +36,7 @@ import { readCutLink } from './status-isolation.ts';
 import { takesWrites } from './status-nodes.ts';
 import { inFuture, nameOf, readCopies } from './verdict-copies.ts';
 import { ownMissingRows } from './missing-rows.ts';
-import { isComingBack } from '../replication/come-back.ts';
+import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 
 /** @param restart set if changed settings wait for a restart of PostgreSQL. Contains the command for this restart. */
 export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['restart']): VerdictFacts {
@@ -146,13 +146,13 @@ function standingFacts(context: StatusContext, membership: Membership, isRepaire
     context.lock.running() === null &&
     fence === null;
   // While this server is repaired, only the progress matters.
-  if (isRepaired || isComingBack(context)) return withoutFaults;
+  if (isRepaired || isAutoRejoining(context)) return withoutFaults;
   const missing = ownMissingRows(context, membership);
   return {
     divergence:
       divergence === null
         ? null
-        : { at: divergence.at, bytes: divergence.bytes_past_fork, waits: context.memory.comesBack, missing },
+        : { at: divergence.at, bytes: divergence.bytes_past_fork, waits: context.memory.autoRejoin, missing },
     fence:
       fence === null ? null : { at: fence.at, kind: fenceKind(context, membership, fence), reason: reasonOf(fence) },
     unproved: unproved === null || fence !== null ? null : { at: unproved.since, reason: reasonOf(unproved) },

@@ -151,7 +151,7 @@ export const settingsTable = {
     event: (value) => say('durability to {value}', { value: say(value === 'sync' ? 'sync' : 'async') }),
   }),
   /**
-   * Whether an old main that has diverged comes back by itself (docs/failover.md#automatic-rejoin). `always`: also if its
+   * Whether an old main that has diverged rejoins by itself (docs/failover.md#automatic-rejoin). `always`: also if its
    * clients believe that its own rows are saved, or if these are very many. It is `on` in a new cluster. A cluster of an older
    * version keeps `off`, because an update must not begin to replace data by itself.
    */

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import {
-  decideComeBack,
+  decideAutoRejoin,
   MAX_BYTES_PAST_FORK,
   MAX_REPAIRS,
   MAX_ROWS,
   MAX_SPAN_MS,
-  type ComeBackFacts,
+  type AutoRejoinFacts,
 } from './auto-rejoin.ts';
 
-type List = NonNullable<ComeBackFacts['list']>;
+type List = NonNullable<AutoRejoinFacts['list']>;
 
 const listOf = (rows: number, spanMs: number, more: Partial<List> = {}): List => ({
   rows,
@@ -23,7 +23,7 @@ const radius = (merge: List['merge'], rows = 2, spanMs = 0) => listOf(rows, span
 const alone = { hasArbiter: false, mainHasLease: false, waitedForNewMain: false };
 
 /** Main was killed under writes, with `sync`: nobody believes that its last rows are saved. */
-const usual: ComeBackFacts = {
+const usual: AutoRejoinFacts = {
   setting: 'on',
   hasArbiter: true,
   hasControl: true,
@@ -38,20 +38,20 @@ const usual: ComeBackFacts = {
   isHeld: false,
 };
 
-const cases: readonly [title: string, facts: Partial<ComeBackFacts>, expected: string][] = [
-  ['a main that was killed under writes comes back', {}, 'repairs repairs'],
-  ['async, and no row differs: comes back', { waitedForNewMain: false, list: empty }, 'repairs repairs'],
+const cases: readonly [title: string, facts: Partial<AutoRejoinFacts>, expected: string][] = [
+  ['a main that was killed under writes rejoins', {}, 'repairs repairs'],
+  ['async, and no row differs: rejoins', { waitedForNewMain: false, list: empty }, 'repairs repairs'],
   ['async, and its clients believe that rows are saved: waits', { waitedForNewMain: false }, 'waits acknowledged'],
-  ['as many rows for as long as allowed: comes back', { list: listOf(MAX_ROWS, MAX_SPAN_MS) }, 'repairs repairs'],
+  ['as many rows for as long as allowed: rejoins', { list: listOf(MAX_ROWS, MAX_SPAN_MS) }, 'repairs repairs'],
   ['too many rows: waits', { list: listOf(MAX_ROWS + 1, 0) }, 'waits too_much'],
   ['it wrote for too long: waits', { list: listOf(2, MAX_SPAN_MS + 1) }, 'waits too_much'],
-  ['both, with "always": comes back', { list: listOf(1e5, 1e6), setting: 'always' }, 'repairs repairs'],
-  ['acknowledged rows, with "always": comes back', { waitedForNewMain: false, setting: 'always' }, 'repairs repairs'],
-  ['exactly 16 MiB: comes back', { bytesPastFork: MAX_BYTES_PAST_FORK }, 'repairs repairs'],
+  ['both, with "always": rejoins', { list: listOf(1e5, 1e6), setting: 'always' }, 'repairs repairs'],
+  ['acknowledged rows, with "always": rejoins', { waitedForNewMain: false, setting: 'always' }, 'repairs repairs'],
+  ['exactly 16 MiB: rejoins', { bytesPastFork: MAX_BYTES_PAST_FORK }, 'repairs repairs'],
   ['more than 16 MiB: waits', { bytesPastFork: MAX_BYTES_PAST_FORK + 1 }, 'waits too_much'],
   ['much WAL, and no list yet: the list decides', { bytesPastFork: 10 ** 9, list: null }, 'lists no_list'],
   ['much WAL of a vacuum or an index: rejoins', { ...alone, bytesPastFork: 10 ** 9, list: empty }, 'repairs repairs'],
-  ['much WAL with "always": comes back', { bytesPastFork: 10 ** 9, setting: 'always' }, 'repairs repairs'],
+  ['much WAL with "always": rejoins', { bytesPastFork: 10 ** 9, setting: 'always' }, 'repairs repairs'],
   ['nobody knows how much: waits, also with "always"', { bytesPastFork: null, setting: 'always' }, 'waits too_much'],
   ['its rows are in no list yet: the list comes first', { list: null, setting: 'always' }, 'lists no_list'],
   [
@@ -92,6 +92,6 @@ const cases: readonly [title: string, facts: Partial<ComeBackFacts>, expected: s
 ];
 
 test.each(cases)('%s', (_, facts, expected) => {
-  const { state, code } = decideComeBack({ ...usual, ...facts });
+  const { state, code } = decideAutoRejoin({ ...usual, ...facts });
   expect(`${state} ${code}`).toBe(expected);
 });

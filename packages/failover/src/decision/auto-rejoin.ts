@@ -13,7 +13,7 @@ export const MAX_SPAN_MS = 180_000;
 /** After so many failed repairs, another one would probably fail too. */
 export const MAX_REPAIRS = 3;
 
-export interface ComeBackFacts {
+export interface AutoRejoinFacts {
   /** The setting `auto_rejoin`. `always`: also if the rows were acknowledged, or if there are very many. That needs an arbiter. */
   readonly setting: 'off' | 'on' | 'always';
   readonly hasArbiter: boolean;
@@ -47,20 +47,20 @@ export interface ComeBackFacts {
   readonly mainTakesWrites: boolean;
 }
 
-/** `lists`: the rows come into a list, or onto main, first. `repairs`: the repair may start. `waits`: it does not come back now. */
-export interface ComeBack extends Sentence {
+/** `lists`: the rows come into a list, or onto main, first. `repairs`: the repair may start. `waits`: it does not rejoin now. */
+export interface AutoRejoinDecision extends Sentence {
   readonly state: 'lists' | 'repairs' | 'waits';
   readonly code: string;
 }
 
 interface Row {
   readonly code: string;
-  readonly state: ComeBack['state'];
-  readonly when: (facts: ComeBackFacts) => boolean;
+  readonly state: AutoRejoinDecision['state'];
+  readonly when: (facts: AutoRejoinFacts) => boolean;
   readonly sentence: Sentence;
 }
 
-function isMoreThanLastMoments({ bytesPastFork, list }: ComeBackFacts): boolean {
+function isMoreThanLastMoments({ bytesPastFork, list }: AutoRejoinFacts): boolean {
   if (list === null) return false;
   // A vacuum or the build of an index writes much WAL and no row. A harmless list proves that nothing else is in that WAL.
   if (!list.isHarmless && (bytesPastFork ?? 0) > MAX_BYTES_PAST_FORK) return true;
@@ -68,7 +68,7 @@ function isMoreThanLastMoments({ bytesPastFork, list }: ComeBackFacts): boolean 
 }
 
 /** Without an arbiter, two mains may have served customers for a long time. So `always` acts as `on`. */
-const isAlways = ({ setting, hasArbiter }: ComeBackFacts): boolean => setting === 'always' && hasArbiter;
+const isAlways = ({ setting, hasArbiter }: AutoRejoinFacts): boolean => setting === 'always' && hasArbiter;
 
 /** The first row that is true decides. */
 const ROWS: readonly Row[] = [
@@ -167,7 +167,7 @@ const ROWS: readonly Row[] = [
 ];
 
 /** Returns what an old main that has diverged does now. Depends on `facts` alone. */
-export function decideComeBack(facts: ComeBackFacts): ComeBack {
+export function decideAutoRejoin(facts: AutoRejoinFacts): AutoRejoinDecision {
   const row = ROWS.find(({ when }) => when(facts));
   if (row !== undefined) return { state: row.state, code: row.code, ...row.sentence };
   return { state: 'repairs', code: 'repairs', ...say('It rejoins by itself.') };

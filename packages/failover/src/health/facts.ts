@@ -77,7 +77,7 @@ export type MainsDatabase = DatabaseState | null;
 /** Problems of this server: its data may differ from main's, or its writes are stopped. */
 export interface StandingFacts {
   /**
-   * `bytes`: what this server wrote after it had left main's history. `waits`: why it does not come back by itself. null: not known
+   * `bytes`: what this server wrote after it had left main's history. `waits`: why it does not rejoin by itself. null: not known
    * yet.
    */
   readonly divergence: {
@@ -177,7 +177,7 @@ export interface CopyFacts {
   readonly answers: boolean;
   readonly standing: 'following' | 'fenced' | 'diverged';
   /** It has diverged, and repairs itself now. */
-  readonly comesBack: boolean;
+  readonly isRejoining: boolean;
   /** On main: its rows that wait for an admin. Missing: no complete list waits. */
   readonly missing?: MissingRows | undefined;
   /** It was main when it was last heard, so it does not take over. */

@@ -21,7 +21,7 @@ type Trouble = 'joining' | 'diverged' | 'silent' | 'no_wal' | 'behind' | 'unknow
 
 /** Returns what keeps this copy from being a good replacement for main. null: nothing. */
 function troubleOf(copy: CopyFacts, { offlineAfterMs }: VerdictFacts): Trouble | null {
-  if (copy.joining !== null || copy.comesBack) return 'joining';
+  if (copy.joining !== null || copy.isRejoining) return 'joining';
   if (copy.standing === 'diverged') return 'diverged';
   if (copy.silentMs >= offlineAfterMs) return 'silent';
   if (copy.streams === false && copy.answers && copy.isInDoubt !== true) return 'no_wal';
@@ -297,13 +297,13 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
     topic: 'copy',
     act: null,
     when: (facts) => {
-      const copy = facts.copies.find(({ joining, comesBack }) => joining === 'copying' || comesBack);
+      const copy = facts.copies.find(({ joining, isRejoining }) => joining === 'copying' || isRejoining);
       if (copy === undefined) return null;
-      const { name: other, percentCopied: percent, copyLeftMs, comesBack } = copy;
+      const { name: other, percentCopied: percent, copyLeftMs, isRejoining } = copy;
       const progress = {
         percent,
         left_ms: copyLeftMs,
-        comes_back: comesBack ? 1 : 0,
+        comes_back: isRejoining ? 1 : 0,
         is_copying: Number(copy.joining === 'copying'),
       };
       return { main: facts.main, other, node_id: copy.nodeId, ...progress, good: goodCopy(facts)?.name ?? null };

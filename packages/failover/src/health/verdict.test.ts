@@ -28,14 +28,14 @@ test('the most urgent finding is the headline, and what else holds follows it', 
   expect(alsoOf(facts)).toEqual(['behind', 'redis_down', 'held']);
 });
 
-test('an old main that comes back by itself needs nobody', () => {
-  const copies = [copyFacts({ standing: 'diverged', streams: false, comesBack: true })];
+test('an old main that rejoins by itself needs nobody', () => {
+  const copies = [copyFacts({ standing: 'diverged', streams: false, isRejoining: true })];
   expect(evaluate(mainFacts({ copies }))).toMatchObject({
     code: 'cloning',
     level: 'changing',
     sentence: 'Tripoli DC2 is back, and its data are being compared with those of Beirut DC1.',
   });
-  const copying = [copyFacts({ standing: 'diverged', streams: false, comesBack: true, joining: 'copying' })];
+  const copying = [copyFacts({ standing: 'diverged', streams: false, isRejoining: true, joining: 'copying' })];
   expect(evaluate(mainFacts({ copies: copying })).sentence).toBe('Tripoli DC2 is rejoining Beirut DC1 by itself.');
 });
 

@@ -11,7 +11,7 @@ export function copyFacts(changes: Partial<CopyFacts> = {}): CopyFacts {
     takesOverAt: '2026-11-28T01:14:05Z',
     answers: true,
     standing: 'following',
-    comesBack: false,
+    isRejoining: false,
     streams: true,
     isCatchingUp: false,
     lagSeconds: 0,

@@ -36,7 +36,7 @@ export async function cutPower(cluster: HaCluster, node: HaNode): Promise<number
   try {
     await killProcesses(node);
   } finally {
-    await node.disk.comeBack();
+    await node.disk.restore();
   }
   if (postmaster) await waitUntilPidIsFree(node.server.postgres.dataDirectory, postmaster);
   return atMs;

@@ -73,7 +73,7 @@ export class PowerLossDisk {
   }
 
   /** Mounts the disk again after `losePower`. All processes that used it must have ended. */
-  async comeBack(): Promise<void> {
+  async restore(): Promise<void> {
     await waitFor(
       async () => {
         const holders = holdersOf(this.directory);

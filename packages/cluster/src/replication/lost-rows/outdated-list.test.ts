@@ -6,7 +6,7 @@ import { rememberMainsPromotions } from '../../observing/promotions.ts';
 import { promotionOf } from '../../testing/follower-in-memory.ts';
 import { rejoinScriptOf } from '../../testing/node-file.ts';
 import { anOldMain, AT, divergence, promotion } from '../../testing/old-main-in-memory.ts';
-import { comeBack } from '../come-back.ts';
+import { autoRejoin } from '../auto-rejoin.ts';
 import { rejoinNode } from '../rejoin-node.ts';
 import { sayWhyOutdated, whyListIsOutdated } from './outdated-list.ts';
 
@@ -45,7 +45,7 @@ test.each([
   'safety.md#rejoin: it is compared again, and gets no list before: %s up to %s',
   async (code, lsn, tookWrites) => {
     await using old = await afterPromotions(['0/2000000'], { code }, lsn);
-    await comeBack(old.context, old.context.ending);
+    await autoRejoin(old.context, old.context.ending);
     expect(old.context.nodeFile.get().membership).toMatchObject({
       divergence: null,
       unproved: { took_writes: tookWrites },

@@ -1,5 +1,5 @@
 import type { Scenario } from '../scenario.ts';
-import * as comesBack from './comes-back.ts';
+import * as autoRejoin from './auto-rejoin.ts';
 import * as cutOff from './cut-off-main.ts';
 import { firstMessage } from './first-message.ts';
 import { isolationOfPackage, unseenDeathOfPackage } from './isolation-package.ts';
@@ -40,10 +40,10 @@ export const scenarios: readonly Scenario[] = [
   cutOff.linkCutSync,
   cutOff.panelFrozen,
   cutOff.panelEnded,
-  comesBack.linkCutSync,
-  comesBack.linkCutAsync,
-  comesBack.hostKilledSync,
-  comesBack.hostKilledAsync,
+  autoRejoin.linkCutSync,
+  autoRejoin.linkCutAsync,
+  autoRejoin.hostKilledSync,
+  autoRejoin.hostKilledAsync,
   power.powerCutIdle,
   power.powerCutBusy,
   returnedMain.powerCutUnderCopy,

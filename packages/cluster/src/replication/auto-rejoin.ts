@@ -1,11 +1,11 @@
 /**
- * An old main that has diverged comes back by itself (docs/failover.md#automatic-rejoin). First both servers keep the rows
+ * An old main that has diverged rejoins by itself (docs/failover.md#automatic-rejoin). First both servers keep the rows
  * that only it has. Then it runs the same repair as an admin.
  */
 import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { decideComeBack, type ComeBackFacts } from '@proxpanel/failover/decision/auto-rejoin';
+import { decideAutoRejoin, type AutoRejoinFacts } from '@proxpanel/failover/decision/auto-rejoin';
 import { inFields, say } from '@proxpanel/contracts/messages/say';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { divergingPromotion, mainsPromotionsOf, ownPromotions } from '../observing/promotions.ts';
@@ -37,12 +37,12 @@ const PAUSE_MS = 60_000;
  *
  * @throws Fault if the rows could not be kept or merged, or if the repair could not begin. This server's data are unchanged then.
  */
-export async function comeBack(context: ReplicationContext, signal: AbortSignal): Promise<void> {
+export async function autoRejoin(context: ReplicationContext, signal: AbortSignal): Promise<void> {
   const { memory, nodeFile, database, lock } = context;
   const { membership, join_script: script } = nodeFile.get();
   if (membership === null || membership.divergence === null) {
-    memory.comesBack = null;
-    memory.comesBackLogged = null;
+    memory.autoRejoin = null;
+    memory.autoRejoinLogged = null;
     return;
   }
   // During an operation or a repair, PostgreSQL may be stopped or replaced.
@@ -52,12 +52,12 @@ export async function comeBack(context: ReplicationContext, signal: AbortSignal)
   if (database.view().state !== 'recovery') return goOnAfterInterruption(context, rejoin);
   const isUntouched = !isRepaired(context, membership, repair) && (rejoin === null || !leavesDataIncomplete(rejoin));
   if (isUntouched && whyListIsOutdated(context) !== null) return compareAgain(context);
-  memory.comesBack = decideComeBack(factsOf(context, membership, rejoin, null));
+  memory.autoRejoin = decideAutoRejoin(factsOf(context, membership, rejoin, null));
   const list = await keepRows(context, signal);
-  const decision = decideComeBack(factsOf(context, membership, rejoin, list));
-  if (decision.code !== memory.comesBackLogged) context.log.info({ code: decision.code }, decision.sentence);
-  memory.comesBackLogged = decision.code;
-  memory.comesBack = decision;
+  const decision = decideAutoRejoin(factsOf(context, membership, rejoin, list));
+  if (decision.code !== memory.autoRejoinLogged) context.log.info({ code: decision.code }, decision.sentence);
+  memory.autoRejoinLogged = decision.code;
+  memory.autoRejoin = decision;
   if (decision.state === 'waits' || isTooSoon(context, rejoin) || isRepaired(context, membership, repair)) return;
   if (list === null) return;
   if (decision.code === 'not_merged') return mergeRows(context, membership, list, signal);
@@ -80,7 +80,7 @@ async function isConfirmedNow(
   if (main === null || !(await probePeer(context, before, main, signal))) return false;
   const { membership: now } = context.nodeFile.get();
   if (now?.divergence == null || now.term !== before.term || !isListOf(list, now.divergence)) return false;
-  return decideComeBack(factsOf(context, now, rejoin, list)).state === 'repairs';
+  return decideAutoRejoin(factsOf(context, now, rejoin, list)).state === 'repairs';
 }
 
 async function mergeRows(
@@ -93,7 +93,7 @@ async function mergeRows(
     await requestMerge(context, membership, list, signal);
   } catch (error) {
     const why = say('Its RADIUS rows could not be added to main yet: {fault}', { fault: messageOf(error) });
-    context.memory.comesBack = { state: 'waits', code: 'not_merged', ...why };
+    context.memory.autoRejoin = { state: 'waits', code: 'not_merged', ...why };
     throw error;
   }
 }
@@ -116,20 +116,20 @@ async function compareAgain(context: ReplicationContext): Promise<void> {
 }
 
 /** Returns whether this server has diverged, and repairs itself now. */
-export function isComingBack({ memory, nodeFile }: Pick<ReplicationContext, 'memory' | 'nodeFile'>): boolean {
+export function isAutoRejoining({ memory, nodeFile }: Pick<ReplicationContext, 'memory' | 'nodeFile'>): boolean {
   const isDiverged = nodeFile.get().membership?.divergence != null;
-  return isDiverged && memory.comesBack !== null && memory.comesBack.state !== 'waits';
+  return isDiverged && memory.autoRejoin !== null && memory.autoRejoin.state !== 'waits';
 }
 
 async function keepRows(context: ReplicationContext, signal: AbortSignal): Promise<LostRowList | null> {
   try {
     return await keepLostRows(context, signal);
   } catch (error) {
-    if (error instanceof Fault && context.memory.comesBack?.state === 'lists') {
+    if (error instanceof Fault && context.memory.autoRejoin?.state === 'lists') {
       const why = say('Its own rows could not be listed yet: {fault}', {
         fault: messageOf(error),
       });
-      context.memory.comesBack = { state: 'waits', code: 'no_list', ...why };
+      context.memory.autoRejoin = { state: 'waits', code: 'no_list', ...why };
     }
     throw error;
   }
@@ -140,7 +140,7 @@ function factsOf(
   membership: Membership & { readonly divergence: object },
   rejoin: JoinScript | null,
   list: LostRowList | null,
-): ComeBackFacts {
+): AutoRejoinFacts {
   const { arbiter, own, memory } = context;
   const { divergence, settings } = membership;
   const holder = memory.arbiter.silent ? null : memory.arbiter.view?.main;
@@ -160,7 +160,7 @@ function factsOf(
   };
 }
 
-function factsOfList({ memory }: ReplicationContext, { term }: Membership, list: LostRowList): ComeBackFacts['list'] {
+function factsOfList({ memory }: ReplicationContext, { term }: Membership, list: LostRowList): AutoRejoinFacts['list'] {
   const { counts, isHarmless } = summarizeList(list);
   // A later main may lack what an earlier one has merged.
   const outcome = memory.merged?.listId === list.id && memory.merged.term === term ? memory.merged.outcome : 'due';

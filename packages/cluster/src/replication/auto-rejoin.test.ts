@@ -8,7 +8,7 @@ import type { JoinScript, Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { rejoinScriptOf, type recordingLog } from '../testing/node-file.ts';
 import { AT, anOldMain, divergence, promotion } from '../testing/old-main-in-memory.ts';
-import { comeBack, isComingBack } from './come-back.ts';
+import { autoRejoin, isAutoRejoining } from './auto-rejoin.ts';
 
 const noLimit = new AbortController().signal;
 const always = { ...defaultClusterSettings, auto_rejoin: 'always' as const };
@@ -17,33 +17,33 @@ const attempt = ({ context }: Awaited<ReturnType<typeof anOldMain>>) => context.
 
 test('an old main keeps its rows, and then begins its repair once', async () => {
   await using old = await anOldMain();
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(old.world.lists).toHaveLength(1);
   expect(old.world.scripts).toEqual(['/scripts/rejoin.sh']);
   expect(attempt(old)).toBe(1);
-  expect(isComingBack(old.context)).toBe(true);
-  await comeBack(old.context, noLimit);
+  expect(isAutoRejoining(old.context)).toBe(true);
+  await autoRejoin(old.context, noLimit);
   expect(old.world.scripts).toHaveLength(1);
 });
 
 test('it is never touched while its rows cannot be put into a list, or something is missing there', async () => {
   await using old = await anOldMain();
   old.world.fault = new Fault('HOST_FAULT', 'pg_waldump is missing.');
-  await expect(comeBack(old.context, noLimit)).rejects.toMatchObject({ code: 'HOST_FAULT' });
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'no_list' });
+  await expect(autoRejoin(old.context, noLimit)).rejects.toMatchObject({ code: 'HOST_FAULT' });
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'no_list' });
   old.world.fault = null;
   old.world.missing = { ...old.world.missing, unreadable: 'a record is damaged' };
-  await comeBack(old.context, noLimit);
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'list_incomplete' });
+  await autoRejoin(old.context, noLimit);
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'list_incomplete' });
   expect(old.world.scripts).toEqual([]);
 });
 
 test('with async, the rows in the list were acknowledged, so an admin decides', async () => {
   await using old = await anOldMain({ durability: { state: 'async', node_ids: [], since: AT } });
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(old.world.lists).toHaveLength(1);
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'acknowledged' });
-  expect(isComingBack(old.context)).toBe(false);
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'acknowledged' });
+  expect(isAutoRejoining(old.context)).toBe(false);
   expect(old.world.scripts).toEqual([]);
 });
 
@@ -53,8 +53,8 @@ test('a server that only followed the lost main may hold its acknowledged rows, 
     ...file,
     membership: file.membership && { ...file.membership, fence: null },
   }));
-  await comeBack(old.context, noLimit);
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'acknowledged' });
+  await autoRejoin(old.context, noLimit);
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'acknowledged' });
 });
 
 test('while an admin holds automatic failover, nothing touches the old main, but its rows are kept', async () => {
@@ -63,11 +63,11 @@ test('while an admin holds automatic failover, nothing touches the old main, but
   const until = new Date(context.clock.nowMs() + 60_000).toISOString();
   const hold = { set_at: AT, until, actor: 'karim', reason: 'I look at the old data.' };
   await context.nodeFile.update((file) => ({ ...file, membership: file.membership && { ...file.membership, hold } }));
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.lists).toHaveLength(1);
-  expect(context.memory.comesBack).toMatchObject({ state: 'waits', code: 'held' });
+  expect(context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'held' });
   await server.clock.runFor(61_000);
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts).toHaveLength(1);
 });
 
@@ -75,7 +75,7 @@ test('a repair that fails is tried again after a minute, and three times at most
   await using old = await anOldMain();
   const { context, server, world } = old;
   for (const count of [1, 2, 3]) {
-    await comeBack(context, noLimit);
+    await autoRejoin(context, noLimit);
     expect(world.scripts).toHaveLength(count);
     expect(attempt(old)).toBe(count);
     const at = new Date(context.clock.nowMs()).toISOString();
@@ -88,19 +88,19 @@ test('a repair that fails is tried again after a minute, and three times at most
     }));
     world.endScript(1);
     await Promise.resolve();
-    await comeBack(context, noLimit);
+    await autoRejoin(context, noLimit);
     expect(world.scripts).toHaveLength(count);
     await server.clock.runFor(61_000);
   }
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts).toHaveLength(3);
-  expect(context.memory.comesBack).toMatchObject({ state: 'waits', code: 'failed' });
+  expect(context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'failed' });
 });
 
 test('a server that was just repaired waits for the last rows of main, and copies nothing again', async () => {
   await using old = await anOldMain();
   const { context, server, world } = old;
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   const at = new Date(context.clock.nowMs()).toISOString();
   await context.nodeFile.update((file) => ({
     ...file,
@@ -113,17 +113,17 @@ test('a server that was just repaired waits for the last rows of main, and copie
   world.endScript(0);
   await server.clock.runFor(1_000);
   expect(context.memory.isScriptRunning).toBe(false);
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts).toHaveLength(1);
   await server.clock.runFor(61_000);
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts).toHaveLength(2);
 });
 
 test('a power cut in the middle of the repair: the same script puts the old data back', async () => {
   await using old = await anOldMain();
   const { context, server, world } = old;
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   const at = new Date(context.clock.nowMs()).toISOString();
   await context.nodeFile.update((file) => ({
     ...file,
@@ -134,10 +134,10 @@ test('a power cut in the middle of the repair: the same script puts the old data
   }));
   context.memory.isScriptRunning = false;
   server.outside.seeDatabase('down');
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts, 'the script may still run in another process').toHaveLength(1);
   await server.clock.runFor(61_000);
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts).toEqual(['/scripts/rejoin.sh', '/scripts/rejoin.sh']);
   expect(attempt(old)).toBe(1);
 });
@@ -181,22 +181,22 @@ test.each([
 ] satisfies [string, string, (old: OldMain) => unknown][])('an old main waits while %s', async (_, code, change) => {
   await using old = await anOldMain(code === 'main_unsure' ? { settings: always } : {});
   await change(old);
-  await comeBack(old.context, noLimit);
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code });
+  await autoRejoin(old.context, noLimit);
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code });
   expect(old.world.lists).toHaveLength(1);
   expect(old.world.scripts).toEqual([]);
   // The log says it once, not each second.
   const { lines } = old.context.log as ReturnType<typeof recordingLog>;
   const said = () => lines.filter(({ fields }) => 'code' in fields && fields.code === code);
   expect(said()).toHaveLength(1);
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(said()).toHaveLength(1);
 });
 
 test('the script with which it joined long ago does not keep an old main from its repair', async () => {
   await using old = await anOldMain();
   await withScript(old, { finished: true, script_path: '/scripts/setup_replica.sh' });
-  await comeBack(old.context, noLimit);
+  await autoRejoin(old.context, noLimit);
   expect(old.world.scripts).toHaveLength(1);
   expect(attempt(old)).toBe(1);
 });
@@ -206,8 +206,8 @@ test('a hold ends with its last moment', async () => {
   const until = new Date(old.context.clock.nowMs()).toISOString();
   await changed(old, { hold: { set_at: AT, until, actor: 'karim', reason: 'I look.' } });
   old.server.outside.wallMs = Date.parse(until);
-  const ended = comeBack(old.context, noLimit);
-  expect(old.context.memory.comesBack).toMatchObject({ code: 'no_list' });
+  const ended = autoRejoin(old.context, noLimit);
+  expect(old.context.memory.autoRejoin).toMatchObject({ code: 'no_list' });
   await ended;
 });
 
@@ -215,30 +215,30 @@ test('why it waits stays on the page, even if its rows cannot be listed', async 
   await using old = await anOldMain();
   await changed(old, { divergence: { ...divergence, code: 'records_disagree' } });
   old.world.fault = new Fault('HOST_FAULT', 'pg_waldump is missing.');
-  await expect(comeBack(old.context, noLimit)).rejects.toThrow('pg_waldump');
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'waits', code: 'other_history' });
+  await expect(autoRejoin(old.context, noLimit)).rejects.toThrow('pg_waldump');
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'waits', code: 'other_history' });
   await changed(old, { divergence });
   old.world.fault = new TypeError('A bug in the program.');
-  await expect(comeBack(old.context, noLimit)).rejects.toThrow('A bug');
-  expect(old.context.memory.comesBack).toMatchObject({ state: 'lists' });
+  await expect(autoRejoin(old.context, noLimit)).rejects.toThrow('A bug');
+  expect(old.context.memory.autoRejoin).toMatchObject({ state: 'lists' });
 });
 
 test('nothing begins while another operation or its script runs, or on a server that has not diverged', async () => {
   await using old = await anOldMain();
   const { context, world } = old;
-  await context.lock.run(say('a join'), () => comeBack(context, noLimit));
+  await context.lock.run(say('a join'), () => autoRejoin(context, noLimit));
   context.memory.isScriptRunning = true;
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   context.memory.isScriptRunning = false;
-  expect(context.memory.comesBack).toBeNull();
-  expect(isComingBack(context)).toBe(false);
-  const decided = { state: 'repairs', code: 'repairs', sentence: 'It comes back.' } as const;
+  expect(context.memory.autoRejoin).toBeNull();
+  expect(isAutoRejoining(context)).toBe(false);
+  const decided = { state: 'repairs', code: 'repairs', sentence: 'It rejoins.' } as const;
   for (const change of [() => changed(old, { divergence: null }), leave]) {
-    Object.assign(context.memory, { comesBack: decided, comesBackLogged: 'repairs' });
+    Object.assign(context.memory, { autoRejoin: decided, autoRejoinLogged: 'repairs' });
     await change();
-    expect(isComingBack(context)).toBe(false);
-    await comeBack(context, noLimit);
-    expect(context.memory).toMatchObject({ comesBack: null, comesBackLogged: null });
+    expect(isAutoRejoining(context)).toBe(false);
+    await autoRejoin(context, noLimit);
+    expect(context.memory).toMatchObject({ autoRejoin: null, autoRejoinLogged: null });
   }
   expect([world.sent, world.scripts]).toEqual([[], []]);
 
@@ -261,6 +261,6 @@ test.each([
   if (script !== null) await withScript(old, { ...script, atMs: nowMs - afterMs });
   server.outside.seeDatabase(state);
   server.outside.wallMs = nowMs;
-  await comeBack(context, noLimit);
+  await autoRejoin(context, noLimit);
   expect(world.scripts).toHaveLength(isRun ? 1 : 0);
 });

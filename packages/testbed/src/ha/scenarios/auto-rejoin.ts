@@ -114,7 +114,7 @@ async function isBack(cluster: HaCluster, old: HaNode, main: HaNode): Promise<bo
   return status?.divergence === null && status.server.effective_role === 'secondary';
 }
 
-function comesBack(name: string, title: string, options: ClusterOptions, away: Away): Scenario {
+function autoRejoin(name: string, title: string, options: ClusterOptions, away: Away): Scenario {
   const isSync = options.durability === 'sync';
   return {
     name,
@@ -140,10 +140,10 @@ const cable: Away = {
 };
 const host: Away = { begin: killHost, end: bootHost, hasClientsInside: false };
 const sync: ClusterOptions = { durability: 'sync' };
-/** With `async`, the clients believe that the rows are saved. So it comes back only with `always`. */
+/** With `async`, the clients believe that the rows are saved. So it rejoins only with `always`. */
 const async: ClusterOptions = { environment: { AUTO_REJOIN: 'always' } };
 
-export const linkCutSync = comesBack('comes-back-sync', "main's link cut for 20 s, sync", sync, cable);
-export const linkCutAsync = comesBack('comes-back', "main's link cut for 20 s, async", async, cable);
-export const hostKilledSync = comesBack('comes-back-killed-sync', "main's host off for 20 s, sync", sync, host);
-export const hostKilledAsync = comesBack('comes-back-killed', "main's host off for 20 s, async", async, host);
+export const linkCutSync = autoRejoin('comes-back-sync', "main's link cut for 20 s, sync", sync, cable);
+export const linkCutAsync = autoRejoin('comes-back', "main's link cut for 20 s, async", async, cable);
+export const hostKilledSync = autoRejoin('comes-back-killed-sync', "main's host off for 20 s, sync", sync, host);
+export const hostKilledAsync = autoRejoin('comes-back-killed', "main's host off for 20 s, async", async, host);

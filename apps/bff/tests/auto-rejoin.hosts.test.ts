@@ -1,5 +1,5 @@
 /**
- * Tests that an old main comes back by itself (docs/failover.md#automatic-rejoin). Each server has a host of its own, and the
+ * Tests that an old main rejoins by itself (docs/failover.md#automatic-rejoin). Each server has a host of its own, and the
  * arbiter is on a third one. `npm run bench:failover -- --only comes-back-sync` measures the same with `sync`.
  */
 import { readdir } from 'node:fs/promises';
@@ -30,7 +30,7 @@ async function loseMainWithRow(cluster: HaCluster, old: HaNode, other: HaNode): 
   await cluster.testbed.healHost(old.server);
 }
 
-test('with async, an old main waits for an admin; with "always", it comes back and keeps its rows in a list', async () => {
+test('with async, an old main waits for an admin; with "always", it rejoins and keeps its rows in a list', async () => {
   await using cluster = await makeCluster({
     control: true,
     leaseTtlMs: 3_000,
