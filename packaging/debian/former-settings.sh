@@ -1,5 +1,5 @@
 # shellcheck shell=bash # setup-on-debian.sh reads this file
-# Takes back what the panel has changed in PostgreSQL with ALTER SYSTEM and in pg_hba.conf, for proxpanel-setup --undo.
+# Undoes what the panel has changed in PostgreSQL with ALTER SYSTEM and in pg_hba.conf, for proxpanel-setup --undo.
 FORMER_SETTINGS=/etc/proxpanel/postgresql-before-proxpanel.sql
 TLS_SETTINGS='ssl|ssl_(cert|key|ca|crl)_file|ssl_crl_dir'
 

@@ -56,8 +56,8 @@ test('safety.md#limits: supervised, a process beside PostgreSQL ends the stop th
   }
 });
 
-/** Expects that main took the change back, and that the operation says why and for how long nobody could write. */
-async function expectTakenBack(main: TestServer, operation: Operation, reason: RegExp): Promise<void> {
+/** Expects that main rolled the change back, and that the operation says why and for how long nobody could write. */
+async function expectRolledBack(main: TestServer, operation: Operation, reason: RegExp): Promise<void> {
   const { id } = operation;
   expect(operation.state, JSON.stringify(operation)).toBe('rolled_back');
   expect(operation.outcome).toMatch(reason);
@@ -79,7 +79,7 @@ test('safety.md#limits: a stop that does not get as far as its checkpoint is end
   // A paused autovacuum launcher ignores the stop, like a process that waits for a dead disk.
   await pauseBackend(main.postgres, 'autovacuum launcher');
   const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
-  await expectTakenBack(main, operation, /not shut down within 20 s/);
+  await expectRolledBack(main, operation, /not shut down within 20 s/);
 });
 
 test('safety.md#limits: a candidate that never gets the last record says so, and main writes again', async () => {
@@ -87,5 +87,5 @@ test('safety.md#limits: a candidate that never gets the last record says so, and
   using receiver = await pauseBackend(secondary.postgres, 'walreceiver');
   const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
   receiver.resume();
-  await expectTakenBack(main, operation, /gave it up: Not all of main's WAL was replayed in time/);
+  await expectRolledBack(main, operation, /gave it up: Not all of main's WAL was replayed in time/);
 });

@@ -1,6 +1,6 @@
 /**
  * Tests switchovers with an arbiter: the lease moves to the candidate before `pg_promote`. If the change is
- * taken back, main gets the lease back before it takes writes.
+ * rolled back, main gets the lease back before it takes writes.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/evaluate';

@@ -44,8 +44,8 @@ export function checkNoStrayList(world: World): void {
   for (const { name, disk } of world.servers) {
     for (const { id } of disk.lostRowLists) {
       const operation = JSON.parse(disk.operations.get(id) ?? 'null') as Operation | null;
-      const isTakenBack = operation?.state === 'rolled_back' && !operation.granted;
-      if (!isTakenBack || promoted.some(({ promotion_id: each }) => each === id)) continue;
+      const isRolledBack = operation?.state === 'rolled_back' && !operation.granted;
+      if (!isRolledBack || promoted.some(({ promotion_id: each }) => each === id)) continue;
       world.violation ??= `${name} has stayed main, and lists its own rows as lost.`;
     }
   }

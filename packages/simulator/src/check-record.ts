@@ -4,7 +4,7 @@ import type { Server, World } from './world/world.ts';
 
 /**
  * Called when node.json has changed. If it says that main hands over, the record of this operation must be on the disk already.
- * Otherwise a crash leaves a shut main, and no steps to continue or to take back.
+ * Otherwise a crash leaves a shut main, and no steps to continue or to roll back.
  */
 export function checkRecord(world: World, server: Server, { membership }: NodeFile): void {
   const handover = membership?.handover;

@@ -32,7 +32,7 @@ export function exemptUnheard(world: World, server: Server): void {
     server.exemptUntilMs = world.time.nowMs + SHUT_WITHOUT_DISK_MS;
   }
   const askedMs = operation.kind === 'emergency_promotion' ? beganMs - LOOKS_BEFORE_MS : beganMs;
-  // An admin's choice also ends the wait for a silent candidate: main then takes its planned change back.
+  // An admin's choice also ends the wait for a silent candidate: main then rolls its planned change back.
   const isByChoice =
     server.isChosen && (operation.kind === 'emergency_promotion' || membershipOf(server)?.handover?.side === 'main');
   const others = world.servers.filter((other) => other !== server);

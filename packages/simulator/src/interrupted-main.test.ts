@@ -64,7 +64,7 @@ test('after a disbanding that failed, the secondary still takes over', async () 
   expect(await writersAt(world, 300)).toEqual([2]);
 });
 
-test('a panel that died between the row and node.json takes the disbanding back', async () => {
+test('a panel that died between the row and node.json rolls the disbanding back', async () => {
   const { world, main } = await aPair(true, [
     at(35, { kind: 'disbanded' }),
     at(70, { kind: 'power_cut', node: 1, forMs: HOUR_MS }),

@@ -193,11 +193,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     what: 'safety.md#terms: a main that took no writes for long goes back although nobody answers',
     scenario: 'takesBackTooLate',
     edits: [
-      cluster(
-        'switchover/take-back-steps.ts',
-        'return isFresh || isAnswered;',
-        'return isFresh || isAnswered || true;',
-      ),
+      cluster('switchover/rollback-steps.ts', 'return isFresh || isAnswered;', 'return isFresh || isAnswered || true;'),
     ],
   },
   outvoted: {

@@ -69,7 +69,7 @@ function ended(): ShownOperation {
   return switchover(null, { outcome });
 }
 
-function takenBack(): ShownOperation {
+function rolledBack(): ShownOperation {
   const change = changeOf('two servers', 'grant');
   const detail = 'The candidate did not ask for the grant in time.';
   const steps = change.steps.map((step) =>
@@ -206,7 +206,7 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
         act: null,
         since: agoIso(2_000),
         sentence: 'DC2 Secondary is becoming main. Writes wait, and so far have waited 0.2 s.',
-        consequence: 'Nothing is lost. If a step fails now, all is taken back and DC1 Primary stays main.',
+        consequence: 'Nothing is lost. If a step fails now, all is rolled back and DC1 Primary stays main.',
       }),
       operation: switchover('grant'),
       nodes: [mainNode({ takes_writes: false }), secondaryNode()],
@@ -220,7 +220,7 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
         sentence: 'The last switchover was rolled back.',
         consequence: 'DC2 Secondary did not ask for the grant in time. Nobody could write for 5 s.',
       }),
-      operation: takenBack(),
+      operation: rolledBack(),
       promote: planned,
     }),
   'taking-over': () =>

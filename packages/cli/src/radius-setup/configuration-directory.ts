@@ -81,7 +81,7 @@ export async function mergeEdits(path: string, generated: readonly Configuration
   return { files: [...files, { name: ORIGINALS, text: JSON.stringify(originals) }], conflicts, needsReload };
 }
 
-/** Saves what `rollBack` needs to take back the writing of these files. */
+/** Saves what `rollBack` needs to roll back the writing of these files. */
 export async function beginChange(
   { path, owner }: ConfigurationDirectory,
   files: readonly ConfigurationFile[],
@@ -95,7 +95,7 @@ export function endChange({ path }: ConfigurationDirectory): Promise<void> {
   return rm(join(path, PREVIOUS), { force: true });
 }
 
-/** Takes back a change that has not ended, if there is one. */
+/** Rolls back a change that has not ended, if there is one. */
 export async function rollBack(directory: ConfigurationDirectory): Promise<void> {
   const { path, owner } = directory;
   for (const [name, text] of Object.entries((await readTexts(path, PREVIOUS)) ?? {})) {

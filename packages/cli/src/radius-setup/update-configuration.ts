@@ -29,9 +29,9 @@ export async function updateConfiguration(
   service: RadiusService,
   force: boolean,
 ): Promise<UpdateOutcome> {
-  const takeBack = (): Promise<void> => asOwner(directory, () => rollBack(directory));
+  const rollBackAsOwner = (): Promise<void> => asOwner(directory, () => rollBack(directory));
   // An interrupted update begins again, because FreeRADIUS may not have read its files.
-  await takeBack();
+  await rollBackAsOwner();
   const { files, conflicts, needsReload } = await asOwner(directory, () => mergeEdits(directory.path, generated));
   if (conflicts.length > 0 && !force) return { kind: 'conflict', conflicts };
   try {
@@ -40,10 +40,10 @@ export async function updateConfiguration(
       await writeConfiguration(directory.path, files, directory.owner);
     });
     if (!needsReload) return { kind: 'current' };
-    const reason = await service.reload(takeBack);
+    const reason = await service.reload(rollBackAsOwner);
     if (reason !== null) return { kind: 'refused', reason };
   } catch (error) {
-    await takeBack();
+    await rollBackAsOwner();
     throw error;
   }
   await asOwner(directory, () => endChange(directory));

@@ -70,7 +70,7 @@ export async function disbandCluster(context: MembershipContext, actor: string):
   });
 }
 
-/** On main: takes back the row of a disbanding that failed before node.json. Because of it, the secondary would not take over. */
+/** On main: rolls back the row of a disbanding that failed before node.json. Because of it, the secondary would not take over. */
 export async function undoFailedDisbanding(context: MembershipContext): Promise<void> {
   const config = await context.rows.readConfig();
   const { membership } = context.nodeFile.get();

@@ -8,10 +8,10 @@ import { testClock, testRandom } from '../testing/test-clock.ts';
 import { beginOperation } from './operation-record.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import {
-  GrantTakenBack,
+  GrantRevoked,
   runPlan,
   StepObsolete,
-  takeBack,
+  rollBack,
   type PlanRun,
   type RunStep,
   type StepResult,
@@ -54,7 +54,7 @@ test('a step that is cut off by the end of the panel has not failed: the next st
 test('the way back is tried until it succeeds, or until the panel ends', async () => {
   const { context, operation, run, saved } = await aServerThatEnds();
   const failed = { step: 'check', reason: { sentence: 'It was refused.' } };
-  await expect(takeBack(context, run, operation, failed)).rejects.toThrow('The panel ends.');
+  await expect(rollBack(context, run, operation, failed)).rejects.toThrow('The panel ends.');
   expect(saved.at(-1)).toMatchObject({ state: 'running' });
 });
 
@@ -62,7 +62,7 @@ test('the way back is tried until it succeeds, or until the panel ends', async (
 async function aRun(kind: PlanKind, other: StepTable<ClusterContext> = {}) {
   const server = await aServerInMemory();
   const done: string[] = [];
-  const { steps: planned, takeBack: back } = PLANS[kind];
+  const { steps: planned, rollBack: back } = PLANS[kind];
   const names = [...planned.map(({ name }) => name), ...back];
   const steps: StepTable<ClusterContext> = Object.fromEntries(
     names.map((name) => {
@@ -129,8 +129,8 @@ test('a step of the way back that cannot succeed any more keeps no main read-onl
   expect(times).toBe(1);
 });
 
-test('after the grant a failure takes nothing back, because the candidate may be main; its word does', async () => {
-  const errors = [new Error('No answer.'), new GrantTakenBack(say('It gave up.'))];
+test('after the grant a failure rolls nothing back, because the candidate may be main; its word does', async () => {
+  const errors = [new Error('No answer.'), new GrantRevoked(say('It gave up.'))];
   const { server, done, start } = await aRun('switchover_main', {
     await_grant: () => Promise.resolve({ detail: '', granted: true }),
     await_new_main: () => Promise.reject(errors.shift() ?? new Error('Called once too often.')),

@@ -54,10 +54,10 @@ export class StepObsolete extends SpokenError {
  * Thrown by a step when its operation must be undone although main has already given the grant (the permission to take
  * over). For example, the candidate sent a signed "discarded": it will never promote itself in this operation.
  */
-export class GrantTakenBack extends SpokenError {
+export class GrantRevoked extends SpokenError {
   constructor(phrase: Phrase) {
     super(phrase);
-    this.name = 'GrantTakenBack';
+    this.name = 'GrantRevoked';
   }
 }
 
@@ -73,7 +73,7 @@ export interface PlanRun<Context extends OperationsContext> {
   readonly steps: StepTable<Context>;
   /** Returns the sentence with which a successful operation ends. */
   readonly outcome: (context: Context) => Phrase;
-  /** Called once to record the event, if the operation failed or was undone (taken back). */
+  /** Called once to record the event, if the operation failed or was rolled back. */
   readonly onFailed: (context: Context, operation: Operation, failed: FailedRun) => Promise<void>;
 }
 
@@ -194,11 +194,11 @@ async function fail<Context extends OperationsContext>(
     await run.onFailed(context, ended, { step: step.name, reason, pause: null });
     return ended;
   }
-  return takeBack(context, run, failed, { step: step.name, reason });
+  return rollBack(context, run, failed, { step: step.name, reason });
 }
 
 function whatFollows(error: unknown, step: PlanStep, operation: Operation): OnFailure {
-  if (error instanceof GrantTakenBack) return 'roll_back';
+  if (error instanceof GrantRevoked) return 'roll_back';
   return error instanceof StepObsolete ? 'give_up' : afterFailure(step, operation);
 }
 
@@ -212,16 +212,16 @@ async function stateNow(context: OperationsContext): Promise<Sentence> {
  * Undoes the switchover. Repeats each step until it succeeds, because no server takes writes until all these steps are
  * done.
  */
-export async function takeBack<Context extends OperationsContext>(
+export async function rollBack<Context extends OperationsContext>(
   context: Context,
   run: PlanRun<Context>,
   operation: Operation,
   failed: Omit<FailedRun, 'pause'>,
 ): Promise<Operation> {
-  for (const name of run.plan.takeBack) {
+  for (const name of run.plan.rollBack) {
     for (;;) {
       try {
-        await perform(context, run, name, operation, TAKE_BACK_LIMIT_MS);
+        await perform(context, run, name, operation, ROLLBACK_LIMIT_MS);
         break;
       } catch (error) {
         const reason = messageOf(error);
@@ -254,7 +254,7 @@ export async function waitBeforeRetry(
   ending.throwIfAborted();
 }
 
-const TAKE_BACK_LIMIT_MS = 60_000;
+const ROLLBACK_LIMIT_MS = 60_000;
 
 /** The sentence tells an admin how long the pause was, and whether it has ended. */
 interface WritePause extends Sentence {

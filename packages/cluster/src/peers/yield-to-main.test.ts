@@ -111,7 +111,7 @@ test.each([
   expect(context.memory.lease).toEqual(expected.main_node_id === 1 ? lease : null);
 });
 
-test('safety.md#grant: a main that took a change back before its grant believes another promotion, and does not write beside it', async () => {
+test('safety.md#grant: a main that rolled a change back before its grant believes another promotion, and does not write beside it', async () => {
   const { server, context, membership } = await aServer({
     handover: { ...handover, state: 'rolled_back', good_until: null },
   });

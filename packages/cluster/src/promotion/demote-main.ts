@@ -75,7 +75,7 @@ async function shut(context: PromotionContext, reason: Phrase): Promise<void> {
 }
 
 /**
- * Takes back an admin's demotion. After that, this main takes writes again as after any restart (docs/safety.md#fail-safe):
+ * Undoes an admin's demotion. After that, this main takes writes again as after any restart (docs/safety.md#fail-safe):
  * once it has the lease, or another server confirms that it is still main. Does nothing if no admin has demoted this server.
  */
 export async function endDemotion(context: PromotionContext): Promise<void> {

@@ -81,7 +81,7 @@ test('an admin waits for the last WAL of a silent main no longer than the receiv
   Object.assign(secondary.takesMs, { 'replication.positions': 0, 'replication.upstreamInRecovery': 0 });
   secondary.disk.receives();
   await expect(fenceMain(secondary.context, OPERATION)).rejects.toMatchObject({ code: 'BLOCKED' });
-  // The new term is written and taken back, in 10 ms each.
+  // The new term is written and rolled back, in 10 ms each.
   expect(secondary.clock.steadyMs()).toBe(11_020);
 });
 

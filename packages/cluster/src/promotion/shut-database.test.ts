@@ -104,7 +104,7 @@ test.each([
   ['is older than the shut gate', { ...record, lsn: atGate.lsn - 1n }],
   ['is of another timeline', { ...record, timeline: 2 }],
   ['is of other data', { ...record, systemIdentifier: '7002' }],
-])('not ended in time, and the record of a shutdown %s: taken back', async (_, found) => {
+])('not ended in time, and the record of a shutdown %s: rolled back', async (_, found) => {
   await using main = await startShutting({ stop: hang, shutdownRecord: () => Promise.resolve(found) });
   await expect(main.shut()).rejects.toMatchObject({ code: 'HOST_FAULT', message: /not shut down within/ });
   expect(main.calls.at(-1)).toBe('resume');
@@ -121,7 +121,7 @@ test.each([
 test.each([
   ['of another change', { operationId: 'bbbbbbbb-0000-4000-8000-000000000000' }],
   ['without a position', { lsn: null }],
-])('not ended in time, and the gate was shut %s: taken back', async (_, shut) => {
+])('not ended in time, and the gate was shut %s: rolled back', async (_, shut) => {
   await using main = await startShutting({ stop: hang });
   main.context.memory.handover.shut = { operationId: id, atBootMs: 0, ...atGate, ...shut };
   await expect(main.shut()).rejects.toMatchObject({ code: 'HOST_FAULT', message: /not shut down within/ });
@@ -133,7 +133,7 @@ test('a shutdown directly after the gate was shut has the same position, and cou
   await expect(main.shut()).resolves.toBeDefined();
 });
 
-test('not ended in time, and the control file cannot be read: taken back', async () => {
+test('not ended in time, and the control file cannot be read: rolled back', async () => {
   const shutdownRecord = () => Promise.reject(new Fault('HOST_FAULT', 'No such container.'));
   await using main = await startShutting({ stop: hang, shutdownRecord });
   await expect(main.shut()).rejects.toMatchObject({ code: 'HOST_FAULT', message: /not shut down within/ });

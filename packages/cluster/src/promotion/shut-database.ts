@@ -141,7 +141,7 @@ async function stop(context: PromotionContext, operationId: string, signal: Abor
  * Then the switchover continues, although some processes have not ended. Main still grants the promotion only to a
  * candidate that has replayed this shutdown record.
  *
- * @throws Fault HOST_FAULT if the shutdown is not recorded: the caller then takes the change back, and ends PostgreSQL at
+ * @throws Fault HOST_FAULT if the shutdown is not recorded: the caller then rolls the change back, and ends PostgreSQL at
  * once.
  */
 async function evaluateLongStop(context: PromotionContext, operationId: string, limitMs: number): Promise<Shut> {

@@ -246,7 +246,7 @@ export function withDemotion(membership: Membership, at: string, reason: Phrase)
   return { ...membership, fence: { kind: 'ordered', at, ...inFields('reason', reason), term: membership.term } };
 }
 
-/** Takes back an admin's demotion. Any other fence stays. */
+/** Undoes an admin's demotion. Any other fence stays. */
 export function withoutDemotion(membership: Membership): Membership {
   return membership.fence?.kind === 'ordered' ? { ...membership, fence: null } : membership;
 }

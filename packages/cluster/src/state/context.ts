@@ -178,11 +178,11 @@ interface HandoverMemory {
   shut: ShutGate | null;
   /**
    * Main: the end of its WAL. Main gives the grant only to a candidate that has all WAL up to there. node.json need not
-   * contain this value: if main restarts before the grant, main takes the change back.
+   * contain this value: if main restarts before the grant, main rolls the change back.
    */
   end: { readonly operationId: string; readonly lastLsn: string; readonly isCheckpoint: boolean } | null;
   /**
-   * Main: the operation whose grant has run out, and that main cannot take back by itself. The candidate does not answer, or
+   * Main: the operation whose grant has run out, and that main cannot revoke by itself. The candidate does not answer, or
    * the arbiter does not give the lease back. Only an admin can decide what to do.
    */
   unheardId: string | null;

@@ -106,16 +106,16 @@ export function grantGiven(handover: MainsHandover, goodUntil: BootInstant): Han
   return { handover: { ...handover, state: 'granted', good_until: goodUntil } };
 }
 
-/** Main: takes the change back before the grant. Changes nothing if main has given the grant: see `takenBackAfterGrant`. */
-export function takenBackBeforeGrant(handover: MainsHandover): HandoverPatch | null {
+/** Main: rolls the change back before the grant. Changes nothing if main has given the grant: see `rolledBackAfterGrant`. */
+export function rolledBackBeforeGrant(handover: MainsHandover): HandoverPatch | null {
   return handover.state === 'shutting' ? { handover: { ...handover, state: 'rolled_back' } } : null;
 }
 
 /**
- * Main: takes the change back after the grant. Call this only when the candidate can no longer use the grant. Without an
+ * Main: rolls the change back after the grant. Call this only when the candidate can no longer use the grant. Without an
  * arbiter, the candidate may have used the next term already, so main continues at least with this next term.
  */
-export function takenBackAfterGrant(
+export function rolledBackAfterGrant(
   handover: MainsHandover,
   { term }: Membership,
   hasArbiter: boolean,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
-import { takenBackAfterGrant, takenBackBeforeGrant, withUnknownDiscarded } from './handover.ts';
+import { rolledBackAfterGrant, rolledBackBeforeGrant, withUnknownDiscarded } from './handover.ts';
 import { withDurability, withMainFenced, withPromise } from './who-may-write.ts';
 
 const secondary = membershipOf({ node_id: 2, term: 3 });
@@ -48,14 +48,14 @@ test('safety.md#fence: a main is fenced for a term that is not older than its ow
   expect(withMainFenced(secondary, met, { at: '', reason: '', hasLease: false })).toBe(secondary);
 });
 
-test('safety.md#grant: main takes a change back in one way before the grant, and in another way after it', () => {
+test('safety.md#grant: main rolls a change back in one way before the grant, and in another way after it', () => {
   const change = { operation_id: 'a', candidate_node_id: 2, term: 3, side: 'main', way: 'stop' } as const;
   const shutting = { ...change, state: 'shutting', own_timeline: 1, good_until: null } as const;
   const granted = { ...shutting, state: 'granted' } as const;
   const main = membershipOf({ term: 3 });
-  expect(takenBackBeforeGrant(shutting)).toEqual({ handover: { ...shutting, state: 'rolled_back' } });
-  expect(takenBackBeforeGrant(granted)).toBeNull();
-  expect(takenBackAfterGrant(shutting, main, false)).toBeNull();
-  expect(takenBackAfterGrant(granted, main, false)).toMatchObject({ handover: { state: 'rolled_back' }, term: 4 });
-  expect(takenBackAfterGrant(granted, main, true)?.term).toBe(3);
+  expect(rolledBackBeforeGrant(shutting)).toEqual({ handover: { ...shutting, state: 'rolled_back' } });
+  expect(rolledBackBeforeGrant(granted)).toBeNull();
+  expect(rolledBackAfterGrant(shutting, main, false)).toBeNull();
+  expect(rolledBackAfterGrant(granted, main, false)).toMatchObject({ handover: { state: 'rolled_back' }, term: 4 });
+  expect(rolledBackAfterGrant(granted, main, true)?.term).toBe(3);
 });

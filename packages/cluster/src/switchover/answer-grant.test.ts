@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { answerGrant } from './answer-grant.ts';
-import { takeBackSteps } from './take-back-steps.ts';
+import { rollbackSteps } from './rollback-steps.ts';
 
 const id = 'a3f0c1de-0000-4000-8000-000000000009';
 const shutting = {
@@ -58,8 +58,8 @@ test('safety.md#grant: nobody may promote itself beside a main that may write', 
   await using main = await aShutMain();
   main.outside.seeDatabase('writable');
   expect(await answerGrant(main.context, question, 2)).toMatchObject({ granted: false });
-  await using takenBack = await aShutMain({ ...shutting, state: 'rolled_back' });
-  expect(await answerGrant(takenBack.context, question, 2)).toMatchObject({ granted: false });
+  await using rolledBack = await aShutMain({ ...shutting, state: 'rolled_back' });
+  expect(await answerGrant(rolledBack.context, question, 2)).toMatchObject({ granted: false });
   await using early = await aShutMain();
   early.context.memory.handover.end = null;
   expect(await answerGrant(early.context, question, 2)).toMatchObject({ granted: false });
@@ -70,12 +70,12 @@ test('safety.md#grant: nobody may promote itself beside a main that may write', 
 });
 
 test.each(['grant', 'withdraw'])(
-  'safety.md#grant: main never lets a candidate promote itself and takes the change back too (%s comes first)',
+  'safety.md#grant: main never lets a candidate promote itself and rolls the change back too (%s comes first)',
   async (first) => {
     await using main = await aShutMain();
     const { context, clock } = main;
     const grant = async () => (await answerGrant(context, question, 2)).granted;
-    const withdraw = () => takeBackSteps.withdraw?.(context, { id } as Operation, clock.timeout(60_000));
+    const withdraw = () => rollbackSteps.withdraw?.(context, { id } as Operation, clock.timeout(60_000));
     const begun =
       first === 'grant' ? { grant: grant(), withdraw: withdraw() } : { withdraw: withdraw(), grant: grant() };
     const [granted, withdrawn] = await Promise.allSettled([begun.grant, begun.withdraw]);

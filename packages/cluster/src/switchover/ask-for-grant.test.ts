@@ -117,9 +117,9 @@ test('safety.md#grant: a lost answer is asked for again, and a refusal is not', 
   await lost.run('ask_grant');
   expect([times, lost.second.outside.bootMs - fromMs < 1_700]).toEqual([2, true]);
   times = 0;
-  const refused = await aCandidate(() => ((times += 1), { granted: false, reason: 'It was taken back.' }));
+  const refused = await aCandidate(() => ((times += 1), { granted: false, reason: 'It was rolled back.' }));
   await using _refused = refused.two;
-  await expect(refused.run('ask_grant')).rejects.toThrow('It was taken back.');
+  await expect(refused.run('ask_grant')).rejects.toThrow('It was rolled back.');
   expect([times, refused.second.context.memory.handover.grantedId]).toEqual([1, null]);
 });
 

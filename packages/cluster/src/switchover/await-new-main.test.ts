@@ -3,7 +3,7 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
-import { GrantTakenBack } from '../operations/run-plan.ts';
+import { GrantRevoked } from '../operations/run-plan.ts';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { giveUpWaiting } from '../state/handover.ts';
@@ -41,7 +41,7 @@ async function aMainThatWaits(answer: object | null, holder?: ArbiterView['main'
     const isGoingBack = (error: unknown): boolean => {
       // The time limit has passed.
       if (error instanceof DOMException) return false;
-      if (error instanceof GrantTakenBack) return true;
+      if (error instanceof GrantRevoked) return true;
       throw error;
     };
     const waited = awaitNewMain(main.context, operation, clock.timeout(60_000));
@@ -121,7 +121,7 @@ const confirms = (isSure: boolean) => ({ confirmMain: () => ({ still_main: isSur
 test.each([
   ['all others say that this server is still main', [true, true], true],
   ['one of them does not say so', [true, false], false],
-])('safety.md#lease: a term that the candidate does not know is taken back only if %s', async (_, sure, isFree) => {
+])('safety.md#lease: a term that the candidate does not know is rolled back only if %s', async (_, sure, isFree) => {
   // The candidate may have taken term 2 and died before it wrote this to its disk.
   const { main, wait } = await aMainThatWaits({ ...discarded, term: 1 }, null, 2);
   await using _main = main;

@@ -13,14 +13,14 @@ import {
   changeHandover,
   endHandover,
   remainingGrantMs,
-  takenBackAfterGrant,
+  rolledBackAfterGrant,
   waitForHandoverChange,
   requireHandover,
 } from '../state/handover.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { probePeer } from '../peers/probe-peers.ts';
-import { GrantTakenBack, type RunStep, type StepResult } from '../operations/run-plan.ts';
+import { GrantRevoked, type RunStep, type StepResult } from '../operations/run-plan.ts';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { takeLease } from '../lease/hold-lease.ts';
 import { handleTerm } from '../peers/meet-term.ts';
@@ -104,12 +104,12 @@ function isArbiterLost(context: SwitchoverContext): boolean {
   return arbiter.silent && bootMs(context) - heardMs > leaseTtlMs;
 }
 
-/** Takes the change back, and always throws. */
+/** Rolls the change back, and always throws. */
 async function goBack(context: SwitchoverContext, operation: Operation, reason: Phrase): Promise<never> {
   await changeHandover(context, 'main', operation.id, (handover, membership) =>
-    takenBackAfterGrant(handover, membership, context.arbiter.configured),
+    rolledBackAfterGrant(handover, membership, context.arbiter.configured),
   );
-  throw new GrantTakenBack(reason);
+  throw new GrantRevoked(reason);
 }
 
 const LOOK_LIMIT_MS = 3_000;

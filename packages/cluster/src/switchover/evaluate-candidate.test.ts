@@ -159,7 +159,7 @@ test('a candidate that is busy with another operation says so before main shuts 
   expect(reasons).toEqual([expect.stringContaining('a repair')]);
 });
 
-test('a preparation that main has taken back is not undone a second time', async () => {
+test('a preparation that main has rolled back is not undone a second time', async () => {
   await using two = await twoServersInMemory();
   const { context, calls, clock } = two.second;
   await ask(two, 'check');

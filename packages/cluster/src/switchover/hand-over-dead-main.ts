@@ -16,7 +16,7 @@ import { runPlan, type PlanRun, type RunStep } from '../operations/run-plan.ts';
 import { requireMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { awaitGrant, handOverStep, shutGate, tellFailure } from './switchover-main.ts';
-import { takeBackSteps } from './take-back-steps.ts';
+import { rollbackSteps } from './rollback-steps.ts';
 
 const POLL_MS = 50;
 /**
@@ -67,7 +67,7 @@ export function handOverRun(candidateNodeId: number): PlanRun<SwitchoverContext>
   return {
     plan: PLANS.hand_over,
     steps: {
-      ...takeBackSteps,
+      ...rollbackSteps,
       shut_gate: shutGate({ candidateNodeId, way: 'dead' }),
       hand_over: handOverWhenDead,
       await_grant: awaitGrant,

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { lastOperation, twoServersInMemory, type Server } from '../testing/two-servers.ts';
 import { switchOver } from './switch-over.ts';
 
-const [nothing, takenBack, done] = ['failed', 'rolled_back', 'completed'];
+const [nothing, rolledBack, done] = ['failed', 'rolled_back', 'completed'];
 
 const stepOf = (server: Server) => lastOperation(server)?.phases.find(({ state }) => state === 'running')?.name ?? null;
 const takesWrites = ({ outside, context }: Server) =>
@@ -27,20 +27,20 @@ async function interrupt(who: 'main' | 'second', atMs: number, awayMs: number) {
 
 test.each([
   ['main', 'check', 60, 0, 1, [nothing, undefined]],
-  ['main', 'shut_gate', 145, 0, 1, [takenBack, undefined]],
-  ['main', 'shut_database', 165, 0, 1, [takenBack, 'failed']],
-  ['main', 'hand_over', 205, 0, 1, [takenBack, 'failed']],
+  ['main', 'shut_gate', 145, 0, 1, [rolledBack, undefined]],
+  ['main', 'shut_database', 165, 0, 1, [rolledBack, 'failed']],
+  ['main', 'hand_over', 205, 0, 1, [rolledBack, 'failed']],
   // The request for the grant has arrived already.
   ['main', 'await_grant', 225, 0, 2, [done, done]],
   ['main', 'await_new_main', 245, 0, 2, [done, done]],
   ['main', 'follow_new_main', 480, 0, 2, [done, done]],
-  ['second', 'reach_end', 205, 0, 1, [takenBack, 'failed']],
-  ['second', 'ask_grant', 235, 0, 1, [takenBack, 'failed']],
+  ['second', 'reach_end', 205, 0, 1, [rolledBack, 'failed']],
+  ['second', 'ask_grant', 235, 0, 1, [rolledBack, 'failed']],
   ['second', 'promote_database', 255, 0, 2, [done, done]],
   ['second', 'promote_database', 255, 8_800, 2, [done, done]],
   // Too little time is left.
-  ['second', 'promote_database', 255, 9_100, 1, [takenBack, 'failed']],
-  ['second', 'promote_database', 255, 11_000, 1, [takenBack, 'failed']],
+  ['second', 'promote_database', 255, 9_100, 1, [rolledBack, 'failed']],
+  ['second', 'promote_database', 255, 11_000, 1, [rolledBack, 'failed']],
   ['second', 'record_promotion', 300, 11_000, 2, [done, done]],
   ['second', 'announce', 420, 0, 2, [done, done]],
 ] as const)(
@@ -76,6 +76,6 @@ test('safety.md#grant: a main that is killed before the request for the grant ar
   await two.restart(main);
   await main.clock.runFor(60_000);
   expect([main, second].map(takesWrites)).toEqual([true, false]);
-  expect([main, second].map((server) => lastOperation(server)?.state)).toEqual([takenBack, 'failed']);
+  expect([main, second].map((server) => lastOperation(server)?.state)).toEqual([rolledBack, 'failed']);
   expect(two.everBothWrote).toBe(false);
 });

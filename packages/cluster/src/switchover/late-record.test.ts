@@ -28,7 +28,7 @@ function recordOf(plan: 'switchover_main' | 'switchover_candidate', ...states: s
 
 const keep = ({ context }: Server, handover: Handover) => changeMembership(context, (now) => ({ ...now, handover }));
 
-test('safety.md#grant: main takes a change back that node.json knows, although its record has not reached it', async () => {
+test('safety.md#grant: main rolls a change back that node.json knows, although its record has not reached it', async () => {
   await using two = await twoServersInMemory();
   const { main } = two;
   await keep(main, { ...mains, state: 'shutting' });

@@ -6,7 +6,7 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
-import { GrantTakenBack } from '../operations/run-plan.ts';
+import { GrantRevoked } from '../operations/run-plan.ts';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import { giveUpWaiting } from '../state/handover.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -69,13 +69,13 @@ async function aMainThatWaits(shown: Shown | null, answer: object | null, goodUn
     const waited = awaitNewMain(context, operation, clock.timeout(35_000));
     const end: unknown = await waited.catch((error: unknown) => error);
     const isLimit = end instanceof DOMException;
-    if (end instanceof Error && !isLimit && !(end instanceof GrantTakenBack)) throw end;
+    if (end instanceof Error && !isLimit && !(end instanceof GrantRevoked)) throw end;
     const { membership } = context.nodeFile.get();
     const newMain = `node ${String(membership?.main_node_id)} is main`;
     return {
-      does: end instanceof GrantTakenBack ? 'takes its role back' : isLimit ? 'waits' : newMain,
+      does: end instanceof GrantRevoked ? 'takes its role back' : isLimit ? 'waits' : newMain,
       term: membership?.term,
-      reason: end instanceof GrantTakenBack ? end.message : null,
+      reason: end instanceof GrantRevoked ? end.message : null,
       afterMs: outside.bootMs - GRANT_ENDS_MS,
       asksOthers: main.calls.includes('confirmMain 3'),
       takesLease: main.calls.includes('arbiter.takeLease'),

@@ -19,7 +19,7 @@ import {
 import { configuredRole, requireMembership } from '../state/membership.ts';
 import { endOperation, phaseOf, startOperation } from '../operations/operation-record.ts';
 import { undoPreparation, giveUpCandidacy } from './prepare-for-promotion.ts';
-import { runPlan, takeBack, type PlanRun } from '../operations/run-plan.ts';
+import { runPlan, rollBack, type PlanRun } from '../operations/run-plan.ts';
 import { candidateRun, fenceThisServer } from './switchover-candidate.ts';
 import { switchoverRun } from './switchover-main.ts';
 
@@ -50,7 +50,7 @@ export function mayHaveShutItsDatabase(
 }
 
 /**
- * Continues main's operation if main has given the grant, or if another server is main already. Otherwise takes the change
+ * Continues main's operation if main has given the grant, or if another server is main already. Otherwise rolls the change
  * back, even while PostgreSQL is still stopped.
  */
 export async function resumeMainsHalf(context: SwitchoverContext, operation: Operation): Promise<void> {
@@ -73,7 +73,7 @@ export async function resumeMainsHalf(context: SwitchoverContext, operation: Ope
     context,
     say('the rollback of a switchover'),
     () => Promise.resolve(operation),
-    (begun) => takeBack(context, run, begun, { step: 'restart', reason: interrupted }),
+    (begun) => rollBack(context, run, begun, { step: 'restart', reason: interrupted }),
   );
 }
 

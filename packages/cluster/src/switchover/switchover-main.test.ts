@@ -1,4 +1,4 @@
-/** Tests main's half of a planned change: after a grant nothing is taken back, and before it everything is (docs/safety.md#grant). */
+/** Tests main's half of a planned change: after a grant nothing is rolled back, and before it everything is (docs/safety.md#grant). */
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';

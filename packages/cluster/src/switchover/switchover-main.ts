@@ -13,7 +13,7 @@ import type { SwitchoverContext } from './context.ts';
 import {
   beginHandover,
   changeHandover,
-  takenBackBeforeGrant,
+  rolledBackBeforeGrant,
   waitForHandoverChange,
   requireHandover,
 } from '../state/handover.ts';
@@ -23,7 +23,7 @@ import { recordEvent } from '../state/record-event.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { FailedRun, PlanRun, RunStep, StepResult } from '../operations/run-plan.ts';
 import { shutDatabase } from '../promotion/shut-database.ts';
-import { takeBackSteps } from './take-back-steps.ts';
+import { rollbackSteps } from './rollback-steps.ts';
 
 const CALL_TIMEOUT_MS = 2_000;
 const CHECK_TIMEOUT_MS = 10_000;
@@ -39,7 +39,7 @@ export function switchoverRun(plan: SwitchoverPlan): PlanRun<SwitchoverContext> 
   return {
     plan: PLANS.switchover_main,
     steps: {
-      ...takeBackSteps,
+      ...rollbackSteps,
       check: check(plan),
       shut_gate: shutGate(plan),
       shut_database: shutDatabase,
@@ -183,17 +183,17 @@ const grantedResult: StepResult = {
 };
 
 /**
- * Takes the change back, unless main has already given the grant. The state in node.json decides: it is either "granted" or
+ * Rolls the change back, unless main has already given the grant. The state in node.json decides: it is either "granted" or
  * "rolled back", never both.
  *
- * @throws Fault BLOCKED if the change is taken back.
+ * @throws Fault BLOCKED if the change is rolled back.
  */
 async function withdrawUnlessGranted(
   context: SwitchoverContext,
   operation: Operation,
   reason: Phrase,
 ): Promise<StepResult> {
-  const after = await changeHandover(context, 'main', operation.id, takenBackBeforeGrant);
+  const after = await changeHandover(context, 'main', operation.id, rolledBackBeforeGrant);
   if (isHandedOver(context) || after?.state === 'granted') return grantedResult;
   throw new Fault('BLOCKED', reason);
 }

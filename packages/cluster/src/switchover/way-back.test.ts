@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
-import { takeBackSteps } from './take-back-steps.ts';
+import { rollbackSteps } from './rollback-steps.ts';
 
 type Choices = NonNullable<Parameters<typeof twoServersInMemory>[0]>;
 
@@ -35,8 +35,8 @@ async function aStoppedMain(handover: Partial<MainsHandover> = {}, choices: Choi
   main.context.roles.shutGate('handover');
   main.outside.seeDatabase('down');
   main.calls.length = 0;
-  const run = (name: keyof typeof takeBackSteps, limitMs = 60_000) =>
-    takeBackSteps[name]?.(main.context, operation, main.clock.timeout(limitMs));
+  const run = (name: keyof typeof rollbackSteps, limitMs = 60_000) =>
+    rollbackSteps[name]?.(main.context, operation, main.clock.timeout(limitMs));
   return { two, main, run };
 }
 
@@ -50,7 +50,7 @@ test('safety.md#grant: a main that has given the grant does not withdraw it by i
   expect(main.context.nodeFile.get().membership?.handover?.state).toBe('granted');
 });
 
-test('a main that takes its change back tells its candidate, but does not wait for the answer', async () => {
+test('a main that rolls its change back tells its candidate, but does not wait for the answer', async () => {
   const { two, main, run } = await aStoppedMain({ state: 'shutting' });
   await using _ = two;
   Object.assign(main.members.get(2) ?? {}, { askMs: Infinity });
@@ -102,7 +102,7 @@ test('a main that was promoted again before a restart of its panel records that 
   expect(two.copied.events).toMatchObject([{ type: 'main_resumed', details: { operation_id: operation.id } }]);
 });
 
-test('a change that is over has nothing to take back', async () => {
+test('a change that is over has nothing to roll back', async () => {
   const { two, main, run } = await aStoppedMain();
   await using _ = two;
   await changeMembership(main.context, (now) => ({ ...now, handover: null }));

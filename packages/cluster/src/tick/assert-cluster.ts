@@ -163,7 +163,7 @@ async function clearSourceSetByHand(context: TickContext, membership: Membership
 }
 
 /**
- * Takes back what belongs to a cluster that this server has left: the certificates of PostgreSQL, and the replication of
+ * Undoes what belongs to a cluster that this server has left: the certificates of PostgreSQL, and the replication of
  * Redis. If Redis did not answer when this server left, Redis still follows the former main after Redis comes back.
  */
 async function endReplication(context: TickContext): Promise<void> {

@@ -85,7 +85,7 @@ const GOES_ON: readonly Situation[] = [
     'An operation decides now: a role change.',
   ],
   ['in a role change, after the grant', { self: handover('granted'), database: inRecovery }, [24], []],
-  ['after a role change that was taken back', { self: handover('rolled_back') }, [39], []],
+  ['after a role change that was rolled back', { self: handover('rolled_back') }, [39], []],
 ];
 
 const IN_RECOVERY: readonly Situation[] = [

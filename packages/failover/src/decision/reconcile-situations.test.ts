@@ -24,7 +24,7 @@ const WORK: readonly (readonly [name: string, rows: readonly Situation[]])[] = [
         [24, 40],
       ],
       [
-        'is left to the operation that takes a change back',
+        'is left to the operation that rolls a change back',
         { database: { standbySignal: false }, self: { ...busy, handover: { side: 'main', state: 'rolled_back' } } },
         [24],
       ],

@@ -54,7 +54,7 @@ const isSecondary = ({ role }: ServerFacts): boolean => role === 'secondary';
 const isWritableMain = ({ role, state }: ServerFacts): boolean => role === 'main' && state === 'writable';
 const isStandby = ({ role, state }: ServerFacts): boolean => role === 'secondary' && state === 'recovery';
 
-/** Also done by a server that has left its cluster: it takes back the certificates. */
+/** Also done by a server that has left its cluster: it removes the certificates. */
 export const KEEP_TLS: ServerUpkeep = {
   // Before rule 67: PostgreSQL accepts lines for TLS in pg_hba.conf only if it offers TLS.
   rule: 84,

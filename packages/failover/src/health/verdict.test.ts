@@ -86,7 +86,7 @@ test('the worst cases are urgent: an hour until the disk is full, a failed chang
   expect(evaluate(secondaryFacts({ operation: failed })).level).toBe('at_risk');
 });
 
-test('the report of a change that was taken back ends after a day', () => {
+test('the report of a change that was rolled back ends after a day', () => {
   const report = (endedAgoMs: number) => operationFacts({ state: 'rolled_back', endedAgoMs, outcome: 'As before.' });
   expect(evaluate(mainFacts({ operation: report(86_000_000) })).code).toBe('change_taken_back');
   expect(evaluate(mainFacts({ operation: report(87_000_000) })).code).toBe('protected');

@@ -170,7 +170,7 @@ describe('the time without writes', () => {
     expect(pauseOf(mergeChange({ main: null, candidate: receiving }, 'candidate'))).toEqual([5_210, null]);
   });
 
-  test('a change that was taken back before the gate was shut had none', () => {
+  test('a change that was rolled back before the gate was shut had none', () => {
     const main = half('switchover_main', [['failed', 0, 50]], { state: 'rolled_back', finishedMs: 60 });
     expect(pauseOf(mergeChange({ main, candidate: null }, 'main'))).toEqual([null, null]);
   });

@@ -131,7 +131,7 @@ test('a server that is silent now does not keep the change running', () => {
   expect([change.state, statesOf(change).at(-1)]).toEqual(['completed', 'follow unknown']);
 });
 
-test('a change that was taken back ends the pause when main’s gate is open again', () => {
+test('a change that was rolled back ends the pause when main’s gate is open again', () => {
   const phases = main.phases.map(
     (phase, index) => ({ ...phase, state: index === 4 ? 'failed' : phase.state }) as const,
   );

@@ -13,7 +13,7 @@ export const MAX_LAG_BYTES = 64 * 1024 * 1024;
  * What happens to an operation when a step fails or exceeds its time limit.
  *
  * - `give_up`: the operation ends. Nothing needs to be undone; a new attempt repeats all changes.
- * - `roll_back`: the plan's `takeBack` steps restore the earlier state.
+ * - `roll_back`: the plan's `rollBack` steps restore the earlier state.
  * - `repeat`: the point of no return has passed. The step is repeated until it succeeds.
  * - `note`: the operation reports the failure and continues. One of the panel's regular loops does the same work later.
  */
@@ -41,7 +41,7 @@ export interface Plan {
   readonly kind: PlanKind;
   readonly steps: readonly PlanStep[];
   /** The steps that undo the plan, in this order, after a failure with `roll_back`. Each is repeated until it succeeds. */
-  readonly takeBack: readonly StepName[];
+  readonly rollBack: readonly StepName[];
 }
 
 export type PlanKind =
@@ -149,7 +149,7 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
       { name: 'promote_database', limitMs: PROMOTE_LIMIT_MS, onFailure: 'repeat', onDiskFirst: true },
       ...afterPromotion,
     ],
-    takeBack: [],
+    rollBack: [],
   },
   /**
    * The secondary starts this plan by itself, when nothing blocks a failover. With an arbiter, the secondary must get the
@@ -164,15 +164,15 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
       { name: 'promote_database', limitMs: PROMOTE_LIMIT_MS, onFailure: 'repeat', onDiskFirst: true },
       ...afterPromotion,
     ],
-    takeBack: [],
+    rollBack: [],
   },
   /**
    * Main's part of a planned change: main is alive, and nothing is lost. The point of no return is the grant. Main writes
    * the grant to node.json before it sends the grant to the candidate.
    */
-  switchover_main: { kind: 'switchover_main', steps: [...shutMain, ...giveRoleAway], takeBack: reopenMain },
+  switchover_main: { kind: 'switchover_main', steps: [...shutMain, ...giveRoleAway], rollBack: reopenMain },
   /** The candidate's part of a planned change. This part begins when main says that its database takes no more writes. */
-  switchover_candidate: { kind: 'switchover_candidate', steps: [...takeRole, ...afterPromotion], takeBack: [] },
+  switchover_candidate: { kind: 'switchover_candidate', steps: [...takeRole, ...afterPromotion], rollBack: [] },
   /**
    * A switchover to a diverged old main. It gets a list of main's own rows instead of main's WAL (docs/safety.md#going-back).
    * Both plans keep every step of a switchover, so that an older panel can finish their records.
@@ -187,12 +187,12 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
       { name: 'list_rows', limitMs: 180_000, onFailure: 'roll_back' },
       ...giveRoleAway,
     ],
-    takeBack: reopenMain,
+    rollBack: reopenMain,
   },
   go_back_candidate: {
     kind: 'go_back_candidate',
     steps: [...takeRole, ...afterPromotion, { name: 'swap_lists', limitMs: 60_000, onFailure: 'note' }],
-    takeBack: [],
+    rollBack: [],
   },
   /**
    * Main's database is dead or has lost WAL, but its panel runs. Main gives the grant at once: the candidate cannot get more
@@ -206,7 +206,7 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
       { name: 'await_grant', limitMs: 20_000, onFailure: 'roll_back' },
       { name: 'await_new_main', limitMs: GRANT_VALID_MS + GRANT_MARGIN_MS, onFailure: 'repeat' },
     ],
-    takeBack: ['withdraw', 'open_gate'],
+    rollBack: ['withdraw', 'open_gate'],
   },
   /**
    * This server is still main, but its database came up read-only (docs/safety.md#fail-safe). Main promotes itself again.
@@ -220,7 +220,7 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
       { name: 'checkpoint', limitMs: 600_000, onFailure: 'note' },
       { name: 'announce', limitMs: 10_000, onFailure: 'note' },
     ],
-    takeBack: [],
+    rollBack: [],
   },
 };
 

@@ -160,7 +160,7 @@ function sayThatOthersAreOff({ arbiter, servers }: World, chosen: Server): void 
   if (chosen.isChosenBesideArbiter) return;
   for (const other of servers) {
     if (arbiter?.isUp === true && other.guard.isAlive()) continue;
-    // It takes writes, or something makes it main just now. Or it was main, and its panel will take a change back.
+    // It takes writes, or something makes it main just now. Or it was main, and its panel will roll a change back.
     const isBusy = other.panel?.context.lock.running() != null;
     const canWrite = other.postgres.state === 'writable' || other.postgres.isPromoting;
     const isOn = canWrite || other.isChosen || isBusy || isMain(other);

@@ -154,7 +154,7 @@ async function writeOfAllKinds({ server, connections }: Node): Promise<void> {
   things.set(4000, 'copied').set(4001, 'copied, then changed');
   await server.query(`
     BEGIN; SAVEPOINT a; INSERT INTO things VALUES (5000, 'inner'); RELEASE a;
-    SAVEPOINT b; INSERT INTO things VALUES (5001, 'taken back'); ROLLBACK TO b; COMMIT`);
+    SAVEPOINT b; INSERT INTO things VALUES (5001, 'rolled back'); ROLLBACK TO b; COMMIT`);
   things.set(5000, 'inner');
   await server.query(`UPDATE things SET text = 'changed on both' WHERE id IN (1, 2)`);
   things.set(1, 'changed on both').set(2, 'changed on both');

@@ -127,7 +127,7 @@ async function resetSettings(session: Session): Promise<void> {
 
 /**
  * Connects by TLS. If PostgreSQL cannot load a certificate in a reload, it only writes that into its log, and it would not
- * start again with these settings. So they are taken back then.
+ * start again with these settings. So they are rolled back then.
  */
 async function requireTls(pool: DatabasePool, trustedSecrets: readonly string[], at: Partial<Target>): Promise<void> {
   const ca = await authoritiesOf(trustedSecrets);

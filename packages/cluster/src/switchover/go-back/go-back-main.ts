@@ -24,7 +24,7 @@ import { askToDiscard, askToGoBack, candidatePeer } from '../ask-candidate.ts';
 import { untilCompared } from '../await-new-main.ts';
 import type { SwitchoverContext } from '../context.ts';
 import { switchoverRun, tellFailure, type SwitchoverPlan } from '../switchover-main.ts';
-import { untilUp } from '../take-back-steps.ts';
+import { untilUp } from '../rollback-steps.ts';
 import { findAddedRows, refuse } from './check-go-back.ts';
 import { endOwnPause, pauseFailover, requirePause } from './pause-failover.ts';
 

@@ -30,7 +30,7 @@ export function writesOf({ kind, change }: ShownOperation, places: Places, waiti
   const shuts = isPlanned ? steps.findIndex(({ name }) => name === 'shut') : 0;
   if (state === 'rolled_back' || state === 'failed') {
     // If main is lost and the change failed, nobody knows whether customers can write.
-    return isPlanned ? takenBack(change, places, shuts, waitedMs) : [];
+    return isPlanned ? rolledBack(change, places, shuts, waitedMs) : [];
   }
   const middle = Math.min(opens, Math.max(shuts, reached));
   const bands: Band[] = [
@@ -63,7 +63,7 @@ function goOn(place: string, steps: number): string {
   return steps === 1 ? t`go on` : t`go on in ${place}`;
 }
 
-function takenBack({ steps }: Change, { from }: Places, shuts: number, waitedMs: number | null): Band[] {
+function rolledBack({ steps }: Change, { from }: Places, shuts: number, waitedMs: number | null): Band[] {
   const failed = steps.findIndex(({ state }) => state === 'failed');
   const end = waitedMs === null ? shuts : Math.max(shuts, failed) + 1;
   const bands: Band[] = [

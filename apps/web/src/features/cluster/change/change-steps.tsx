@@ -99,11 +99,11 @@ export function headlineOf(operation: ShownOperation, places: Places): { title: 
   const { doing } = stepWords(step.name, operation, places);
   return {
     title: t`Step ${{ number: index + 1 }} of ${{ count: change.steps.length }}: ${doing}`,
-    note: whetherItCanBeTakenBack(operation, index),
+    note: whetherItCanBeRolledBack(operation, index),
   };
 }
 
-function whetherItCanBeTakenBack(operation: ShownOperation, index: number): string {
+function whetherItCanBeRolledBack(operation: ShownOperation, index: number): string {
   const noReturn = pointOfNoReturn(operation);
   if (noReturn === null) return '';
   if (operation.change?.granted === true || index >= noReturn) return t`past the point of no return`;

@@ -146,7 +146,7 @@ describe('disconnects', () => {
     expect(await sent()).toEqual(['anna-1 end']);
   });
 
-  test('a session that was renamed unseen is not ended for a change that is taken back', async () => {
+  test('a session that was renamed unseen is not ended for a change that is rolled back', async () => {
     await start('bert');
     await change("is_active = false, username = 'bernd'", 'bert');
     await change('is_active = true', 'bernd');

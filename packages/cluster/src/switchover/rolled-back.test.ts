@@ -1,5 +1,5 @@
 /**
- * Tests what a switchover says after it was taken back: for how long nobody could write, and the candidate's own reason.
+ * Tests what a switchover says after it was rolled back: for how long nobody could write, and the candidate's own reason.
  */
 import { expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';

@@ -8,7 +8,7 @@ import { bootMs } from '../state/peer-contact.ts';
 import { supersededFence } from '../testing/old-main-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { takeBackSteps } from './take-back-steps.ts';
+import { rollbackSteps } from './rollback-steps.ts';
 
 const operation = { id: 'a3f0c1de-0000-4000-8000-000000000009', started_at: '2026-01-01T00:00:00.000Z' } as Operation;
 
@@ -35,7 +35,7 @@ async function aShutMain() {
   }
   await probePeers(context, context.ending);
   const cutOff = () => members.forEach((member) => (member.askMs = Infinity));
-  const resume = () => takeBackSteps.resume_database?.(server.context, operation, server.clock.timeout(60_000));
+  const resume = () => rollbackSteps.resume_database?.(server.context, operation, server.clock.timeout(60_000));
   const goBack = async () => {
     calls.length = 0;
     const isSkipped = (await resume())?.skipped === true;

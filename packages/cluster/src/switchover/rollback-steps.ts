@@ -1,5 +1,5 @@
 /**
- * Takes a switchover back: the old main takes writes again. If main has given the grant (its permission to be promoted),
+ * Rolls a switchover back: the old main takes writes again. If main has given the grant (its permission to be promoted),
  * main first needs the lease. Without an arbiter, it needs the candidate's confirmation that the grant was not used
  * (docs/failover.md#switchover).
  */
@@ -9,7 +9,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { askToDiscard } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
-import { changeHandover, endHandover, handoverOf, takenBackBeforeGrant } from '../state/handover.ts';
+import { changeHandover, endHandover, handoverOf, rolledBackBeforeGrant } from '../state/handover.ts';
 import { extendGuardDeadline } from '../lease/hold-lease.ts';
 import { configuredRole, requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -24,7 +24,7 @@ import type { RunStep, StepTable } from '../operations/run-plan.ts';
 
 const POLL_MS = 50;
 const PROBE_LIMIT_MS = 2_000;
-/** Main takes a change back within this time, unless a restart of its panel interrupts the operation. */
+/** Main rolls a change back within this time, unless a restart of its panel interrupts the operation. */
 const FRESH_MS = 60_000;
 const superseded = say('Another server became main meanwhile; this one stays read-only.');
 
@@ -32,7 +32,7 @@ const withdraw: RunStep<SwitchoverContext> = async (context, operation) => {
   const handover = await changeHandover(context, 'main', operation.id, (current) => {
     if (current.state === 'granted')
       throw new Fault('BLOCKED', say('It was granted: only the candidate can give it back.'));
-    return takenBackBeforeGrant(current);
+    return rolledBackBeforeGrant(current);
   });
   // Do not wait for the candidate's answer: node.json now says "rolled back", so main refuses every later request for the
   // grant.
@@ -154,7 +154,7 @@ const openGate: RunStep<SwitchoverContext> = async (context, operation) => {
   return { detail: say('Writes are taken again.') };
 };
 
-export const takeBackSteps: StepTable<SwitchoverContext> = {
+export const rollbackSteps: StepTable<SwitchoverContext> = {
   withdraw,
   resume_database: resumeDatabase,
   record_promotion: recordPromotion,
