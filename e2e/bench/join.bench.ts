@@ -48,7 +48,7 @@ await withTestbed({}, async (testbed) => {
   }
   say(`script ${seconds(productSeconds)}   by hand ${seconds(bareSeconds)}`);
   report({
-    what: 'join of 1 GB until streaming',
+    what: 'clone script for 1 GB',
     unit: 's',
     samples: productSeconds,
     baseline: { what: 'bare pg_basebackup', samples: bareSeconds },
