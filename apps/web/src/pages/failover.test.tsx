@@ -179,7 +179,7 @@ test('the rehearsals: who rehearsed when, with what result, and a reminder after
   const agoMs = 100 * 86_400_000;
   const at = agoIso(agoMs);
   statusIs(() => mainStatus({ rehearsal: { at, by: 'karim', ok: true, gap_ms: 320, total_ms: 400 } }));
-  const past = { type: 'rehearsed', actor: 'karim', message: 'karim rehearsed a change of main.' } as const;
+  const past = { type: 'rehearsed', actor: 'karim', message: 'karim rehearsed a switchover.' } as const;
   const events = [
     event(agoMs, { ...past, details: { ok: true, gap_ms: 320 } }),
     event(2 * agoMs, { ...past, details: { ok: false, gap_ms: null } }),

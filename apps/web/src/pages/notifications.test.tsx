@@ -31,7 +31,7 @@ class FakeNotification {
   }
 }
 
-/** The browser's sound. Each alarm opens it once. */
+/** The browser's sound. Each alert opens it once. */
 class FakeAudio {
   static opened = 0;
   readonly currentTime = 0;

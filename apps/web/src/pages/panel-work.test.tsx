@@ -188,7 +188,7 @@ test('a file that is no image is refused before it is sent, and by the server wh
   Object.defineProperty(choice, 'accept', { value: '' });
   await user.upload(choice, new File(['<svg/>'], 'logo.svg', { type: 'image/svg+xml' }));
   expect((await card.findByRole('alert')).textContent).toContain('This image format is not supported.');
-  await user.upload(choice, new File(['not a picture'], 'logo.png', { type: 'image/png' }));
+  await user.upload(choice, new File(['not an image'], 'logo.png', { type: 'image/png' }));
   expect(await card.findByRole('img', { name: 'Preview of logo.png' })).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Upload Logo' }));
   expect(await card.findByText('The content of this file is no PNG, JPEG or WebP image.')).toBeTruthy();

@@ -109,7 +109,7 @@ test('without news nothing is shown as good, nothing can be changed, and another
 
 test('the report of a change gives way to what else holds once it is put away', async () => {
   const operation = promotion({ state: 'rolled_back', finished_at: new Date().toISOString(), outcome: 'As before.' });
-  const sentence = 'The last change of main was rolled back.';
+  const sentence = 'The last switchover was rolled back.';
   const report = verdict({ code: 'change_taken_back', level: 'at_risk', sentence, also: [verdict()] });
   statusIs(() => mainStatus({ operation, verdict: report }));
   const user = openPanel('/settings/cluster');

@@ -211,7 +211,7 @@ export const scenes: Readonly<Record<string, () => ClusterStatus>> = {
       operation: switchover('grant'),
       nodes: [mainNode({ takes_writes: false }), secondaryNode()],
     }),
-  'taken-back': () =>
+  'rolled-back': () =>
     mainStatus({
       verdict: verdict({
         code: 'change_taken_back',

@@ -10,15 +10,15 @@ import { SHOWN_ALSO } from '../shown-findings.ts';
 const tones: Record<Condition['severity'], Tone> = { info: 'info', warning: 'warn', critical: 'bad' };
 const order: Record<Condition['severity'], number> = { critical: 0, warning: 1, info: 2 };
 
-/** Returns the alarms for which the verdict's card has no space, and the hints. */
+/** Returns the problems for which the verdict's card has no space, and the hints. */
 function shownConditions({ conditions = [] }: ClusterStatus, inVerdict: number): Condition[] {
   const active = conditions.filter(({ suppressed_by: cause }) => cause === null);
-  const alarms = active
+  const problems = active
     .filter(({ level }) => level !== null)
     .slice(inVerdict)
     .filter(({ severity }) => severity !== 'info');
   const hints = active.filter(({ level, notice }) => level === null && notice !== null);
-  return [...alarms.sort((a, b) => order[a.severity] - order[b.severity]), ...hints];
+  return [...problems.sort((a, b) => order[a.severity] - order[b.severity]), ...hints];
 }
 
 export function Notices({ hasVerdict = true }: { hasVerdict?: boolean }) {
