@@ -1,4 +1,4 @@
-/** How the placement follows the cluster (docs/failover.md#when-main-returns). */
+/** How the placement follows the cluster (docs/failover.md#when-the-role-returns). */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { Placement } from '@proxpanel/contracts/cluster/placement';
 
