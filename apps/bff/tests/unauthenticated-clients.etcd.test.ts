@@ -1,6 +1,6 @@
 /**
- * Tests that requests from unauthenticated clients cannot delay main's lease (docs/safety.md#strangers). `npm run
- * bench:flood` tests the other cases.
+ * Tests that requests from unauthenticated clients cannot delay main's lease (docs/safety.md#strangers).
+ * `npm run bench:flood` tests the other cases.
  */
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
