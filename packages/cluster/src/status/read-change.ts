@@ -40,6 +40,8 @@ const otherSide: Readonly<Record<Side, Side>> = { main: 'candidate', candidate: 
 export function currentOperation({ memory }: StatusContext): Operation | null {
   const { operation, handover, heardParts } = memory;
   if (operation?.state === 'running' || handover.preparedId === null) return operation;
+  // After the grant, this server's own records are newer than what main has sent.
+  if (handover.grantedId === handover.preparedId) return operation;
   const announced = handover.preparedId === operation?.id ? undefined : heardParts.get(handover.preparedId);
   return announced?.isSilent === false && announced.operation?.state === 'running' ? announced.operation : operation;
 }
