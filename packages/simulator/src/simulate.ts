@@ -181,7 +181,7 @@ function makePeace(world: World, broken: readonly number[]): void {
 }
 
 /** A server that left while main was away told its admin to remove it on main. */
-function removeRemovedMembers(world: World, main: Server): void {
+function removeDepartedMembers(world: World, main: Server): void {
   const membership = membershipOf(main);
   if (membership === null) return;
   for (const { node_id: id } of otherPeers(membership)) {
@@ -199,7 +199,7 @@ function intervene(world: World, sinceMs: number, waitsMs: number): void {
   if (sinceMs % ADMIN_REPEATS_MS >= LOOK_MS) return;
   const main = mainOf(world);
   if (main !== undefined) {
-    removeRemovedMembers(world, main);
+    removeDepartedMembers(world, main);
     disbandIfUnknown(world, main);
     for (const server of world.servers) {
       if (isToldToLeave(server)) leave(world, server);
