@@ -1,4 +1,4 @@
-/** What a real pair sends through switchovers and a failover (docs/notifications.md#messages). */
+/** What a real pair sends through switchovers and a failover (docs/notifications.md#what-is-sent). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { deliveriesReplySchema, type Delivery } from '@proxpanel/contracts/cluster/notifications';
 import { startHttpReceiver, startSmtpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';

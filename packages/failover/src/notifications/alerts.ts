@@ -1,4 +1,4 @@
-/** Decides when an alert begins and ends, from the views of all servers that answer (docs/notifications.md#messages). */
+/** Decides when an alert begins and ends, from the views of all servers that answer (docs/notifications.md#what-is-sent). */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Alert, ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import { FLAP_WINDOW_MS, flapsAfter, isFlapping, sayFlapping } from './flapping.ts';

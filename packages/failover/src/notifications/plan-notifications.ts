@@ -1,4 +1,4 @@
-/** Makes the notifications of one moment: events for programs, and few notifications for people (docs/notifications.md#messages). */
+/** Makes the notifications of one moment: events for programs, and few notifications for people (docs/notifications.md#what-is-sent). */
 import type {
   Alert,
   Incident,

@@ -1,4 +1,4 @@
-/** Turns one server's conditions into what it reports to the sender (docs/notifications.md#messages). */
+/** Turns one server's conditions into what it reports to the sender (docs/notifications.md#what-is-sent). */
 import type { ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inTurn } from '@proxpanel/contracts/messages/say';
