@@ -7,23 +7,16 @@ import { execFile, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { parseArgs, promisify } from 'node:util';
+import { promisify } from 'node:util';
 import { report, say } from '@proxpanel/testbed/bench-report';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { makeFloods, type Flood } from './floods.ts';
 import type { FloodReport } from './generator.ts';
 import { makeMain, withTls, type Resources } from './make-main.ts';
+import { readOptions } from './read-options.ts';
 import { watchMain, type Seen, type Watched } from './watch-main.ts';
 
-const { values } = parseArgs({
-  options: {
-    seconds: { type: 'string', default: '10' },
-    only: { type: 'string', multiple: true, default: [] },
-    space: { type: 'string', multiple: true, default: ['plain', 'tight'] },
-    'skip-proof': { type: 'boolean', default: false },
-  },
-});
-const seconds = Math.min(60, Math.max(2, Number(values.seconds)));
+const { seconds, only, ...options } = readOptions(process.argv.slice(2));
 const bffDirectory = join(import.meta.dirname, '../..');
 
 interface Figure {
@@ -62,9 +55,9 @@ const figures: readonly Figure[] = [
 ];
 
 const floods = await makeFloods();
-const chosen = floods.filter(({ name }) => values.only.length === 0 || values.only.some((word) => name.includes(word)));
-for (const resources of values.space) await measure(resources === 'tight' ? 'tight' : 'plain');
-if (!values['skip-proof']) await proveItBites();
+const chosen = floods.filter(({ name }) => only.length === 0 || only.some((word) => name.includes(word)));
+for (const resources of options.resources) await measure(resources);
+if (!options.skipsProof) await proveItBites();
 
 async function measure(resources: Resources): Promise<void> {
   const { seen, isMemoryLimited } = await meetFloods(resources, chosen);
