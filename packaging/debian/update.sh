@@ -108,7 +108,7 @@ install_package() { # file, or name=version
 }
 
 # Main comes last, and then another server takes its role.
-free_space() { # new version, installed version
+prepare_install() { # new version, installed version
   local role others
   role=$(fact "$ROLE")
   [[ -n $role ]] || fail 'The panel does not answer. With --in-place, the package is installed anyway.'
@@ -173,7 +173,7 @@ update_here() { # package, version
   local package=$1 new=$2 installed
   installed=$(installed_version)
   if [[ $installed != "$new" ]]; then
-    if [[ $IN_PLACE == no ]]; then free_space "$new" "$installed"; fi
+    if [[ $IN_PLACE == no ]]; then prepare_install "$new" "$installed"; fi
     install_package "$package"
     wait_until 120 "$IS_WELL" || fail "Version $new is installed, but this server is not well yet: proxpanel-cluster status"
   elif [[ $(dpkg-query --show --showformat='${db:Status-Status}' proxpanel) =~ ^(unpacked|half-configured)$ ]]; then

@@ -190,7 +190,7 @@ test('what is sealed from one member to another opens for that one alone, and fo
   expect(await seal.open('logins', member, main.public_key, sealed)).toEqual({ password: 'of-replicator' });
   const [header, key, iv, text = '', tag] = sealed.split('.');
   const changed = [header, key, iv, `${text.startsWith('A') ? 'B' : 'A'}${text.slice(1)}`, tag].join('.');
-  const byRemovedMember = await seal.seal('logins', removedMember, member.public_key, { password: 'of-a-impostor' });
+  const byRemovedMember = await seal.seal('logins', removedMember, member.public_key, { password: 'of-an-impostor' });
   for (const [purpose, own, what] of [
     ['logins', removedMember, sealed],
     ['rotation', member, sealed],

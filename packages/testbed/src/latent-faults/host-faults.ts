@@ -14,7 +14,7 @@ export const HOST_FAULTS: readonly LatentFault[] = [
   },
   {
     id: 'host-hold',
-    title: 'a hold is forgotten',
+    title: 'failover is left paused',
     namedBy: /^held/,
     inject: async ({ secondary }) => {
       const panel = await secondary.panel().signIn();
