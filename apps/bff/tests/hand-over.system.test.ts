@@ -92,7 +92,11 @@ test('safety.md#database-down: main writes the grant and hands over, and comes b
 
 test('rows of a table that the panel does not know lead the verdict, until an admin gives them up', async () => {
   const panel = panelOf(pair, (await waitUntilSettled(pair)).main);
-  const { verdict } = await waitForStatus(panel, 'the missing rows', (now) => now.verdict.code === 'rows_missing');
+  const { verdict } = await waitForStatus(
+    panel,
+    'the missing rows, and the checklist',
+    (now) => now.verdict.code === 'rows_missing' && now.verdict.also.some(({ code }) => code === 'took_over'),
+  );
   const tookOver = verdict.also.find(({ code }) => code === 'took_over');
   const checklist = `/api/cluster/checklists/${String(tookOver?.params['promotion_id'])}`;
   await panel.expectOk(panel.patch(checklist, { keys: ['kept_rows'], state: 'waived', reason: 'Only test rows' }));

@@ -1,7 +1,8 @@
 /** Routes for the checklist after a failover (docs/failover.md#after-a-failover). */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { namePanel } from '@proxpanel/cluster/checklist/update-checklist';
-import { readChecklist, settleLines } from '@proxpanel/cluster/checklist/change-checklist';
+import { readChecklist } from '@proxpanel/cluster/checklist/change-checklist';
+import { settleLines } from '@proxpanel/cluster/checklist/settle-lines';
 import type { StatusCache } from '@proxpanel/cluster/status/status-cache';
 import type { Register } from '../http/endpoints/call.ts';
 

@@ -3,14 +3,16 @@ import { Readable } from 'node:stream';
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import type { RouterRow } from '../ports/checklist-ports.ts';
+import { updateMissingRows } from '../status/missing-rows.ts';
 import { readVerdict } from '../status/status-verdict.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { NOW_MS, seenByMain, senderOfNode, mainsPositions } from '../testing/seen-cluster.ts';
 import { updateChecklist, namePanel } from './update-checklist.ts';
-import { readChecklist, settleLines } from './change-checklist.ts';
+import { readChecklist } from './change-checklist.ts';
+import { settleLines } from './settle-lines.ts';
 
 const PROMOTION = '1c9d7f10-0b1a-4e2f-9f3a-5d6e7f809101';
 const OPERATION = '5b3f5c1e-0c5b-4f0c-9c57-7a1f64f0a001';
@@ -251,10 +253,10 @@ test.each([
   expect(lines()['backup']).toBe(line);
 });
 
-test('the old main’s rows are a task only while main lacks them, and logs never are', async () => {
-  const { context, lines, world } = aNewMain();
+/** Gives main the old main's list. Returns the rows that were added from it, for the test to fill. */
+function receiveRows(context: ClusterContext) {
   const tables = ['subscribers', 'audit_log'].map((name) => ({ name, created: 1, changed: 0, deleted: 0 }));
-  const rows = { id: OPERATION, node_id: 1, made_at: ago(0), tables, gaps: [] };
+  const rows = { id: OPERATION, node_id: 1, made_at: ago(0), fork_lsn: '0/3000000', tables, gaps: [] };
   const added: { number: number }[] = [];
   Object.assign(context, {
     lostRowFiles: {
@@ -263,6 +265,12 @@ test('the old main’s rows are a task only while main lacks them, and logs neve
     },
     addedRows: { list: () => Readable.from(added) },
   });
+  return added;
+}
+
+test('the old main’s rows are a task only while main lacks them, and logs never are', async () => {
+  const { context, lines, world } = aNewMain();
+  const added = receiveRows(context);
   const seen = async () => {
     await updateChecklist(context);
     return [lines()['kept_rows'], world.lists.get(PROMOTION)?.takeover.missing_rows];
@@ -270,6 +278,66 @@ test('the old main’s rows are a task only while main lacks them, and logs neve
   expect(await seen()).toEqual(['open, listed', { subscribers: 1 }]);
   added.push({ number: 0 });
   expect(await seen()).toEqual([undefined, {}]);
+});
+
+describe('rows of an old main that rejoins between two checks of the list', () => {
+  const countedForHeadline = async (context: ClusterContext) => {
+    await updateMissingRows(context);
+    return context.memory.sharedVerdict.missing_rows?.map(({ subscribers }) => subscribers);
+  };
+
+  test('stay in the headline until they are added', async () => {
+    const { context } = aNewMain();
+    await updateChecklist(context);
+    const added = receiveRows(context);
+    expect(await countedForHeadline(context)).toEqual([1]);
+    await updateChecklist(context);
+    expect(await countedForHeadline(context)).toEqual([1]);
+    added.push({ number: 0 });
+    await updateChecklist(context);
+    expect(await countedForHeadline(context)).toBeUndefined();
+  });
+
+  test('can be given up at once', async () => {
+    const { context, lines } = aNewMain();
+    await updateChecklist(context);
+    receiveRows(context);
+    await settleLines(context, PROMOTION, { keys: ['kept_rows'], state: 'waived', reason: 'Test rows' }, 'rania');
+    expect(lines()['kept_rows']).toBe('waived, listed');
+    expect(await countedForHeadline(context)).toBeUndefined();
+  });
+
+  test('keep the list open when an admin ends all other tasks', async () => {
+    const { context, lines, world } = aNewMain();
+    await updateChecklist(context);
+    receiveRows(context);
+    await settleLines(context, PROMOTION, { keys: ['dns', 'old_main', 'tell'], state: 'waived', reason: 'x' }, 'rania');
+    expect([lines()['kept_rows'], world.lists.get(PROMOTION)?.closed_at]).toEqual(['open, listed', null]);
+  });
+
+  test('become a task in the next round, also on a list that is checked once a minute', async () => {
+    const { context, lines, pass } = aNewMain();
+    await updateChecklist(context);
+    pass(3_600_000);
+    await updateChecklist(context);
+    receiveRows(context);
+    await updateChecklist(context);
+    expect(lines()['kept_rows']).toBe('open, listed');
+  });
+
+  test('are not missed by a slow check that would close the list', async () => {
+    const { context, lines, world } = aNewMain();
+    await updateChecklist(context);
+    await settleLines(context, PROMOTION, { keys: ['dns', 'tell'], state: 'done' }, 'rania');
+    context.outside.certificateAt = () => {
+      receiveRows(context);
+      context.memory.positions = mainsPositions({ senders: [senderOfNode(1)], slots: [] });
+      return Promise.resolve(null);
+    };
+    await updateChecklist(context);
+    await updateChecklist(context);
+    expect([lines()['kept_rows'], world.lists.get(PROMOTION)?.closed_at]).toEqual(['open, listed', null]);
+  });
 });
 
 test('the images are a task only if they have differed', async () => {

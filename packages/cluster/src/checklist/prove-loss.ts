@@ -44,6 +44,15 @@ export function findOldMainsRows(
     .find(({ node_id: nodeId, made_at: at }) => nodeId === takeover.from_node_id && Date.parse(at) >= since);
 }
 
+/** Returns whether the old main's complete list of rows has arrived since main last checked this open checklist. */
+export function hasUncountedRows(
+  context: Pick<ChecklistContext, 'lostRowFiles'>,
+  { takeover, closed_at: closedAt }: Checklist,
+): boolean {
+  if (closedAt !== null || takeover.missing_rows !== undefined) return false;
+  return findOldMainsRows(context, takeover)?.gaps.length === 0;
+}
+
 /**
  * Returns the rows of this list that main still lacks.
  *

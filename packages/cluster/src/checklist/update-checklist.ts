@@ -19,7 +19,7 @@ import type { ChecklistContext } from './context.ts';
 import { findFacts } from './find-facts.ts';
 import { isObsolete } from './is-obsolete.ts';
 import { withFound, withProvedLoss } from './lines.ts';
-import { findOldMainsRows, readMissingRows, readProvedLoss } from './prove-loss.ts';
+import { findOldMainsRows, hasUncountedRows, readMissingRows, readProvedLoss } from './prove-loss.ts';
 
 /** An admin watches a new checklist, so main checks it in every round. After this time, main checks it less often. */
 const FRESH_MS = 3_600_000;
@@ -51,13 +51,14 @@ export async function updateChecklist(context: ChecklistContext): Promise<void> 
   if (!isMain || list === null || list.closed_at !== null) return;
   const isFresh = context.clock.nowMs() - Date.parse(list.opened_at) < FRESH_MS;
   const isQuick = countOf(findOldMainsRows(context, list.takeover) ?? { tables: [] }) <= MAX_QUICK_ROWS;
-  if (!(isFresh && isQuick) && bootMs(context) - context.memory.checklistLookedMs < LATER_EVERY_MS) return;
+  const isUrgent = (isFresh && isQuick) || hasUncountedRows(context, list);
+  if (!isUrgent && bootMs(context) - context.memory.checklistLookedMs < LATER_EVERY_MS) return;
   context.memory.checklistLookedMs = bootMs(context);
   await lookAfterFailover(context, membership, list);
 }
 
 /** Checks which lines are done, and returns the updated list. Writes to the database only if a line has changed. */
-async function lookAfterFailover(
+export async function lookAfterFailover(
   context: ChecklistContext,
   membership: Membership,
   list: Checklist,
@@ -71,11 +72,11 @@ async function lookAfterFailover(
   const updated = (current: Checklist): Checklist =>
     withProvedLoss(withFound(current, found, now), lostBytes, missingRows);
   if (isDeepStrictEqual(updated(list), list)) return list;
-  return changeChecklist(context, list.promotion_id, (current) =>
-    // During the check, somebody may have typed another name for the panel. Then do not use the results: they are about the
-    // old name.
-    current.panel_name === list.panel_name ? updated(current) : current,
-  );
+  return changeChecklist(context, list.promotion_id, (current) => {
+    // During the check, somebody may have typed another name for the panel, or the old main's rows may have arrived.
+    const isStale = current.panel_name !== list.panel_name || findOldMainsRows(context, list.takeover)?.id !== rows?.id;
+    return isStale ? current : updated(current);
+  });
 }
 
 /**

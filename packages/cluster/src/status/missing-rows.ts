@@ -2,6 +2,7 @@
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
+import { findOldMainsRows, hasUncountedRows } from '../checklist/prove-loss.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { listOf } from '../replication/lost-rows/keep-lost-rows.ts';
 import { countOf } from '../replication/lost-rows/lost-row.ts';
@@ -58,14 +59,21 @@ export async function updateMissingRows(context: StatusContext): Promise<void> {
 }
 
 /** A list waits while its server has diverged, and after the rejoin until an admin has looked at it. */
-function waitingLists({ memory, lostRowFiles }: StatusContext, membership: Membership): LostRowList[] {
-  const { takeover, lines = [] } = memory.newestChecklist ?? {};
-  const isUnreviewed = lines.some(({ kind, state }) => kind === 'kept_rows' && state === 'open');
+function waitingLists(context: StatusContext, membership: Membership): LostRowList[] {
+  const { memory, lostRowFiles } = context;
+  const unreviewed = unreviewedList(context);
   return otherPeers(membership).flatMap(({ node_id: nodeId }) => {
     const list = lostRowFiles.list().find((each) => each.node_id === nodeId);
     if (list === undefined || list.gaps.length > 0) return [];
-    const isOfFailover =
-      takeover?.from_node_id === nodeId && Date.parse(list.made_at) >= Date.parse(takeover.writing_at);
-    return memory.probes.get(nodeId)?.reply?.fork_lsn === list.fork_lsn || (isUnreviewed && isOfFailover) ? [list] : [];
+    return memory.probes.get(nodeId)?.reply?.fork_lsn === list.fork_lsn || list.id === unreviewed?.id ? [list] : [];
   });
+}
+
+function unreviewedList(context: StatusContext): LostRowList | undefined {
+  const { newestChecklist: checklist } = context.memory;
+  if (checklist === null) return undefined;
+  const task = checklist.lines.find(({ kind }) => kind === 'kept_rows');
+  // A quick rejoin ends before the checklist has this task.
+  const isUnreviewed = task === undefined ? hasUncountedRows(context, checklist) : task.state === 'open';
+  return isUnreviewed ? findOldMainsRows(context, checklist.takeover) : undefined;
 }
