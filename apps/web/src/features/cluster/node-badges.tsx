@@ -37,9 +37,17 @@ export function StatusBadge({ word, tone }: ReturnType<typeof statusBadgeOf>) {
 }
 
 export function VersionBadge({ version, differs }: { version: string; differs: boolean }) {
+  // A long build name would take a row of its own. Its end matters only if the versions differ.
+  const className = differs ? undefined : 'max-w-40 truncate';
   return (
     <Badge tone={differs ? 'warn' : 'neutral'} title={differs ? t`The versions differ` : t`Panel version`}>
-      {version === 'unknown' ? t`version unknown` : <bdi dir="ltr">{version}</bdi>}
+      {version === 'unknown' ? (
+        t`version unknown`
+      ) : (
+        <bdi dir="ltr" className={className}>
+          {version}
+        </bdi>
+      )}
       {differs ? <span>{t`differs`}</span> : null}
     </Badge>
   );
