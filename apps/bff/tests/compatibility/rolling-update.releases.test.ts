@@ -9,6 +9,7 @@ import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
+import { eventTypesOf } from '../support/promotions.ts';
 import {
   askToSwitch,
   expectNothingLost,
@@ -21,7 +22,7 @@ import {
 } from '../support/switchovers.ts';
 import { storeBoundaryRows, storeBoundarySettings } from './boundary-values.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
-import { buildRelease, mainPathIn, releases } from './releases.ts';
+import { buildRelease, mainPathIn, readRecorded, releases } from './releases.ts';
 
 /** Without today's schema, because the server may be old. */
 function statusOf(pair: Pair, server: TestServer): Promise<ClusterStatus> {
@@ -40,6 +41,24 @@ async function expectWorking(pair: Pair, writers: Writers, main: TestServer): Pr
   const secondary = main === pair.one ? pair.other : pair.one;
   await expect.poll(async () => (await statusOf(pair, secondary)).cluster?.settings).toMatchObject(setting);
   await expectNothingLost(main, writers);
+}
+
+/** The updated secondary forwards each of these calls that the old main offers. */
+async function expectForwarding(pair: Pair, release: string): Promise<void> {
+  const panel = panelOf(pair, pair.other);
+  // The first release knows only the shared session key (docs/updating.md#clusters-with-shared-logins).
+  const refused = { status: 409, body: { code: 'NOT_MAIN', error: expect.stringContaining('its own page') } };
+  const served = { status: 200, body: { checks: expect.arrayContaining([expect.objectContaining({ ok: true })]) } };
+  expect(await panel.post('/api/cluster/rehearse', {})).toMatchObject(release === '3729eb0f' ? refused : served);
+  const offered = readRecorded(release, 'interface.json.gz');
+  for (const [path, type, body] of [
+    ['/api/cluster/backup-done', 'backup_done', { tool: 'pg_dump', server: 'Updated', size_bytes: 1 }],
+    ['/api/cluster/nightly-backup', 'nightly_backup', { state: 'verified', server: 'Updated' }],
+  ] as const) {
+    if (!offered.includes(`"POST ${path}"`)) continue;
+    await panel.expectOk(panel.post(path, body));
+    expect(await eventTypesOf(pair.one)).toContain(type);
+  }
 }
 
 async function switchTo(pair: Pair, candidate: TestServer): Promise<void> {
@@ -85,6 +104,7 @@ test.each(releases)('a pair of %s is updated under a writer', { timeout: 900_000
   await expectWorking(pair, writers, one);
   expect(await findFailingReads(panelOf(pair, other))).toEqual([]);
   expect(await readRows(panelOf(pair, other))).toMatchObject(rows);
+  await expectForwarding(pair, release);
 
   // As `proxpanel-cluster update` does on main: it hands over first, if the versions allow that.
   const [old, updated] = await Promise.all([statusOf(pair, one), statusOf(pair, other)]);
