@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { addSubscriber, readNodeFile, subscribersOf, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
 import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
@@ -21,11 +21,7 @@ async function resumesAfter(crash: () => Promise<void>): Promise<void> {
   const before = promotions();
   await crash();
   await waitFor(() => promotions() > before, { describe: 'main to promote itself again', deadlineMs: 60_000 });
-  await waitForStatus(
-    panelOf(pair, pair.one),
-    'writes',
-    ({ writes, operation }) => writes.allowed && operation?.state !== 'running',
-  );
+  await waitForIdleMain(panelOf(pair, pair.one));
 }
 
 async function killBackend(): Promise<void> {

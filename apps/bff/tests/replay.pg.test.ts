@@ -11,6 +11,7 @@ import {
   readNodeFile,
   readStatus,
   subscribersOf,
+  waitForIdleMain,
   waitForStatus,
 } from './support/panel-status.ts';
 import { askToPromote, promoteWhenLost, settingOf } from './support/promotions.ts';
@@ -32,9 +33,10 @@ async function raiseOn(main: TestServer, value: number): Promise<void> {
   await main.postgres.stop();
   await main.postgres.start();
   await waitFor(() => main.postgres.isInRecovery(), {
-    describe: 'main to take writes again',
+    describe: 'main to promote itself again',
     until: (inRecovery) => !inRecovery,
   });
+  await waitForIdleMain(panelOf(pair, main));
 }
 
 /**

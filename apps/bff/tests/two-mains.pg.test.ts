@@ -91,7 +91,12 @@ test('safety.md#terms: the chosen one is not shut again by the other, which hear
   await panels.b.expectOk(panels.b.post('/api/cluster/claim-main', { confirm: 'b' }));
   await waitForStatus(panels.b, 'b to take writes', ({ writes }) => writes.allowed);
   await c.bff.start();
-  const status = await waitForStatus(panels.c, 'c to accept b', ({ divergence }) => divergence?.main_term === 3);
+  // Server c shows main's headline until the last steps of b's promotion have ended.
+  const status = await waitForStatus(
+    panels.c,
+    'c to accept b, and to hear that its promotion has ended',
+    ({ divergence, verdict }) => divergence?.main_term === 3 && verdict.code !== 'resuming',
+  );
   expect([status.verdict.code, status.actions.rejoin.allowed]).toEqual(['diverged_here', true]);
   await addSubscriber(panels.b, 'after-the-choice');
   expect(readNodeFile(b).membership).toMatchObject({ term: 3, fence: null });

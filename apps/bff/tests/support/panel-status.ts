@@ -25,6 +25,18 @@ export function waitForStatus(
   return waitFor(() => readStatus(panel), { describe, deadlineMs, intervalMs: 200, until, summarise });
 }
 
+/**
+ * Waits until the server takes writes and its promotion has ended. PostgreSQL leaves recovery first, then the panel takes
+ * writes. Until the last step, seconds later on a slow disk, every other operation is refused with BUSY.
+ */
+export function waitForIdleMain(panel: PanelClient): Promise<ClusterStatus> {
+  return waitForStatus(
+    panel,
+    'main to take writes, and its promotion to end',
+    ({ writes, operation }) => writes.allowed && operation?.state !== 'running',
+  );
+}
+
 /** A whole status has about 1 000 lines, and a CI log keeps only its end. So this is short, with the verdict last. */
 function summarise({ events, nodes, indicators, conditions = [], operation, writes, verdict }: ClusterStatus): object {
   return {
