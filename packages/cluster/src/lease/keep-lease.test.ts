@@ -175,3 +175,17 @@ test('safety.md#arbiter-away: an admin’s word in place of the lease ends with 
   await renewLease(context);
   expect(clock.steadyMs() - fromMs).toBe(10);
 });
+
+test('safety.md#lease: taking a lease fails if its term cannot be written to node.json', async () => {
+  await using main = await aMain();
+  main.outside.arbiter = arbiterWith({}, { main: null });
+  const full = new Fault('HOST_FAULT', 'No space.');
+  Object.assign(main.context.nodeFile, { update: () => Promise.reject(full) });
+  await expect(takeLease(main.context, null)).rejects.toBe(full);
+});
+
+test('a main without other members does not take up its former lease', async () => {
+  await using main = await aMain({ peers: [peerOf(1)] });
+  await recoverLease(main.context);
+  expect([main.context.memory.lease, main.calls]).toEqual([null, []]);
+});

@@ -1,13 +1,15 @@
 /** Tests when main assumes a promise, and when the arbiter lists a server that has joined (docs/safety.md#newcomers). */
+import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { requireMembership } from '../state/membership.ts';
-import { recordContact } from '../state/peer-contact.ts';
+import { contactWith, recordContact } from '../state/peer-contact.ts';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { renewLease } from './hold-lease.ts';
+import { renewLease, takeLease } from './hold-lease.ts';
+import { admitNewcomers, findNewcomers, prepareForNewcomers } from './newcomers.ts';
 import { askPromises } from './promises.ts';
 import { readArbiter } from './read-arbiter.ts';
 
@@ -76,4 +78,74 @@ test.each([
 ])('safety.md#newcomers: without a lease, its promise %s', async (_, view, isAssumed) => {
   await using main = await aMainWithSilentMember(null, [1], view);
   expect(await main.gainsByPromises()).toBe(isAssumed);
+});
+
+test('safety.md#newcomers: no further promise is assumed once the arbiter lists it', async () => {
+  await using main = await aMainWithSilentMember(null, [1]);
+  main.context.memory.arbiter.view = arbiterWith({}, { memberNodeIds: [1, 2] });
+  expect(await main.gainsByPromises()).toBe(false);
+});
+
+test('safety.md#newcomers: it is listed as soon as it is heard, if no promise was assumed', async () => {
+  await using main = await aMainWithSilentMember(null, [1]);
+  recordContact(main.context, 2);
+  await main.look();
+  expect(main.written).toEqual([[1, 2]]);
+});
+
+test('safety.md#newcomers: a lease that was renewed at the moment of the assumed promise lasts long enough', async () => {
+  await using main = await aMainWithSilentMember(null, [1]);
+  const { context } = main;
+  await main.gainsByPromises();
+  recordContact(context, 2);
+  admitNewcomers(context, contactWith(context, 2).promiseAskedMs ?? 0);
+  expect(context.memory.newcomers.size).toBe(0);
+});
+
+test('safety.md#newcomers: a new lease does not put it on the arbiter’s list', async () => {
+  await using main = await aMainWithSilentMember(null, [1], { main: null });
+  const request = vi.spyOn(main.context.arbiter, 'takeLease');
+  await takeLease(main.context, null);
+  expect(request.mock.calls).toMatchObject([[{ foundMembers: [1] }]]);
+});
+
+test('a main without a lease does not ask its database for newcomers while all members are listed', async () => {
+  await using main = await aServerInMemory();
+  main.outside.arbiter = arbiterWith({}, { main: null, memberNodeIds: [1, 2, 3] });
+  await readArbiter(main.context, main.clock.timeout(3_000));
+  expect(main.calls).toEqual(['arbiter.read']);
+});
+
+const unheard = (id: number, removedAt: string | null = null) =>
+  ({ id, last_heartbeat_at: null, removed_at: removedAt }) as ClusterNodeRow;
+
+test('neither main nor a removed server is a newcomer', async () => {
+  await using main = await aServerInMemory();
+  const rows = [unheard(1), unheard(2, '2026-01-01T00:00:00.000Z'), unheard(3)];
+  findNewcomers(main.context, rows, arbiterWith({}, { memberNodeIds: [] }));
+  expect([...main.context.memory.newcomers.keys()]).toEqual([3]);
+});
+
+test.each([
+  ['a fresh lease', { agoMs: 3_999, lost: false }, false],
+  ['a lease that has missed two renewals', { agoMs: 4_000, lost: false }, true],
+  ['a lost lease', { agoMs: 0, lost: true }, true],
+  ['no lease', null, true],
+])('safety.md#newcomers: whether a main with %s assumes the promise at the join', async (_, lease, isAssumed) => {
+  await using main = await aServerInMemory();
+  const { context, outside } = main;
+  outside.arbiter = arbiterWith({});
+  const renewedMs = outside.bootMs - (lease?.agoMs ?? 0);
+  context.memory.lease = lease && { leaseId: '7', term: 1, ttlMs: TTL_MS, renewedMs, lost: lease.lost };
+  prepareForNewcomers(context, [unheard(3)], outside.arbiter);
+  expect(context.memory.newcomers.has(3)).toBe(true);
+  expect(contactWith(context, 3).promiseAskedMs).toBe(isAssumed ? outside.bootMs : null);
+});
+
+test('safety.md#newcomers: no promise is assumed without the arbiter’s list, or if nobody joins', async () => {
+  await using main = await aMainWithSilentMember(null, [1], { main: null });
+  const { context } = main;
+  prepareForNewcomers(context, [unheard(2)], null);
+  prepareForNewcomers(context, [], context.memory.arbiter.view);
+  expect(contactWith(context, 2).promiseAskedMs).toBeNull();
 });

@@ -106,6 +106,7 @@ test.each([
   await restoreLeaseLength(main.context);
   await restoreLeaseLength(main.context);
   expect(main.asked).toEqual(row.restored);
+  expect(main.context.memory.leaseRestores.size).toBe(0);
 });
 
 test('a panel that ends while it restores the lease extends it afterwards', async () => {
@@ -113,4 +114,17 @@ test('a panel that ends while it restores the lease extends it afterwards', asyn
   await Promise.all([restoreLeaseLength(main.context), extendLeaseForRestart(main.context, false)]);
   await restoreLeaseLength(main.context);
   expect(main.asked).toEqual([10_000, 25_000]);
+});
+
+test.each([
+  ['outside docker', 'debian', true],
+  ['without a lease', 'docker', false],
+])('%s, the panel does not wait for other containers before it ends', async (_, installedBy, hasLease) => {
+  await using main = await aMain({}, 25_000);
+  const { own, memory } = main.context;
+  Object.assign(own, { installation: { ...own.installation, installed_by: installedBy } });
+  if (!hasLease) memory.lease = null;
+  const startMs = main.clock.steadyMs();
+  await extendLeaseForRestart(main.context, false);
+  expect(main.clock.steadyMs()).toBe(startMs);
 });

@@ -32,6 +32,7 @@ const CONTAINERS_STOP_MS = 1_000;
  */
 export async function extendLeaseForRestart(context: LeaseContext, isSystemStopping: boolean): Promise<void> {
   const { membership } = context.nodeFile.get();
+  // Equivalent mutant (ConditionalExpression 3): A server without a membership is not main.
   if (membership === null || configuredRole(membership) !== 'main') return;
   if (isInForce(membership.hold, context.clock.nowMs())) {
     // A busy database may seem to be down.
@@ -106,6 +107,7 @@ function restoredLengthMs({ memory, own }: LeaseContext): number | null {
   const lengthMs = memory.lease?.ttlMs;
   const configuredMs = [own.leaseTtlMs, memory.arbiter.view?.main?.ttlMs ?? own.leaseTtlMs];
   if ((lengthMs !== HELD_RESTART_MS && lengthMs !== PLAIN_RESTART_MS) || configuredMs.includes(lengthMs)) return null;
+  // Equivalent mutant (EqualityOperator 1): No configured length equals the lease's here.
   return configuredMs.find((ttlMs) => ttlMs < lengthMs) ?? null;
 }
 

@@ -5,6 +5,7 @@ import type { DatabaseState } from '@proxpanel/contracts/roles';
 import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
 import { noteAbsence, unknownEnd } from '@proxpanel/failover/replication/end-of-wal';
 import { expect, test, vi } from 'vitest';
+import { createClusterMemory } from '../loops/cluster-context.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { contactWith } from '../state/peer-contact.ts';
 import { peerOf } from '../testing/node-file.ts';
@@ -266,4 +267,14 @@ test.each([
   main.outside.arbiter = arbiterWith({}, { memberNodeIds: [1] });
   await readArbiter(main.context, main.context.ending);
   expect(lists).toEqual(written);
+});
+
+test('a read that fails after the membership has ended reports no lost arbiter', async () => {
+  await using main = await aServerWithArbiter();
+  main.goAway(true);
+  const looked = main.look();
+  Object.assign(main.context.memory, createClusterMemory());
+  await looked;
+  expect(main.context.memory.arbiter).toEqual(createClusterMemory().arbiter);
+  expect([main.memory.silent, main.events()]).toEqual([false, []]);
 });

@@ -126,3 +126,11 @@ test('safety.md#guard: a guard that was started between two looks is not started
   expect(await guard.keep(110_000)).toBe(true);
   expect([server.commands.length, limitsMs]).toEqual([1, []]);
 });
+
+test('safety.md#guard: a renewal under way does not start the guard after it was stopped', async () => {
+  const { server, guard, clock } = aServer(null);
+  clock.startTimer(5_000, () => (server.stat = null));
+  await Promise.all([guard.keep(110_000), guard.stop()]);
+  expect(server.commands.at(-1)).toContain('rm -f proxpanel.deadline');
+  expect(server.stat).toBeNull();
+});

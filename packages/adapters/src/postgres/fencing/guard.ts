@@ -106,6 +106,7 @@ export function createGuard(
   const inFlight = new Set<Promise<boolean>>();
   return {
     keep(deadlineMs) {
+      // Equivalent mutant (ArrowFunction 1): A settled promise does not delay `stop`; it only takes memory.
       const kept = keep(deadlineMs).finally(() => inFlight.delete(kept));
       inFlight.add(kept);
       return kept;
