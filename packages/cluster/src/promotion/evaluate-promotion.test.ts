@@ -178,3 +178,23 @@ test.each([false, true])('the loss behind a cut link is unknown, not 0 (arbiter:
     sentence: 'The loss is unknown: anything written after 2026-01-01T00:00:00Z.',
   });
 });
+
+test('nothing is forecast as lost if main refuses all connections, or if its WAL still arrives', async () => {
+  await using dead = await afterLossOfMain({ hasArbiter: false });
+  await probeMainPort(dead.context);
+  expect(evaluateOwnPromotion(dead.context).forecast.lossBytes).toBe(0);
+  await using sending = await afterLossOfMain({ hasArbiter: false });
+  await panel(sending, silent);
+  sending.disk.receives();
+  await sending.look();
+  expect(evaluateOwnPromotion(sending.context).forecast.lossBytes).toBe(0);
+});
+
+test('a restarted panel that hears only main’s PostgreSQL says when that was', async () => {
+  await using lost = await afterLossOfMain({ hasArbiter: false });
+  await lost.restart('panel');
+  expect(evaluateOwnPromotion(lost.context).forecast.sentence).not.toContain('last heard at');
+  await port(lost, answers);
+  lost.clock.pass(5_000);
+  expect(evaluateOwnPromotion(lost.context).forecast.sentence).toContain('last heard at 2026-01-01T00:05:01Z');
+});

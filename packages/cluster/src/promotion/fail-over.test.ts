@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import type { recordingLog } from '../testing/node-file.ts';
-import { failOver, promoteSecondary } from './fail-over.ts';
+import { failOver, promoteSecondary, promotionRun } from './fail-over.ts';
 import { promotionSteps } from './promotion-steps.ts';
 
 const PROMOTION = { term: 2, timeline: 2, fork_lsn: '0/3000000', node_id: 2 };
@@ -212,6 +212,32 @@ test('a failover that finds the cluster disbanded ends without an error in the l
   await failOver(context, say('Main is lost.'), 62);
   await clock.runFor(10_000);
   expect([...operations.values()]).toMatchObject([{ state: 'failed' }]);
+  expect(context.memory.operation?.phases[0]).toMatchObject({ state: 'failed', detail: 'The cluster was disbanded.' });
   const { lines } = context.log as ReturnType<typeof recordingLog>;
   expect(lines.filter(({ level }) => level === 'error')).toEqual([]);
+});
+
+test('a failover that finds another operation running is no failed takeover', async () => {
+  await using server = await afterLossOfMain();
+  const { context } = server;
+  await failOver(context, say('Main is lost.'), 62);
+  await expect(failOver(context, say('Main is lost.'), 62)).rejects.toMatchObject({ code: 'BUSY' });
+  expect(context.memory.readiness.failedTakeovers).toBeNull();
+});
+
+test('only failovers that pass their check count as failed takeovers, and History has each failure of an admin', async () => {
+  await using server = await afterLossOfMain();
+  const { context } = server;
+  const fail = async (kind: Operation['kind'], step: string) => {
+    const operation = { id: context.random.uuid(), actor: 'rania' } as Operation;
+    await promotionRun({ kind }).onFailed(context, operation, { step, reason: say('Main is lost.'), pause: null });
+    return {
+      failed: context.memory.readiness.failedTakeovers?.count ?? 0,
+      events: context.nodeFile.get().journal.length,
+    };
+  };
+  expect(await fail('automatic_failover', 'check')).toEqual({ failed: 0, events: 1 });
+  expect(await fail('automatic_failover', 'take_lease')).toEqual({ failed: 1, events: 2 });
+  expect(await fail('automatic_failover', 'take_lease')).toEqual({ failed: 2, events: 2 });
+  expect(await fail('emergency_promotion', 'take_lease')).toEqual({ failed: 2, events: 3 });
 });

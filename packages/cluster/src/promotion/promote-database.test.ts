@@ -6,6 +6,7 @@ import { StepObsolete } from '../operations/run-plan.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { requireMembership, withMembership } from '../state/membership.ts';
+import { divergence } from '../testing/old-main-in-memory.ts';
 import { aServerWithRows } from '../testing/rows-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { promoteAndSave, saveMissingPromotion } from './promote-database.ts';
@@ -195,4 +196,47 @@ test('a main whose PostgreSQL falls silent in its promotion cancels it', async (
     'replication.promote',
     'replication.cancelPromotion',
   ]);
+});
+
+test.each(['down', 'starting'] as const)(
+  'safety.md#fail-safe: main gives up its own promotion at once if its PostgreSQL is %s',
+  async (state) => {
+    await using server = await aCandidate(() => {
+      server.outside.seeDatabase(state);
+      throw lost;
+    });
+    await server.change({ main_node_id: 2, main_term: 2 });
+    const { context, clock } = server;
+    const startMs = clock.steadyMs();
+    await expect(promoteAndSave(context)).rejects.toBeInstanceOf(StepObsolete);
+    // One call to promote and one to cancel, without a pause.
+    expect(clock.steadyMs() - startMs).toBe(20);
+  },
+);
+
+test('a candidate whose PostgreSQL restarts goes on with its promotion after a pause', async () => {
+  const triedMs: number[] = [];
+  await using server = await aCandidate((time) => {
+    triedMs.push(server.clock.steadyMs());
+    server.outside.seeDatabase(time === 1 ? 'starting' : 'writable');
+    if (time === 1) throw lost;
+    return FORK;
+  });
+  expect(await promoteAndSave(server.context)).toMatchObject({ timeline: 2, node_id: 2 });
+  expect(Math.max(...triedMs) - Math.min(...triedMs)).toBeGreaterThan(100);
+});
+
+test.each([
+  { hasDiverged: true, side: 'candidate', state: 'granted', goesBack: true },
+  { hasDiverged: false, side: 'candidate', state: 'granted', goesBack: false },
+  { hasDiverged: true, side: 'candidate', state: 'discarded', goesBack: false },
+  { hasDiverged: true, side: 'main', state: 'granted', goesBack: false },
+] as const)('only going back gives the promotion the id of its operation: %j', async (row) => {
+  const { hasDiverged, side, state, goesBack } = row;
+  const id = 'a3f0c1de-0000-4000-8000-000000000009';
+  const goodUntil = { boot_id: 'this-boot', boot_ms: 200_000 };
+  const handover = { operation_id: id, candidate_node_id: 2, term: 1, good_until: goodUntil, way: 'stop', side, state };
+  const changes = { node_id: 2, term: 2, handover, divergence: hasDiverged ? divergence : null };
+  await using server = await aServerWithRows(changes as Partial<Membership>);
+  expect((await promoteAndSave(server.context)).promotion_id === id).toBe(goesBack);
 });

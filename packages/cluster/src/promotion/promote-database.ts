@@ -242,7 +242,7 @@ export function requireMainsDatabase(context: PromotionContext): void {
   if (isMainsDatabaseAway(context)) throw new StepObsolete(context.database.view());
 }
 
-export function isMainsDatabaseAway({ nodeFile, database }: PromotionContext): boolean {
+function isMainsDatabaseAway({ nodeFile, database }: PromotionContext): boolean {
   const { state } = database.view();
   return (state === 'down' || state === 'starting') && configuredRole(nodeFile.get().membership) === 'main';
 }

@@ -62,6 +62,7 @@ export function eventsOf(
 
 /** Only main records that a server is offline, so nobody has recorded it of main. The event has the time of the loss. */
 function eventsOfLostMain(context: PromotionContext, membership: Membership, cause: PromotionCause): ClusterEvent[] {
+  // Equivalent mutant (ConditionalExpression 2): No member has the id null.
   const lost = cause.from_node_id == null ? null : peerById(membership, cause.from_node_id);
   if (lost === null || lost.node_id === membership.node_id) return [];
   const event = makeEvent(context, {

@@ -12,7 +12,7 @@ import { hbaLinesFor, otherPeers, ownPeer, requireMembership, targetOf } from '.
 import { finishReplay } from '../replication/fix-replay.ts';
 import { completePromotionList, ownForks, ownPromotions } from '../observing/promotions.ts';
 import type { RunStep, StepTable } from '../operations/run-plan.ts';
-import { isMainsDatabaseAway, promoteAndSave, requireReplay, requireStillMain } from './promote-database.ts';
+import { promoteAndSave, requireReplay, requireStillMain } from './promote-database.ts';
 import { recordPromotion } from './record-promotion.ts';
 import { takeLeaseStep } from './take-lease-step.ts';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
@@ -79,7 +79,7 @@ export async function makeSlotsAndHbaForOthers(context: PromotionContext): Promi
 const promoteDatabase: RunStep<PromotionContext> = async (context, { kind }) => {
   const view = await context.database.look();
   if (view.state === 'writable') return { detail: say('The database is out of recovery.'), skipped: true };
-  if (!isMainsDatabaseAway(context)) await requireReplay(context);
+  await requireReplay(context);
   if (kind === 'resume_main') requireStillMain(context);
   const promotion = await promoteAndSave(context);
   await context.database.look();

@@ -2,7 +2,7 @@
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import { handleTerm } from '../peers/meet-term.ts';
 import type { ClusterConfigRow } from '../ports/ports.ts';
@@ -250,4 +250,28 @@ test('safety.md#promotion: a database that was shut again before it was recorded
   const recorded = recordPromotion(server.context, operation, server.clock.timeout(60_000));
   await expect(recorded).rejects.toBeInstanceOf(StepObsolete);
   expect(steps).toEqual([]);
+});
+
+test('safety.md#fail-safe: the promotion ends if PostgreSQL stops before it is recorded, so that it can be started again', async () => {
+  const { server } = await aCandidate();
+  await using _ = server;
+  const { context, outside, clock } = server;
+  await promoteAndSave(context);
+  outside.database = { ...outside.database, state: 'down', refused: true };
+  await expect(recordPromotion(context, operation, clock.timeout(60_000))).rejects.toBeInstanceOf(StepObsolete);
+});
+
+test.each([
+  ['system', [1]],
+  ['admin', []],
+])('with sync and no arbiter, commits after a promotion by %s wait for the standbys %j', async (actor, nodeIds) => {
+  const restoreAfterPromotion = vi.fn<(nodeIds: number[]) => void>();
+  const synchronousState = () => ({ nodeIds: [1] });
+  const { server } = await aCandidate(undefined, { restoreAfterPromotion, synchronousState });
+  await using _ = server;
+  const { context } = server;
+  const settings = { ...defaultClusterSettings, durability: 'sync' } as const;
+  await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, settings })));
+  await completePromotion(context, await promoteAndSave(context), { ...operation, kind: 'resume_main', actor });
+  expect(restoreAfterPromotion.mock.calls).toEqual([[nodeIds]]);
 });

@@ -116,3 +116,12 @@ test('a cluster that is disbanded while the admin’s word waits for the disk ke
   ]);
   expect(context.nodeFile.get().membership).toMatchObject({ hold: null, last_failover: last });
 });
+
+test.each([
+  ['New disks.', /until \S+: New disks\.$/],
+  ['', /until \S+\.$/],
+])('the event of a hold with the reason "%s" is a whole sentence', async (reason, ending) => {
+  await using main = await aMain();
+  await setHold(main.context, { until: main.inMs(HOUR_MS), reason }, 'rania');
+  expect(main.events()[0]?.message).toMatch(ending);
+});
