@@ -5,6 +5,7 @@ import { expect, test, vi } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { withMembership } from '../state/membership.ts';
 import { recordingLog } from '../testing/node-file.ts';
+import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { BOOT_MS, mainsPositions, NOW_MS, seenByMain, senderOfNode } from '../testing/seen-cluster.ts';
 import { evaluateNode, evaluateNodes, writeOwnRow } from './evaluate-nodes.ts';
 
@@ -241,4 +242,14 @@ test('the rows are read a second time only after a status has changed', async ()
   table.rows = [rowOf(1), rowOf(2, { last_heartbeat_at: timeOf(day) })];
   await evaluateNodes(context);
   expect(context.nodeFile.get().membership?.peers.map(({ status }) => status)).toEqual(['online', 'offline']);
+});
+
+test('safety.md#newcomers: main assumes a promise once for the row of a failed join', async () => {
+  const rows = [rowOf(1), rowOf(2), rowOf(3, { last_heartbeat_at: null }), rowOf(4, { removed_at: timeOf(day) })];
+  const { context, pass } = aMain(rows);
+  context.memory.arbiter.view = arbiterWith({});
+  await evaluateNodes(context);
+  pass(1_000);
+  await evaluateNodes(context);
+  expect([...context.memory.newcomers]).toEqual([[3, BOOT_MS]]);
 });

@@ -5,7 +5,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { cursorOf, newestFirst, placeOfCursor } from '../ports/shared/event-cursor.ts';
 import type { ClusterRowsPort, DatabaseWatchPort } from '../ports/ports.ts';
 import { temporaryNodeFile } from '../testing/node-file.ts';
-import { listEvents, readAllEvents } from './list-events.ts';
+import { listEvents, listJournal, readAllEvents } from './list-events.ts';
 
 const eventAt = (minute: number, changes: Partial<ClusterEvent> = {}): ClusterEvent => ({
   id: randomUUID(),
@@ -105,4 +105,9 @@ test('a cursor that no server made is refused, and not taken for a database that
 test('main shows the events of its database too', async () => {
   const context = await serverWith([], [eventAt(1)], () => 'writable');
   expect(minutesOf((await listEvents(context, { limit: 50 })).events)).toEqual(['Minute 1.']);
+});
+
+test('the journal alone gives its newest events first', async () => {
+  const context = await serverWith([eventAt(2), eventAt(9), eventAt(5)], [eventAt(7)]);
+  expect(minutesOf(listJournal(context, 2))).toEqual(['Minute 9.', 'Minute 5.']);
 });

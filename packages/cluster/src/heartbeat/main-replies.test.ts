@@ -265,3 +265,29 @@ test('an old main tells that it repairs itself, so that main’s page asks no ad
   await beat();
   expect(sent.map((body) => body.comes_back)).toEqual([undefined, true]);
 });
+
+test.each([
+  ['was disbanded', { is_active: false }],
+  ['is another one', { cluster_id: 'a3f0c1de-0000-4000-8000-000000000009' }],
+])('a reply is ignored if the cluster %s by the time it arrives', async (_what, changes) => {
+  const { server, context, memory, main, beat } = await aSecondary();
+  await using _ = server;
+  main.answers['heartbeat'] = async () => {
+    await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, ...changes })));
+    return server.outside.heartbeat;
+  };
+  await beat();
+  expect(memory).toMatchObject({ lastHeartbeatSentOkAtMs: null, lastHeartbeatFailure: null });
+});
+
+test('the search for a moved main ignores a database that is down, but not a bug', async () => {
+  const { server, context, memory, refuse, beat } = await aSecondary();
+  await using _ = server;
+  server.disk.receives();
+  memory.positions = server.outside.positions;
+  refuse(new Fault('MAIN_TIMEOUT', 'No answer.'));
+  Object.assign(context.rows, { listNodes: () => Promise.reject(new Fault('DATABASE_DOWN', 'It is down.')) });
+  await expect(beat()).resolves.toBeUndefined();
+  Object.assign(context.rows, { listNodes: () => Promise.reject(new TypeError('A bug.')) });
+  await expect(beat()).rejects.toThrow('A bug.');
+});

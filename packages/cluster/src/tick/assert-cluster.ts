@@ -84,7 +84,6 @@ export async function assertCluster(context: TickContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (context.lock.running() !== null) return;
   if (membership === null) return endReplication(context);
-  // Equivalent mutant (ConditionalExpression 3): `enforceFence` does nothing without a fence.
   if (membership.is_active && membership.fence !== null) await enforceFence(context);
   const facts = factsOf(context, membership);
   const rows = SERVER_UPKEEP.filter((row) => row.when(facts));
@@ -185,6 +184,7 @@ async function ensureOwnRoles({ replication, nodeFile }: TickContext): Promise<v
   const { cluster_database: superuser, membership } = nodeFile.get();
   // Read node.json here, not earlier. This server may have renewed its logins a moment ago. An older copy of node.json would
   // still contain the old login, and the calls below would unlock it.
+  // Equivalent mutant (ConditionalExpression 1): The round has just found a membership.
   if (membership !== null) await replication.ensureReplicatorRole(membership.replication);
   if (superuser !== null) await replication.ensureClusterRole(superuser);
 }

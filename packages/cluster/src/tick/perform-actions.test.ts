@@ -184,3 +184,21 @@ test('safety.md#leavers: a removed main does not leave while an operation runs',
   expect(await perform(main, { kind: 'ask_confirmation' })).not.toContain('guard.stop');
   expect(reasonsInLog(main.context).join()).not.toContain('busy');
 });
+
+test('a start after a crash does nothing while PostgreSQL runs', async () => {
+  await using main = await aServerInMemory();
+  expect(await perform(main, { kind: 'start_after_crash' })).toEqual([]);
+  expect(reasonsInLog(main.context)).toEqual([]);
+});
+
+test.each([
+  [2, '"Node 2"'],
+  [9, 'node 9'],
+])('the fence names node %i, which told of the newer main', async (nodeId, name) => {
+  await using main = await aServerInMemory({}, { replication: { clearStandbySource: () => false } });
+  const { context, outside } = main;
+  const reply = { ...outside.status, node_id: nodeId, term: 2, main_node_id: 3 };
+  context.memory.probes.set(nodeId, { lastGoodAtMs: 1, lastFailedAtMs: null, lastFailure: null, reply });
+  await perform(main, { kind: 'fence', cause: 'superseded', why });
+  expect(context.nodeFile.get().membership?.fence?.reason).toContain(name);
+});

@@ -39,6 +39,8 @@ async function aServer(changes: Partial<Membership> = {}, replication: OtherAnsw
 test('nothing is checked while an operation runs', async () => {
   await using main = await aServer();
   expect(await main.context.lock.run(say('a promotion'), main.round)).toEqual([]);
+  await main.write({ membership: null, ended_membership: { sentence: 'It was removed.', at: AT } });
+  expect(await main.context.lock.run(say('a join'), main.round)).toEqual([]);
 });
 
 test('main keeps its logins and the slots of the others, and its Redis follows nobody', async () => {
@@ -134,13 +136,40 @@ test('a join script has ended when its server receives WAL, also if its last rep
   expect(context.nodeFile.get().accounts_from_main_since).toBe(since);
 });
 
+test.each([
+  ['does not stream yet', { status: 'starting' }, null],
+  ['asks for WAL that main has removed', {}, { kind: 'slot_lost' }],
+])('a script has not ended while the WAL receiver %s', async (_, receiver, receiverError) => {
+  await using server = await aServer({ node_id: 2 });
+  const { context, outside, disk } = server;
+  await server.write({ join_script: rejoinScriptOf() });
+  disk.receives();
+  const positions = { ...outside.positions, receiver: { ...outside.positions.receiver, ...receiver } };
+  Object.assign(context.memory, { positions, receiverError });
+  await server.round();
+  expect(context.nodeFile.get().join_script?.finished).toBe(false);
+});
+
+test.each([
+  ['needs a copy and has no script', true, null, true],
+  ['has its script', true, rejoinScriptOf(), false],
+  ['has its copy', false, null, false],
+])('whether a secondary that %s tries to write a join script', async (_, awaitsCopy, script, tries) => {
+  await using server = await aServer({ node_id: 2, awaits_copy: awaitsCopy });
+  // Without this setting the attempt fails, and leaves a notice.
+  Object.assign(server.context.own, { postgresControl: null, commands: { installed_by: 'hand' } });
+  await server.write({ join_script: script });
+  await server.round();
+  expect(server.notices().includes('join_script')).toBe(tries);
+});
+
 test.each([{ join_script: null }, { membership: null }])(
   'a script does not end if node.json has %j before the write',
   async (gone) => {
     await using server = await aServer({ node_id: 2 });
     const { context, outside, disk } = server;
     const { nodeFile } = context;
-    await server.write({ join_script: rejoinScriptOf() });
+    await server.write({ join_script: rejoinScriptOf({ script_path: '/scripts/setup_replica.sh' }) });
     disk.receives();
     context.memory.positions = outside.positions;
     const since: unknown[] = [];
