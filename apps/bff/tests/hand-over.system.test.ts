@@ -87,6 +87,12 @@ test('safety.md#database-down: main writes the grant and hands over, and comes b
   expect(await before.main.postgres.isInRecovery()).toBe(true);
   const panel = panelOf(pair, before.main);
   await waitForStatus(panel, 'the divergence', ({ divergence }) => divergence !== null);
+  // On loopback, the old main connects from another address than its own. Main admits that one only after its promotion.
+  const rule = "SELECT FROM pg_hba_file_rules WHERE '+replicator' = ANY (user_name) AND address = '127.0.0.1'";
+  await waitFor(() => before.secondary.postgres.query(rule), {
+    describe: 'the new main to admit the old one',
+    until: (rules) => rules.length > 0,
+  });
   await rejoin({ server: before.main, panel });
 });
 

@@ -9,7 +9,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startHttpReceiver } from '@proxpanel/testbed/receivers';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { readStatus, waitForStatus } from './support/panel-status.ts';
+import { readStatus, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
 
 /** @param diskName `main` puts all files of that server on the disk. */
 async function makeCluster(diskName: string, hasArbiter: boolean) {
@@ -75,7 +75,8 @@ test("the disk of an idle main's WAL hangs, without an arbiter", { timeout: 300_
   await Promise.all([main.bff.stop(), main.postgres.stop()]);
   await runChecked(['sh', '-c', 'mv "$0" "$1" && ln -s "$1" "$0"', wal, join(disk.directory, 'pg_wal')]);
   await main.start();
-  await waitForStatus(panels[0], 'writes', ({ writes }) => writes.allowed);
+  // The disks are not probed during an operation.
+  await waitForIdleMain(panels[0]);
   await disk.whileFrozen(() => expectNamed(panels, 'WAL'));
   await expectRecovery(panels);
 });
