@@ -41,7 +41,8 @@ export function isSettling(context: Context, membership: Membership, nodeId: num
   if (membership.main_node_id !== nodeId && membership.main_node_id !== membership.node_id) return false;
   if (isCloning(context, membership, nodeId)) settling.sinceMs.set(nodeId, nowMs);
   // Once both ends agree, the next fault is a real one.
-  else if (isAttached(context, membership, nodeId) && isRedisLinked(context, nodeId)) settling.sinceMs.delete(nodeId);
+  else if (isAttached(context, membership, nodeId) && isRedisLinked(context, membership, nodeId))
+    settling.sinceMs.delete(nodeId);
   const isRecent = nowMs - (settling.sinceMs.get(nodeId) ?? -Infinity) < MAX_SETTLING_MS;
   return isRecent && probes.get(nodeId)?.lastFailedAtMs == null;
 }
@@ -75,9 +76,12 @@ function sendsWal({ sees, gate_open: isGateOpen }: PeerStatusReply, nodeId: numb
   return isGateOpen && (sees?.members.some((member) => member.node_id === nodeId && member.wal === true) ?? true);
 }
 
-function isRedisLinked({ memory, redis }: Context, nodeId: number): boolean {
+/** Redis is promoted after PostgreSQL's checkpoint. Until then its link is up, but in the old direction. */
+function isRedisLinked({ memory, redis }: Context, membership: Membership, nodeId: number): boolean {
   const own = redis.view();
   const other = memory.probes.get(nodeId)?.reply?.sees?.redis;
   if (other === undefined) return true;
-  return own.state === 'main' ? other.link_up === true : own.linkUp === true && other.state === 'main';
+  return configuredRole(membership) === 'main'
+    ? own.state === 'main' && other.link_up === true
+    : own.linkUp === true && other.state === 'main';
 }

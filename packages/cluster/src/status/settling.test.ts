@@ -44,6 +44,17 @@ test('once both ends agree, the next fault shows with the next probe', () => {
   expect(main.code()).toBe('no_wal');
 });
 
+test('a Redis link that still runs from the old main to the new one is no fault, for 15 s', () => {
+  const main = afterChange();
+  const { redis } = main.context;
+  const view = { ...redis.view(), state: 'replica', linkUp: true };
+  Object.assign(redis, { view: () => view });
+  main.answer({ ...ATTACHED, sees: { members: sees(true)?.members ?? [], redis: { state: 'main', link_up: null } } });
+  expect(main.paths()).toEqual(['ok', 'ok', 'unknown']);
+  main.pass(15_000);
+  expect(main.paths()).toEqual(['ok', 'ok', 'dead']);
+});
+
 test('a blocker that does not end by itself is not hidden', () => {
   const main = afterChange();
   main.answer({ ...ATTACHED, blocks: { ...WELL, automatic: [{ code: 'disk_full', sentence: 'The disk is full.' }] } });
