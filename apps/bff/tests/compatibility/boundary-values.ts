@@ -43,13 +43,21 @@ async function sendFirstValid<Reply>(
 
 const named = (field: string, rest: object = {}): object[] => NAMES.map((name) => ({ [field]: name, ...rest }));
 
+/** Tries the bodies with the fields of later releases first. */
+const withNewer = (fields: object, bodies: object[]): object[] => [
+  ...bodies.map((body) => ({ ...body, ...fields })),
+  ...bodies,
+];
+
 export async function storeBoundaryRows(panel: PanelClient): Promise<void> {
   const add = (name: string, bodies: object[]) => sendFirstValid<{ id: number }>(panel, 'post', `/api/${name}`, bodies);
   const speeds = { download_kbps: 100_000_000, upload_kbps: 1 };
   const quotas = { daily_quota_bytes: 0, monthly_quota_bytes: Number.MAX_SAFE_INTEGER };
-  await add('services', named('name', { ...speeds, ...quotas, price_minor: 1e12, expiry_value: 1_000 }));
+  const services = named('name', { ...speeds, ...quotas, price_minor: 1e12, expiry_value: 1_000 });
+  await add('services', withNewer({ port_limit: 1_000 }, services));
   await add('bandwidth-rules', named('name', { ...speeds, service_id: 1, from_time: '23:59', to_time: '00:00' }));
-  await add('nas', named('name', { address: '2001:db8::/32', ports: 0, secret: '~'.repeat(128) }));
+  const routers = named('name', { address: '2001:db8::/32', ports: 0, secret: '~'.repeat(128) });
+  await add('nas', withNewer({ coa_enabled: true, coa_address: '127.0.0.1', coa_port: 65_535 }, routers));
   const reseller = await add('resellers', named('display_name', { username: 'r'.repeat(64), password: '8 letter' }));
   const owned = { service_id: 1, reseller_id: reseller.id, password: SUBSCRIBER_PASSWORD };
   const note = 'two\nlines \u202e😀'.padEnd(1_000, 'n');
@@ -70,5 +78,6 @@ export async function configureWithBoundaryName(panel: PanelClient): Promise<str
 export async function storeBoundarySettings(panel: PanelClient): Promise<void> {
   const timers = { heartbeat_interval_ms: 200, offline_after_ms: 3_600_000, self_promote_after_ms: 3_600_000 };
   const bodies = [0, 1].map((limit) => ({ ...timers, max_failover_lag_bytes: limit }));
-  await sendFirstValid(panel, 'patch', '/api/cluster/settings', bodies);
+  const newer = { isolation_checks: false, setup_declined: ['x'.repeat(30)] };
+  await sendFirstValid(panel, 'patch', '/api/cluster/settings', withNewer(newer, bodies));
 }

@@ -95,3 +95,19 @@ test.each(releasesWith('nightly.tar.gz'))(
     expect(opened).toEqual([{ password: SUBSCRIBER_PASSWORD }]);
   },
 );
+
+test.each(releasesWith('encrypted'))('the encrypted backup of %s is restored with its recipient', async (release) => {
+  await using testbed = await createTestbed();
+  const server = await testbed.addServer('restored', { start: { bff: false } });
+  await server.postgres.query('CREATE ROLE proxpanel', [], { database: 'postgres' });
+  const script = `DATABASE_PASSWORD=unused
+    read_keys test-key.txt
+    check_archive backup.tar
+    restore_database backup.tar >/dev/null
+    read_recipient
+    say "$RECIPIENT $PROVEN"`;
+  const recipient = String(/age1\w+/.exec(readRecorded(release, 'encrypted/test-key.txt')));
+  const restored = { exitCode: 0, stdout: `${recipient} ${recipient}` };
+  expect(await runBackupScript(root, script, recordedPath(release, 'encrypted'), server)).toMatchObject(restored);
+  expect(await server.postgres.query('SELECT FROM subscribers')).toHaveLength(2);
+});

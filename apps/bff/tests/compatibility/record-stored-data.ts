@@ -17,6 +17,7 @@ import { sendImage } from '../support/uploads.ts';
 import * as boundary from './boundary-values.ts';
 import { runBackupScript } from './nightly-backup.ts';
 import { readRows } from './read-everything.ts';
+import { hasEncryption, recordEncryptedBackup, turnOnHttps } from './record-encryption.ts';
 import * as integrations from './record-integrations.ts';
 import { importFrom, mainPathIn } from './releases.ts';
 
@@ -45,6 +46,10 @@ export function recordStoredData(tree: string): Promise<Files> {
     await boundary.storeBoundarySettings(await panel.signIn());
     await sendImage(panel, 'logo', noisePng(1, 1));
     const backup = { ...(await recordBackup(tree, first)), ...(await recordNightlyBackup(tree, first)) };
+    if (hasEncryption(tree)) {
+      Object.assign(backup, await recordEncryptedBackup(tree, first));
+      await turnOnHttps(tree, first);
+    }
     await using receiver = await startHttpReceiver();
     receiver.answerWith(503);
     if (hasIntegrations) await integrations.sendNotificationsTo(panel, receiver.url);
@@ -76,7 +81,9 @@ async function recordDatabase({ postgres, bff }: TestServer, panel: PanelClient,
     "INSERT INTO fup_counters (subscriber_id, day, download_bytes, upload_bytes) VALUES (1, '2024-02-29', $1, 0)",
     [Number.MAX_SAFE_INTEGER],
   );
+  const retention = await storeRetention(panel);
   const replies = await readRows(panel, [...boundary.ROW_PATHS, ...(token ? ['/api/cluster/notifications'] : [])]);
+  Object.assign(replies, retention);
   const key = bff.environment['PANEL_ENCRYPTION_KEY'];
   const canSeal = (await postgres.query("SELECT FROM pg_proc WHERE proname = 'panel_seal'")).length > 0;
   const sealed = await postgres.query<{ value: Buffer }>(
@@ -92,6 +99,15 @@ async function recordDatabase({ postgres, bff }: TestServer, panel: PanelClient,
     'replies.json': json({ password: bff.environment['ADMIN_PASSWORD'], token, replies }),
     'sealed.json': json({ key, values: sealed.map(({ value }) => value.toString('base64')) }),
   };
+}
+
+/** Returns the stored part of the reply, by its path. Nothing if the release has no retention. */
+async function storeRetention(panel: PanelClient): Promise<Record<string, unknown>> {
+  const path = '/api/settings/retention';
+  const { status, body } = await panel.get<{ row_version: number }>(path);
+  if (status === 404) return {};
+  const keep_days = { sessions: 90, daily_counters: 36_500, audit_log: null, events: 36_500 };
+  return { [path]: await panel.expectOk(panel.patch(path, { keep_days, row_version: body.row_version })) };
 }
 
 async function recordBackup(tree: string, server: TestServer): Promise<Files> {
@@ -154,6 +170,6 @@ async function writeLostRows(tree: string, { stateDirectory: stateDir }: TestSer
 }
 
 function readState({ stateDirectory: cwd }: TestServer, directory: string): Files {
-  const names = globSync('**/*.{json,rows}', { cwd });
+  const names = globSync(['**/*.{json,rows}', 'backup-schedule'], { cwd });
   return Object.fromEntries(names.map((name) => [join(directory, name), readFileSync(join(cwd, name))]));
 }

@@ -22,6 +22,8 @@ import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { migrations } from '@proxpanel/adapters/postgres/migrations/migrations';
 import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
+import { readBackupSchedule } from '@proxpanel/adapters/host/backup-schedule';
+import { httpsFiles } from '@proxpanel/adapters/host/https/https-files';
 import { secretsSchema } from '@proxpanel/adapters/notifications/channel-secrets';
 import { HEARTBEAT_ID } from '@proxpanel/adapters/notifications/channel-store';
 import { readRadiusRecord } from '@proxpanel/adapters/radius/setup/installation';
@@ -177,6 +179,32 @@ test.each(releasesWith('nightly.tar.gz'))('a nightly backup of %s opens whole', 
   expect(nodeFile.server_id).toBe(read('secondary/node.json')['server_id']);
 });
 
+test.each(releasesWith('secondary/https.json'))('the https files of %s open whole', async (release) => {
+  const { stateDir, read } = copyOf(release);
+  const { setting, state } = httpsFiles(stateDir);
+  expect({ format: 1, ...(await setting.read()) }).toEqual(read('https.json'));
+  expect({ format: 1, ...(await state.read()) }).toEqual(read('https-state.json'));
+});
+
+test.each(releasesWith('secondary/backup-schedule'))('the backup schedule of %s is read', async (release) => {
+  expect(await readBackupSchedule(copyOf(release).stateDir, Date.now(), [])).toBe('own');
+});
+
+test.each(releasesWith('encrypted'))('an encrypted backup of %s opens whole', async (release) => {
+  const { stateDir } = copyOf(release, 'encrypted');
+  const script = 'VERSION=99; read_keys test-key.txt; check_archive backup.tar; member backup.tar panel.tar.gz >panel';
+  expect(await runBackupScript(root, script, stateDir)).toMatchObject({ exitCode: 0, stderr: '' });
+  const { nodeFile } = await readBackup(join(stateDir, 'panel'));
+  expect(nodeFile.server_id).toBe(copyOf(release).read('node.json')['server_id']);
+});
+
+test.each(releasesWith('encrypted'))('the markers of backup directories of %s are read', async (release) => {
+  const recipient = /age1\w+/.exec(readRecorded(release, 'encrypted/test-key.txt'))?.[0];
+  const script = 'for MARKER in clear-marker marker; do read_marker .; say "$MARKED_KEEP,$MARKED_RECIPIENT"; done';
+  const { stdout } = await runBackupScript(root, script, recordedPath(release, 'encrypted'));
+  expect(stdout).toBe(`30,\n30,${String(recipient)}`);
+});
+
 describe('a newer format is refused, and stays as it is', () => {
   const newest = releases.at(-1) ?? '';
   const REFUSAL = /A newer panel wrote .*format 99.*Keep it/;
@@ -185,6 +213,8 @@ describe('a newer format is refused, and stays as it is', () => {
     ['node.json', openNodeFile],
     ['revocations.json', openRevocationFile],
     ['radius.json', ({ stateDir }) => readRadiusRecord(stateDir)],
+    ['https.json', ({ stateDir }) => httpsFiles(stateDir).setting.read()],
+    ['https-state.json', ({ stateDir }) => httpsFiles(stateDir).state.read()],
     ...LISTS.map(({ name, open }): [string, typeof open] => [`${name}.json`, open]),
   ])('%s', async (name, open) => {
     const state = copyOf(newest);
@@ -237,6 +267,12 @@ describe('a newer format is refused, and stays as it is', () => {
     const script = 'echo format_version=99 >manifest.txt; tar -cf newer.tar manifest.txt; check_archive newer.tar';
     const refusal = { exitCode: 1, stderr: expect.stringContaining('A newer panel wrote') };
     expect(await runBackupScript(root, script, copyOf(newest).stateDir)).toMatchObject(refusal);
+  });
+
+  test('the marker of a backup directory', async () => {
+    const script = 'sed -i s/format_version=2/format_version=99/ marker/settings; MARKER=marker read_marker .';
+    const refusal = { exitCode: 1, stderr: expect.stringContaining('A newer panel wrote') };
+    expect(await runBackupScript(root, script, copyOf(newest, 'encrypted').stateDir)).toMatchObject(refusal);
   });
 
   test('a sealed password', () => {
