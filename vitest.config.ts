@@ -50,6 +50,7 @@ const withServers = (name: string, suffix: string, maxWorkers: number) => ({
     name,
     include: everywhere(suffix),
     exclude: never,
+    tags: [{ name: 'long', description: 'Runs in `npm run test:long`, not in CI.' }],
     testTimeout: REAL_TIMEOUT_MS,
     hookTimeout: REAL_HOOK_TIMEOUT_MS,
     expect: polling,

@@ -41,6 +41,22 @@ test('vitest: a skipped test and a file that cannot be loaded are failures with 
   });
 });
 
+test.for([
+  ['long', ['skipped: tagged']],
+  ['!long', ['skipped: plain']],
+  [undefined, ['skipped: plain', 'skipped: tagged']],
+] as const)('vitest: the tag filter %s excuses only the tests that it left out', async ([tagFilter, complaints]) => {
+  const assertionResults = [
+    { fullName: 'plain', status: 'skipped', tags: [] },
+    { fullName: 'tagged', status: 'skipped', tags: ['long'] },
+  ];
+  const report = { testResults: [{ name: 'a.test.ts', status: 'passed', assertionResults }] };
+  expect(await withReport(report, (path) => readVitestReport(path, tagFilter))).toMatchObject({
+    passed: 0,
+    complaints,
+  });
+});
+
 test('Playwright: flaky and skipped tests and errors outside of tests are failures', async () => {
   const spec = (title: string, status: string, error?: object) => ({
     title,

@@ -12,12 +12,15 @@ export interface TestCounts {
   complaints: string[];
 }
 
+/** Which tests a step runs: those with the tag `long`, or the others. */
+export type TagFilter = 'long' | '!long';
+
 interface VitestReport {
   testResults: {
     name: string;
     status: string;
     message?: string;
-    assertionResults: { fullName: string; status: string; failureMessages?: string[] | null }[];
+    assertionResults: { fullName: string; status: string; tags?: string[]; failureMessages?: string[] | null }[];
   }[];
 }
 
@@ -37,13 +40,18 @@ interface PlaywrightReport {
   errors: { message?: string }[];
 }
 
-/** Reads Vitest's JSON report. Returns undefined if the run ended before it wrote one. */
-export async function readVitestReport(path: string): Promise<TestCounts | undefined> {
+/**
+ * Reads Vitest's JSON report. Returns undefined if the run ended before it wrote one. Vitest reports the tests that `tagFilter` left
+ * to another step as skipped; they do not count.
+ */
+export async function readVitestReport(path: string, tagFilter?: TagFilter): Promise<TestCounts | undefined> {
   const report = (await readJson(path)) as VitestReport | undefined;
   if (!report) return undefined;
   const counts: TestCounts = { passed: 0, failed: 0, complaints: [] };
   for (const file of report.testResults) {
-    for (const { status, fullName, failureMessages } of file.assertionResults) {
+    for (const { status, fullName, tags = [], failureMessages } of file.assertionResults) {
+      const isOfOtherStep = tagFilter === (tags.includes('long') ? '!long' : 'long');
+      if (isOfOtherStep && status === 'skipped') continue;
       count(counts, status === 'passed', status, withError(fullName, failureMessages?.[0]));
     }
     // A file can fail without a failed test, for example if it cannot be loaded.

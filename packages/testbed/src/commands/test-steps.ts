@@ -6,7 +6,7 @@ import { findChromium } from '../setup/find-programs.ts';
 import type { RequirementGroup } from '../setup/requirements.ts';
 import { runChecks } from './checks.ts';
 import { runTool } from './steps.ts';
-import { readPlaywrightReport, readVitestReport, type TestCounts } from './test-reports.ts';
+import { readPlaywrightReport, readVitestReport, type TagFilter, type TestCounts } from './test-reports.ts';
 
 export interface Context {
   /** Where the step's tool writes its report. */
@@ -24,6 +24,8 @@ export interface Step {
   /** Installed if possible. */
   wants?: readonly RequirementGroup[];
   needsRoot?: true;
+  /** How many of the slowest files are printed with their time. Default: all. */
+  listedFiles?: number;
   /** `note` is printed with the summary. */
   run: (context: Context) => Promise<TestCounts & { note?: string }>;
 }
@@ -35,51 +37,77 @@ export interface Step {
 const OWN_NETWORK = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'hosts'];
 const LONG_LIMIT_MS = 4 * 3_600_000;
 
+const SERVERS_NEEDS: Step['needs'] = ['servers', 'newestPostgres', 'etcd', 'openssl', 'age'];
+const HOSTS_NEEDS: Step['needs'] = ['servers', 'debianPostgres', 'etcd', 'mounts', 'namespaces', 'proxies'];
+const SYSTEM_NEEDS: Step['needs'] = [
+  ...HOSTS_NEEDS,
+  'openssl',
+  'docker',
+  'dns',
+  'prometheus',
+  'radius',
+  'accessServer',
+  'compiler',
+];
+
 export const steps = {
   check: { title: 'types, lint, format, imports, unused code, shell', needs: ['shellcheck'], run: check },
   unit: {
     title: 'pure code, web components, simulator',
     needs: ['shellcheck', 'openssl', 'age'],
+    listedFiles: 20,
     run: vitest(['unit', 'web']),
   },
   journey: { title: 'from two servers to a failover', needs: ['servers'], wants: ['browser'], run: journey },
   servers: {
     title: 'real PostgreSQL, Redis and etcd',
-    needs: ['servers', 'newestPostgres', 'etcd', 'openssl', 'age'],
-    run: vitest(['real']),
+    needs: SERVERS_NEEDS,
+    run: vitest(['real'], { tagFilter: '!long' }),
   },
-  browser: { title: 'the page on real servers', needs: ['servers', 'browser'], run: playwright('browser') },
+  browser: {
+    title: 'the page on real servers',
+    needs: ['servers', 'browser'],
+    run: playwright('browser', { tagFilter: '!long' }),
+  },
   system: {
     title: 'mounts, other users, docker, proxies, RADIUS',
-    needs: [
-      'servers',
-      'debianPostgres',
-      'etcd',
-      'openssl',
-      'mounts',
-      'namespaces',
-      'docker',
-      'dns',
-      'proxies',
-      'prometheus',
-      'radius',
-      'accessServer',
-      'compiler',
-    ],
+    needs: SYSTEM_NEEDS,
     needsRoot: true,
-    run: vitest(['system']),
+    run: vitest(['system'], { tagFilter: '!long' }),
   },
   hosts: {
     title: 'network namespaces, full and hanging disks',
-    needs: ['servers', 'debianPostgres', 'etcd', 'mounts', 'namespaces', 'proxies'],
+    needs: HOSTS_NEEDS,
     needsRoot: true,
-    run: vitest(['hosts'], OWN_NETWORK),
+    run: vitest(['hosts'], { tagFilter: '!long', within: OWN_NETWORK }),
   },
   'browser-hosts': {
     title: 'the journey in network namespaces',
     needs: ['servers', 'browser', 'namespaces'],
     needsRoot: true,
-    run: playwright('hosts', OWN_NETWORK),
+    run: playwright('hosts', { within: OWN_NETWORK }),
+  },
+  'long-servers': {
+    title: 'sweeps on real servers',
+    needs: SERVERS_NEEDS,
+    run: vitest(['real'], { tagFilter: 'long' }),
+  },
+  'long-browser': {
+    title: 'sweeps in a browser',
+    needs: ['servers', 'browser'],
+    run: playwright('browser', { tagFilter: 'long' }),
+  },
+  'long-system': {
+    title: 'sweeps as root, and recipes for other programs',
+    needs: SYSTEM_NEEDS,
+    needsRoot: true,
+    run: vitest(['system'], { tagFilter: 'long' }),
+  },
+  'long-hosts': {
+    title: 'sweeps and recipes in network namespaces',
+    needs: HOSTS_NEEDS,
+    needsRoot: true,
+    run: vitest(['hosts'], { tagFilter: 'long', within: OWN_NETWORK }),
   },
   releases: { title: 'a rolling update from each release', needs: ['servers', 'etcd'], run: vitest(['releases']) },
   seeds: {
@@ -96,13 +124,13 @@ export const steps = {
     title: 'random kills during role changes',
     needs: ['servers', 'etcd', 'mounts', 'namespaces'],
     needsRoot: true,
-    run: vitest(['long'], OWN_NETWORK),
+    run: vitest(['long'], { within: OWN_NETWORK }),
   },
   incidents: {
     title: 'a failover and two split brains at the default timers, in a browser',
     needs: ['servers', 'browser', 'namespaces'],
     needsRoot: true,
-    run: playwright('long', OWN_NETWORK),
+    run: playwright('long', { within: OWN_NETWORK }),
   },
   'latent-faults': {
     title: 'each fault is named, or the takeover succeeds',
@@ -138,34 +166,42 @@ async function latentFaults({ filters, environment, signal }: Context): Promise<
   return withCrash(ok, { passed: Number(ok), failed: 0, complaints: [] });
 }
 
-/** `within`: a command that starts the tool, for example in another network namespace. */
-function vitest(projects: readonly string[], within: readonly string[] = []): Step['run'] {
+interface RunnerOptions {
+  /** Default: all tests. */
+  tagFilter?: TagFilter;
+  /** A command that starts the tool, for example in another network namespace. */
+  within?: readonly string[];
+}
+
+function vitest(projects: readonly string[], { tagFilter, within = [] }: RunnerOptions = {}): Step['run'] {
   return async ({ report, filters, ...options }) => {
     const chosen = projects.map((project) => `--project=${project}`);
+    if (tagFilter) chosen.push(`--tags-filter=${tagFilter}`);
     // The words may fit the files of another step. The run fails if no step has a test.
     const files = filters.length === 0 ? [] : [...filters, '--passWithNoTests'];
-    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
+    const times = join(import.meta.dirname, 'file-times-vitest.ts');
+    const reporters = ['--reporter=default', `--reporter=${times}`, '--reporter=json', `--outputFile.json=${report}`];
     const { ok } = await runTool([...within, 'vitest', 'run', ...chosen, ...reporters, ...files], {
       ...options,
       output: 'show',
     });
-    return withCrash(ok, await readVitestReport(report));
+    return withCrash(ok, await readVitestReport(report, tagFilter));
   };
 }
 
-function playwright(project: string, within: readonly string[] = []): Step['run'] {
+function playwright(project: string, { tagFilter, within = [] }: RunnerOptions = {}): Step['run'] {
   return async ({ report, filters, environment, ...options }) => {
     const program = join(root, 'e2e/node_modules/.bin/playwright');
     const files = filters.length === 0 ? [] : [...filters, '--pass-with-no-tests'];
-    const { ok } = await runTool(
-      [...within, program, 'test', ...files, `--project=${project}`, '--reporter=list,json'],
-      {
-        ...options,
-        output: 'show',
-        cwd: join(root, 'e2e'),
-        environment: { ...environment, PLAYWRIGHT_JSON_OUTPUT_FILE: report },
-      },
-    );
+    const chosen = [`--project=${project}`];
+    if (tagFilter) chosen.push(tagFilter === 'long' ? '--grep=@long' : '--grep-invert=@long');
+    const reporters = `--reporter=list,json,${join(import.meta.dirname, 'file-times-playwright.ts')}`;
+    const { ok } = await runTool([...within, program, 'test', ...files, ...chosen, reporters], {
+      ...options,
+      output: 'show',
+      cwd: join(root, 'e2e'),
+      environment: { ...environment, PLAYWRIGHT_JSON_OUTPUT_FILE: report },
+    });
     return withCrash(ok, await readPlaywrightReport(report));
   };
 }

@@ -8,7 +8,17 @@ export const tiers = {
   quick: [['check', 'journey', 'unit']],
   integration: [['servers'], ['browser']],
   system: [['system', 'hosts', 'browser-hosts']],
-  long: [['releases'], ['seeds'], ['kill-rounds'], ['incidents'], ['latent-faults'], ['mutants']],
+  long: [
+    ['long-servers'],
+    ['long-browser'],
+    ['long-system', 'long-hosts'],
+    ['releases'],
+    ['seeds'],
+    ['kill-rounds'],
+    ['incidents'],
+    ['latent-faults'],
+    ['mutants'],
+  ],
 } satisfies Record<string, Plan>;
 
 /** Names for `--only` that reach across the tiers. */

@@ -1,5 +1,6 @@
 /**
- * Runs one tier of tests (CONTRIBUTING.md#test-tiers), and prints a table. The last line is `N passed, N failed`.
+ * Runs one tier of tests (CONTRIBUTING.md#test-tiers), and prints the time of each file and a summary. The last line is
+ * `N passed, N failed`.
  *
  *   npm test -- --only unit,real      only some steps, of any tier
  *   npm test -- --only real pg-hba    only files of that step whose path contains this word
@@ -14,6 +15,7 @@ import { root } from '../paths.ts';
 import { makePostgresTemplate, TEMPLATE_VARIABLE } from '../postgres-template.ts';
 import { installOrExit } from '../setup/install-missing.ts';
 import { waitFor } from '../wait-for.ts';
+import { FILE_TIMES_VARIABLE, formatFileTimes, readFileTimes } from './file-times.ts';
 import { abortOnSignals, formatDuration, formatTable, twoAtATime } from './steps.ts';
 import { makeTestDirectory } from './test-directory.ts';
 import type { TestCounts } from './test-reports.ts';
@@ -58,13 +60,19 @@ async function main(plan: Plan, filters: readonly string[]): Promise<number> {
   };
   const rows = [['step', 'passed', 'failed', 'time', 'what']];
   const total: TestCounts = { passed: 0, failed: 0, complaints: [] };
-  const runStep = async ({ name, title, run }: Omit<Step, 'needs'> & { name: string }, prefix = ''): Promise<void> => {
+  const timeTables: string[] = [];
+  const runStep = async (step: Omit<Step, 'needs'> & { name: string }, prefix = ''): Promise<void> => {
+    const { name, title, run, listedFiles } = step;
     if (signal.aborted) return;
     process.stdout.write(`\n=== ${name}: ${title}\n`);
     const started = performance.now();
     const report = join(root, 'test-results', `${name}.json`);
     await rm(report, { force: true });
-    const { passed, failed, complaints, note } = await run({ report, environment, prefix, filters, signal });
+    const timesLog = join(temporary, `${name}.times`);
+    const variables = { ...environment, [FILE_TIMES_VARIABLE]: timesLog };
+    const { passed, failed, complaints, note } = await run({ report, environment: variables, prefix, filters, signal });
+    const times = readFileTimes(timesLog);
+    if (times.length > 0) timeTables.push(formatFileTimes(name, times, listedFiles));
     rows.push([name, `${passed}`, `${failed}`, formatDuration(performance.now() - started), title]);
     total.passed += passed;
     total.failed += failed;
@@ -87,7 +95,7 @@ async function main(plan: Plan, filters: readonly string[]): Promise<number> {
   }
   if (total.passed === 0 && chosen.some(({ name }) => name !== 'check'))
     total.complaints.push('no test has passed at all');
-  process.stdout.write(`\n${formatTable(rows)}\n\n`);
+  process.stdout.write(`\n${[...timeTables, formatTable(rows)].join('\n\n')}\n\n`);
   for (const line of [...notes, ...total.complaints]) process.stdout.write(`${line}\n`);
   process.stdout.write(`${total.passed} passed, ${total.failed} failed\n`);
   return total.complaints.length === 0 ? 0 : 1;

@@ -1,19 +1,27 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, afterEach, expect, test } from 'vitest';
-import { startPostgres } from '@proxpanel/testbed/postgres-server';
-import { connect } from '../testing/test-database.ts';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { defaultPostgres } from '@proxpanel/testbed/postgres-programs';
+import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
+import { connect, type TestConnections } from '../testing/test-database.ts';
 import { findUnmetNeeds, readCloneNeeds } from './clone-needs.ts';
 import { readRecoverySettings } from './recovery-settings.ts';
 
-const server = await startPostgres();
-const connections = connect(server);
-const pool = connections.cluster;
-const file = join(server.dataDirectory, 'postgresql.conf');
-const original = await readFile(file, 'utf8');
-const [newer] = await server.query("SELECT WHERE current_setting('server_version_num')::int >= 160000");
-const [syncsSlots] = await server.query("SELECT FROM pg_settings WHERE name = 'sync_replication_slots'");
+const major = Number(defaultPostgres().version);
+let server: PostgresServer;
+let connections: TestConnections;
+let pool: TestConnections['cluster'];
+let file: string;
+let original: string;
 const write = (lines: string): Promise<void> => writeFile(file, `${original}\n${lines}\n`);
+
+beforeAll(async () => {
+  server = await startPostgres();
+  connections = connect(server);
+  pool = connections.cluster;
+  file = join(server.dataDirectory, 'postgresql.conf');
+  original = await readFile(file, 'utf8');
+});
 
 afterEach(async () => {
   await write('');
@@ -34,12 +42,12 @@ test.each([
   ['recovery_target_timeline = 7', 'breaks'],
   ["recovery_min_apply_delay = '0.5h'", 'breaks'],
   ['hot_standby = No', 'breaks'],
-  ...(syncsSlots === undefined ? [] : [['sync_replication_slots = on', 'breaks']]),
-  ...(newer === undefined ? [['promote_trigger_file = trigger', 'breaks']] : []),
+  ...(major < 17 ? [] : [['sync_replication_slots = on', 'breaks']]),
+  ...(major < 16 ? [['promote_trigger_file = trigger', 'breaks']] : []),
   ["restore_command = 'removed-tool --password=secret %f %p'", 'broken_command'],
   ['recovery_end_command = \'"/opt/old tools/end" %r\'', 'broken_command'],
   ["archive_cleanup_command = './PG_VERSION'", 'broken_command'],
-  ["restore_command = 'cp %x %p'", newer === undefined ? 'runs' : 'broken_command'],
+  ["restore_command = 'cp %x %p'", major < 16 ? 'runs' : 'broken_command'],
   ["restore_command = 'cp /archive/%f %p'", 'runs'],
   ["restore_command = 'if true; then KEY=100%% cp %f %p; fi'", 'runs'],
 ])('%s is found before it is active', async (line, effect) => {
