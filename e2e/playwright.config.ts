@@ -7,7 +7,8 @@ export default defineConfig({
   projects: [
     { name: 'journey', testMatch: 'journey.e2e.ts' },
     { name: 'browser', testMatch: '*.e2e.ts', testIgnore: ['journey.e2e.ts', '*.hosts.e2e.ts', '*.long.e2e.ts'] },
-    { name: 'hosts', testMatch: '*.hosts.e2e.ts' },
+    // A browser drops its requests when another test adds a network interface.
+    { name: 'hosts', testMatch: '*.hosts.e2e.ts', workers: 1 },
     { name: 'long', testMatch: '*.long.e2e.ts' },
   ].map((project) => ({ ...project, outputDir: `./test-results/${project.name}` })),
   // At most two clusters run at once. The tests of a file share their servers.

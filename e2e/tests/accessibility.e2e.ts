@@ -6,7 +6,7 @@ import { joinServers } from '@proxpanel/testbed/join-servers';
 import { expect, test, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { configureAsMain, expectStreaming, fillJoinForm, testConnection } from './steps/cluster-page.ts';
-import { addressesOn, expectFaultless, languages } from './steps/every-page.ts';
+import { addressesOn, ARABIC, ENGLISH, expectFaultless } from './steps/every-page.ts';
 import { fillPanel } from './steps/full-panel.ts';
 import { goToClusterPage, openClusterTab, openPanel, sendSignIn } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
@@ -19,8 +19,10 @@ test.beforeAll(async () => {
   await fillPanel(testbed().server('main'));
 });
 
-for (const each of languages) {
-  test(`every page in the language ${each.language}, in the ${each.theme} theme`, async ({ browser }) => {
+for (const each of [ENGLISH, ARABIC]) {
+  // The Arabic pages get every check of the English ones, and more.
+  const tag = each === ENGLISH ? '@long' : [];
+  test(`every page in the language ${each.language}, in the ${each.theme} theme`, { tag }, async ({ browser }) => {
     // axe needs some seconds for each of the pages on a busy machine.
     test.setTimeout(720_000);
     for (const place of ['main', 'secondary', 'alone'] as const) {

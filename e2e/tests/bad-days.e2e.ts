@@ -1,17 +1,10 @@
 /**
- * Tests what the page shows after wrong input and when a server is lost. Also tests the three ways to leave a cluster
+ * Tests what the page shows after wrong input and when a server is lost. Also tests removing a server and disbanding
  * (docs/joining.md#leaving).
  */
-import { configureMain, joinSecondary, renewClusterSecret, type ConfiguredMain } from '@proxpanel/testbed/join-servers';
-import { expect, test, type Locator, type Page } from 'playwright/test';
-import {
-  expectEvent,
-  fillJoinForm,
-  leaveCluster,
-  saveSecret,
-  serverCard,
-  testConnection,
-} from './steps/cluster-page.ts';
+import { configureMain, joinSecondary, type ConfiguredMain } from '@proxpanel/testbed/join-servers';
+import { expect, test, type Locator } from 'playwright/test';
+import { expectEvent, fillJoinForm, saveSecret, serverCard, testConnection } from './steps/cluster-page.ts';
 import { addSubscriber, goToCluster, goToClusterPage, goToSubscribers, openClusterTab } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
@@ -96,28 +89,8 @@ test('the panel itself stops: the page keeps what it shows and says how old that
   await expect(serverCard(page, SECOND)).toContainText('Read-only', { timeout: 60_000 });
 });
 
-test('"Leave Cluster" asks what becomes of the database, tells main and leaves a standalone server', async ({
-  browser,
-}) => {
-  const [page, mainPage] = await openBoth('second');
-  await leaveCluster(page);
-  await expect(serverCard(mainPage, SECOND)).toBeHidden({ timeout: 60_000 });
-  await expectEvent(mainPage, 'Node left');
-  await addSubscriber(page, 'on-its-own');
-
-  async function openBoth(name: string): Promise<[Page, Page]> {
-    return [
-      await openClusterTab(browser, testbed().server(name)),
-      await openClusterTab(browser, testbed().server('main')),
-    ];
-  }
-});
-
 test('"×" removes a server after asking, shows the new secret, and the removed server says so', async ({ browser }) => {
   const [main, second] = [testbed().server('main'), testbed().server('second')];
-  // In the test before this one, a server left the cluster. That made the old secret invalid.
-  configured = { ...configured, clusterSecret: await renewClusterSecret(main) };
-  await joinSecondary(main, second, configured.clusterSecret, SECOND);
   const page = await openClusterTab(browser, main);
   const removedPage = await openClusterTab(browser, second);
   await goToClusterPage(page, 'Configure');

@@ -138,15 +138,8 @@ const PAGES: readonly [address: string, shown: (page: Page) => Locator][] = [
   ['/settings/license', (page) => page.getByRole('list', { name: 'Versions' })],
 ];
 
-test('every page of the panel, wide and narrow, against axe’s rules', async ({ browser }) => {
-  // axe needs several seconds for each of the pages on a busy machine.
-  test.setTimeout(720_000);
+test('every page fits a phone, and empty lists, the menu and a form pass axe', async ({ browser }) => {
   const page = await openSignedIn(browser, 'main', '/dashboard');
-  for (const [address, shown] of PAGES) {
-    await page.goto(address);
-    await expect(shown(page)).toBeVisible();
-    await expectAccessible(page, address);
-  }
   await page.setViewportSize({ width: 390, height: 800 });
   for (const [address, shown] of PAGES) {
     await page.goto(address);
@@ -154,6 +147,8 @@ test('every page of the panel, wide and narrow, against axe’s rules', async ({
     // The page must not scroll sideways. Only a table may do that, inside its own frame.
     const isWider = 'document.documentElement.scrollWidth > document.documentElement.clientWidth';
     expect(await page.evaluate(isWider), address).toBe(false);
+    // accessibility.e2e.ts checks every page, but has no empty list.
+    if (['/resellers', '/invoices'].includes(address)) await expectAccessible(page, address);
   }
   await page.getByRole('button', { name: 'Menu' }).click();
   await expectAccessible(page, 'the menu of a narrow page');

@@ -7,7 +7,7 @@ import { waitUntilDrawn } from '../drawn-page.ts';
 import { countInOnePoll, countInOneShift, reloadWatched, repeatReplies } from '../open-page.ts';
 import { expectAccessible } from './steps/accessible.ts';
 import { expectStreaming } from './steps/cluster-page.ts';
-import { expectFaultless, languages } from './steps/every-page.ts';
+import { ARABIC, expectFaultless } from './steps/every-page.ts';
 import { openClusterTab } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
@@ -63,31 +63,35 @@ test('nothing scrolls sideways at 320 px, nor at a zoom of 200 %', async ({ brow
   }
 });
 
-test('a page that stays open does not move, and renders little while nothing happens', async ({ browser }) => {
-  const page = await openClusterTab(browser, testbed().server('main'));
-  // A server that has just joined is not protected yet, so its page still changes.
-  await expectStreaming(page, STANDBY);
-  await expect(verdictOf(page)).toContainText('Protected');
-  await reloadWatched(page);
-  await waitUntilDrawn(page);
-  const polls: Awaited<ReturnType<typeof countInOnePoll>>[] = [];
-  for (let poll = 0; poll < 100; poll += 1) polls.push(await countInOnePoll(page));
-  // Not quite 0: an age that goes on, such as "9 s ago", moves the words beside it by some pixels.
-  const farthest = polls.reduce((one, other) => (other.shifted > one.shifted ? other : one));
-  expect(farthest.shifted.toFixed(3), farthest.moved.join('\n')).toBe('0.000');
-  // A poll lets 5 s pass. Its replies render only what they change, and the ages go on without React.
-  const rendered = polls.map((poll) => poll.rendered);
-  const most = rendered.toSorted((one, other) => one - other);
-  // Real figures change, such as the CPU's load. The slower the machine is, the more polls have such a change.
-  expect(most[24], rendered.join(' ')).toBeLessThan(10);
-  expect(most[99], 'the counter sees renders').toBeGreaterThan(0);
-  // If no figure changes, no poll may render more. Within the first 12 polls, the page has asked for each reply once.
-  await repeatReplies(page);
-  const repeated: number[] = [];
-  for (let poll = 0; poll < 36; poll += 1) repeated.push((await countInOnePoll(page)).rendered);
-  expect(Math.max(...repeated.slice(13)), repeated.join(' ')).toBeLessThan(10);
-  expect((await countInOneShift(page)).shifted, 'the counter sees a shift').toBeGreaterThan(0.01);
-});
+test(
+  'a page that stays open does not move, and renders little while nothing happens',
+  { tag: '@long' },
+  async ({ browser }) => {
+    const page = await openClusterTab(browser, testbed().server('main'));
+    // A server that has just joined is not protected yet, so its page still changes.
+    await expectStreaming(page, STANDBY);
+    await expect(verdictOf(page)).toContainText('Protected');
+    await reloadWatched(page);
+    await waitUntilDrawn(page);
+    const polls: Awaited<ReturnType<typeof countInOnePoll>>[] = [];
+    for (let poll = 0; poll < 100; poll += 1) polls.push(await countInOnePoll(page));
+    // Not quite 0: an age that goes on, such as "9 s ago", moves the words beside it by some pixels.
+    const farthest = polls.reduce((one, other) => (other.shifted > one.shifted ? other : one));
+    expect(farthest.shifted.toFixed(3), farthest.moved.join('\n')).toBe('0.000');
+    // A poll lets 5 s pass. Its replies render only what they change, and the ages go on without React.
+    const rendered = polls.map((poll) => poll.rendered);
+    const most = rendered.toSorted((one, other) => one - other);
+    // Real figures change, such as the CPU's load. The slower the machine is, the more polls have such a change.
+    expect(most[24], rendered.join(' ')).toBeLessThan(10);
+    expect(most[99], 'the counter sees renders').toBeGreaterThan(0);
+    // If no figure changes, no poll may render more. Within the first 12 polls, the page has asked for each reply once.
+    await repeatReplies(page);
+    const repeated: number[] = [];
+    for (let poll = 0; poll < 36; poll += 1) repeated.push((await countInOnePoll(page)).rendered);
+    expect(Math.max(...repeated.slice(13)), repeated.join(' ')).toBeLessThan(10);
+    expect((await countInOneShift(page)).shifted, 'the counter sees a shift').toBeGreaterThan(0.01);
+  },
+);
 
 test('a WAL receiver that hangs is said on top of both pages, and that it is over', async ({ browser }) => {
   const [main, secondary] = [testbed().server('main'), testbed().server('secondary')];
@@ -131,7 +135,7 @@ test('main is dead: the verdict and both acts stand in the first screen, wide an
   await expectAccessible(page, 'main lost');
 });
 
-test('after the failover: its report and its checklist, in both languages', async ({ browser }) => {
+test('after the failover: its report and its checklist, in Arabic', async ({ browser }) => {
   const secondary = testbed().server('secondary');
   const page = await openClusterTab(browser, secondary);
   await page.getByRole('button', { name: 'Promote to Main' }).click();
@@ -144,7 +148,7 @@ test('after the failover: its report and its checklist, in both languages', asyn
   await expect(page.getByRole('dialog')).toBeVisible();
   const list = new URL(page.url()).pathname.replace('/leave-out', '');
   const addresses = [change, list, `${list}/leave-out?line=tell`];
-  for (const each of languages) await expectFaultless(browser, secondary, addresses, each);
+  await expectFaultless(browser, secondary, addresses, ARABIC);
 });
 
 function verdictOf(page: Page): Locator {

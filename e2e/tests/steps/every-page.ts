@@ -7,10 +7,13 @@ import { signInAsAdmin } from '../../sign-in.ts';
 import { expectAccessible } from './accessible.ts';
 import { expectArabic } from './arabic-page.ts';
 
-export const languages = [
-  { language: 'en', theme: 'light' },
-  { language: 'ar', theme: 'dark' },
-] as const;
+interface Appearance {
+  language: 'en' | 'ar';
+  theme: 'light' | 'dark';
+}
+
+export const ENGLISH: Appearance = { language: 'en', theme: 'light' };
+export const ARABIC: Appearance = { language: 'ar', theme: 'dark' };
 
 type Path = (typeof pagePaths)[number];
 type Place = 'main' | 'secondary' | 'alone';
@@ -46,7 +49,7 @@ export async function expectFaultless(
   browser: Browser,
   server: TestServer,
   addresses: readonly string[],
-  { language, theme }: (typeof languages)[number],
+  { language, theme }: Appearance,
 ): Promise<void> {
   const context = await browser.newContext({ baseURL: server.url });
   await context.addInitScript({ content: `localStorage.setItem('proxpanel.language', '${language}')` });

@@ -210,6 +210,7 @@ async function returnAndLeave({ main: mainPage, secondary: page }: Pages, server
   await expectStreaming(page, SECONDARY);
   await leaveCluster(page);
   await expect(serverCard(mainPage, SECONDARY)).toBeHidden({ timeout: 60_000 });
+  await expectEvent(mainPage, 'Node left');
   await addSubscriber(page, 'on-its-own');
   await findSubscriber(page, 'bilal');
 }

@@ -82,7 +82,7 @@ export const steps = {
     run: vitest(['hosts'], { tagFilter: '!long', within: OWN_NETWORK }),
   },
   'browser-hosts': {
-    title: 'the journey in network namespaces',
+    title: 'the page in network namespaces',
     needs: ['servers', 'browser', 'namespaces'],
     needsRoot: true,
     run: playwright('hosts', { within: OWN_NETWORK }),
