@@ -77,22 +77,30 @@ test('main warns, gives up the slot and keeps sync; the secondary returns by a c
   await mainPanel.expectOk(mainPanel.patch('/api/cluster/settings', { durability: 'async' }));
 }, 240_000);
 
-test('a secondary that was promoted meanwhile lists its own rows before the clone', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  const panel = panelOf(pair, secondary);
-  await secondary.kill();
-  await fillUntilReleased();
-  await addSubscriber(panelOf(pair, main), 'while-away');
-  await secondary.postgres.start();
-  await secondary.postgres.query('SELECT pg_promote()');
-  await secondary.postgres.query("SET synchronous_commit = local; UPDATE subscribers SET username = 'only-here'");
-  await secondary.start();
-  await waitForStatus(panel, 'the divergence', ({ divergence }) => divergence !== null);
-  await rejoin('after-the-repair');
-  expect(await panel.expectOk(panel.get('/api/cluster/lost-rows'))).toMatchObject({
-    lists: [
-      { tables: expect.arrayContaining([expect.objectContaining({ name: 'subscribers', changed: 1 })]) as unknown },
-    ],
-  });
-  expect(main.postgres.readLog()).not.toContain('No space left');
-}, 240_000);
+test(
+  'a secondary that was promoted meanwhile lists its own rows before the clone',
+  { tags: 'long', timeout: 240_000 },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    const panel = panelOf(pair, secondary);
+    await addSubscriber(panelOf(pair, main), 'on-both');
+    await expect.poll(() => subscribersOf(secondary)).toContain('on-both');
+    await secondary.kill();
+    await fillUntilReleased();
+    await addSubscriber(panelOf(pair, main), 'while-away');
+    await secondary.postgres.start();
+    await secondary.postgres.query('SELECT pg_promote()');
+    await secondary.postgres.query(
+      "SET synchronous_commit = local; UPDATE subscribers SET username = 'only-here' WHERE username = 'on-both'",
+    );
+    await secondary.start();
+    await waitForStatus(panel, 'the divergence', ({ divergence }) => divergence !== null);
+    await rejoin('after-the-repair');
+    expect(await panel.expectOk(panel.get('/api/cluster/lost-rows'))).toMatchObject({
+      lists: [
+        { tables: expect.arrayContaining([expect.objectContaining({ name: 'subscribers', changed: 1 })]) as unknown },
+      ],
+    });
+    expect(main.postgres.readLog()).not.toContain('No space left');
+  },
+);

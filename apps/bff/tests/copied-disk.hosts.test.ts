@@ -98,48 +98,60 @@ test('a copy that is started beside main leaves the cluster, also one whose data
   });
 }, 120_000);
 
-test("one that is started while main's panel is away gives main's role to nobody, and leaves when that is back", async () => {
-  await whileMainGoesOn(async () => {
-    const copy = await copyMachine('early');
-    await main.bff.stop();
-    await start(copy);
-    // The copy lacks the WAL that main wrote after the copy was made. To the secondary it looks like a main that has lost
-    // WAL.
-    await waitFor(() => copy.bff.readLog(), {
-      describe: 'the secondary to refuse to take over',
-      until: (log) => log.includes("Main's PostgreSQL takes writes."),
+test(
+  "one that is started while main's panel is away gives main's role to nobody, and leaves when that is back",
+  { tags: 'long', timeout: 120_000 },
+  async () => {
+    await whileMainGoesOn(async () => {
+      const copy = await copyMachine('early');
+      await main.bff.stop();
+      await start(copy);
+      // The copy lacks the WAL that main wrote after the copy was made. To the secondary it looks like a main that has lost
+      // WAL.
+      await waitFor(() => copy.bff.readLog(), {
+        describe: 'the secondary to refuse to take over',
+        until: (log) => log.includes("Main's PostgreSQL takes writes."),
+      });
+      await main.bff.start();
+      await expectToHaveLeft(copy);
     });
-    await main.bff.start();
-    await expectToHaveLeft(copy);
-  });
-}, 120_000);
+  },
+);
 
-test('one in another network, made writable, that reaches the arbiter leaves the lease to main', async () => {
-  for (const { bff } of [main, secondary]) await bff.restart(arbiter.environment);
-  // The first lease brings a new term, and main takes writes before it has that lease.
-  await waitFor(() => readNodeFile(main).membership?.lease, { describe: 'main to have taken its lease' });
-  await whileMainGoesOn(async () => {
-    const copy = await copyMachine('far', { ...arbiter.environment, LEASE_TTL_MS: '6000' });
-    await rm(join(copy.postgres.dataDirectory, 'standby.signal'));
-    for (const server of [main, secondary]) await pair.testbed.cutLink(copy, server);
-    await start(copy);
-    await waitFor(() => copy.postgres.isInRecovery().catch(() => false), { describe: 'the copy to shut its writes' });
-    expect(copy.bff.readLog()).not.toMatch(/Nothing speaks against writes/);
-    // The copy still cannot reach main, so it learns from the secondary that it is a copy.
-    await pair.testbed.healLink(copy, secondary);
-    await expectToHaveLeft(copy);
-  });
-}, 120_000);
+test(
+  'one in another network, made writable, that reaches the arbiter leaves the lease to main',
+  { tags: 'long', timeout: 120_000 },
+  async () => {
+    for (const { bff } of [main, secondary]) await bff.restart(arbiter.environment);
+    // The first lease brings a new term, and main takes writes before it has that lease.
+    await waitFor(() => readNodeFile(main).membership?.lease, { describe: 'main to have taken its lease' });
+    await whileMainGoesOn(async () => {
+      const copy = await copyMachine('far', { ...arbiter.environment, LEASE_TTL_MS: '6000' });
+      await rm(join(copy.postgres.dataDirectory, 'standby.signal'));
+      for (const server of [main, secondary]) await pair.testbed.cutLink(copy, server);
+      await start(copy);
+      await waitFor(() => copy.postgres.isInRecovery().catch(() => false), { describe: 'the copy to shut its writes' });
+      expect(copy.bff.readLog()).not.toMatch(/Nothing speaks against writes/);
+      // The copy still cannot reach main, so it learns from the secondary that it is a copy.
+      await pair.testbed.healLink(copy, secondary);
+      await expectToHaveLeft(copy);
+    });
+  },
+);
 
-test('an image that is started instead of main, at its address, is a member', async () => {
-  await waitUntilSettled(pair);
-  await main.bff.stop();
-  await main.postgres.stop();
-  const restored = await copyMachine('restored', arbiter.environment);
-  await pair.testbed.cutHost(main);
-  await restored.run(['ip', 'address', 'add', `${main.address}/25`, 'dev', 'eth0']);
-  await secondary.run(['ip', 'neighbour', 'flush', 'dev', 'eth0']);
-  await start(restored);
-  const panels = [restored, secondary].map(async (server) => [server, await server.panel().signIn()] as const);
-  await waitUntilSettled({ ...pair, one: restored, other: secondary, panels: new Map(await Promise.all(panels)) });
-}, 120_000);
+test(
+  'an image that is started instead of main, at its address, is a member',
+  { tags: 'long', timeout: 120_000 },
+  async () => {
+    await waitUntilSettled(pair);
+    await main.bff.stop();
+    await main.postgres.stop();
+    const restored = await copyMachine('restored', arbiter.environment);
+    await pair.testbed.cutHost(main);
+    await restored.run(['ip', 'address', 'add', `${main.address}/25`, 'dev', 'eth0']);
+    await secondary.run(['ip', 'neighbour', 'flush', 'dev', 'eth0']);
+    await start(restored);
+    const panels = [restored, secondary].map(async (server) => [server, await server.panel().signIn()] as const);
+    await waitUntilSettled({ ...pair, one: restored, other: secondary, panels: new Map(await Promise.all(panels)) });
+  },
+);

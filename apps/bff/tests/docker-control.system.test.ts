@@ -28,15 +28,19 @@ afterAll(async () => {
   await pair.testbed.dispose();
 });
 
-test('safety.md#limits: a container that its archiver keeps from stopping is ended, and its PostgreSQL follows', async () => {
-  const { phases } = await changeWithHungArchiver(pair);
-  expect(phases.find(({ name }) => name === 'shut_database')?.detail).toContain('has not ended within 20 s');
-  // And back again, so that each of the two is stopped and started by docker.
-  const { main, secondary } = await waitUntilSettled(pair);
-  const back = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
-  expect(back.state, JSON.stringify(back)).toBe('completed');
-  expect((await waitUntilSettled(pair)).main).toBe(secondary);
-});
+test(
+  'safety.md#limits: a container that its archiver keeps from stopping is ended, and its PostgreSQL follows',
+  { tags: 'long' },
+  async () => {
+    const { phases } = await changeWithHungArchiver(pair);
+    expect(phases.find(({ name }) => name === 'shut_database')?.detail).toContain('has not ended within 20 s');
+    // And back again, so that each of the two is stopped and started by docker.
+    const { main, secondary } = await waitUntilSettled(pair);
+    const back = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
+    expect(back.state, JSON.stringify(back)).toBe('completed');
+    expect((await waitUntilSettled(pair)).main).toBe(secondary);
+  },
+);
 
 test('a stopped main gets its missing standby.signal and starts read-only; an existing file is kept', async () => {
   const { postgres } = (await waitUntilSettled(pair)).main;

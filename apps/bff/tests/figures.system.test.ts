@@ -94,33 +94,37 @@ function burnCpu(): ChildProcess[] {
   );
 }
 
-test('the CPU figure is the machine’s own, and rises to all of it while programs burn it', async () => {
-  // Other programs change the load of this machine. Compare again until both figures come from about the same moment.
-  const idle = await waitFor(
-    async () => {
-      const real = await cpuPercentByKernel();
-      const shown = (await readStatus(mainPanel)).resources.cpu_percent ?? Number.NaN;
-      return { real, shown };
-    },
-    { describe: 'the figure of the kernel', until: ({ real, shown }) => Math.abs(real - shown) < 8 },
-  );
-  const burners = burnCpu();
-  try {
-    const busy = await waitForStatus(
-      mainPanel,
-      'the CPU figure to reach all of it',
-      ({ resources }) => (resources.cpu_percent ?? 0) >= 95,
+test(
+  'the CPU figure is the machine’s own, and rises to all of it while programs burn it',
+  { tags: 'long' },
+  async () => {
+    // Other programs change the load of this machine. Compare again until both figures come from about the same moment.
+    const idle = await waitFor(
+      async () => {
+        const real = await cpuPercentByKernel();
+        const shown = (await readStatus(mainPanel)).resources.cpu_percent ?? Number.NaN;
+        return { real, shown };
+      },
+      { describe: 'the figure of the kernel', until: ({ real, shown }) => Math.abs(real - shown) < 8 },
     );
-    expect(busy.resources.cpu_percent).toBeGreaterThanOrEqual(Math.min(95, idle.shown));
-    // The secondary measures its own CPU, and main learns the figure from a heartbeat.
-    await waitFor(() => rowOf(ids.secondary), {
-      describe: 'the heartbeat to carry it',
-      until: ({ cpu_percent: percent }) => percent >= 95,
-    });
-  } finally {
-    for (const burner of burners) burner.kill('SIGKILL');
-  }
-});
+    const burners = burnCpu();
+    try {
+      const busy = await waitForStatus(
+        mainPanel,
+        'the CPU figure to reach all of it',
+        ({ resources }) => (resources.cpu_percent ?? 0) >= 95,
+      );
+      expect(busy.resources.cpu_percent).toBeGreaterThanOrEqual(Math.min(95, idle.shown));
+      // The secondary measures its own CPU, and main learns the figure from a heartbeat.
+      await waitFor(() => rowOf(ids.secondary), {
+        describe: 'the heartbeat to carry it',
+        until: ({ cpu_percent: percent }) => percent >= 95,
+      });
+    } finally {
+      for (const burner of burners) burner.kill('SIGKILL');
+    }
+  },
+);
 
 test('the memory figure is what the kernel calls unavailable', async () => {
   await waitFor(

@@ -69,7 +69,7 @@ test("main's only disk hangs, with an arbiter", { timeout: 300_000 }, async () =
   await expectRecovery(panels);
 });
 
-test("the disk of an idle main's WAL hangs, without an arbiter", { timeout: 300_000 }, async () => {
+test("the disk of an idle main's WAL hangs, without an arbiter", { tags: 'long', timeout: 300_000 }, async () => {
   const { disk, main, panels } = await makeCluster('wal', false);
   const wal = join(main.postgres.dataDirectory, 'pg_wal');
   await Promise.all([main.bff.stop(), main.postgres.stop()]);

@@ -164,25 +164,32 @@ test('a planned change: every balancer goes to the new main, and no write that w
   await expectAllIn(secondary, writers.added);
 });
 
-test('main is killed: the balancers find the one that takes over, and the old one is not taken in when it returns', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  const from = await logLength(haproxy);
-  const sinceMs = checks.checks.at(-1)?.endedMs ?? 0;
-  await killQuietly(main, secondary);
-  await expectTakenIn(secondary, from);
-  // Main is dead, so only the server that took over can answer with a 201. From now on no row may be lost.
-  const writers = await startAdding('killed');
-  try {
-    await untilBothAdd(writers.added);
-    await main.start();
-    await waitUntilSettled(pair);
-    await untilBothAdd(writers.added);
-    const seen = checks.checks.length;
-    await waitFor(() => checks.checks.length - seen, { describe: 'a few more checks', until: (count) => count >= 10 });
-  } finally {
-    await writers.stop();
-  }
-  await expectTakenIn(secondary, from);
-  await expectHandedOver(main, secondary, sinceMs);
-  await expectAllIn(secondary, writers.added);
-});
+test(
+  'main is killed: the balancers find the one that takes over, and the old one is not taken in when it returns',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    const from = await logLength(haproxy);
+    const sinceMs = checks.checks.at(-1)?.endedMs ?? 0;
+    await killQuietly(main, secondary);
+    await expectTakenIn(secondary, from);
+    // Main is dead, so only the server that took over can answer with a 201. From now on no row may be lost.
+    const writers = await startAdding('killed');
+    try {
+      await untilBothAdd(writers.added);
+      await main.start();
+      await waitUntilSettled(pair);
+      await untilBothAdd(writers.added);
+      const seen = checks.checks.length;
+      await waitFor(() => checks.checks.length - seen, {
+        describe: 'a few more checks',
+        until: (count) => count >= 10,
+      });
+    } finally {
+      await writers.stop();
+    }
+    await expectTakenIn(secondary, from);
+    await expectHandedOver(main, secondary, sinceMs);
+    await expectAllIn(secondary, writers.added);
+  },
+);

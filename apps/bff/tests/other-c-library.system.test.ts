@@ -1,4 +1,8 @@
-/** Tests a secondary whose C library really sorts text otherwise (docs/joining.md#how-text-is-sorted). */
+/**
+ * Tests a secondary whose C library really sorts text otherwise (docs/joining.md#how-text-is-sorted).
+ *
+ * @module-tag long
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { restartWithCLibrary, VERSIONED_LOCALE } from '@proxpanel/testbed/other-c-library';

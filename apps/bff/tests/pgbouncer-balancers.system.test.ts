@@ -1,4 +1,8 @@
-/** Tests programs that use the database through PgBouncer, while main changes (docs/load-balancers.md#pgbouncer). */
+/**
+ * Tests programs that use the database through PgBouncer, while main changes (docs/load-balancers.md#pgbouncer).
+ *
+ * @module-tag long
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';

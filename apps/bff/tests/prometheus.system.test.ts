@@ -96,7 +96,7 @@ test('a scrape needs a token or a session, and no typed path becomes a label', a
   expect(text).not.toContain('mistyped');
 });
 
-test('a switchover shows in the metrics, and fires no alert', async () => {
+test('a switchover shows in the metrics, and fires no alert', { tags: 'long', timeout: 180_000 }, async () => {
   await waitForOperation(pair, pair.one, await askToSwitch(pair, pair.other));
   await waitUntilSettled(pair);
   await waitForSeries(`proxpanel_switchovers_total{${on(pair.other)}} == 1`);
@@ -105,9 +105,9 @@ test('a switchover shows in the metrics, and fires no alert', async () => {
   await waitForSeries('absent(ALERTS{severity="critical"})');
   expect(await query('sum(proxpanel_switchovers_total + proxpanel_failovers_total) == 1')).toHaveLength(1);
   expect(await query('count_over_time(ALERTS{alertstate="firing"}[1h])')).toEqual([]);
-}, 180_000);
+});
 
-test('each query of the dashboard has data, except for the parts that this pair lacks', async () => {
+test('each query of the dashboard has data, except for the parts that this pair lacks', { tags: 'long' }, async () => {
   const { panels } = JSON.parse(readFileSync(join(ROOT, 'ops/grafana/cluster.json'), 'utf8')) as {
     panels: { targets: { expr: string }[] }[];
   };
@@ -118,25 +118,29 @@ test('each query of the dashboard has data, except for the parts that this pair 
   }
 });
 
-test('while PostgreSQL hangs, scrapes go on and an alert fires; then it clears', async () => {
-  const main = pair.other;
-  const alert = `ALERTS{alertname="ProxPanelCritical", alertstate="firing", ${on(main)}}`;
-  const backends = await main.postgres.query<{ pid: number }>('SELECT pid FROM pg_stat_activity');
-  const postmaster = Number.parseInt(readFileSync(join(main.postgres.dataDirectory, 'postmaster.pid'), 'utf8'));
-  const processes = [postmaster, ...backends.map(({ pid }) => pid)].flatMap((pid) => readProcess(pid) ?? []);
-  try {
-    for (const each of processes) signalProcess(each, 'SIGSTOP');
-    await waitForSeries(alert);
-    const text = await scrape(main);
-    expect(text).toContain('\nproxpanel_writable 0\n');
-    expect(text).not.toMatch(/^proxpanel_(replication_lag|slot)_/m);
-  } finally {
-    for (const each of processes) signalProcess(each, 'SIGCONT');
-  }
-  await waitForSeries(`absent(${alert}) and on () proxpanel_writable{${on(main)}} == 1`);
-}, 180_000);
+test(
+  'while PostgreSQL hangs, scrapes go on and an alert fires; then it clears',
+  { tags: 'long', timeout: 180_000 },
+  async () => {
+    const main = pair.other;
+    const alert = `ALERTS{alertname="ProxPanelCritical", alertstate="firing", ${on(main)}}`;
+    const backends = await main.postgres.query<{ pid: number }>('SELECT pid FROM pg_stat_activity');
+    const postmaster = Number.parseInt(readFileSync(join(main.postgres.dataDirectory, 'postmaster.pid'), 'utf8'));
+    const processes = [postmaster, ...backends.map(({ pid }) => pid)].flatMap((pid) => readProcess(pid) ?? []);
+    try {
+      for (const each of processes) signalProcess(each, 'SIGSTOP');
+      await waitForSeries(alert);
+      const text = await scrape(main);
+      expect(text).toContain('\nproxpanel_writable 0\n');
+      expect(text).not.toMatch(/^proxpanel_(replication_lag|slot)_/m);
+    } finally {
+      for (const each of processes) signalProcess(each, 'SIGCONT');
+    }
+    await waitForSeries(`absent(${alert}) and on () proxpanel_writable{${on(main)}} == 1`);
+  },
+);
 
-test('a failover fires its alert, and has a write gap', async () => {
+test('a failover fires its alert, and has a write gap', { tags: 'long', timeout: 180_000 }, async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   const panel = panelOf(pair, secondary);
   await main.kill();
@@ -151,4 +155,4 @@ test('a failover fires its alert, and has a write gap', async () => {
   await panel.expectOk(panel.post('/api/cluster/promote', { mode: 'emergency', confirm: 'DC1 Primary' }));
   await waitForSeries(`ALERTS{alertname="ProxPanelFailover", alertstate="firing", ${on(secondary)}}`);
   expect(await query(`proxpanel_last_write_gap_seconds{${on(secondary)}} > 0`)).toHaveLength(1);
-}, 180_000);
+});

@@ -50,42 +50,50 @@ test('safety.md#fail-safe: a main that was told by hand to follow another server
   expect(await main.postgres.query('SHOW primary_conninfo')).toEqual([{ primary_conninfo: '' }]);
 });
 
-test('the slot of a backup tool that a switchover leaves behind is named on both pages, and can be dropped', async () => {
-  const { main: old, secondary: next } = await waitUntilSettled(pair);
-  await old.postgres.query("SELECT pg_create_physical_replication_slot('barman', true)");
-  const name = (await readStatus(panelOf(pair, next))).server.display_name ?? '';
-  expect(await cli(old, 'promote', '--yes', '--confirm', name)).toMatchObject({ exitCode: 0 });
-  expect((await waitUntilSettled(pair)).main.name).toBe(next.name);
-  const commands: unknown[] = [];
-  for (const server of [old, next]) {
-    const { notices } = await waitForStatus(panelOf(pair, server), 'the slot to be named', (status) =>
-      status.notices.some(({ sentence }) => /slot barman .* keeps \d.* does not move with main/.test(sentence)),
+test(
+  'the slot of a backup tool that a switchover leaves behind is named on both pages, and can be dropped',
+  { tags: 'long' },
+  async () => {
+    const { main: old, secondary: next } = await waitUntilSettled(pair);
+    await old.postgres.query("SELECT pg_create_physical_replication_slot('barman', true)");
+    const name = (await readStatus(panelOf(pair, next))).server.display_name ?? '';
+    expect(await cli(old, 'promote', '--yes', '--confirm', name)).toMatchObject({ exitCode: 0 });
+    expect((await waitUntilSettled(pair)).main.name).toBe(next.name);
+    const commands: unknown[] = [];
+    for (const server of [old, next]) {
+      const { notices } = await waitForStatus(panelOf(pair, server), 'the slot to be named', (status) =>
+        status.notices.some(({ sentence }) => /slot barman .* keeps \d.* does not move with main/.test(sentence)),
+      );
+      commands.push(...notices.filter(({ code }) => code === 'foreign_slot').map(({ command }) => command));
+    }
+    expect(commands).toEqual([commands[0], commands[0]]);
+    expect((await cli(old, 'doctor')).stdout).toMatch(/^WARNING slots +Nobody reads "barman"/m);
+    expect(await paste(old, String(commands[0]))).toMatchObject({ exitCode: 0 });
+    await waitForStatus(panelOf(pair, next), 'the notice to go', (status) =>
+      status.notices.every(({ code }) => code !== 'foreign_slot'),
     );
-    commands.push(...notices.filter(({ code }) => code === 'foreign_slot').map(({ command }) => command));
-  }
-  expect(commands).toEqual([commands[0], commands[0]]);
-  expect((await cli(old, 'doctor')).stdout).toMatch(/^WARNING slots +Nobody reads "barman"/m);
-  expect(await paste(old, String(commands[0]))).toMatchObject({ exitCode: 0 });
-  await waitForStatus(panelOf(pair, next), 'the notice to go', (status) =>
-    status.notices.every(({ code }) => code !== 'foreign_slot'),
-  );
-});
+  },
+);
 
-test('a secondary that was started with PGPASSWORD says so on both pages, and the offered restart fixes it', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  const { restart_postgres: restart } = (await readStatus(panelOf(pair, secondary))).server.commands;
-  const ofRoot = { PGPASSWORD: 'password-of-root' };
-  const byHand = restart.replace('env -i ', 'env ');
-  expect(await paste(secondary, byHand, ofRoot)).toMatchObject({ exitCode: 0 });
-  for (const server of [secondary, main]) {
-    const status = await waitForStatus(panelOf(pair, server), 'the error of the receiver', ({ notices }) =>
-      notices.some(({ sentence }) => /the variable PGPASSWORD.*password authentication failed/.test(sentence)),
+test(
+  'a secondary that was started with PGPASSWORD says so on both pages, and the offered restart fixes it',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    const { restart_postgres: restart } = (await readStatus(panelOf(pair, secondary))).server.commands;
+    const ofRoot = { PGPASSWORD: 'password-of-root' };
+    const byHand = restart.replace('env -i ', 'env ');
+    expect(await paste(secondary, byHand, ofRoot)).toMatchObject({ exitCode: 0 });
+    for (const server of [secondary, main]) {
+      const status = await waitForStatus(panelOf(pair, server), 'the error of the receiver', ({ notices }) =>
+        notices.some(({ sentence }) => /the variable PGPASSWORD.*password authentication failed/.test(sentence)),
+      );
+      expect(JSON.stringify(status)).not.toContain(ofRoot.PGPASSWORD);
+    }
+    expect(await paste(secondary, restart, ofRoot)).toMatchObject({ exitCode: 0 });
+    await waitUntilSettled(pair);
+    await waitForStatus(panelOf(pair, main), 'the notice to go', ({ notices }) =>
+      notices.every(({ code }) => code !== 'receiver_error'),
     );
-    expect(JSON.stringify(status)).not.toContain(ofRoot.PGPASSWORD);
-  }
-  expect(await paste(secondary, restart, ofRoot)).toMatchObject({ exitCode: 0 });
-  await waitUntilSettled(pair);
-  await waitForStatus(panelOf(pair, main), 'the notice to go', ({ notices }) =>
-    notices.every(({ code }) => code !== 'receiver_error'),
-  );
-});
+  },
+);

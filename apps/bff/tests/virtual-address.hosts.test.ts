@@ -1,6 +1,8 @@
 /**
  * keepalived on both servers, through a planned change and a death: the virtual address is at main, and never at the
  * secondary (docs/load-balancers.md#keepalived).
+ *
+ * @module-tag long
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { PanelClient } from '@proxpanel/testbed/panel-client';

@@ -42,17 +42,21 @@ test('a BFF with a bad variable ends, and what it said is at hand', async () => 
   expect(server.bff.readLog()).toContain('PORT');
 });
 
-test('two servers join by their API and the script, and come back after a power cut of both', async () => {
-  await using testbed = await createTestbed();
-  const [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  await main.postgres.query('CREATE TABLE written (by text)');
-  await main.postgres.query("INSERT INTO written VALUES ('main')");
-  const arrived = () => secondary.postgres.query("SELECT by FROM written WHERE by = 'main'");
-  await waitFor(arrived, { describe: "main's row on the secondary", until: (rows) => rows.length === 1 });
-  expect(await secondary.postgres.isInRecovery()).toBe(true);
-  await Promise.all([main.kill(), secondary.kill()]);
-  expect([main.postgres, main.redis, main.bff].map((each) => each.isRunning())).toEqual([false, false, false]);
-  await Promise.all([main.start(), secondary.start()]);
-  expect(await arrived()).toEqual([{ by: 'main' }]);
-});
+test(
+  'two servers join by their API and the script, and come back after a power cut of both',
+  { tags: 'long' },
+  async () => {
+    await using testbed = await createTestbed();
+    const [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
+    await joinServers(main, secondary);
+    await main.postgres.query('CREATE TABLE written (by text)');
+    await main.postgres.query("INSERT INTO written VALUES ('main')");
+    const arrived = () => secondary.postgres.query("SELECT by FROM written WHERE by = 'main'");
+    await waitFor(arrived, { describe: "main's row on the secondary", until: (rows) => rows.length === 1 });
+    expect(await secondary.postgres.isInRecovery()).toBe(true);
+    await Promise.all([main.kill(), secondary.kill()]);
+    expect([main.postgres, main.redis, main.bff].map((each) => each.isRunning())).toEqual([false, false, false]);
+    await Promise.all([main.start(), secondary.start()]);
+    expect(await arrived()).toEqual([{ by: 'main' }]);
+  },
+);

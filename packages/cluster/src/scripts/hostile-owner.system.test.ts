@@ -25,27 +25,31 @@ test('a link at the name of a file that the script writes leads root to no other
   expect(await subscribersOf(own)).toEqual(['on main']);
 });
 
-test('links at every name that appears while the script runs lead root to no file of its own', async ({ servers }) => {
-  const { fixture, own, control } = servers;
-  const { uid, gid } = await stat(own.dataDirectory);
-  const above = dirname(own.dataDirectory);
-  await chown(above, uid, gid);
-  await using links = await layLinks(fixture.workspace, { uid, gid }, [above, own.dataDirectory]);
-  const before = await links.describeRootsFiles();
-  // This user can always keep the script from its end: the data are theirs. Each name is attacked once, so each run comes further.
-  const isNearItsEnd = () => fixture.panel.said.some((phase) => phase.startsWith('streaming:'));
-  for (let run = 0; run < 8 && !isNearItsEnd(); run += 1) {
-    fixture.panel.forget();
-    const { process, ended } = fixture.start(await fixture.write(control));
-    const isOver = () => isNearItsEnd() || process.exitCode !== null || process.signalCode !== null;
-    await waitFor(isOver, { describe: 'the script to come to its end' });
-    process.kill('SIGTERM');
-    await ended;
-  }
-  expect(isNearItsEnd()).toBe(true);
-  expect(links.laid.length, links.laid.join(' ')).toBeGreaterThan(5);
-  expect(await links.describeRootsFiles()).toBe(before);
-});
+test(
+  'links at every name that appears while the script runs lead root to no file of its own',
+  { tags: 'long' },
+  async ({ servers }) => {
+    const { fixture, own, control } = servers;
+    const { uid, gid } = await stat(own.dataDirectory);
+    const above = dirname(own.dataDirectory);
+    await chown(above, uid, gid);
+    await using links = await layLinks(fixture.workspace, { uid, gid }, [above, own.dataDirectory]);
+    const before = await links.describeRootsFiles();
+    // This user can always keep the script from its end: the data are theirs. Each name is attacked once, so each run comes further.
+    const isNearItsEnd = () => fixture.panel.said.some((phase) => phase.startsWith('streaming:'));
+    for (let run = 0; run < 8 && !isNearItsEnd(); run += 1) {
+      fixture.panel.forget();
+      const { process, ended } = fixture.start(await fixture.write(control));
+      const isOver = () => isNearItsEnd() || process.exitCode !== null || process.signalCode !== null;
+      await waitFor(isOver, { describe: 'the script to come to its end' });
+      process.kill('SIGTERM');
+      await ended;
+    }
+    expect(isNearItsEnd()).toBe(true);
+    expect(links.laid.length, links.laid.join(' ')).toBeGreaterThan(5);
+    expect(await links.describeRootsFiles()).toBe(before);
+  },
+);
 
 test('programs that the owner names run as the owner', async ({ servers }) => {
   const { fixture, own, control } = servers;
@@ -86,7 +90,7 @@ test('another user of the machine cannot keep the script from its work', async (
   }
 });
 
-test('a data directory in a directory of root: the old data stay inside it', async ({ servers }) => {
+test('a data directory in a directory of root: the old data stay inside it', { tags: 'long' }, async ({ servers }) => {
   const { fixture, own, control } = servers;
   await chown(dirname(own.dataDirectory), 0, 0);
   const running = await fixture.startSlowClone(await fixture.write(control));

@@ -10,20 +10,24 @@ vi.setConfig({ testTimeout: 300_000 });
 
 // Tests data that lie outside the data directory: tablespaces, and a linked pg_wal (docs/joining.md#the-script).
 
-test('an old main with a tablespace is repaired by a clone, and its old rows stay', async ({ parted }) => {
-  const { fixture, own } = parted;
-  await own.query('SELECT pg_promote()');
-  const location = await addTablespace(fixture, own, 'own_space');
-  await own.query('CHECKPOINT');
-  await putIntoRecovery(own);
-  const result = await fixture.run(await parted.write());
-  expect(result.output).toContain("Cloning main's whole database instead");
-  expect(result.output).toContain(`These directories belong to the old data too: ${location}`);
-  expect(result.exitCode).toBe(0);
-  expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);
-  const saved = (await keptBeside(own)).find((name) => name.includes('.before-rejoin-'));
-  expect(await subscribersSavedIn(own, saved ?? 'none')).toEqual(['before the fork', 'only on the old main']);
-});
+test(
+  'an old main with a tablespace is repaired by a clone, and its old rows stay',
+  { tags: 'long' },
+  async ({ parted }) => {
+    const { fixture, own } = parted;
+    await own.query('SELECT pg_promote()');
+    const location = await addTablespace(fixture, own, 'own_space');
+    await own.query('CHECKPOINT');
+    await putIntoRecovery(own);
+    const result = await fixture.run(await parted.write());
+    expect(result.output).toContain("Cloning main's whole database instead");
+    expect(result.output).toContain(`These directories belong to the old data too: ${location}`);
+    expect(result.exitCode).toBe(0);
+    expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);
+    const saved = (await keptBeside(own)).find((name) => name.includes('.before-rejoin-'));
+    expect(await subscribersSavedIn(own, saved ?? 'none')).toEqual(['before the fork', 'only on the old main']);
+  },
+);
 
 test('a rewind leaves the WAL on its own disk, and does not change the old WAL', async ({ parted }) => {
   const { fixture, own } = parted;

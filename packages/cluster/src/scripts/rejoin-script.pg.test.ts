@@ -60,6 +60,7 @@ test('a diverged main is rewound: it streams with rows of main only, and the sav
 
 test.for([false, true])(
   'old WAL of main stays on the repaired server only for a third server: %s',
+  { tags: 'long' },
   async (isKept, { parted }) => {
     const { fixture, own } = parted;
     const oldSegment = '000000010000000000000001';
@@ -76,45 +77,49 @@ test.for([false, true])(
   },
 );
 
-test('a repair that the panel began keeps only the WAL of the lost rows, so that many repairs do not fill the disk', async ({
-  parted,
-}) => {
-  const { fixture, own } = parted;
-  const [control] = await own.query<{ lsn: string }>('SELECT redo_lsn::text AS lsn FROM pg_control_checkpoint()');
-  const lsn = control?.lsn ?? '';
-  // A segment has 16 MiB, which is the value of the last 6 digits.
-  const segment = lsn
-    .split('/')
-    .map((part, index) => (index === 0 ? part : part.slice(0, -6)).padStart(8, '0'))
-    .join('');
-  // The admin wants all old data. But the disk has space for one copy of this size, and not for two.
-  const { bavail, bsize } = await statfs(own.dataDirectory);
-  const requiredBytes = (bavail * bsize) / 1.8;
-  const result = await fixture.run(await parted.write({ keepWalFrom: lsn, keepsOldData: true, requiredBytes }));
-  expect(result.output).toContain('too little free space to keep the old data');
-  expect(result.output).toContain('only the WAL is kept');
-  expect(result.exitCode).toBe(0);
-  const saved = (await keptBeside(own)).find((name) => name.includes('.before-rejoin-')) ?? 'none';
-  const directory = join(dirname(own.dataDirectory), saved);
-  expect(await readdir(directory)).toEqual(['pg_wal']);
-  const segments = (await readdir(join(directory, 'pg_wal'))).filter((name) => /^[0-9A-F]{24}$/.test(name));
-  expect(segments[0]?.slice(8)).toBe(segment);
-  expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);
-});
+test(
+  'a repair that the panel began keeps only the WAL of the lost rows, so that many repairs do not fill the disk',
+  { tags: 'long' },
+  async ({ parted }) => {
+    const { fixture, own } = parted;
+    const [control] = await own.query<{ lsn: string }>('SELECT redo_lsn::text AS lsn FROM pg_control_checkpoint()');
+    const lsn = control?.lsn ?? '';
+    // A segment has 16 MiB, which is the value of the last 6 digits.
+    const segment = lsn
+      .split('/')
+      .map((part, index) => (index === 0 ? part : part.slice(0, -6)).padStart(8, '0'))
+      .join('');
+    // The admin wants all old data. But the disk has space for one copy of this size, and not for two.
+    const { bavail, bsize } = await statfs(own.dataDirectory);
+    const requiredBytes = (bavail * bsize) / 1.8;
+    const result = await fixture.run(await parted.write({ keepWalFrom: lsn, keepsOldData: true, requiredBytes }));
+    expect(result.output).toContain('too little free space to keep the old data');
+    expect(result.output).toContain('only the WAL is kept');
+    expect(result.exitCode).toBe(0);
+    const saved = (await keptBeside(own)).find((name) => name.includes('.before-rejoin-')) ?? 'none';
+    const directory = join(dirname(own.dataDirectory), saved);
+    expect(await readdir(directory)).toEqual(['pg_wal']);
+    const segments = (await readdir(join(directory, 'pg_wal'))).filter((name) => /^[0-9A-F]{24}$/.test(name));
+    expect(segments[0]?.slice(8)).toBe(segment);
+    expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);
+  },
+);
 
-test('a repair that the panel began clones a database that is smaller than the WAL of main, and can keep all old data', async ({
-  parted,
-}) => {
-  const { fixture } = parted;
-  for (let segment = 0; segment < 4; segment += 1) await fixture.main.query('CHECKPOINT; SELECT pg_switch_wal()');
-  const result = await fixture.run(await parted.write({ keepWalFrom: '0/0', keepsOldData: true }));
-  expect(result.output).toContain('a clone is faster than a rewind');
-  expect(fixture.panel.said).toContain('base_backup:completed');
-  expect(result.exitCode).toBe(0);
-  await expectRejoined(parted);
-});
+test(
+  'a repair that the panel began clones a database that is smaller than the WAL of main, and can keep all old data',
+  { tags: 'long' },
+  async ({ parted }) => {
+    const { fixture } = parted;
+    for (let segment = 0; segment < 4; segment += 1) await fixture.main.query('CHECKPOINT; SELECT pg_switch_wal()');
+    const result = await fixture.run(await parted.write({ keepWalFrom: '0/0', keepsOldData: true }));
+    expect(result.output).toContain('a clone is faster than a rewind');
+    expect(fixture.panel.said).toContain('base_backup:completed');
+    expect(result.exitCode).toBe(0);
+    await expectRejoined(parted);
+  },
+);
 
-test('a rewind whose WAL main has given up becomes a clone', async ({ parted }) => {
+test('a rewind whose WAL main has given up becomes a clone', { tags: 'long' }, async ({ parted }) => {
   const { fixture } = parted;
   await fixture.main.query('ALTER SYSTEM SET wal_keep_size = 0');
   await fixture.main.query('SELECT pg_reload_conf()');
@@ -151,47 +156,55 @@ test('"Same timeline number under another id": a base backup, never pg_rewind', 
   await expectRejoined(parted);
 });
 
-test('the same timeline number is noticed by the script as well, before anything is copied', async ({ parted }) => {
-  const { fixture, own } = parted;
-  await own.query('SELECT pg_promote()');
-  await own.query('CHECKPOINT');
-  await putIntoRecovery(own);
-  const only = await fixture.run(await parted.write(), { args: ['--no-base-backup'] });
-  expect(only.output).toContain('both on timeline 2');
-  expect(only.exitCode).toBe(1);
-  expect(fixture.panel.said.at(-1)).toBe('rolled_back:completed');
-  expect(await subscribersOf(own)).toEqual(ownRows);
+test(
+  'the same timeline number is noticed by the script as well, before anything is copied',
+  { tags: 'long' },
+  async ({ parted }) => {
+    const { fixture, own } = parted;
+    await own.query('SELECT pg_promote()');
+    await own.query('CHECKPOINT');
+    await putIntoRecovery(own);
+    const only = await fixture.run(await parted.write(), { args: ['--no-base-backup'] });
+    expect(only.output).toContain('both on timeline 2');
+    expect(only.exitCode).toBe(1);
+    expect(fixture.panel.said.at(-1)).toBe('rolled_back:completed');
+    expect(await subscribersOf(own)).toEqual(ownRows);
 
-  fixture.panel.forget();
-  const result = await fixture.run(await parted.write());
-  expect(result.output).toContain("Cloning main's whole database instead");
-  expect(result.exitCode).toBe(0);
-  expect(fixture.panel.said).not.toContain('copy:running');
-  await expectRejoined(parted);
-});
+    fixture.panel.forget();
+    const result = await fixture.run(await parted.write());
+    expect(result.output).toContain("Cloning main's whole database instead");
+    expect(result.exitCode).toBe(0);
+    expect(fixture.panel.said).not.toContain('copy:running');
+    await expectRejoined(parted);
+  },
+);
 
-test('a rewind that fails gives way to a base backup by itself, and not with --no-base-backup', async ({ parted }) => {
-  const { fixture, own } = parted;
-  // pg_rewind reads main's files with this function.
-  await fixture.main.query(
-    'REVOKE EXECUTE ON FUNCTION pg_read_binary_file(text, bigint, bigint, boolean) FROM replicator',
-    [],
-    { database: 'postgres' },
-  );
-  const only = await fixture.run(await parted.write(), { args: ['--no-base-backup'] });
-  expect(only.output).toContain('pg_rewind failed');
-  expect(only.exitCode).toBe(1);
-  expect(await subscribersOf(own)).toEqual(ownRows);
-  expect(await own.isInRecovery()).toBe(true);
+test(
+  'a rewind that fails gives way to a base backup by itself, and not with --no-base-backup',
+  { tags: 'long' },
+  async ({ parted }) => {
+    const { fixture, own } = parted;
+    // pg_rewind reads main's files with this function.
+    await fixture.main.query(
+      'REVOKE EXECUTE ON FUNCTION pg_read_binary_file(text, bigint, bigint, boolean) FROM replicator',
+      [],
+      { database: 'postgres' },
+    );
+    const only = await fixture.run(await parted.write(), { args: ['--no-base-backup'] });
+    expect(only.output).toContain('pg_rewind failed');
+    expect(only.exitCode).toBe(1);
+    expect(await subscribersOf(own)).toEqual(ownRows);
+    expect(await own.isInRecovery()).toBe(true);
 
-  fixture.panel.forget();
-  const result = await fixture.run(await parted.write());
-  expect(result.output).toContain("Cloning main's whole database instead");
-  expect(result.exitCode).toBe(0);
-  expect(fixture.panel.said).toContain('rewind:failed');
-  expect(fixture.panel.said).toContain('base_backup:completed');
-  await expectRejoined(parted);
-});
+    fixture.panel.forget();
+    const result = await fixture.run(await parted.write());
+    expect(result.output).toContain("Cloning main's whole database instead");
+    expect(result.exitCode).toBe(0);
+    expect(fixture.panel.said).toContain('rewind:failed');
+    expect(fixture.panel.said).toContain('base_backup:completed');
+    await expectRejoined(parted);
+  },
+);
 
 test('SIGKILL in the middle of the rewind: --rollback brings the old data back, read-only, and may be repeated', async ({
   parted,
@@ -241,15 +254,19 @@ test('SIGKILL at the end of a repair: if somebody has promoted the new copy, --r
   expect(await subscribersOf(own)).toContain('on the promoted copy');
 });
 
-test('SIGKILL before the rewind could ask the kernel to end with the script: it never begins', async ({ parted }) => {
-  const { fixture } = parted;
-  const programs = await programsWith(fixture, 'pg_rewind', `: >"$(dirname "$0")/begun"\n${ENDLESS}`);
-  const path = `${await setprivAfterDeath(fixture, 'pg_rewind')}:${plainEnvironment['PATH'] ?? ''}`;
-  const environment = { PROXPANEL_PG_BINDIR: programs, PATH: path };
-  const running = fixture.start(await parted.write(), { environment });
-  await waitFor(() => fixture.panel.said.includes('rewind:running'), { describe: 'the rewind to begin' });
-  running.process.kill('SIGKILL');
-  // This waits until no process has the script's output open any more. So pg_rewind has ended, too.
-  await running.ended;
-  await expect(stat(join(programs, 'begun'))).rejects.toThrow('ENOENT');
-});
+test(
+  'SIGKILL before the rewind could ask the kernel to end with the script: it never begins',
+  { tags: 'long' },
+  async ({ parted }) => {
+    const { fixture } = parted;
+    const programs = await programsWith(fixture, 'pg_rewind', `: >"$(dirname "$0")/begun"\n${ENDLESS}`);
+    const path = `${await setprivAfterDeath(fixture, 'pg_rewind')}:${plainEnvironment['PATH'] ?? ''}`;
+    const environment = { PROXPANEL_PG_BINDIR: programs, PATH: path };
+    const running = fixture.start(await parted.write(), { environment });
+    await waitFor(() => fixture.panel.said.includes('rewind:running'), { describe: 'the rewind to begin' });
+    running.process.kill('SIGKILL');
+    // This waits until no process has the script's output open any more. So pg_rewind has ended, too.
+    await running.ended;
+    await expect(stat(join(programs, 'begun'))).rejects.toThrow('ENOENT');
+  },
+);

@@ -79,7 +79,7 @@ async function failingCopy(fixture: JoinFixture): Promise<string> {
   return directory;
 }
 
-test('copy fails: the old data are restored, read-only', async ({ standing }) => {
+test('copy fails: the old data are restored, read-only', { tags: 'long' }, async ({ standing }) => {
   const { fixture } = standing;
   fixture.panel.forget();
   const directory = await failingCopy(fixture);
@@ -99,6 +99,7 @@ test.for([
   ['configure', 'postgres', 'echo "no luck" >&2\nexit 1\n', [], 'rewind'],
 ] as const)(
   '%s fails: the old data are restored, read-only',
+  { tags: 'long' },
   async ([phase, program, body, args, repair], { standing }) => {
     const { fixture } = standing;
     fixture.panel.forget();
@@ -114,7 +115,7 @@ test.for([
   },
 );
 
-test('stop fails: nothing was moved, and the server runs on, read-only', async ({ standing }) => {
+test('stop fails: nothing was moved, and the server runs on, read-only', { tags: 'long' }, async ({ standing }) => {
   const { fixture } = standing;
   fixture.panel.forget();
   // Let `stop` fail only once: the script stops PostgreSQL with the same program when it puts the old data back.
@@ -136,7 +137,7 @@ test('start fails: the old data are restored, read-only', async ({ standing }) =
   await expectPartedAgain(standing);
 });
 
-test('nothing streams in time: the old data are restored, read-only', async ({ standing }) => {
+test('nothing streams in time: the old data are restored, read-only', { tags: 'long' }, async ({ standing }) => {
   const { fixture, own } = standing;
   fixture.panel.forget();
   const psql = `${join(own.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;
@@ -153,19 +154,21 @@ test('nothing streams in time: the old data are restored, read-only', async ({ s
   await expectPartedAgain(standing);
 });
 
-test('SIGTERM in the middle of the rewind: the old data are restored automatically, read-only', async ({
-  standing,
-}) => {
-  const { fixture } = standing;
-  fixture.panel.forget();
-  const programs = await programsWith(fixture, 'pg_rewind', ENDLESS);
-  const running = fixture.start(await standing.write(), { environment: { PROXPANEL_PG_BINDIR: programs } });
-  await waitFor(() => fixture.panel.said.includes('rewind:running'), { describe: 'the rewind to begin' });
-  running.process.kill('SIGTERM');
-  expect((await running.ended).exitCode).toBe(143);
-  expect(fixture.panel.said.slice(-2)).toEqual(['rewind:failed', 'rolled_back:completed']);
-  await expectPartedAgain(standing);
-});
+test(
+  'SIGTERM in the middle of the rewind: the old data are restored automatically, read-only',
+  { tags: 'long' },
+  async ({ standing }) => {
+    const { fixture } = standing;
+    fixture.panel.forget();
+    const programs = await programsWith(fixture, 'pg_rewind', ENDLESS);
+    const running = fixture.start(await standing.write(), { environment: { PROXPANEL_PG_BINDIR: programs } });
+    await waitFor(() => fixture.panel.said.includes('rewind:running'), { describe: 'the rewind to begin' });
+    running.process.kill('SIGTERM');
+    expect((await running.ended).exitCode).toBe(143);
+    expect(fixture.panel.said.slice(-2)).toEqual(['rewind:failed', 'rolled_back:completed']);
+    await expectPartedAgain(standing);
+  },
+);
 
 test('a server that accepts writes is refused', async ({ parted }) => {
   const { fixture, own } = parted;

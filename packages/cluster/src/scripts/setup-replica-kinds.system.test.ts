@@ -72,6 +72,7 @@ test('docker, data on a mount point: joins by moving the contents, and --rollbac
 
 test.for(['SIGTERM', 'SIGKILL'] as const)(
   'docker, %s in the middle of the clone: the old data are restored',
+  { tags: 'long' },
   async (signal) => {
     await using fixture = await openJoinFixture();
     const own = await startOwnServer(fixture.workspace);
@@ -163,37 +164,45 @@ test("pg_ctlcluster: Debian's cluster joins, keeps its configuration in /etc, an
   expect((await fixture.run(script)).output).toContain('nothing to do');
 });
 
-test('pg_ctlcluster, SIGKILL in the middle of the clone: --rollback brings the old data back', async () => {
-  await using fixture = await openJoinFixture(DEBIAN_VERSION);
-  await using cluster = await createDebianCluster(fixture);
-  await cluster.rows('CREATE TABLE old (name text)', 'postgres');
-  const script = await fixture.write({ kind: 'pg_ctlcluster', version: DEBIAN_VERSION, name: cluster.name });
-  const running = await fixture.startSlowClone(script);
-  running.process.kill('SIGKILL');
-  await running.ended;
+test(
+  'pg_ctlcluster, SIGKILL in the middle of the clone: --rollback brings the old data back',
+  { tags: 'long' },
+  async () => {
+    await using fixture = await openJoinFixture(DEBIAN_VERSION);
+    await using cluster = await createDebianCluster(fixture);
+    await cluster.rows('CREATE TABLE old (name text)', 'postgres');
+    const script = await fixture.write({ kind: 'pg_ctlcluster', version: DEBIAN_VERSION, name: cluster.name });
+    const running = await fixture.startSlowClone(script);
+    running.process.kill('SIGKILL');
+    await running.ended;
 
-  const rollback = await fixture.run(script, { args: ['--rollback'] });
-  expect(rollback.output).toContain('The old database is back');
-  expect(rollback.exitCode).toBe(0);
-  expect(await cluster.rows(`SELECT to_regclass('old')`, 'postgres')).toEqual(['old']);
-  expect((await readdir(cluster.directory)).filter((name) => name.startsWith('data'))).toEqual(['data']);
-});
+    const rollback = await fixture.run(script, { args: ['--rollback'] });
+    expect(rollback.output).toContain('The old database is back');
+    expect(rollback.exitCode).toBe(0);
+    expect(await cluster.rows(`SELECT to_regclass('old')`, 'postgres')).toEqual(['old']);
+    expect((await readdir(cluster.directory)).filter((name) => name.startsWith('data'))).toEqual(['data']);
+  },
+);
 
-test('pg_ctlcluster: if a stopped PostgreSQL does not start on the clone, the page shows why', async () => {
-  await using fixture = await openJoinFixture(DEBIAN_VERSION);
-  await using cluster = await createDebianCluster(fixture);
-  await runChecked(['pg_ctlcluster', DEBIAN_VERSION, cluster.name, 'stop']);
-  const other = createServer().listen(cluster.port, '127.0.0.1');
-  await once(other, 'listening');
-  const script = await fixture.write({ kind: 'pg_ctlcluster', version: DEBIAN_VERSION, name: cluster.name });
-  const result = await fixture.run(script);
-  other.close();
-  expect(result.exitCode).toBe(1);
-  const failed = fixture.panel.phases.find(({ phase, state }) => phase === 'start' && state === 'failed');
-  expect(failed?.detail).toMatch(
-    /^PostgreSQL did not start on the clone; see the end of .*\n[^]*Address already in use/,
-  );
-});
+test(
+  'pg_ctlcluster: if a stopped PostgreSQL does not start on the clone, the page shows why',
+  { tags: 'long' },
+  async () => {
+    await using fixture = await openJoinFixture(DEBIAN_VERSION);
+    await using cluster = await createDebianCluster(fixture);
+    await runChecked(['pg_ctlcluster', DEBIAN_VERSION, cluster.name, 'stop']);
+    const other = createServer().listen(cluster.port, '127.0.0.1');
+    await once(other, 'listening');
+    const script = await fixture.write({ kind: 'pg_ctlcluster', version: DEBIAN_VERSION, name: cluster.name });
+    const result = await fixture.run(script);
+    other.close();
+    expect(result.exitCode).toBe(1);
+    const failed = fixture.panel.phases.find(({ phase, state }) => phase === 'start' && state === 'failed');
+    expect(failed?.detail).toMatch(
+      /^PostgreSQL did not start on the clone; see the end of .*\n[^]*Address already in use/,
+    );
+  },
+);
 
 test('pg_ctlcluster: a cluster that is not there is refused', async () => {
   await using fixture = await openJoinFixture();
@@ -223,24 +232,28 @@ test('the wrong user is told who may run it, and nothing is changed; the owner m
   await joinedWithin(fixture, own);
 });
 
-test('a configuration in folders of the data directory is kept, and the clone starts with it', async () => {
-  await using fixture = await openJoinFixture();
-  const own = await startOwnServer(fixture.workspace);
-  await own.stop();
-  const { uid, gid } = await stat(own.dataDirectory);
-  for (const name of ['access', 'own']) await mkdir(join(own.dataDirectory, name));
-  await rename(join(own.dataDirectory, 'pg_hba.conf'), join(own.dataDirectory, 'access/hba.conf'));
-  await writeFile(
-    join(own.dataDirectory, 'own/memory.conf'),
-    `work_mem = '7MB'\nhba_file = '${own.dataDirectory}/access/hba.conf'\n`,
-  );
-  await appendFile(join(own.dataDirectory, 'postgresql.conf'), `include_dir = 'own'\n`);
-  await runChecked(['chown', '-R', `${String(uid)}:${String(gid)}`, own.dataDirectory]);
-  await own.start();
+test(
+  'a configuration in folders of the data directory is kept, and the clone starts with it',
+  { tags: 'long' },
+  async () => {
+    await using fixture = await openJoinFixture();
+    const own = await startOwnServer(fixture.workspace);
+    await own.stop();
+    const { uid, gid } = await stat(own.dataDirectory);
+    for (const name of ['access', 'own']) await mkdir(join(own.dataDirectory, name));
+    await rename(join(own.dataDirectory, 'pg_hba.conf'), join(own.dataDirectory, 'access/hba.conf'));
+    await writeFile(
+      join(own.dataDirectory, 'own/memory.conf'),
+      `work_mem = '7MB'\nhba_file = '${own.dataDirectory}/access/hba.conf'\n`,
+    );
+    await appendFile(join(own.dataDirectory, 'postgresql.conf'), `include_dir = 'own'\n`);
+    await runChecked(['chown', '-R', `${String(uid)}:${String(gid)}`, own.dataDirectory]);
+    await own.start();
 
-  const joined = await fixture.run(await fixture.write({ kind: 'pg_ctl', dataDirectory: own.dataDirectory }));
-  expect(joined.output).toContain('[done]');
-  expect(joined.exitCode).toBe(0);
-  expect(await own.query('SHOW work_mem')).toEqual([{ work_mem: '7MB' }]);
-  await joinedWithin(fixture, own);
-});
+    const joined = await fixture.run(await fixture.write({ kind: 'pg_ctl', dataDirectory: own.dataDirectory }));
+    expect(joined.output).toContain('[done]');
+    expect(joined.exitCode).toBe(0);
+    expect(await own.query('SHOW work_mem')).toEqual([{ work_mem: '7MB' }]);
+    await joinedWithin(fixture, own);
+  },
+);

@@ -99,23 +99,27 @@ test('SIGKILL in the middle of the clone: --rollback brings the old data back, a
   expect(await asideDirectories(servers.own)).toEqual([]);
 });
 
-test('SIGKILL in the middle of the clone: the next run puts the old data back before it joins', async ({ servers }) => {
-  const { fixture, own, control } = servers;
-  const script = await fixture.write(control);
-  const running = await fixture.startSlowClone(script);
-  running.process.kill('SIGKILL');
-  await running.ended;
+test(
+  'SIGKILL in the middle of the clone: the next run puts the old data back before it joins',
+  { tags: 'long' },
+  async ({ servers }) => {
+    const { fixture, own, control } = servers;
+    const script = await fixture.write(control);
+    const running = await fixture.startSlowClone(script);
+    running.process.kill('SIGKILL');
+    await running.ended;
 
-  const spent = await fixture.run(script);
-  expect(spent.output).toContain('An earlier run was interrupted.');
-  expect(spent.exitCode).toBe(3);
-  expect(await subscribersOf(own)).toEqual(['before the join']);
+    const spent = await fixture.run(script);
+    expect(spent.output).toContain('An earlier run was interrupted.');
+    expect(spent.exitCode).toBe(3);
+    expect(await subscribersOf(own)).toEqual(['before the join']);
 
-  fixture.panel.token = 'good';
-  const joined = await fixture.run(script);
-  expect(joined.output).toContain('[done]');
-  expect(await subscribersOf(own)).toEqual(['on main']);
-});
+    fixture.panel.token = 'good';
+    const joined = await fixture.run(script);
+    expect(joined.output).toContain('[done]');
+    expect(await subscribersOf(own)).toEqual(['on main']);
+  },
+);
 
 test('main dying in the middle of the clone: the old data are restored automatically', async ({ servers }) => {
   const { fixture, control } = servers;
@@ -127,7 +131,7 @@ test('main dying in the middle of the clone: the old data are restored automatic
   await expectOldDataBack(servers);
 });
 
-test('the slot vanishing after the check: the old data are restored', async ({ servers }) => {
+test('the slot vanishing after the check: the old data are restored', { tags: 'long' }, async ({ servers }) => {
   const { fixture, control } = servers;
   const psql = `${join(fixture.main.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;
   const body = `if [[ $* == *--version* ]]; then exec "$real" "$@"; fi\n${psql} -qc "SELECT pg_drop_replication_slot('${SLOT_NAME}')" postgres >&2\nexec "$real" "$@"\n`;
@@ -143,40 +147,42 @@ test('the slot vanishing after the check: the old data are restored', async ({ s
   await expectOldDataBack(servers);
 });
 
-test('on a terminal, too, the page shows why a clone failed; a slow link gets a compressed clone', async ({
-  servers,
-}) => {
-  const { fixture, control } = servers;
-  const body = `if [[ $* == *--version* ]]; then exec "$real" "$@"; fi
+test(
+  'on a terminal, too, the page shows why a clone failed; a slow link gets a compressed clone',
+  { tags: 'long' },
+  async ({ servers }) => {
+    const { fixture, control } = servers;
+    const body = `if [[ $* == *--version* ]]; then exec "$real" "$@"; fi
 printf '  100/2000 kB (5%%), 0/1 tablespace\\n' >&2
 echo 'pg_basebackup: error: no luck' >&2
 echo 'pg_basebackup: removing contents' >&2
 exit 1
 `;
-  const programs = await programsWith(fixture, 'pg_basebackup', body);
-  const terminal = join(fixture.workspace.directory, 'terminal');
-  await writeFile(terminal, '#!/bin/sh\nexec script --quiet --return --command "$*" /dev/null\n', { mode: 0o755 });
-  const environment = { PROXPANEL_PG_BINDIR: programs };
-  const result = await fixture.run(await fixture.write(control), { environment, as: [terminal] });
-  expect(result.output).toContain('100/2000 kB (5%), 0/1 tablespace\r');
-  expect(result.exitCode).toBe(1);
-  const detail =
-    'The clone failed: pg_basebackup: error: no luck\npg_basebackup: error: no luck\npg_basebackup: removing contents';
-  expect(fixture.panel.phases.at(-2)).toEqual({ phase: 'base_backup', state: 'failed', detail });
-  await expectOldDataBack(servers);
+    const programs = await programsWith(fixture, 'pg_basebackup', body);
+    const terminal = join(fixture.workspace.directory, 'terminal');
+    await writeFile(terminal, '#!/bin/sh\nexec script --quiet --return --command "$*" /dev/null\n', { mode: 0o755 });
+    const environment = { PROXPANEL_PG_BINDIR: programs };
+    const result = await fixture.run(await fixture.write(control), { environment, as: [terminal] });
+    expect(result.output).toContain('100/2000 kB (5%), 0/1 tablespace\r');
+    expect(result.exitCode).toBe(1);
+    const detail =
+      'The clone failed: pg_basebackup: error: no luck\npg_basebackup: error: no luck\npg_basebackup: removing contents';
+    expect(fixture.panel.phases.at(-2)).toEqual({ phase: 'base_backup', state: 'failed', detail });
+    await expectOldDataBack(servers);
 
-  fixture.panel.forget();
-  await using link = await openSlowLink(fixture.main.port);
-  fixture.panel.mainPort = link.port;
-  const joined = await fixture.run(await fixture.write(control, { mainPort: link.port }), { as: [terminal] });
-  expect(joined.output).toContain('main compressed it with zstd');
-  // The progress counts the whole size. Compressed, these data have about 4 MB.
-  const [, doneKb] = /(\d+)\/\d+ kB \(100%\), 1\/1 tablespace.*\r/.exec(joined.output) ?? [];
-  expect(Number(doneKb)).toBeGreaterThan(20_000);
-  expect(joined.output).toContain('[done]');
-});
+    fixture.panel.forget();
+    await using link = await openSlowLink(fixture.main.port);
+    fixture.panel.mainPort = link.port;
+    const joined = await fixture.run(await fixture.write(control, { mainPort: link.port }), { as: [terminal] });
+    expect(joined.output).toContain('main compressed it with zstd');
+    // The progress counts the whole size. Compressed, these data have about 4 MB.
+    const [, doneKb] = /(\d+)\/\d+ kB \(100%\), 1\/1 tablespace.*\r/.exec(joined.output) ?? [];
+    expect(Number(doneKb)).toBeGreaterThan(20_000);
+    expect(joined.output).toContain('[done]');
+  },
+);
 
-test('a clone that does not stream in time: the old data are restored', async ({ servers }) => {
+test('a clone that does not stream in time: the old data are restored', { tags: 'long' }, async ({ servers }) => {
   const { fixture, control } = servers;
   // After the complete clone this drops the slot on main, so the WAL receiver cannot start.
   const psql = `${join(fixture.main.binDirectory, 'psql')} -h ${fixture.main.socketDirectory} -p ${String(fixture.main.port)} -U postgres`;
@@ -190,24 +196,28 @@ test('a clone that does not stream in time: the old data are restored', async ({
   await expectOldDataBack(servers);
 });
 
-test('after a join --rollback asks for --force, which keeps the clone beside the old data', async ({ servers }) => {
-  const { fixture, own, control } = servers;
-  const script = await fixture.write(control);
-  expect((await fixture.run(script)).exitCode).toBe(0);
+test(
+  'after a join --rollback asks for --force, which keeps the clone beside the old data',
+  { tags: 'long' },
+  async ({ servers }) => {
+    const { fixture, own, control } = servers;
+    const script = await fixture.write(control);
+    expect((await fixture.run(script)).exitCode).toBe(0);
 
-  const asked = await fixture.run(script, { args: ['--rollback'] });
-  expect(asked.output).toContain('--rollback --force');
-  expect(asked.exitCode).toBe(2);
-  expect(await own.isInRecovery()).toBe(true);
+    const asked = await fixture.run(script, { args: ['--rollback'] });
+    expect(asked.output).toContain('--rollback --force');
+    expect(asked.exitCode).toBe(2);
+    expect(await own.isInRecovery()).toBe(true);
 
-  const forced = await fixture.run(script, { args: ['--rollback', '--force'] });
-  expect(forced.output).toContain('The clone is kept in');
-  expect(forced.exitCode).toBe(0);
-  expect(await subscribersOf(own)).toEqual(['before the join']);
-  const [kept] = await asideDirectories(own);
-  expect(kept).toContain('.replica-');
-  expect(await readFile(join(dirname(own.dataDirectory), kept ?? 'none', 'standby.signal'), 'utf8')).toBe('');
-});
+    const forced = await fixture.run(script, { args: ['--rollback', '--force'] });
+    expect(forced.output).toContain('The clone is kept in');
+    expect(forced.exitCode).toBe(0);
+    expect(await subscribersOf(own)).toEqual(['before the join']);
+    const [kept] = await asideDirectories(own);
+    expect(kept).toContain('.replica-');
+    expect(await readFile(join(dirname(own.dataDirectory), kept ?? 'none', 'standby.signal'), 'utf8')).toBe('');
+  },
+);
 
 test('--rollback --force does not replace a database that was promoted since', async ({ servers }) => {
   const { fixture, own, control } = servers;

@@ -42,6 +42,7 @@ test.for([
   ['SIGHUP', 129],
 ] as const)(
   '%s in the middle of the clone: the old data are restored automatically',
+  { tags: 'long' },
   async ([signal, exitCode], { standing }) => {
     const { fixture, control } = standing;
     fixture.panel.forget();

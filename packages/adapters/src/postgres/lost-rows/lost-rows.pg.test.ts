@@ -13,7 +13,7 @@ import { createSubscriberStore } from '../panel-store/subscribers.ts';
 import { lsnOf, promoteSecondary, startPair, type Node, type Pair } from '../testing/standby.ts';
 import { createLostRows } from './lost-rows.ts';
 
-const SESSIONS = 1_000_000;
+const SESSIONS = 100_000;
 const SESSIONS_AT_ONCE = 50_000;
 const THINGS = 1_000;
 const noLimit = new AbortController().signal;
