@@ -3,17 +3,18 @@ import { statfs } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { makePerishableDisk } from '@proxpanel/testbed/ha/perishable-disk';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
   // Main always keeps 1 GB of WAL. Without recycling, the WAL that it gives up shows as free space.
   const postgresSettings = { wal_recycle: 'off', max_slot_wal_keep_size: '50GB' };
-  pair = await makePair({}, async ({ workspace }) => void (await makePerishableDisk(workspace, 'one', 1_900)), {
+  pair = await makePair({
     postgresSettings,
+    prepare: async ({ workspace }) => void (await makePerishableDisk(workspace, 'one', 1_900)),
   });
 }, 240_000);
 

@@ -6,8 +6,9 @@ import type { EtcdServer } from '@proxpanel/testbed/etcd-server';
 import { simulateReboot } from '@proxpanel/testbed/ha/machine-boot';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
-import { expectNothingLost, makePair, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { expectNothingLost, startClients } from './support/switchovers.ts';
 
 let pair: Pair;
 let arbiter: EtcdServer;
@@ -16,7 +17,7 @@ let secondary: TestServer;
 
 beforeAll(async () => {
   const environment = { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '60000', LEASE_TTL_MS: '6000' };
-  pair = await makePair(environment, undefined, { mode: 'hosts' });
+  pair = await makePair({ environment, mode: 'hosts', writers: true });
   [{ main, secondary }, arbiter] = await Promise.all([waitUntilSettled(pair), pair.testbed.addArbiter()]);
 }, 240_000);
 

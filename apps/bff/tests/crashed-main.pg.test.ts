@@ -3,13 +3,13 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, subscribersOf, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ DB_DOWN_AFTER_MS: '1000' });
+  pair = await makePair({ environment: { DB_DOWN_AFTER_MS: '1000' } });
   await pair.one.bff.restart({ RUN_SCRIPTS: 'true' });
 }, 180_000);
 

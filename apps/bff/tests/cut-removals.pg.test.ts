@@ -8,12 +8,12 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killWhenWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { expectNoLogin, expectNoVoice, joinOnPaper, membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile } from './support/panel-status.ts';
 import { promote } from './support/promotions.ts';
 import { peerStatusCall, sendSigned } from './support/signed-calls.ts';
 import { startStatementGate, type StatementGate } from './support/statement-gate.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 /** All that a removal changes in the database, in its order, once it has dropped the slot. */
 const statements = [
@@ -62,7 +62,7 @@ let removedMember: NodeFile | null = null;
 
 beforeAll(async () => {
   const timers = { HEARTBEAT_INTERVAL_MS: '500', PROBE_INTERVAL_MS: '500' };
-  pair = await makePair(timers, undefined, { postgresSettings: { autovacuum: false } });
+  pair = await makePair({ environment: timers, postgresSettings: { autovacuum: false }, writers: true });
   for (const server of [pair.one, pair.other]) {
     const gate = await startStatementGate(server.ports.postgres, ofRemoval);
     gates.set(server, gate);

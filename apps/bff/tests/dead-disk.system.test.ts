@@ -5,8 +5,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { makePerishableDisk, type PowerLossDisk } from '@proxpanel/testbed/ha/perishable-disk';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from './support/panel-status.ts';
-import { makePair, panelOf, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { startClients } from './support/switchovers.ts';
 
 let pair: Pair;
 let disk: PowerLossDisk;
@@ -14,8 +15,12 @@ let disk: PowerLossDisk;
 beforeAll(async () => {
   // `FAILOVER_AFTER_MS` is far longer than this test, so a silent main alone cannot make the secondary main.
   const environment = { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '900000' };
-  pair = await makePair(environment, async ({ workspace }) => {
-    disk = await makePerishableDisk(workspace, 'one', 400);
+  pair = await makePair({
+    environment,
+    writers: true,
+    prepare: async ({ workspace }) => {
+      disk = await makePerishableDisk(workspace, 'one', 400);
+    },
   });
 }, 240_000);
 

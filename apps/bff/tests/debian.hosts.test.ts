@@ -7,11 +7,12 @@ import { configureMain, waitForRole, waitForStreaming, waitForWrites } from '@pr
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
+import { panelOf, waitUntilSettled, type Members } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
-import { askToSwitch, panelOf, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 let testbed: Testbed;
-let pair: Pair;
+let pair: Members;
 
 beforeAll(async () => {
   testbed = await createTestbed({ mode: 'hosts' });
@@ -19,7 +20,7 @@ beforeAll(async () => {
   const [one, other] = await Promise.all([testbed.addServer('one', options), testbed.addServer('other', options)]);
   const panels = new Map([one, other].map((server) => [server, server.panel()] as const));
   await Promise.all([...panels.values()].map((panel) => panel.signIn()));
-  pair = { testbed, one, other, panels };
+  pair = { one, other, panels };
   const { clusterSecret } = await configureMain(one, 'DC1 Primary');
   const panel = panelOf(pair, other);
   const body = { main_address: one.url, cluster_secret: clusterSecret };

@@ -6,15 +6,16 @@ import { startDockerEngine, type DockerEngine } from '@proxpanel/testbed/docker-
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { createDockerWay } from '@proxpanel/adapters/host/postgres/postgres-control-docker';
 import { minimalEnvironment } from '@proxpanel/adapters/host/run-program';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { changeWithHungArchiver } from './support/hung-archiver.ts';
-import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 let engine: DockerEngine;
 const containers = new Map<string, string>();
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { postgresSettings: { archive_mode: 'on', archive_command: 'true' } });
+  pair = await makePair({ postgresSettings: { archive_mode: 'on', archive_command: 'true' }, writers: true });
   engine = await startDockerEngine(pair.testbed.workspace);
   for (const { postgres, bff } of [pair.one, pair.other]) {
     const container = await engine.runPostgres(postgres);

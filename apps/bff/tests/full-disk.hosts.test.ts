@@ -9,15 +9,9 @@ import { makePerishableDisk, type PowerLossDisk } from '@proxpanel/testbed/ha/pe
 import { runChecked } from '@proxpanel/testbed/command';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readStatus, waitForStatus } from './support/panel-status.ts';
-import {
-  expectNothingLost,
-  makePair,
-  panelOf,
-  startClients,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { expectNothingLost, startClients } from './support/switchovers.ts';
 
 let pair: Pair;
 let disk: PowerLossDisk;
@@ -30,10 +24,14 @@ async function readNotices(server: TestServer): Promise<string> {
 
 beforeAll(async () => {
   const environment = { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '120000' };
-  pair = await makePair(environment, async ({ workspace }) => {
-    disk = await makePerishableDisk(workspace, 'one', 400);
-    // It must also have space for all the WAL with which the last test fills main's.
-    othersDisk = await makePerishableDisk(workspace, 'other', 2_000);
+  pair = await makePair({
+    environment,
+    writers: true,
+    prepare: async ({ workspace }) => {
+      disk = await makePerishableDisk(workspace, 'one', 400);
+      // It must also have space for all the WAL with which the last test fills main's.
+      othersDisk = await makePerishableDisk(workspace, 'other', 2_000);
+    },
   });
 }, 240_000);
 

@@ -10,15 +10,19 @@ import { rejoin } from '@proxpanel/testbed/ha/repair';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { findPostmaster } from '@proxpanel/testbed/postmaster';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli, paste } from './support/command-line.ts';
 import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf } from './support/promotions.ts';
-import { makePair, panelOf, startClients, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { startClients } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '120000' });
+  pair = await makePair({
+    environment: { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '120000' },
+    writers: true,
+  });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

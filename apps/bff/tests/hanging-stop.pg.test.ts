@@ -4,22 +4,15 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { changeWithHungArchiver } from './support/hung-archiver.ts';
 import { addSubscriber, readStatus } from './support/panel-status.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  setControl,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { postgresSettings: { archive_mode: 'on', archive_command: 'true' } });
+  pair = await makePair({ postgresSettings: { archive_mode: 'on', archive_command: 'true' }, writers: true });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

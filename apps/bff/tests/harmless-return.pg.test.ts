@@ -14,14 +14,15 @@ import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf, promoteWhenLost } from './support/promotions.ts';
-import { makePair, panelOf, setControl, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { setControl } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ AUTO_FAILOVER: 'true' });
+  pair = await makePair({ environment: { AUTO_FAILOVER: 'true' } });
   await setControl(pair, true);
   await pair.one.postgres.query(`
     INSERT INTO subscribers (username) SELECT unnest('{anna,omar,lina,sami,nour,gone}'::text[]);

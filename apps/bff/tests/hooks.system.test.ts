@@ -5,10 +5,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import { temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 import { joinServers } from '@proxpanel/testbed/join-servers';
 import { createTestbed } from '@proxpanel/testbed/testbed';
+import { waitUntilSettled } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
 import { waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
-import { askToSwitch, waitUntilSettled } from './support/switchovers.ts';
+import { askToSwitch } from './support/switchovers.ts';
 
 const PATIENCE = { timeout: 60_000 };
 

@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import { configureMain, joinSecondary, waitForRole, waitForWrites } from '@proxpanel/testbed/join-servers';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { withTestbed } from '@proxpanel/testbed/testbed';
+import { waitUntilSettled } from '@proxpanel/testbed/pair';
 import { addSubscriber, expectRefusal, slotsOf, subscribersOf } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
-import { askToSwitch, waitForOperation, waitUntilSettled } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 test('two servers, by API: configure, test, join, refuse, switch over, fail over, leave', { timeout: 240_000 }, () =>
   withTestbed({}, async (testbed) => {

@@ -6,18 +6,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from './support/panel-status.ts';
 import { startStatementGate, type StatementGate } from './support/statement-gate.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  panelOf,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, startClients, waitForOperation } from './support/switchovers.ts';
 
 /** The panel's question whether pg_promote has ended. */
 const hasEnded = /^SELECT pg_is_in_recovery\(\) AS in_recovery$/;
@@ -26,7 +18,7 @@ let pair: Pair;
 let gate: StatementGate;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({ writers: true });
   gate = await startStatementGate(pair.other.ports.postgres, hasEnded);
   const url = new URL(pair.other.postgres.url('proxpanel', '127.0.0.1'));
   url.port = String(gate.port);

@@ -5,8 +5,9 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { guardsOf } from '@proxpanel/adapters/postgres/testing/guards';
+import { panelOf, waitUntilSettled } from '@proxpanel/testbed/pair';
 import { subscribersOf } from './support/panel-status.ts';
-import { askToSwitch, panelOf, waitForOperation, waitUntilSettled } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 import { startPanelWriters } from './support/writers.ts';
 
 const ROUNDS = Number(process.env['LIFECYCLE_ROUNDS'] ?? 2);

@@ -9,6 +9,8 @@ import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import {
   BACKENDS,
   checkedPaths,
@@ -19,9 +21,8 @@ import {
   takenIn,
   type Balancer,
 } from './support/balancers.ts';
-import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { subscribersOf } from './support/panel-status.ts';
-import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 let haproxy: Balancer;
@@ -30,7 +31,7 @@ let checks: ReturnType<typeof startChecks>;
 
 beforeAll(async () => {
   const timers = { FAILOVER_AFTER_MS: '3000', DB_DOWN_AFTER_MS: '60000' };
-  pair = await makePair({ AUTO_FAILOVER: 'true', TRUST_PROXY: '127.0.0.1', ...timers });
+  pair = await makePair({ environment: { AUTO_FAILOVER: 'true', TRUST_PROXY: '127.0.0.1', ...timers } });
   const servers = [pair.one, pair.other];
   [haproxy, nginx] = await Promise.all([startHaproxy(pair.testbed, servers), startNginx(pair.testbed, servers)]);
   checks = startChecks(servers, pair.testbed.workspace.directory);

@@ -8,15 +8,16 @@ import { expect, test } from 'vitest';
 import { TRIED_VERSIONS } from '@proxpanel/failover/versions/postgres-versions';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { isWhole, neededSettingsIn } from '@proxpanel/adapters/postgres/formats/control-file';
+import { makePair, panelOf, waitUntilSettled } from '@proxpanel/testbed/pair';
 import { addSubscriber, subscribersOf, waitForStatus } from './support/panel-status.ts';
-import { askToSwitch, makePair, panelOf, waitForOperation, waitUntilSettled } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const newest = String(Math.max(...TRIED_VERSIONS));
 
 test(`PostgreSQL ${newest}: join, write, planned change, and take-over from a main that is lost`, async () => {
   const timers = { HEARTBEAT_INTERVAL_MS: '500', PROBE_INTERVAL_MS: '500', LATE_AFTER_MS: '1500' };
   const environment = { ...timers, OFFLINE_AFTER_MS: '3000', FAILOVER_AFTER_MS: '4000', AUTO_FAILOVER: 'true' };
-  const pair = await makePair(environment, undefined, { postgresVersion: newest });
+  const pair = await makePair({ environment, postgresVersion: newest });
   await using _testbed = pair.testbed;
   const { one, other } = pair;
   expect(await one.postgres.query('SHOW server_version')).toMatchObject([

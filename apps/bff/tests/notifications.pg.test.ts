@@ -4,16 +4,10 @@ import { deliveriesReplySchema, type Delivery } from '@proxpanel/contracts/clust
 import { startHttpReceiver, startSmtpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const PATH = '/api/cluster/notifications';
 let pair: Pair;

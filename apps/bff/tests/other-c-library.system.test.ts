@@ -8,9 +8,9 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { restartWithCLibrary, VERSIONED_LOCALE } from '@proxpanel/testbed/other-c-library';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { expectRefusal, waitForStatus } from './support/panel-status.ts';
 import { askToPromote } from './support/promotions.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 let panel: PanelClient;
@@ -19,7 +19,7 @@ let panel: PanelClient;
 const databases = { shop: 'default', proxpanel: 'of-the-shop' };
 
 beforeAll(async () => {
-  pair = await makePair({ AUTO_FAILOVER: 'true' });
+  pair = await makePair({ environment: { AUTO_FAILOVER: 'true' } });
   panel = panelOf(pair, pair.other);
   const hold = { until: new Date(Date.now() + 900_000).toISOString(), reason: 'The admin looks first.' };
   await panel.expectOk(panel.post('/api/cluster/hold', hold));

@@ -6,16 +6,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from './support/panel-status.ts';
 import { startInserting, startPgbouncer, type Rows } from './support/pgbouncer.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const login = { user: 'reports', password: 'of-the-reports' };
 
@@ -23,7 +17,9 @@ let pair: Pair;
 let port: number;
 
 beforeAll(async () => {
-  pair = await makePair({ AUTO_FAILOVER: 'true', FAILOVER_AFTER_MS: '3000', DB_DOWN_AFTER_MS: '60000' });
+  pair = await makePair({
+    environment: { AUTO_FAILOVER: 'true', FAILOVER_AFTER_MS: '3000', DB_DOWN_AFTER_MS: '60000' },
+  });
   const { main } = await waitUntilSettled(pair);
   await main.postgres.query(
     `CREATE ROLE ${login.user} LOGIN PASSWORD '${login.password}'; CREATE TABLE reported (id text PRIMARY KEY);

@@ -2,22 +2,16 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { TestServer } from '@proxpanel/testbed/server';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
 import { readDocument } from './support/documents.ts';
 import { readNodeFile, waitForStatus } from './support/panel-status.ts';
-import {
-  expectNothingLost,
-  makePair,
-  panelOf,
-  startClients,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { expectNothingLost, startClients } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ AUTO_FAILOVER: 'true' }, undefined, { timers: 'long' });
+  pair = await makePair({ environment: { AUTO_FAILOVER: 'true' }, timers: 'long', writers: true });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -7,14 +7,16 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
   // With these high limits no server takes over because main is silent, or because main's PostgreSQL starts slowly.
-  pair = await makePair({ AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '60000', FAILOVER_AFTER_MS: '120000' });
+  pair = await makePair({
+    environment: { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '60000', FAILOVER_AFTER_MS: '120000' },
+  });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

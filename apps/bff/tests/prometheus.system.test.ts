@@ -2,23 +2,16 @@
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startDaemon } from '@proxpanel/testbed/daemon';
 import { reservePort } from '@proxpanel/testbed/free-port';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { readProcess, signalProcess } from '@proxpanel/testbed/processes';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from './support/panel-status.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  setControl,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 let pair: Pair;

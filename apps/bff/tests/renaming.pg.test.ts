@@ -2,23 +2,15 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
 import { expectRefusal, readNodeFile, readStatus } from './support/panel-status.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  panelOf,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, startClients, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { timers: 'long' });
+  pair = await makePair({ timers: 'long', writers: true });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

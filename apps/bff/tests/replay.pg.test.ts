@@ -5,6 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -15,7 +16,6 @@ import {
   waitForStatus,
 } from './support/panel-status.ts';
 import { askToPromote, promoteWhenLost, settingOf } from './support/promotions.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 

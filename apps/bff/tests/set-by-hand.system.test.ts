@@ -1,13 +1,13 @@
 /** Tests what an admin or another program has changed in PostgreSQL, and what the page would otherwise hide. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli, paste } from './support/command-line.ts';
 import { readStatus, waitForStatus } from './support/panel-status.ts';
-import { makePair, panelOf, waitUntilSettled, type Pair } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { timers: 'long' });
+  pair = await makePair({ timers: 'long' });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -10,17 +10,11 @@ import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server
 import type { TestServer } from '@proxpanel/testbed/server';
 import { StockRadius } from '@proxpanel/testbed/stock-radius';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import { record, reusedIdRecords, sessionsOf } from './support/radius.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 /** The package's own configuration knows 127.0.0.1 with another secret. */
 const router = { 'Packet-Src-IP-Address': '127.0.0.7', 'NAS-IP-Address': '127.0.0.7' };

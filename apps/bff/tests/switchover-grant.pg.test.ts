@@ -7,22 +7,14 @@ import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  setControl,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({ writers: true });
   await setControl(pair, true);
 }, 240_000);
 

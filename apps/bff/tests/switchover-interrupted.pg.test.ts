@@ -13,25 +13,16 @@ import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
 import { readOperationFiles } from './support/promotions.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  panelOf,
-  setControl,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 let writers: Writers;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({ writers: true });
   await setControl(pair, true);
   writers = startClients(pair);
 }, 240_000);

@@ -7,24 +7,16 @@ import { rehearseReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, expectRefusal, readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { askToPromote, readOperationFile } from './support/promotions.ts';
 import { sendSigned, type SignedCall } from './support/signed-calls.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  panelOf,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, startClients, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({ writers: true });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

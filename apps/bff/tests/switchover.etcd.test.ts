@@ -6,24 +6,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile, readStatus } from './support/panel-status.ts';
 import { readOperationFile } from './support/promotions.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  panelOf,
-  setControl,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair();
+  pair = await makePair({ writers: true });
   const arbiter = await pair.testbed.addArbiter();
   for (const { bff } of [pair.one, pair.other]) await bff.restart(arbiter.environment);
   // Until then main writes by the secondary's promise, and its first lease raises the term.

@@ -5,23 +5,15 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { TestServer } from '@proxpanel/testbed/server';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
 import { readPromotionRows } from './support/promotions.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  setControl,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { timers: 'long' });
+  pair = await makePair({ timers: 'long', writers: true });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -14,11 +14,11 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { startTlsRelay, type TlsRelay } from '@proxpanel/adapters/postgres/testing/tls-relay';
 import { membershipIn } from './support/removed-members.ts';
 import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
 import { askToSwitch, waitForOperation } from './support/switchovers.ts';
-import { startTlsRelay, type TlsRelay } from '@proxpanel/adapters/postgres/testing/tls-relay';
 import { startPanelWriters } from './support/writers.ts';
 
 let testbed: Testbed;

@@ -5,16 +5,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost, readHistory, readPromotionRows } from './support/promotions.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 let pair: Pair;
 

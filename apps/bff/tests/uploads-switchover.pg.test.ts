@@ -4,21 +4,15 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { noisePng } from '@proxpanel/panel/testing/png';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 import { putImage, sha256Of, shownHash, waitForImage } from './support/uploads.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
   // The probes are so rare that the secondary does not learn of a new image by itself before the change.
-  pair = await makePair({ PROBE_INTERVAL_MS: '10000' });
+  pair = await makePair({ environment: { PROBE_INTERVAL_MS: '10000' } });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

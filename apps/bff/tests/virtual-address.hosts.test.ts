@@ -9,8 +9,9 @@ import { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, subscribersOf } from './support/panel-status.ts';
-import { askToSwitch, makePair, waitForOperation, waitUntilSettled, type Pair } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 import { startKeepalived, type VirtualAddress } from './support/virtual-address.ts';
 
 let pair: Pair;
@@ -19,7 +20,7 @@ let firstMain: TestServer;
 
 beforeAll(async () => {
   const environment = { AUTO_FAILOVER: 'true', FAILOVER_AFTER_MS: '3000', DB_DOWN_AFTER_MS: '60000' };
-  pair = await makePair(environment, undefined, { mode: 'hosts' });
+  pair = await makePair({ environment, mode: 'hosts' });
   ({ main: firstMain } = await waitUntilSettled(pair));
   virtual = await startKeepalived([pair.one, pair.other]);
 }, 240_000);

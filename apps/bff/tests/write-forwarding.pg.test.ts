@@ -3,17 +3,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { noisePng } from '@proxpanel/panel/testing/png';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { importByApi } from './support/imports.ts';
 import { expectRefusal, subscribersOf } from './support/panel-status.ts';
-import {
-  askToSwitch,
-  makePair,
-  panelOf,
-  setControl,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
 import { putImage, sha256Of, shownHash } from './support/uploads.ts';
 
 const SETTINGS = '/api/cluster/settings';
@@ -24,7 +17,7 @@ let onMain: PanelClient;
 let onSecondary: PanelClient;
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { timers: 'long' });
+  pair = await makePair({ timers: 'long', writers: true });
   await setControl(pair, true);
   await waitUntilSettled(pair);
   [onMain, onSecondary] = [panelOf(pair, pair.one), panelOf(pair, pair.other)];

@@ -5,15 +5,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { startFollowingWriters, type FollowingWriters } from './support/following-writers.ts';
-import {
-  askToSwitch,
-  makePair,
-  setControl,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './support/switchovers.ts';
+import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
 
 const switchovers = Number(process.env['SWITCHOVERS'] ?? 4);
 const clients = 32;
@@ -21,7 +15,7 @@ const clients = 32;
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({}, undefined, { timers: 'long' });
+  pair = await makePair({ timers: 'long' });
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -30,6 +30,8 @@ export async function configureMain(server: TestServer, displayName: string): Pr
   );
   if (reply.pending_restart.length > 0) {
     await server.postgres.stop('fast');
+    // Otherwise the wait below could end with an answer from before the restart.
+    await waitForWrites(server, false);
     await server.postgres.start();
   }
   await waitForRole(server, 'main');
@@ -59,16 +61,15 @@ export async function joinSecondary(
   displayName: string,
 ): Promise<JoinedSecondary> {
   const panel = await secondary.panel().signIn();
-  const join = () =>
+  await waitForWrites(main);
+  const reply = await panel.expectOk(
     panel.post<{ node_id: number; slot_name: string; script_path: string }>('/api/cluster/setup-secondary', {
       main_address: main.url,
       cluster_secret: clusterSecret,
       display_name: displayName,
-    });
-  // After the restart of its PostgreSQL, main's panel may not know yet that the database runs again. So repeat the join,
-  // which is safe.
-  const reply = await panel.expectOk(
-    waitFor(join, { describe: "main's database", intervalMs: 250, until: ({ status }) => status !== 503 }),
+      // The oldest release does not know this field.
+      ...(secondary.bff.environment['RUN_SCRIPTS'] === 'true' ? { run_script: false } : {}),
+    }),
   );
   const script = await secondary.run(['bash', reply.script_path], { timeoutMs: 300_000 });
   const scriptOutput = `${script.stdout}\n${script.stderr}`.trim();
@@ -123,12 +124,12 @@ async function waitForComparison(secondary: TestServer, panel: PanelClient): Pro
   });
 }
 
-/** Waits until the panel knows that its database takes writes. Sign-in may work earlier. */
-export async function waitForWrites(server: TestServer): Promise<void> {
+/** Waits until the panel knows that its database takes writes, or that it does not. Sign-in may work earlier. */
+export async function waitForWrites(server: TestServer, areAccepted = true): Promise<void> {
   await waitFor(async () => (await server.panel().get('/read-write')).status, {
-    describe: `${server.name} to accept writes`,
+    describe: `${server.name} to ${areAccepted ? 'accept' : 'refuse'} writes`,
     intervalMs: 100,
-    until: (status) => status === 200,
+    until: (status) => (status === 200) === areAccepted,
   });
 }
 
@@ -141,7 +142,7 @@ export async function waitForRole(
   await waitFor(() => effectiveRole(server), {
     describe: `${server.name} to be ${role}`,
     deadlineMs,
-    intervalMs: 250,
+    intervalMs: 100,
     until: (seen) => seen === role,
   });
 }

@@ -2,24 +2,15 @@
 import { mkdtempDisposable, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
-import type { Testbed } from '@proxpanel/testbed/testbed';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { eventTypesOf } from '../support/promotions.ts';
-import {
-  askToSwitch,
-  expectNothingLost,
-  makePair,
-  panelOf,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from '../support/switchovers.ts';
+import { askToSwitch, expectNothingLost, startClients, waitForOperation } from '../support/switchovers.ts';
 import { storeBoundaryRows, storeBoundarySettings } from './boundary-values.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
 import { buildRelease, mainPathIn, readRecorded, releases } from './releases.ts';
@@ -69,13 +60,14 @@ async function switchTo(pair: Pair, candidate: TestServer): Promise<void> {
 }
 
 /** Both servers start the program at `link`. A running panel keeps the build that the link named at its start. */
-async function makePairAt(link: string): Promise<Pair> {
-  const environment = { AUTO_FAILOVER: 'true' };
-  const addArbiter = async (testbed: Testbed): Promise<void> => {
-    Object.assign(environment, (await testbed.addArbiter()).environment);
-  };
-  vi.stubEnv('BFF_MAIN', link);
-  return makePair(environment, addArbiter, { timers: 'long' }).finally(() => vi.unstubAllEnvs());
+function makePairAt(link: string): Promise<Pair> {
+  return makePair({
+    environment: { AUTO_FAILOVER: 'true' },
+    arbiter: true,
+    timers: 'long',
+    writers: true,
+    bffMainPath: link,
+  });
 }
 
 test.each(releases)('a pair of %s is updated under a writer', { timeout: 900_000 }, async (release) => {

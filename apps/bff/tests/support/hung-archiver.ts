@@ -2,14 +2,8 @@
 import { expect } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { TestServer } from '@proxpanel/testbed/server';
-import {
-  askToSwitch,
-  expectNothingLost,
-  startClients,
-  waitForOperation,
-  waitUntilSettled,
-  type Pair,
-} from './switchovers.ts';
+import { waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { askToSwitch, expectNothingLost, startClients, waitForOperation } from './switchovers.ts';
 
 /**
  * Makes this server's archiver hang at each file, until the result is disposed. The shutdown of PostgreSQL itself creates
