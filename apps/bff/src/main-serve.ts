@@ -26,13 +26,17 @@ const SHUTDOWN_LIMIT_MS = 5_000;
 async function start(): Promise<void> {
   const environment: Environment = readEnvironment();
   const log = createLogger(environment.logLevel);
+  // Also sees unhandled rejections. Node still ends the process, because nobody knows its state.
+  process.on('uncaughtExceptionMonitor', (err, origin) =>
+    log.fatal({ err, origin, defect: true }, 'the panel crashed'),
+  );
   // The kernel releases this lock when the process ends, even after a crash.
   const lock = await takeStateLock(environment.stateDir, 'the panel');
   if (!lock.taken) throw stateLockFault(environment.stateDir, lock.holder);
   sendSignsOfLife(environment.notifySocket, log);
   const context: Context = await createContext(environment, log, (parts) => ({
     radiusConfiguration: createRadiusFollower(environment, parts.cluster),
-    hooks: createHookPort(environment, log),
+    hooks: createHookPort(environment, parts.cluster.log),
     https: createHttpsListener(environment, parts),
   }));
   context.cluster.memory.isListOld = true;
@@ -44,7 +48,7 @@ async function start(): Promise<void> {
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);
   // The first comparison with the other members must not find https missing.
   context.cluster.memory.https = await readStoredListener(environment);
-  const services: RunningServices = startServices(context.services, log);
+  const services: RunningServices = startServices(context.services, context.cluster);
   log.info({ host: server.address.host, port: server.address.port, version: environment.panelVersion }, 'serving');
   // Write the cache now, and not only at the end: a panel may be killed.
   flushCompileCache();
@@ -60,7 +64,7 @@ async function start(): Promise<void> {
       .then(
         () => process.exit(0),
         (error: unknown) => {
-          log.error({ err: error }, 'the shutdown met a fault');
+          context.cluster.log.error({ err: error }, 'the shutdown met a fault');
           process.exit(1);
         },
       );

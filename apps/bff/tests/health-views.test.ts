@@ -77,6 +77,11 @@ const FAULTS: [code: string, exitCode: number, inject: (cluster: SeenCluster) =>
         placement: { ...defaultPlacement, failure: { sentence: 'It failed.' } },
       }),
   ],
+  [
+    'defect_repeats',
+    1,
+    ({ context: { memory, clock } }) => memory.defects.set('tick', { count: 3, lastMs: clock.steadyMs() }),
+  ],
   ['no_wal', 1, inMemory({ positions: mainsPositions({ senders: [] }) })],
   ['redis_down', 1, ({ context }) => Object.assign(context.redis, { view: () => ({ state: 'down', alert: null }) })],
   ['redis_task_failed', 0, ({ context }) => context.memory.standingFaults.set('redis_replication', 'Refused.')],

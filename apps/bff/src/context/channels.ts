@@ -29,7 +29,7 @@ export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promi
   const mirror = createTargetMirror(table, file, log);
   const clusterId = (): string | null => nodeFile.get().membership?.cluster_id ?? null;
   const store = createChannelStore({ table, mirror, seal, takesWrites, clusterId, clock, random });
-  const notifier = createNotifier(store, environment.telegramApiUrl, clock.nowMs);
+  const notifier = createNotifier(store, environment.telegramApiUrl, clock.nowMs, log);
   return {
     notifier,
     channels: { ...store, read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(() => notifier.settings()) },

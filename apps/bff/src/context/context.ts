@@ -14,6 +14,7 @@ import type { Ports } from '@proxpanel/cluster/ports/ports';
 import type { RadiusPort } from '@proxpanel/cluster/ports/radius-ports';
 import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
 import { logTestNotification } from '@proxpanel/cluster/notifications/ledger';
+import { reportDefects } from '@proxpanel/cluster/status/defects';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
 import { withCurrentMemberList, holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
 import { withCopyCheck } from '@proxpanel/cluster/peers/refuse-copies';
@@ -105,28 +106,30 @@ export interface Context {
  */
 export async function createContext(
   environment: Environment,
-  log: Logger,
+  logger: Logger,
   connectServed?: (context: Pick<Context, 'app' | 'members' | 'cluster'>) => ServerParts['served'],
 ): Promise<Context> {
-  const outside = await openAdapters(environment, log);
+  const clock = createClock();
+  const memory = createClusterMemory();
+  const log = reportDefects(logger, clock, memory.defects);
+  const outside = await openAdapters(environment, log, clock);
   const ending = new AbortController();
   const cluster = scopeToMembership({
     ...outside.ports,
     own: outside.own,
-    memory: createClusterMemory(),
+    memory,
     roles: createRoleState(outside.database, outside.ports.nodeFile),
     lock: createOperationLock(),
     ending: ending.signal,
   });
   shutGateUntilAsked(cluster);
   restoreMainsEnd(cluster);
-  const { clock, nodeFile } = outside.ports;
   const panel = await createPanel({
     environment,
     log,
     clock,
     random,
-    nodeFile,
+    nodeFile: cluster.nodeFile,
     connections: outside.connections,
     images: outside.uploads,
     takesWrites: () => cluster.roles.view().writesAllowed,
@@ -173,9 +176,8 @@ export async function createContext(
 
 type Outside = Awaited<ReturnType<typeof openAdapters>> & { readonly retention: Retention; readonly coa: Coa };
 
-async function openAdapters(environment: Environment, log: Logger) {
+async function openAdapters(environment: Environment, log: Logger, clock: Ports['clock']) {
   const { stateDir, scriptDir, databaseUrl, panelDatabaseUrl } = environment;
-  const clock = createClock();
   const nodeFile = await openNodeFile({ stateDir, log });
   const operationFiles = await openOperationFiles({ stateDir, log });
   const connections = createConnections({ databaseUrl, panelDatabaseUrl, nodeFile, clock, log });

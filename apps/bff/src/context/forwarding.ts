@@ -10,7 +10,8 @@ import { pullAfterUpload } from '@proxpanel/cluster/parity/pull-uploads';
 import { isLinkEncrypted } from '@proxpanel/cluster/ports/forwarding-ports';
 import { isAttached, mainPeer } from '@proxpanel/cluster/state/membership';
 import type { RoleView } from '@proxpanel/cluster/state/role-state';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { forwardCall, type Forward } from '../http/forwarding/calls/forward-call.ts';
 import type { RelayDeps } from '../http/forwarding/writes/relay.ts';
 import { MAX_WAIT_MS } from '../http/forwarding/writes/wait-queue.ts';
@@ -53,7 +54,7 @@ export function connectWriteForwarding(cluster: ClusterContext, panel: Panel, po
         if (isReplayed && /^\/api\/(auth|people|resellers)\b/.test(path)) await panel.accounts.look();
         if (isReplayed && path.includes('/sessions/')) await panel.revocations.synchronize(true);
       } catch (error) {
-        log.warn({ reason: messageOf(error) }, 'a forwarded write is saved, but shows here only later');
+        log.warn(errorFields(error), 'a forwarded write is saved, but shows here only later');
       }
     },
   };

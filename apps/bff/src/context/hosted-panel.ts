@@ -45,7 +45,7 @@ export async function runPanelInProcess(environment: Environment, verbose: boole
       act() {
         if (services !== null) return;
         shutGateUntilAsked(context.cluster);
-        services = startServices(context.services, log);
+        services = startServices(context.services, context.cluster);
       },
       async serveToOthers() {
         if (servers.length < 2) servers.push(await startHttpServer(context.app, environment, context.members));

@@ -36,10 +36,7 @@ async function aPanel(trustedProxies: string[] = [], intervalMs = 50) {
   const cluster = { clock, log: recordingLog(), memory };
   const start = () => {
     const task = createHttpsListener(environment, { app: app.app, members, cluster });
-    return startServices(
-      [createTicker(cluster, { ...task, name: 'https', intervalMs: () => intervalMs })],
-      cluster.log,
-    );
+    return startServices([createTicker(cluster, { ...task, name: 'https', intervalMs: () => intervalMs })], cluster);
   };
   let running = start();
   onTestFinished(async () => {

@@ -66,7 +66,7 @@ export function createApp(deps: AppDeps): App {
   app.use(
     inOneLayer([
       setHeaders(),
-      answerLoadBalancers(deps.roleView),
+      answerLoadBalancers(deps.roleView, deps.log),
       createAccessLog(deps),
       createReadOnlyGuard(deps.writes, deps.relay.takes),
       router,

@@ -1,5 +1,6 @@
 /** Turns every thrown error into an HTTP status, a sentence and a code from a fixed list (CONTRIBUTING.md#style). */
 import { ZodError } from 'zod';
+import { isDefect } from '@proxpanel/contracts/defect';
 import { Fault, type ErrorCode, type ErrorReply } from '@proxpanel/contracts/fault';
 import { faultOfZodError } from '@proxpanel/contracts/api/parse-input';
 
@@ -53,7 +54,7 @@ export function toErrorAnswer(error: unknown, context: ErrorContext): ErrorAnswe
       operation_id: operationId,
     },
     headers,
-    unexpected: fault.code === 'HOST_FAULT',
+    unexpected: fault.code === 'HOST_FAULT' || isDefect(error),
   };
 }
 

@@ -7,6 +7,8 @@
  *
  * Load balancers may ask every second. So these checks write no log and query no database.
  */
+import { logIfDefect } from '@proxpanel/contracts/defect';
+import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { Role } from '@proxpanel/contracts/roles';
 import type { Request, RequestHandler, Response } from 'express';
@@ -66,7 +68,7 @@ const signsOfLife = ['health', 'liveness'];
 
 const METHODS = ['GET', 'HEAD', 'OPTIONS'];
 
-export function answerLoadBalancers(roleView: () => RoleView): RequestHandler {
+export function answerLoadBalancers(roleView: () => RoleView, log: LogPort): RequestHandler {
   return (request, response, next) => {
     const name = nameOf(request.path);
     if (signsOfLife.includes(name)) {
@@ -84,6 +86,7 @@ export function answerLoadBalancers(roleView: () => RoleView): RequestHandler {
     try {
       answer(request, response, question, roleView());
     } catch (error) {
+      logIfDefect(log, error, 'a health check failed');
       const { status, reply } = toErrorAnswer(error, { requestId: '', mainApiUrl: null });
       response.status(status).json(reply);
     }

@@ -14,7 +14,7 @@ import { installedBy } from '../installed-by.ts';
 import { databaseHostOf, databaseNameOf, postgresPortOf } from './shapes.ts';
 import type { Environment } from './environment.ts';
 import { proveEnvironment } from './proofs.ts';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 
 /**
  * Time-out of WAL connections when there is no arbiter. With an arbiter, the time-out is half the length of the lease
@@ -115,7 +115,7 @@ function rememberDataDirectory({ database, nodeFile, log }: OwnServerParts): () 
     nodeFile
       .update((file) => withDataDirectory(file, dataDirectory))
       .catch((error: unknown) => {
-        log.warn({ reason: messageOf(error) }, 'where PostgreSQL keeps its data could not be written down');
+        log.warn(errorFields(error), 'where PostgreSQL keeps its data could not be written down');
       });
   });
   return () => known;

@@ -53,7 +53,7 @@ export async function createArbiter(options: ArbiterOptions): Promise<Arbiter> {
   if (access === null) return noArbiter;
   const http = createEtcdHttp(access.caPath === null ? null : await readAuthority(access.caPath));
   const login = createLogin({ access, http, timeoutMs }, () => clock.steadyMs());
-  const client = createEtcdClient({ access, http, timeoutMs, login });
+  const client = createEtcdClient({ access, http, timeoutMs, login }, log);
   const tools: LeaseTools = { client, bootMs: () => clock.bootSeconds() * 1000, unsettled: new Set() };
   const compact = createCompaction(client, log);
   return {

@@ -6,6 +6,8 @@
  * So the caller of a transaction must recognise its own earlier attempt (`take-lease.ts`).
  */
 import type { z } from 'zod';
+import { logIfDefect } from '@proxpanel/contracts/defect';
+import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
 import type { EtcdHttp, EtcdReply } from './etcd-http.ts';
@@ -65,7 +67,8 @@ export interface EtcdClient {
   watch(key: string, idleMs: number, onLine: () => void, signal: AbortSignal): Promise<never>;
 }
 
-export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
+/** @param log gets the defects, which the caller sees only as ARBITER_AWAY. */
+export function createEtcdClient(options: EtcdClientOptions, log?: LogPort): EtcdClient {
   const { access, http, timeoutMs, login } = options;
   let current = 0;
   const withToken = createWithToken(login, timeoutMs);
@@ -86,6 +89,7 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
         } catch (error) {
           signal?.throwIfAborted();
           if (error instanceof EtcdRefusal && !AWAY.includes(error.grpcCode)) throw error;
+          if (log !== undefined) logIfDefect(log, error, 'a call to the arbiter failed');
           problems.push(`${url}: ${reasonOf(error, timeoutMs)}`);
         }
       }

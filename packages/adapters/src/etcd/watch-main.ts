@@ -2,6 +2,7 @@
  * Watches the arbiter's key `main`, so that this server learns at once when main changes. Even if this watch fails, the
  * server still renews its lease and reads the keys regularly.
  */
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import type { ClockPort, LogPort } from '@proxpanel/cluster/ports/ports';
 import { isTimeout, reasonOf, type EtcdClient } from './etcd-client.ts';
 import { keysOf } from './keys.ts';
@@ -41,6 +42,7 @@ export async function watchMain(
     try {
       await client.watch(keysOf(clusterId).main, idleMs, onLine, signal);
     } catch (error) {
+      logIfDefect(log, error, 'the watch of the arbiter failed');
       if (signal.aborted) return;
       // Log each interruption only once. If a watch was open and then only brought no data, that is no interruption.
       if (!stood && !isAway) log.warn({ reason: reasonOf(error, timeoutMs) }, 'the arbiter cannot be watched');

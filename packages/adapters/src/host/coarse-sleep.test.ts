@@ -18,7 +18,7 @@ test.each([
   const times: number[] = [];
   const tick = () => Promise.resolve(void times.push(performance.now()));
   vi.advanceTimersByTime(30);
-  const loop = startServices([createTicker(ports, { name: 'loop', intervalMs: () => intervalMs, tick })], ports.log);
+  const loop = startServices([createTicker(ports, { name: 'loop', intervalMs: () => intervalMs, tick })], ports);
   await vi.advanceTimersByTimeAsync(2 * intervalMs);
   await loop.stop();
   expect(times).toEqual(expected);

@@ -4,6 +4,7 @@ import { hash } from 'node:crypto';
 import { lstat, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { writeFileAtomically } from './state/atomic-file.ts';
 import { readPlainFile } from './state/plain-file.ts';
@@ -121,7 +122,7 @@ function signalGroup(pid: number | undefined, name: 'SIGTERM' | 'SIGKILL', log: 
     process.kill(-pid, name);
   } catch (error) {
     // ESRCH: the script has just ended by itself, and the 'exit' event reports it.
-    if (!isFileError(error, 'ESRCH')) log.error({ reason: messageOf(error) }, `${name} could not be sent to a script`);
+    if (!isFileError(error, 'ESRCH')) log.error(errorFields(error), `${name} could not be sent to a script`);
   }
 }
 

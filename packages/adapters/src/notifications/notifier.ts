@@ -1,4 +1,6 @@
 /** Hands a notification to the sender of its channel. Senders with a library are loaded at their first use. */
+import { logIfDefect } from '@proxpanel/contracts/defect';
+import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import type { NotifierPort, OutgoingNotification, SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import type { HeartbeatCall, NotificationSettings } from '@proxpanel/contracts/cluster/notifications';
 import { say } from '@proxpanel/contracts/messages/say';
@@ -11,7 +13,12 @@ const TIMEOUT_MS = 15_000;
 
 const removed = (): SendResult => final('removed', say('The channel was removed.'));
 
-export function createNotifier(store: ChannelStore, telegramApiUrl: string, nowMs: () => number): NotifierPort {
+export function createNotifier(
+  store: ChannelStore,
+  telegramApiUrl: string,
+  nowMs: () => number,
+  log: LogPort,
+): NotifierPort {
   const send = async (id: string, notification: OutgoingNotification, signal: AbortSignal): Promise<SendResult> => {
     const channel = store.settings().channels.find((candidate) => candidate.id === id);
     if (channel === undefined) return removed();
@@ -31,12 +38,12 @@ export function createNotifier(store: ChannelStore, telegramApiUrl: string, nowM
     );
   };
   return {
-    ...createHeartbeatCalls(store, nowMs),
-    send: (id, notification, signal) => attempt(signal, (limited) => send(id, notification, limited)),
+    ...createHeartbeatCalls(store, nowMs, log),
+    send: (id, notification, signal) => attempt(log, signal, (limited) => send(id, notification, limited)),
   };
 }
 
-function createHeartbeatCalls(store: ChannelStore, nowMs: () => number): Omit<NotifierPort, 'send'> {
+function createHeartbeatCalls(store: ChannelStore, nowMs: () => number, log: LogPort): Omit<NotifierPort, 'send'> {
   let last: { readonly revision: string | undefined; readonly call: HeartbeatCall } | undefined;
   // A result says nothing about a URL that was saved later.
   const lastCall = (): HeartbeatCall | undefined =>
@@ -49,7 +56,9 @@ function createHeartbeatCalls(store: ChannelStore, nowMs: () => number): Omit<No
     async pingHeartbeat(signal) {
       if (store.settings().heartbeat === null) return null;
       const revision = store.heartbeatRevision();
-      const result = await attempt(signal, (limited) => callMonitor(store.secretsOf(HEARTBEAT_ID).credential, limited));
+      const result = await attempt(log, signal, (limited) =>
+        callMonitor(store.secretsOf(HEARTBEAT_ID).credential, limited),
+      );
       const cause = result.outcome === 'delivered' ? null : result.cause;
       const failures = cause === null ? 0 : (lastCall()?.failures_in_a_row ?? 0) + 1;
       const call = { at: new Date(nowMs()).toISOString(), cause, failures_in_a_row: failures };
@@ -59,11 +68,16 @@ function createHeartbeatCalls(store: ChannelStore, nowMs: () => number): Omit<No
   };
 }
 
-async function attempt(signal: AbortSignal, work: (limited: AbortSignal) => Promise<SendResult>): Promise<SendResult> {
+async function attempt(
+  log: LogPort,
+  signal: AbortSignal,
+  work: (limited: AbortSignal) => Promise<SendResult>,
+): Promise<SendResult> {
   const timeout = AbortSignal.timeout(TIMEOUT_MS);
   try {
     return await work(AbortSignal.any([signal, timeout]));
   } catch (error) {
+    logIfDefect(log, error, 'a notification could not be sent');
     return resultOfError(timeout.aborted ? timeout.reason : error);
   }
 }

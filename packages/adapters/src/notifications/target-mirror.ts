@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
 import type { TargetRow, TargetTable } from '@proxpanel/cluster/ports/notifier-ports';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 
 export interface TargetMirror {
   readonly rows: () => readonly TargetRow[];
@@ -30,7 +30,8 @@ export function createTargetMirror(table: TargetTable, file: TargetFile, log: Lo
       saved = rows;
       isFailing = false;
     } catch (error) {
-      if (!isFailing) log.warn({ reason: messageOf(error) }, 'the notification targets cannot be copied');
+      logIfDefect(log, error, 'copying the notification targets failed');
+      if (!isFailing) log.warn(errorFields(error), 'the notification targets cannot be copied');
       isFailing = true;
     }
   };

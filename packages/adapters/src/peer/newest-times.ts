@@ -4,7 +4,7 @@
  */
 import { withNewestTimes } from '@proxpanel/cluster/ports/shared-node-file';
 import type { ClockPort, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 
 /** Write at most once a second. Otherwise each heartbeat would have to wait for the disk. */
 const WRITE_EVERY_MS = 1_000;
@@ -71,7 +71,7 @@ export function createNewestTimes(parts: {
   function writeSoon(): void {
     timer ??= setTimeout(() => {
       write().catch((error: unknown) => {
-        log.error({ reason: messageOf(error) }, 'the newest times of callers could not be written to node.json');
+        log.error(errorFields(error), 'the newest times of callers could not be written to node.json');
         writeSoon();
       });
     }, WRITE_EVERY_MS);

@@ -1,6 +1,7 @@
 /** Sends a secondary's heartbeat to main, and applies main's reply (docs/joining.md#after-the-join). */
 import type { HeartbeatBody, HeartbeatReply } from '@proxpanel/contracts/cluster/peer';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
@@ -44,6 +45,7 @@ export async function sendHeartbeat(context: HeartbeatContext, signal: AbortSign
     await applyReply(context, membership, reply, calledMs);
     context.memory.mainAnswered = true;
   } catch (error) {
+    logIfDefect(context.log, error, 'a heartbeat failed');
     if (signal.aborted) return;
     const isByMain = stillFollows(context, membership);
     if (isByMain && error instanceof Fault && error.code === 'NODE_REMOVED') {
@@ -56,7 +58,7 @@ export async function sendHeartbeat(context: HeartbeatContext, signal: AbortSign
     }
     // Log each reason only once. Otherwise a main that does not answer for a whole night would fill the log.
     if (context.memory.lastHeartbeatFailure?.sentence !== messageOf(error)) {
-      context.log.warn({ reason: messageOf(error), main: main.api_url }, 'main did not take the heartbeat');
+      context.log.warn({ ...errorFields(error), main: main.api_url }, 'main did not take the heartbeat');
     }
     context.memory.lastHeartbeatFailure = sentenceOf(error);
     await findMovedMain(context);

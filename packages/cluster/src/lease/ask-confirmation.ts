@@ -1,5 +1,6 @@
 /** After a restart, main is read-only. It then asks every other member: "Am I still main?" (docs/safety.md#terms) */
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { LeaseContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf } from '../state/membership.ts';
 import { ownPromotions, readPromotionRows } from '../observing/promotions.ts';
@@ -49,7 +50,7 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
         recordNoAnswer(context, peer.node_id, askedMs, error);
         contact.confirmsMain = null;
         if (error instanceof Fault && error.code === 'NODE_REMOVED') removals += 1;
-        context.log.info({ node_id: peer.node_id, reason: messageOf(error) }, 'did not say whether this is still main');
+        context.log.info({ node_id: peer.node_id, ...errorFields(error) }, 'did not say whether this is still main');
       }
     }),
   );

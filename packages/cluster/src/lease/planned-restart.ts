@@ -1,6 +1,6 @@
 /** Extends main's lease while its panel restarts, and restores its length afterwards (docs/safety.md#planned-restart). */
 import { leaseMarginMs } from '@proxpanel/failover/decision/lease';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import type { LeaseContext } from './context.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
@@ -87,7 +87,7 @@ export async function extendLease(context: LeaseContext, lengthMs = HELD_RESTART
     context.log.info({ ttl_ms: ttlMs }, 'extended the lease for the restart');
     return true;
   } catch (error) {
-    context.log.warn({ reason: messageOf(error) }, 'the lease could not be extended for the restart');
+    context.log.warn(errorFields(error), 'the lease could not be extended for the restart');
     return false;
   }
 }

@@ -4,7 +4,8 @@
  * end without a synchronous standby.
  */
 import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
-import { messageOf, Fault } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { LeaseContext } from './context.ts';
 import { assumePromises } from './newcomers.ts';
 import { otherPeers, requireMembership, targetOf, configuredRole, withMembership } from '../state/membership.ts';
@@ -42,7 +43,7 @@ export async function askPromises(context: LeaseContext, wantedMs: number): Prom
         contact.promisedForMs = durationMs;
       } catch (error) {
         recordNoAnswer(context, peer.node_id, askedMs, error);
-        context.log.info({ node_id: peer.node_id, reason: messageOf(error) }, 'was not asked for its promise');
+        context.log.info({ node_id: peer.node_id, ...errorFields(error) }, 'was not asked for its promise');
       }
     }),
   );

@@ -89,7 +89,7 @@ test('a loop that is woken during a tick runs once more after it', async () => {
   const first = Promise.withResolvers<void>();
   const tick = vi.fn(() => first.promise);
   const loop = createTicker({ clock: testClock(), log }, { name: 'slow', intervalMs: () => 3_600_000, tick });
-  const running = startServices([loop], log);
+  const running = startServices([loop], { clock: testClock(), log });
   loop.wake();
   expect(tick).toHaveBeenCalledTimes(1);
   first.resolve();

@@ -8,7 +8,7 @@ import { enforceFence } from '../peers/fence-database.ts';
 import { markTookWrites } from '../observing/own-standing.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { recordEvent } from '../state/record-event.ts';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { say } from '@proxpanel/contracts/messages/say';
 
 export async function watchFence(context: ClusterContext, signal: AbortSignal): Promise<void> {
@@ -21,7 +21,7 @@ export async function watchFence(context: ClusterContext, signal: AbortSignal): 
     if (view.state !== 'writable' || membership?.fence == null) return;
     const cameUp = before.state !== 'writable';
     shutAgain(context, membership, { cameUp, wasPromoted }).catch((error: unknown) => {
-      context.log.error({ reason: messageOf(error) }, 'the fence failed');
+      context.log.error(errorFields(error), 'the fence failed');
     });
   });
   await new Promise<void>((resolve) => {

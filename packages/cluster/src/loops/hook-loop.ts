@@ -57,8 +57,9 @@ export function createHookTask(context: ClusterContext, port: HookPort): Task {
       wake = wakeLoop;
       state = await port.load();
       const subscriptions = [context.roles.onChange(observe), context.nodeFile.onChange(observe)];
-      await ticks();
-      for (const unsubscribe of subscriptions) unsubscribe();
+      await ticks().finally(() => {
+        for (const unsubscribe of subscriptions) unsubscribe();
+      });
     },
   };
 }

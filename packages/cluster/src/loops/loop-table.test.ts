@@ -30,7 +30,7 @@ test('a resting loop wakes when its role begins, and ticks once more after its e
   const tick = vi.fn(() => Promise.resolve());
   const { restsWhile = () => false } = LOOPS.find(({ name }) => name === 'durability') ?? {};
   const loops = createLoops([{ name: 'of main', intervalMs: 500, tick, restsWhile }], context, null);
-  const running = startServices(loops, context.log);
+  const running = startServices(loops, context);
   const ticksAfter = async (mainId: number, ms: number): Promise<number> => {
     tick.mockClear();
     await changeMembership(context, (now) => ({ ...now, main_node_id: mainId, term: now.term + 1 }));

@@ -42,6 +42,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'ownRadius',
   'https',
   'hookNames',
+  'defects',
 ];
 
 /** Settles like `call`, or rejects with `code` as soon as the membership begins or ends. */

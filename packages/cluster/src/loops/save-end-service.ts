@@ -44,8 +44,7 @@ export function createSaveEndTask(context: ClusterContext): Task {
           awaySinceMs = null;
         }
       });
-      await ticks();
-      stop();
+      await ticks().finally(stop);
       await saveMainsEnd(context, true);
     },
   };

@@ -2,12 +2,13 @@
  * Runs the loops of the panel. Every loop is a service whose `run` ends when its signal aborts. A loop never starts a tick
  * (one round of its work) before the previous tick has ended (CONTRIBUTING.md#style).
  */
-import type { LogPort, Ports } from '../ports/ports.ts';
+import type { Ports } from '../ports/ports.ts';
+import { isDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 
 export interface Service {
   readonly name: string;
-  /** Runs until the signal aborts, and then resolves. Throws only if the code has a defect. */
+  /** Runs until the signal aborts, and then resolves. If it throws, it is started again. */
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -45,7 +46,8 @@ export function createTicker({ clock, log }: Pick<Ports, 'clock' | 'log'>, ticke
       try {
         await ticker.tick(signal);
       } catch (error) {
-        if (!signal.aborted) log.error({ loop: ticker.name, reason: messageOf(error), err: error }, 'a tick failed');
+        if (!signal.aborted || isDefect(error))
+          log.error({ loop: ticker.name, reason: messageOf(error), err: error }, 'a tick failed');
       }
       const pauseMs = ticker.pauseMs?.(ticker.intervalMs()) ?? ticker.intervalMs();
       await (clock.sleepCoarsely?.(pauseMs, pause.signal) ?? clock.sleep(pauseMs, pause.signal));
@@ -59,13 +61,27 @@ export interface RunningServices {
   stop(): Promise<void>;
 }
 
-export function startServices(services: readonly Service[], log: LogPort): RunningServices {
-  const controller = new AbortController();
-  const runs = services.map((service) =>
-    service.run(controller.signal).catch((error: unknown) => {
+const RESTART_PAUSE_MS = 1_000;
+
+/** A service that resolves has done its work, and does not start again. */
+async function keepRunning(
+  service: Service,
+  { clock, log }: Pick<Ports, 'clock' | 'log'>,
+  signal: AbortSignal,
+): Promise<void> {
+  while (!signal.aborted) {
+    try {
+      return await service.run(signal);
+    } catch (error) {
       log.error({ loop: service.name, reason: messageOf(error), err: error }, 'a loop ended by a fault');
-    }),
-  );
+    }
+    await clock.sleep(RESTART_PAUSE_MS, signal);
+  }
+}
+
+export function startServices(services: readonly Service[], ports: Pick<Ports, 'clock' | 'log'>): RunningServices {
+  const controller = new AbortController();
+  const runs = services.map((service) => keepRunning(service, ports, controller.signal));
   return {
     async stop() {
       controller.abort();

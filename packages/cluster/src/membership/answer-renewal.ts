@@ -3,7 +3,8 @@
  * uses one half while main renews the other (docs/safety.md#leavers).
  */
 import type { MemberLogins, RenewLoginsBody } from '@proxpanel/contracts/cluster/member-keys';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { requireWritableMain } from './answer-preflight.ts';
 import type { MembershipContext } from './context.ts';
 import {
@@ -87,7 +88,7 @@ export async function openLoginHalf(
   await copyMemberRows(context);
   await context.redis.ensureReplicationUsers().catch((error: unknown) => {
     // The panel tries this again regularly. PostgreSQL already accepts the member.
-    context.log.warn({ reason: messageOf(error) }, "a member's login of Redis could not be made yet");
+    context.log.warn(errorFields(error), "a member's login of Redis could not be made yet");
   });
   return logins;
 }

@@ -7,7 +7,8 @@
  */
 import { memberLoginsSchema, type MemberLogins, type RenewLoginsBody } from '@proxpanel/contracts/cluster/member-keys';
 import type { Login, Peer } from '@proxpanel/contracts/cluster/peer';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import { recordMemberKey, lockLoginHalf, lockSharedLogins, openLoginHalf } from './answer-renewal.ts';
 import type { MembershipContext } from './context.ts';
@@ -168,7 +169,7 @@ async function endOnSecondary(context: MembershipContext, ask: Ask): Promise<voi
   if (membership.renewal !== 'old_open' || half === null || source === null || superuser === null) return;
   if (!(await restoreSource(context))) return;
   await followMainRedis(context).catch((error: unknown) => {
-    context.log.info({ reason: messageOf(error) }, 'Redis does not follow main by its new login yet');
+    context.log.info(errorFields(error), 'Redis does not follow main by its new login yet');
   });
   const [onMain, here] = await Promise.all([
     context.replication.upstreamInRecovery(source),

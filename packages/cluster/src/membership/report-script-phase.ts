@@ -3,7 +3,8 @@
  * (docs/joining.md#the-script).
  */
 import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from './context.ts';
 import { completeRejoin } from '../replication/rejoin-node.ts';
 import { matchesHash } from '../scripts/issue-script-credential.ts';
@@ -40,6 +41,6 @@ async function completeRepair(context: MembershipContext): Promise<void> {
     await completeRejoin(context);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn({ code: error.code, reason: messageOf(error) }, 'the repair is not complete yet');
+    context.log.warn({ code: error.code, ...errorFields(error) }, 'the repair is not complete yet');
   }
 }

@@ -9,7 +9,8 @@ import {
   type TestConnectionReply,
 } from '@proxpanel/contracts/cluster/membership';
 import type { PreflightReply } from '@proxpanel/contracts/cluster/peer';
-import { Fault, messageOf, sentenceOf, type ErrorCode } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault, sentenceOf, type ErrorCode } from '@proxpanel/contracts/fault';
 import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { ARBITER_IS_AWAY } from './answer-preflight.ts';
@@ -226,7 +227,7 @@ async function orNull<Facts>(context: MembershipContext, reading: Promise<Facts>
   try {
     return await reading;
   } catch (error) {
-    context.log.warn({ reason: messageOf(error) }, "this server's PostgreSQL could not be compared with main's");
+    context.log.warn(errorFields(error), "this server's PostgreSQL could not be compared with main's");
     return null;
   }
 }

@@ -1,4 +1,4 @@
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationPorts, NotificationsContext } from './context.ts';
 
@@ -21,7 +21,7 @@ export function createLedgerSaver(context: NotificationsContext, { file }: Notif
       notBeforeMs = 0;
     } catch (error) {
       notBeforeMs = bootMs(context) + RETRY_AFTER_MS;
-      context.log.warn({ reason: messageOf(error) }, 'the outbox is only in memory');
+      context.log.warn(errorFields(error), 'the outbox is only in memory');
     }
   };
   return async () => {

@@ -4,6 +4,7 @@
  */
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 import type { EndRecord } from '../ports/arbiter-ports.ts';
 import type { ObservingContext } from './context.ts';
@@ -49,8 +50,9 @@ export function writePositionToArbiter(context: ObservingContext, leaseId: strin
     .then(
       () => standingFaults.delete('arbiter_position'),
       (error: unknown) => {
+        logIfDefect(context.log, error, 'a position could not be sent to the arbiter');
         if (!standingFaults.has('arbiter_position')) {
-          context.log.warn({ reason: messageOf(error) }, "the arbiter did not take main's position");
+          context.log.warn(errorFields(error), "the arbiter did not take main's position");
         }
         standingFaults.set(
           'arbiter_position',

@@ -1,7 +1,7 @@
 /** This server's standing: proved to be main's copy, not compared yet, or diverged (docs/safety.md#standings). */
 import type { Unproved, Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { Standing } from '@proxpanel/failover/decision/observation';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { inFields, say, inTurn, type Phrase } from '@proxpanel/contracts/messages/say';
 import {
   comparePromotionHistories,
@@ -57,7 +57,7 @@ export async function markTookWrites(context: ObservingContext): Promise<void> {
   try {
     await untilAborted(context.clock.timeout(NOTED_WITHIN_MS), markUnproved(context, { reason, took_writes: true }));
   } catch (error) {
-    context.log.error({ reason: messageOf(error) }, 'node.json does not say that this secondary took writes');
+    context.log.error(errorFields(error), 'node.json does not say that this secondary took writes');
   }
 }
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { PLANS, type PlanKind } from '@proxpanel/failover/operations/plans';
 import { say } from '@proxpanel/contracts/messages/say';
@@ -51,7 +51,7 @@ test('a step that is cut off by the end of the panel has not failed: the next st
   expect(saved.at(-1)).toMatchObject({ state: 'running', phases: [{ name: 'check', state: 'running' }] });
 });
 
-test('the way back is tried until it succeeds, or until the panel ends', async () => {
+test('retries a rollback step until the panel ends', async () => {
   const { context, operation, run, saved } = await aServerThatEnds();
   const failed = { step: 'check', reason: { sentence: 'It was refused.' } };
   await expect(rollBack(context, run, operation, failed)).rejects.toThrow('The panel ends.');
@@ -147,4 +147,20 @@ test('a step that cannot succeed any more is not repeated for ever', async () =>
   await using _ = server;
   expect(await start()).toMatchObject({ state: 'failed' });
   expect([done.at(-1), failures]).toEqual(['promote_database', ['failed at promote_database']]);
+});
+
+test('logs defects in a step and in a rollback step, and still follows the plan', async () => {
+  const err = new ReferenceError('planted is not defined');
+  const withdraw = vi.fn<RunStep<ClusterContext>>().mockRejectedValueOnce(err);
+  const { server, failures, start } = await aRun('switchover_main', { shut_gate: () => Promise.reject(err), withdraw });
+  await using _ = server;
+  const log = recordingLog();
+  Object.assign(server.context, { log });
+  await start();
+  expect(failures).toEqual(['rolled_back at shut_gate']);
+  expect(withdraw).toHaveBeenCalledTimes(2);
+  expect(log.lines.map(({ fields }) => fields).filter((fields) => 'err' in fields)).toMatchObject([
+    { step: 'shut_gate', err },
+    { step: 'withdraw', err },
+  ]);
 });

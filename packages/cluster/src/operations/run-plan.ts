@@ -2,6 +2,7 @@
  * Runs an operation: the steps of its plan, one after the other. Records each step before and after it runs. The plan also
  * says what to do if a step fails (packages/failover/src/operations/plans.ts).
  */
+import { Defect, errorFields } from '@proxpanel/contracts/defect';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import {
   afterFailure,
@@ -11,7 +12,7 @@ import {
   type PlanStep,
   type StepName,
 } from '@proxpanel/failover/operations/plans';
-import { messageOf, sentenceOf, SpokenError } from '@proxpanel/contracts/fault';
+import { sentenceOf, SpokenError } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { OperationsContext } from './context.ts';
 import { beginPhase, endOperation, endPhaseAndBeginNext, phaseOf, setPhase } from './operation-record.ts';
@@ -140,6 +141,10 @@ async function attempt<Context extends OperationsContext>(
     // If this process ends, the step was interrupted and has not failed. Its record stays `running`, and the panel continues
     // the operation after its next start.
     context.ending.throwIfAborted();
+    context.log.warn(
+      { operation_id: operation.id, step: step.name, ...errorFields(error) },
+      'a step of a role change failed',
+    );
     return { error };
   }
 }
@@ -160,7 +165,7 @@ async function perform<Context extends OperationsContext>(
   limitMs: number,
 ): Promise<StepResult> {
   const step = run.steps[name];
-  if (step === undefined) throw new Error(`Nothing performs the step ${name} of ${run.plan.kind}.`);
+  if (step === undefined) throw new Defect(`Nothing performs the step ${name} of ${run.plan.kind}.`);
   return step(context, operation, context.clock.timeout(limitMs));
 }
 
@@ -176,10 +181,6 @@ async function fail<Context extends OperationsContext>(
   error: unknown,
 ): Promise<Operation> {
   const reason = sentenceOf(error);
-  context.log.warn(
-    { operation_id: operation.id, step: step.name, reason: reason.sentence },
-    'a step of a role change failed',
-  );
   const next = whatFollows(error, step, operation);
   if (next === 'note') return setPhase(context, operation, step.name, 'skipped', reason);
   if (next === 'repeat') {
@@ -224,14 +225,13 @@ export async function rollBack<Context extends OperationsContext>(
         await perform(context, run, name, operation, ROLLBACK_LIMIT_MS);
         break;
       } catch (error) {
-        const reason = messageOf(error);
         // Its fence may have shut main again. To repeat the step would never help, and nothing else could begin meanwhile. So end
         // the operation: the panel's loop then makes main take writes again.
         if (error instanceof StepObsolete) {
-          context.log.warn({ operation_id: operation.id, step: name, reason }, 'a step of the way back is left out');
+          context.log.warn({ operation_id: operation.id, step: name, ...errorFields(error) }, 'skipping rollback step');
           break;
         }
-        context.log.error({ operation_id: operation.id, step: name, reason }, 'the way back is tried again');
+        context.log.error({ operation_id: operation.id, step: name, ...errorFields(error) }, 'retrying rollback step');
         await waitBeforeRetry(context, REPEAT_PAUSE_MS);
       }
     }

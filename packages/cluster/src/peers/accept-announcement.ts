@@ -2,6 +2,7 @@
  * Accepts an announcement: another member says that it is the main of a term, or will be main soon (docs/safety.md#terms).
  */
 import type { AnnounceBody } from '@proxpanel/contracts/cluster/peer';
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
 import { followMainRedis } from './follow-main-redis.ts';
@@ -50,6 +51,7 @@ export async function acceptAnnouncement(
   await changeMembership(context, (now) => withMainsEntry(now, body.main));
   if (body.promotion_id !== null) {
     await followMainRedis(context).catch((error: unknown) => {
+      logIfDefect(context.log, error, 'Redis does not follow main yet');
       // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
       // restart (docs/safety.md#redis).
       context.memory.standingFaults.set('redis_follow', `Redis does not follow the new main yet: ${messageOf(error)}`);

@@ -2,7 +2,8 @@
  * Ends this server's membership: removes the cluster from node.json, and tells the reason on the page
  * (docs/joining.md#leaving). Also does this if this server runs on a copy of a member's disk (docs/safety.md#copies).
  */
-import { messageOf, Fault } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
 import {
   headlineAndRest,
@@ -61,7 +62,7 @@ export function readEnd({
 export async function endMembership(context: PeersContext, sentence: Phrase): Promise<void> {
   await context.redis.stopFollowing().catch((error: unknown) => {
     // `assertCluster` tries again, and shows the fault.
-    context.log.warn({ reason: messageOf(error) }, 'Redis could not be told to stop following');
+    context.log.warn(errorFields(error), 'Redis could not be told to stop following');
   });
   await context.nodeFile.update((file) => withoutCluster(file, context.clock.nowMs(), sentence));
   // Open the gate (the panel's own switch for writes). All reasons to shut it have ended with the membership.
@@ -88,7 +89,7 @@ export async function acceptRemoval(context: PeersContext): Promise<void> {
  */
 export async function stopWaitingForStandbys({ replication, log }: PeersContext): Promise<void> {
   await replication.setSynchronousNodes([]).catch((error: unknown) => {
-    log.warn({ reason: messageOf(error) }, 'commits may still wait for a standby (synchronous_standby_names)');
+    log.warn(errorFields(error), 'commits may still wait for a standby (synchronous_standby_names)');
   });
 }
 
@@ -136,7 +137,7 @@ async function leave(context: PeersContext, reason: string): Promise<void> {
     if (isHere) await shutDatabase(context);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn({ reason: messageOf(error) }, "the copy's database could not be shut yet");
+    context.log.warn(errorFields(error), "the copy's database could not be shut yet");
     return;
   }
   // The lease and the server id belong to the original server. So the copy does not end the lease at the arbiter, and takes

@@ -1,5 +1,6 @@
 /** Fences this server's database: puts it into recovery, so that it takes no writes (docs/safety.md#fence). */
-import { sentenceOf, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { PeersContext } from './context.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
@@ -45,7 +46,7 @@ export async function cancelPromotion({ replication, clock, log, database }: Pee
   try {
     await replication.cancelPromotion(clock.timeout(FENCE_LIMIT_MS));
   } catch (error) {
-    log.error({ reason: messageOf(error) }, 'a promotion that is not wanted any more may still end');
+    log.error(errorFields(error), 'a promotion that is not wanted any more may still end');
   }
   await database.look();
 }
@@ -63,7 +64,7 @@ async function forgetSource({ replication, clock, log }: PeersContext): Promise<
     await waitHalf().catch(waitHalf);
   } catch (error) {
     // The fence is more important.
-    log.warn({ reason: messageOf(error) }, 'PostgreSQL may still have a source of WAL');
+    log.warn(errorFields(error), 'PostgreSQL may still have a source of WAL');
   }
 }
 
@@ -90,7 +91,7 @@ export async function fenceWithoutRecord(context: PeersContext, recorded: Promis
   try {
     await untilAborted(context.clock.timeout(RECORDED_WITHIN_MS), recorded);
   } catch (error) {
-    context.log.error({ reason: messageOf(error) }, 'node.json does not say that this server is fenced');
+    context.log.error(errorFields(error), 'node.json does not say that this server is fenced');
     await keepShutUntil(context, recorded);
   }
 }
@@ -139,7 +140,7 @@ async function shutDatabase(context: PeersContext): Promise<void> {
   try {
     await fenceDatabase(context);
   } catch (error) {
-    context.log.error({ reason: messageOf(error) }, 'the fence failed');
+    context.log.error(errorFields(error), 'the fence failed');
   }
   await context.database.look();
 }

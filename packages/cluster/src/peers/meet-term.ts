@@ -6,7 +6,7 @@
 import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { yieldsTo } from '@proxpanel/failover/decision/lease';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import type { PeersContext } from './context.ts';
 import { enforceFence, fenceWithoutRecord } from './fence-database.ts';
 import { configuredRole, otherPeers, peerById, withMain, targetOf } from '../state/membership.ts';
@@ -128,7 +128,7 @@ async function presentTermOf(context: PeersContext, membership: Membership, send
     const target = targetOf(membership, sender);
     return (await context.peers.call('peerStatus', target, undefined, { timeoutMs: ASK_LIMIT_MS })).body.term;
   } catch (error) {
-    context.log.warn({ reason: messageOf(error) }, 'a server that claims a new term does not answer; it is believed');
+    context.log.warn(errorFields(error), 'a server that claims a new term does not answer; it is believed');
     return null;
   }
 }

@@ -3,6 +3,7 @@
  * the members' terms, and show which members are alive (docs/glossary.md#failure-detection). A secondary also checks whether
  * main's PostgreSQL answers, and whether it takes writes (docs/safety.md#silence).
  */
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { PeersContext } from './context.ts';
@@ -109,6 +110,7 @@ export async function probePeer(
     await helpStuckFollower(context, peer.node_id, body);
     return true;
   } catch (error) {
+    logIfDefect(context.log, error, 'a probe failed');
     if (signal.aborted) return false;
     if (error instanceof Fault && error.code === 'COPIED_SERVER' && (await leaveIfCopied(context, error))) return false;
     recordNoAnswer(context, peer.node_id, askedMs, error);

@@ -4,7 +4,7 @@ import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { makeServerKeys } from './server-keys.ts';
 import { nodeFileSchema, type NodeFile } from './node-file.ts';
 import type { LogPort, NodeFilePort } from './ports.ts';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 
 interface Waiting {
   /** Keep the change in memory if the file cannot be written. */
@@ -64,7 +64,7 @@ export function shareNodeFile({ write, log }: Written, opened: NodeFile): NodeFi
     const kept = applied.filter((waiting) => waiting.remember);
     for (const { failed } of applied.filter((waiting) => !waiting.remember)) failed(error);
     if (kept.length === 0) return;
-    log.warn({ reason: messageOf(error) }, 'a change of node.json is held in memory alone');
+    log.warn(errorFields(error), 'a change of node.json is held in memory alone');
     const { next, applied: held } = applyAll(current, kept);
     current = next;
     tell(listeners, current, log);

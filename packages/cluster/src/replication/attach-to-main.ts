@@ -4,6 +4,7 @@
  * numbers prove nothing, and WAL that streams proves nothing.
  */
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { FollowState, ReplicationContext } from './context.ts';
@@ -233,6 +234,7 @@ async function attach(context: ReplicationContext, asked: Membership, history: R
   if (!isUnchanged()) return 'not_yet';
   await context.replication.setStandbySource(source);
   await followMainRedis(context).catch((error: unknown) => {
+    logIfDefect(context.log, error, 'Redis does not follow main yet');
     // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
     // restart (docs/safety.md#redis).
     context.memory.standingFaults.set(

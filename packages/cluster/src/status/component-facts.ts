@@ -18,6 +18,7 @@ import { configuredRole, otherPeers, slotNameOf } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { nodeIdsWithoutNewestSecret } from '../state/shared-values.ts';
 import type { StatusContext } from './context.ts';
+import { hasRepeatedDefect } from './defects.ts';
 import { loweredSettings } from './pending-restart.ts';
 import { readIndicators } from './status-indicators.ts';
 import { readNodes } from './status-nodes.ts';
@@ -69,6 +70,7 @@ export function readComponentFacts(
     disks: memory.disks,
     freeForWalBytes: freeForWal(memory),
     failedTasks: memory.standingFaults,
+    hasRepeatedDefect: hasRepeatedDefect(memory.defects, context.clock),
     fenceFault: fenceFaultOf(context),
     heartbeatFailure: memory.lastHeartbeatFailure,
     failedHooks: memory.failedHooks,

@@ -13,6 +13,7 @@ import type { NotificationsMemory } from '../notifications/context.ts';
 import type { Ports } from '../ports/ports.ts';
 import type { RadiusContext } from '../radius/context.ts';
 import type { SwitchoverContext } from '../switchover/context.ts';
+import type { DefectCounts } from './defects.ts';
 
 /** What another server said of its own steps in a switchover. */
 interface HeardPart {
@@ -38,6 +39,7 @@ export interface StatusMemory {
   /** As last read from the database. */
   nodeRows: readonly ClusterNodeRow[];
   failedHooks: ComponentFacts['failedHooks'];
+  readonly defects: DefectCounts;
   pendingRestart: readonly SettingPending[];
   /** The last evaluation. A loop renews it every second. */
   conditions: readonly Condition[];
@@ -80,6 +82,7 @@ export function createStatusMemory(): StatusMemory {
     pastReadMs: null,
     nodeRows: [],
     failedHooks: [],
+    defects: new Map(),
     pendingRestart: [],
     conditions: [],
     verdict: {

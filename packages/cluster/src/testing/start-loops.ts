@@ -11,5 +11,5 @@ export function startLoops(
 ): RunningServices {
   const loops = LOOPS.filter(({ name }) => names.includes(name));
   if (loops.length !== names.length) throw new Error(`One of these is no loop: ${names.join(', ')}`);
-  return startServices(createLoops(loops, context as ClusterContext, parts as ServerParts), context.log);
+  return startServices(createLoops(loops, context as ClusterContext, parts as ServerParts), context);
 }

@@ -24,6 +24,7 @@ export const conditionCodeSchema = z.enum([
   'copy_away',
   'copy_down',
   'database_down',
+  'defect_repeats',
   'demoted_by_admin',
   'disk_full',
   'diverged_here',

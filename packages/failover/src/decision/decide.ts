@@ -1,3 +1,4 @@
+import { Defect } from '@proxpanel/contracts/defect';
 import type { Action, Decision } from './decision.ts';
 import { writeDeadlineMs } from './lease.ts';
 import { MAIN_TRANSITIONS } from './main-transitions.ts';
@@ -115,7 +116,7 @@ function firstTrue(table: readonly Transition[], view: View): Transition {
   const row = table.find((candidate) => candidate.when(view));
   // Equivalent mutant (CallExpression 1): The last row of the table is always true.
   // Equivalent mutant (ConditionalExpression 2): The last transition of each table holds always.
-  if (row === undefined) throw new Error('The last transition of each table holds always.');
+  if (row === undefined) throw new Defect('The last transition of each table holds always.');
   return row;
 }
 

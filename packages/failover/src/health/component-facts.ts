@@ -21,6 +21,7 @@ export interface ComponentFacts {
   readonly freeForWalBytes: number | null;
   /** The last error of each background task that fails now. */
   readonly failedTasks: ReadonlyMap<string, Phrase>;
+  readonly hasRepeatedDefect: boolean;
   readonly fenceFault: Phrase | null;
   readonly heartbeatFailure: Phrase | null;
   readonly failedHooks: readonly { readonly name: string; readonly message: Phrase }[];

@@ -30,6 +30,18 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
     severity: 'critical',
     when: ({ loweredSettings }) => loweredSettings,
   }),
+  // Never critical: that would stop a failback, and a role change or an update may be the cure.
+  check({
+    code: 'defect_repeats',
+    when: ({ hasRepeatedDefect }, { self }) =>
+      hasRepeatedDefect && {
+        message: say("{self}'s panel keeps running into a software defect.", { self }),
+        remedy: say(
+          'Search its log for {word}, and report those lines. This warning blocks no switchover, failover or update.',
+          { word: '"defect"' },
+        ),
+      },
+  }),
   check({
     code: 'task_failed',
     suppressedBy: ['commits_hang', 'database_down', 'copy_down', 'switching', 'switching_granted'],

@@ -4,7 +4,7 @@
  * at once.
  */
 import type { Logger } from 'pino';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import type { AccountsView } from '../sessions/session.ts';
 import type { Account, AccountStore, ResellerStore, UserStore } from '../ports.ts';
 import { withTimeLimit } from '../time-limit.ts';
@@ -48,8 +48,9 @@ export function createAccountList({ users, startTimer, log, pauseMs = LOOK_PAUSE
       // was deleted in the meantime.
       if (own > shown) [known, shown] = [found, own];
     } catch (error) {
+      logIfDefect(log, error, 'reading the accounts failed');
       // Log this only once. Otherwise the log would fill up while the database cannot be reached.
-      if (!isTold) log.warn({ reason: messageOf(error) }, 'the accounts cannot be read; those of before count');
+      if (!isTold) log.warn(errorFields(error), 'the accounts cannot be read; those of before count');
       isTold = true;
     }
   }

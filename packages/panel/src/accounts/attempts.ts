@@ -1,5 +1,6 @@
 /** Runs work that may fail now and is tried again later, such as sending something to main. */
 import type { Logger } from 'pino';
+import { isDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 
 export type Attempt = <Result>(name: string, work: () => Promise<Result>) => Promise<Result | null>;
@@ -21,7 +22,7 @@ export function createAttempts(
       return result;
     } catch (error) {
       const reason = messageOf(error);
-      if (troubles.get(name) !== reason) {
+      if (troubles.get(name) !== reason || isDefect(error)) {
         const fields = error instanceof Fault ? { name, reason } : { name, err: error };
         log.warn(fields, texts.fails);
       }

@@ -1,5 +1,6 @@
 /** Works through the queue of Disconnect and CoA requests (docs/safety.md#disconnects). A slow router holds up only its own. */
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { CoaAnswer } from '@proxpanel/contracts/radius/coa';
 import type { Batch, CoaQueue, SendRequests, SentBatch } from '../coa-ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
@@ -95,7 +96,7 @@ async function sendBatch(deps: SenderDeps, batch: Batch, signal: AbortSignal): P
   try {
     return await deps.send({ target, secret: deps.seal.open(target.sealedSecret), requests, maySend, signal });
   } catch (error) {
-    deps.log.warn({ router_id: target.routerId, reason: messageOf(error) }, 'nothing could be sent to a router');
+    deps.log.warn({ router_id: target.routerId, ...errorFields(error) }, 'nothing could be sent to a router');
     return requests.map(() => ({ outcome: 'no_answer', error_cause: null }));
   }
 }

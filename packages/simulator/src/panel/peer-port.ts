@@ -1,4 +1,5 @@
 /** Calls between the panels of the simulated world. The real operations send them and answer them. */
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { memberAnswers, type AnsweredName } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
@@ -85,16 +86,22 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-function deliver({ process, answer: answerCall }: Panel, sent: Sent, { answer, resolve, reject }: Waiting): void {
+function deliver(
+  { process, context, answer: answerCall }: Panel,
+  sent: Sent,
+  { answer, resolve, reject }: Waiting,
+): void {
   process.after(0, () => {
     answerCall(sent).then(
       (reply) => answer(() => resolve(reply)),
       // Over the wire come the code and the sentence, not the error itself.
-      (error: unknown) =>
+      (error: unknown) => {
+        logIfDefect(context.log, error, 'a request failed');
         answer(() => {
           const { code, details } = error instanceof Fault ? error : new Fault('INTERNAL', messageOf(error));
           reject(new Fault(code, messageOf(error), { reasons: details.reasons }));
-        }),
+        });
+      },
     );
   });
 }

@@ -1,4 +1,5 @@
 /** Starts the panel of a simulated server: the real operations and loops of packages/cluster, on ports of this world. */
+import { inspect } from 'node:util';
 import { createClusterMemory } from '@proxpanel/cluster/loops/cluster-context';
 import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { createLoops } from '@proxpanel/cluster/loops/loop';
@@ -16,6 +17,7 @@ import type { LogPort, OperationFilesPort, RandomPort } from '@proxpanel/cluster
 import { freeze, shareNodeFile } from '@proxpanel/cluster/ports/shared-node-file';
 import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
 import { createRoleState } from '@proxpanel/cluster/state/role-state';
+import { isDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
@@ -51,7 +53,7 @@ export function startPanel(world: World, server: Server): void {
   const { panel, databaseService } = createPanel(world, server);
   server.panel = panel;
   const loops = LOOPS.filter(({ name }) => !IN_SOME_WORLDS.has(name) || world.config.exchangesState === true);
-  startServices([databaseService, ...createLoops(loops, panel.context, null)], panel.context.log);
+  startServices([databaseService, ...createLoops(loops, panel.context, null)], panel.context);
 }
 
 /** Creates a panel whose loops do not run yet. */
@@ -158,14 +160,20 @@ function writeState(world: World, server: Server, process: PanelProcess, write: 
   });
 }
 
-function createLog({ trace, time }: World, { name }: Server): LogPort {
+function createLog(world: World, { name }: Server): LogPort {
+  const { trace, time } = world;
   const note =
     (mark: string) =>
     (fields: object, sentence: string): void => {
       const { reason, err, rules } = fields as { reason?: string; err?: unknown; rules?: readonly number[] };
+      if (isDefect(err)) world.violation ??= `${name} has a defect (${sentence}): ${inspect(err)}`;
       const why = reason ?? (err === undefined ? undefined : messageOf(err));
       const rule = rules === undefined ? '' : `[${rules.join('+')}] `;
-      trace(time.nowMs, name, `${mark}${rule}${sentence}${why === undefined ? '' : ` (${why})`}`);
+      trace(
+        time.nowMs,
+        name,
+        `${isDefect(err) ? 'DEFECT: ' : mark}${rule}${sentence}${why === undefined ? '' : ` (${why})`}`,
+      );
     };
   return { info: note(''), warn: note('! '), error: note('!! ') };
 }

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { ErrorRequestHandler, Response } from 'express';
 import type { Logger } from 'pino';
+import { Defect } from '@proxpanel/contracts/defect';
 import { VerificationFault, type PeerAuthPort, type VerifiedPeer } from '@proxpanel/cluster/ports/peer-ports';
 import { requestIdOf } from '../access-log.ts';
 import { toErrorAnswer } from '../error-mapping.ts';
@@ -31,7 +32,7 @@ export async function sendReply(
   const replyTo = response.locals[REPLY_TO] as ReplyTo | undefined;
   if (replyTo !== undefined) {
     if (typeof reply.body !== 'string')
-      throw new Error('A reply to a server is signed as text; bytes are not supported.');
+      throw new Defect('A reply to a server is signed as text; bytes are not supported.');
     response.setHeader(REPLY_HEADER, await peerAuth.signReply(replyTo, status, reply.body));
   }
   for (const [name, value] of Object.entries(reply.headers)) response.setHeader(name, value);

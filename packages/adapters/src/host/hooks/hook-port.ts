@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { hookStateSchema, type HookPort } from '@proxpanel/cluster/ports/hook-ports';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { writeFileAtomically } from '../state/atomic-file.ts';
 import { readPlainFile } from '../state/plain-file.ts';
 import { cannotStart, findHooks, inspectHook } from './find-hooks.ts';
@@ -16,7 +16,7 @@ export function createHookPort(
 ): HookPort {
   const path = join(stateDir, 'hooks.json');
   const warn = (error: unknown): null => {
-    log.warn({ path, reason: messageOf(error) }, 'the progress of hooks is not kept; they may run again');
+    log.warn({ path, ...errorFields(error) }, 'the progress of hooks is not kept; they may run again');
     return null;
   };
   return {

@@ -3,7 +3,7 @@
  * not start units, so root's program does it (packaging/debian/root-agent.sh).
  */
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { endOf, runProgram } from '../run-program.ts';
 import type { ControlMethod } from './postgres-control.ts';
 
@@ -34,7 +34,7 @@ export function createGuardUnit({ agent, control, log }: GuardUnitOptions): (lim
       if (![0, REFUSED].includes(exitCode)) log.warn({ reason: endOf(output) }, "the guard's unit did not start");
       return exitCode === 0;
     } catch (error) {
-      log.warn({ reason: messageOf(error) }, "the guard's unit did not start");
+      log.warn(errorFields(error), "the guard's unit did not start");
       return false;
     }
   };

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { NewerFormatFault, refuseNewerFormat } from '@proxpanel/contracts/stored-format';
 import pLimit from 'p-limit';
@@ -54,7 +55,7 @@ async function read<Entry>(path: string, { name, entry, log }: ListFileParts<Ent
     if (error instanceof NewerFormatFault) throw error;
     if (!isFileError(error, 'ENOENT')) {
       log.error(
-        { file: path, reason: messageOf(error) },
+        { file: path, ...errorFields(error) },
         'a file of this server cannot be understood; it counts as empty',
       );
     }

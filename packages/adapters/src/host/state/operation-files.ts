@@ -6,6 +6,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { operationSchema, type Operation } from '@proxpanel/contracts/cluster/operations';
 import type { LogPort, OperationFilesPort } from '@proxpanel/cluster/ports/ports';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import pLimit from 'p-limit';
 import { removeLeftovers } from './atomic-file.ts';
@@ -91,7 +92,7 @@ async function save(
     // it.
     if (valid.kind === 'hand_over') {
       operations.set(valid.id, valid);
-      log.warn({ operation_id: valid.id, reason: messageOf(error) }, 'a hand-over is held in memory alone');
+      log.warn({ operation_id: valid.id, ...errorFields(error) }, 'a hand-over is held in memory alone');
       return;
     }
     throw new Fault('HOST_FAULT', `${path} cannot be written: ${messageOf(error)}.`, { cause: error });

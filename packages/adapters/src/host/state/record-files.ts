@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { NewerFormatFault, refuseNewerFormat } from '@proxpanel/contracts/stored-format';
 
 interface RecordKind<Content> {
@@ -36,7 +36,7 @@ export async function readRecordFiles<Content>(
       records.push(schema.parse(content));
     } catch (error) {
       if (error instanceof NewerFormatFault) newer.set(name, error);
-      log.warn({ file, reason: messageOf(error) }, `${what} cannot be understood`);
+      log.warn({ file, ...errorFields(error) }, `${what} cannot be understood`);
     }
   }
   const refuseIfNewer = (id: string): void => {

@@ -9,7 +9,7 @@ import { constants } from 'node:fs';
 import { chmod, link, lstat, open, rename, rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { syncDirectory, writeFileAtomically } from './atomic-file.ts';
 import { isFileError, orNull } from './state-directory.ts';
 
@@ -53,7 +53,7 @@ export function createReserve(options: ReserveOptions): Reserve {
       }
       isWhole = true;
     } catch (error) {
-      log.warn({ reason: messageOf(error) }, 'no space could be reserved for a full disk');
+      log.warn(errorFields(error), 'no space could be reserved for a full disk');
     }
   }
 

@@ -3,6 +3,7 @@
  */
 import pg from 'pg';
 import type { DatabaseView, DatabaseWatchPort, LogPort, AdapterClock } from '@proxpanel/cluster/ports/ports';
+import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Connections } from './connection.ts';
@@ -151,7 +152,7 @@ class Watch implements DatabaseWatch {
       try {
         listener(this.#view, before);
       } catch (error) {
-        this.#options.log.error({ reason: messageOf(error) }, 'a listener of the database watch failed');
+        this.#options.log.error(errorFields(error), 'a listener of the database watch failed');
       }
     }
     return this.#view;
@@ -164,6 +165,7 @@ class Watch implements DatabaseWatch {
       const row = await this.#query(deadlineMs);
       return viewOf(row);
     } catch (error) {
+      logIfDefect(this.#options.log, error, 'a look at the database failed');
       void this.#forget();
       // The open connection may have ended with the old PostgreSQL, while a new one already answers. So try again with a new
       // connection.
@@ -228,7 +230,7 @@ class Watch implements DatabaseWatch {
     if (client === null) return;
     await pTimeout(client.end(), { milliseconds: CLOSE_LIMIT_MS, fallback: () => undefined }).catch(
       (error: unknown) => {
-        this.#options.log.info({ reason: messageOf(error) }, 'the watched connection was already closed');
+        this.#options.log.info(errorFields(error), 'the watched connection was already closed');
       },
     );
   }

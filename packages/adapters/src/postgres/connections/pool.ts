@@ -5,6 +5,7 @@
 import { Kysely, PostgresDialect, type PostgresPool } from 'kysely';
 import pg from 'pg';
 import type { AdapterClock, LogPort } from '@proxpanel/cluster/ports/ports';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { letsIn } from '../server/probe-upstream.ts';
 import pTimeout from 'p-timeout';
@@ -291,7 +292,7 @@ class SwitchingPool implements DatabasePool {
 
   #end(pool: pg.Pool): void {
     pool.end().catch((error: unknown) => {
-      this.log.warn({ reason: messageOf(error) }, 'an old pool of database connections did not close cleanly');
+      this.log.warn(errorFields(error), 'an old pool of database connections did not close cleanly');
     });
   }
 }

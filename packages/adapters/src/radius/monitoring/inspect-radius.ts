@@ -2,6 +2,7 @@
 import type { Logger } from 'pino';
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import { untilAborted } from '@proxpanel/cluster/ports/shared/until-aborted';
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 import type { RadiusReport, RadiusState } from '@proxpanel/contracts/radius/status';
 import { readRadiusInstallation, type RadiusInstallation } from '../setup/installation.ts';
@@ -38,6 +39,7 @@ async function inspectRadius(
 ): Promise<RadiusReport> {
   const unlessFailed = <Result>(work: Promise<Result>): Promise<Result | undefined> =>
     untilAborted(signal, work).catch((error: unknown) => {
+      logIfDefect(log, error, 'the inspection of RADIUS failed');
       log.debug({ reason: messageOf(error) }, 'a fact about RADIUS could not be read');
       return undefined;
     });

@@ -10,7 +10,8 @@
  * again, it finds the removal in its own database, and refuses the removed server at once.
  */
 import { rotationGrantSchema, type RotationGrant } from '@proxpanel/contracts/cluster/member-keys';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { MembershipContext } from '../context.ts';
 import { copyMemberRows, databaseUsersOf } from '../../state/member-keys.ts';
 import { configuredRole, peerById, requireMembership } from '../../state/membership.ts';
@@ -91,7 +92,7 @@ export async function adopt(context: MembershipContext, grant: RotationGrant, gi
   if (left.length === 0) return;
   // Main has locked the logins of these servers, but a connection that is already open would stay open.
   await context.replication.endSessionsOf(left.flatMap((id) => databaseUsersOf(id))).catch((error: unknown) => {
-    context.log.warn({ reason: messageOf(error) }, 'connections of servers that left could not be ended');
+    context.log.warn(errorFields(error), 'connections of servers that left could not be ended');
   });
 }
 
