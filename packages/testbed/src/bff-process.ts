@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { plainEnvironment } from './command.ts';
 import { startDaemon, type Daemon, type ExitStatus } from './daemon.ts';
-import { TestbedError } from './errors.ts';
+import { isSystemError, TestbedError } from './errors.ts';
 import { nodeCommand } from './node-snapshot.ts';
 import { root } from './paths.ts';
 import { loopback, type Placement } from './placement.ts';
@@ -37,6 +37,9 @@ export class BffProcess {
   readonly #options: StartBffOptions;
   #environment: BffEnvironment;
   #daemon: Daemon | undefined;
+  /** Where the lines of the last start begin in the log. null: another build ran, whose defects cannot be fixed here. */
+  #ownLogFrom: number | null = null;
+  #earlierDefects: readonly string[] = [];
 
   constructor(options: StartBffOptions) {
     this.name = options.name ?? 'bff';
@@ -44,6 +47,7 @@ export class BffProcess {
     this.logPath = join(options.directory, 'bff.log');
     this.#options = options;
     this.#environment = options.environment;
+    options.workspace.watchDefects(() => this.#defects());
   }
 
   get environment(): BffEnvironment {
@@ -60,6 +64,9 @@ export class BffProcess {
     const mainPath = this.#options.mainPath ?? builtBffPath;
     if (!existsSync(mainPath))
       throw new TestbedError('MISSING_PROGRAM', `${mainPath} is not built: pnpm turbo run build`);
+    this.#earlierDefects = this.#defects();
+    const isOwnBuild = mainPath === builtBffPath || realpathSync(mainPath) === builtBffPath;
+    this.#ownLogFrom = isOwnBuild ? this.readLog().length : null;
     const placement = this.#options.placement ?? loopback;
     this.#daemon = await startDaemon(placement.wrap([...nodeCommand, mainPath]), {
       name: `BFF "${this.name}"`,
@@ -138,7 +145,21 @@ export class BffProcess {
   }
 
   readLog(): string {
-    return existsSync(this.logPath) ? readFileSync(this.logPath, 'utf8') : '';
+    try {
+      return readFileSync(this.logPath, 'utf8');
+    } catch (error) {
+      // EIO: the test has cut the power of the log's disk.
+      if (isSystemError(error, 'ENOENT', 'EIO')) return '';
+      throw error;
+    }
+  }
+
+  /** Returns the first defect of each start. Does not parse the lines, because a kill or a full disk may have cut one. */
+  #defects(): readonly string[] {
+    const lines = this.#ownLogFrom === null ? [] : this.readLog().slice(this.#ownLogFrom).split('\n');
+    const line = lines.find((each) => each.includes('"defect":true'));
+    if (line === undefined) return this.#earlierDefects;
+    return [...this.#earlierDefects, `BFF "${this.name}" has logged a defect: ${line.replaceAll('\\n', '\n')}`];
   }
 
   #running(): Daemon {

@@ -3,6 +3,7 @@ export type TestbedErrorCode =
   | 'COMMAND_FAILED'
   | 'COMMAND_TIMED_OUT'
   | 'DEADLINE'
+  | 'DEFECT'
   | 'MISSING_PROGRAM'
   | 'NEEDS_ROOT'
   | 'NEEDS_HOSTS_MODE'

@@ -25,6 +25,7 @@ export class Workspace {
   readonly #said: Promise<string>;
   readonly #ended: Promise<unknown>;
   readonly #reservations: Reservation<unknown>[] = [];
+  readonly #defectReaders: (() => readonly string[])[] = [];
   #disposed: Promise<void> | undefined;
 
   constructor(directory: string, reaper: Reaper) {
@@ -76,6 +77,11 @@ export class Workspace {
     this.#reservations.push(reservation);
   }
 
+  /** Makes `dispose` fail if `read` returns a defect then. */
+  watchDefects(read: () => readonly string[]): void {
+    this.#defectReaders.push(read);
+  }
+
   /**
    * Creates a directory in this workspace, if it does not exist, and returns its path. `path` is relative.
    *
@@ -107,7 +113,8 @@ export class Workspace {
   /**
    * Stops all processes and removes everything. Resolves when this is done. May be called again.
    *
-   * @throws TestbedError `NOT_CLEAN` with a list of everything that could not be removed.
+   * @throws TestbedError `NOT_CLEAN` with a list of everything that could not be removed; `DEFECT`, after the
+   *   removal, if a panel has logged one.
    */
   dispose(): Promise<void> {
     return (this.#disposed ??= this.#dispose());
@@ -118,6 +125,16 @@ export class Workspace {
   }
 
   async #dispose(): Promise<void> {
+    try {
+      // First, because the reaper removes the logs.
+      const defects = this.#defectReaders.flatMap((read) => read());
+      if (defects.length > 0) throw new TestbedError('DEFECT', defects.join('\n'));
+    } finally {
+      await this.#remove();
+    }
+  }
+
+  async #remove(): Promise<void> {
     this.#reaper.ref();
     if (this.#reaper.stdout instanceof Socket) this.#reaper.stdout.ref();
     this.#reaper.stdin.end();
