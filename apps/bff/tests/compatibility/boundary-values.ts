@@ -78,6 +78,5 @@ export async function configureWithBoundaryName(panel: PanelClient): Promise<str
 export async function storeBoundarySettings(panel: PanelClient): Promise<void> {
   const timers = { heartbeat_interval_ms: 200, offline_after_ms: 3_600_000, self_promote_after_ms: 3_600_000 };
   const bodies = [0, 1].map((limit) => ({ ...timers, max_failover_lag_bytes: limit }));
-  const newer = { isolation_checks: false, setup_declined: ['x'.repeat(30)] };
-  await sendFirstValid(panel, 'patch', '/api/cluster/settings', withNewer(newer, bodies));
+  await sendFirstValid(panel, 'patch', '/api/cluster/settings', bodies);
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { root } from '@proxpanel/testbed/paths';
 import { createTestbed } from '@proxpanel/testbed/testbed';
+import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { migrations } from '@proxpanel/adapters/postgres/migrations/migrations';
 import { SUBSCRIBER_PASSWORD } from './boundary-values.ts';
 import { runBackupScript } from './nightly-backup.ts';
@@ -73,6 +74,8 @@ test.each(releasesWith('nightly.tar.gz'))(
     // The copy stands in for the test restore, and keeps the release's tables while the panel migrates its own.
     await server.postgres.query('CREATE DATABASE tested TEMPLATE proxpanel', [], { database: 'postgres' });
     await server.bff.start();
+    await server.bff.waitUntilReady();
+    await expect.poll(async () => (await readNodeFile(server.stateDirectory)).panel_database).not.toBeNull();
     const readRecords = () =>
       server.postgres
         .query(`SELECT ARRAY(SELECT to_jsonb(s) - 'password_sealed' - 'open_sessions' FROM subscribers s ORDER BY id) AS subscribers,
