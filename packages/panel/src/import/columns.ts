@@ -8,9 +8,11 @@ import {
   type ImportReport,
 } from '@proxpanel/contracts/panel/subscriber-import';
 import { AmbiguousFile } from './question.ts';
-import { ACTIVE_KEYS, INACTIVE_KEYS, isOppositeHeading, keyOf, keysOf } from './words.ts';
+import { ACTIVE_KEYS, exactKeyOf, INACTIVE_KEYS, isOppositeHeading, keyOf, keysOf } from './words.ts';
 
 export type Columns = ImportReport['columns'];
+/** By a column's index: the first row whose cell contradicts the heading. 0: it is empty, and has a rival. */
+export type UnfitColumns = ReadonlyMap<number, number>;
 
 /** "Name" is missing on purpose: it is a login in some files, and a person's name in others. */
 const SYNONYMS: Readonly<Record<ImportField, string>> = {
@@ -36,6 +38,8 @@ const WEAKER_SYNONYMS: Readonly<Record<ImportField, string>> = {
     تاريخ النهاية, ينتهي في, صالح حتى, صالح لغاية`,
   is_active: [...ACTIVE_KEYS, ...INACTIVE_KEYS, 'status']
     .flatMap((word) => ['', 'is', 'account', 'user', 'حساب'].map((prefix) => prefix + word))
+    // Alone, it is a part of an address.
+    .filter((heading) => heading !== 'block')
     .concat('حالة الحساب', 'حالة المشترك', 'حالة الاشتراك')
     .join(),
   fixed_ip: 'static ip address, framed ip, remote ip, عنوان IP',
@@ -50,6 +54,18 @@ const byHeading = (synonyms: typeof SYNONYMS): ReadonlyMap<string, ImportField> 
   new Map(IMPORT_FIELDS.flatMap((field) => keysOf(`${field},${synonyms[field]}`).map((key) => [key, field] as const)));
 const SURE_FIELDS = byHeading(SYNONYMS);
 const FIELD_BY_HEADING = new Map([...byHeading(WEAKER_SYNONYMS), ...SURE_FIELDS]);
+const EXACT_HEADINGS = new Set(
+  IMPORT_FIELDS.flatMap((field) => [field, ...SYNONYMS[field].split(',')].map(exactKeyOf)),
+);
+
+/** 2: one of `SYNONYMS`. 1: another spelling of one. 0: any other heading. */
+const strengthOf = (heading: string): number =>
+  EXACT_HEADINGS.has(exactKeyOf(heading)) ? 2 : Number(SURE_FIELDS.has(keyOf(heading)));
+
+/** Returns the field that a heading suggests, unless it names that field beyond doubt. */
+export function guessedFieldOf(heading: string): ImportField | undefined {
+  return EXACT_HEADINGS.has(exactKeyOf(heading)) ? undefined : FIELD_BY_HEADING.get(keyOf(heading));
+}
 
 /** Returns the fields that these cells would name if they were the header. */
 export function fieldsNamedBy(cells: readonly string[], options: ImportOptions): ImportField[] {
@@ -61,15 +77,16 @@ export function fieldsNamedBy(cells: readonly string[], options: ImportOptions):
 }
 
 /** @throws Fault INVALID_REQUEST if a chosen column is missing, or was chosen twice. */
-export function mapColumns(headings: readonly string[], options: ImportOptions): Columns {
-  const sure = new Set(headings.map((heading) => SURE_FIELDS.get(keyOf(heading))));
-  const columns: Columns = headings.map((heading) => {
-    const named = FIELD_BY_HEADING.get(keyOf(heading));
-    const field = sure.has(named) ? SURE_FIELDS.get(keyOf(heading)) : named;
-    return {
-      name: heading.trim(),
-      field: field !== undefined && options[`${field}_column`] === undefined ? field : null,
-    };
+export function mapColumns(headings: readonly string[], options: ImportOptions, unfit?: UnfitColumns): Columns {
+  const matches = headings.map((heading, index) => ({
+    name: heading.trim(),
+    field: unfit?.has(index) === true ? undefined : FIELD_BY_HEADING.get(keyOf(heading)),
+    strength: strengthOf(heading),
+  }));
+  const columns: Columns = matches.map(({ name, field, strength }) => {
+    if (field === undefined || options[`${field}_column`] !== undefined) return { name, field: null };
+    const isOutranked = matches.some((other) => other.field === field && other.strength > strength);
+    return { name, field: isOutranked ? null : field };
   });
   const taken = new Map<Columns[number], ImportField>();
   for (const field of IMPORT_FIELDS) {
@@ -77,7 +94,8 @@ export function mapColumns(headings: readonly string[], options: ImportOptions):
     if (chosen === '0') continue;
     const column = /^\d+$/.test(chosen)
       ? columns[Number(chosen) - 1]
-      : columns.find(({ name }) => keyOf(name) === keyOf(chosen));
+      : (columns.find(({ name }) => exactKeyOf(name) === exactKeyOf(chosen)) ??
+        columns.find(({ name }) => keyOf(name) === keyOf(chosen)));
     const details = { field: `${field}_column` };
     if (column === undefined) {
       const sentence = `"${chosen}" is neither a heading of the file nor a column number from 1 to ${String(columns.length)}.`;
@@ -106,20 +124,34 @@ export function requireClearMapping(columns: Columns): void {
 }
 
 /** The columns such as "blocked" that are not imported, although they may contradict the one that is. */
-export function unusedOppositeColumns(columns: Columns, options: ImportOptions): number[] {
+export function unusedOppositeColumns(columns: Columns, options: ImportOptions, unfit: UnfitColumns): number[] {
   if (options.is_active_column === '0') return [];
   return columns.flatMap(({ name, field }, index) =>
-    field === null && FIELD_BY_HEADING.get(keyOf(name)) === 'is_active' && isOppositeHeading(name) ? [index] : [],
+    field === null && !unfit.has(index) && guessedFieldOf(name) === 'is_active' && isOppositeHeading(name)
+      ? [index]
+      : [],
   );
 }
 
 /** Says where a column is read in an unexpected way, or is left out although its field has no column. */
-export function columnWarnings(columns: Columns, options: ImportOptions): (Sentence & { field: ImportField })[] {
+export function columnWarnings(
+  columns: Columns,
+  options: ImportOptions,
+  unfit: UnfitColumns,
+): (Sentence & { field: ImportField })[] {
   return IMPORT_FIELDS.flatMap((field) => {
     const heading = columns.find((column) => column.field === field)?.name;
+    const isChosen = options[`${field}_column`] !== undefined;
+    const warnings = [...unfit]
+      .filter(([index, row]) => row > 0 && !isChosen && columns[index]?.field === null)
+      .map(([index, row]) => ({ unused: columns[index]?.name ?? '', row }))
+      .filter(({ unused }) => guessedFieldOf(unused) === field)
+      .map((values) =>
+        say('The column "{unused}" is not stored, because row {row} has another kind of value.', values),
+      );
     if (field === 'is_active' && heading !== undefined && isOppositeHeading(heading))
-      return [{ field, ...say('The column "{heading}" is read inverted: yes means not active.', { heading }) }];
-    if (heading !== undefined || options[`${field}_column`] !== undefined) return [];
+      warnings.push(say('The column "{heading}" is read inverted: yes means not active.', { heading }));
+    if (heading !== undefined || isChosen || warnings.length > 0) return warnings.map((each) => ({ field, ...each }));
     const looksLike = (name: string): boolean =>
       field === 'is_active'
         ? isOppositeHeading(name)

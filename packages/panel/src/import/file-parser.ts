@@ -2,11 +2,12 @@
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportOptions, ImportWarning } from '@proxpanel/contracts/panel/subscriber-import';
 import type { ImportCatalog } from '../import-ports.ts';
-import { columnWarnings, mapColumns, type Columns } from './columns.ts';
+import { columnWarnings, mapColumns, type Columns, type UnfitColumns } from './columns.ts';
 import type { ReadBytes } from './encoding.ts';
 import { createRowReader, type FileRow } from './read-row.ts';
 import { scanTable } from './scan-table.ts';
 import { openTable, type Table, type TableRow } from './table.ts';
+import { findUnfitColumns } from './unfit-columns.ts';
 
 /** Small, because the main thread plans and stages a batch without a break. */
 const BATCH_ROWS = 500;
@@ -26,24 +27,27 @@ export interface FileParser {
 }
 
 export function createFileParser(read: ReadBytes, options: ImportOptions): FileParser {
-  let opening: Promise<{ table: Table; columns: Columns }> | undefined;
+  let opening: Promise<{ table: Table; columns: Columns; unfit: UnfitColumns }> | undefined;
   let batches: AsyncGenerator<FileRow[], void> | undefined;
   const open = () =>
-    (opening ??= openTable(read, options).then((table) => ({
-      table,
-      columns: mapColumns(table.header.cells, { ...defaultColumns(table), ...options }),
-    })));
+    (opening ??= openTable(read, options).then(async (table) => {
+      const unfit = await findUnfitColumns(table);
+      return { table, unfit, columns: mapColumns(table.header.cells, { ...defaultColumns(table), ...options }, unfit) };
+    }));
   return {
     async readHeader() {
       const { table, columns } = await open();
       return { row: table.header.row, columns };
     },
     async scan(catalog) {
-      const { table, columns } = await open();
+      const { table, columns, unfit } = await open();
       const { total, warning, ...format } = await scanTable(table, columns, options, catalog.nowMs);
-      batches = inBatches(table, createRowReader(columns, catalog, { ...format, source: table.source }, options));
+      batches = inBatches(
+        table,
+        createRowReader(columns, catalog, { ...format, source: table.source, unfit }, options),
+      );
       // A router's properties are known, so their reading is no news.
-      const warnings = table.source === 'csv' ? columnWarnings(columns, options) : [];
+      const warnings = table.source === 'csv' ? columnWarnings(columns, options, unfit) : [];
       if (warning !== undefined) warnings.push({ field: 'expires_at', ...warning });
       if (table.source === 'router' && !table.header.cells.includes('password')) {
         const cause = say('The export has no passwords. In RouterOS 7, add show-sensitive; in 6, omit hide-sensitive.');

@@ -29,6 +29,9 @@ test.each([
   ['not blocked', true],
   ['Active/Inactive', true],
   ['paid', true],
+  ['State (0=active)', false],
+  ['State (active=1 - disabled=0)', true],
+  ['Blocked (default 0)', false],
 ])('"yes" in the chosen column "%s" gives %s', async (heading, isActive) => {
   for (const column of [heading, '2'])
     expect(await activeOf(`user,${heading}\na,yes`, { is_active_column: column })).toEqual([isActive]);
@@ -55,6 +58,18 @@ test.each(['Expire Date', 'EXP. DATE', 'valid_till', 'تاريخ الإنتها�
 test('a weaker heading yields to a sure one, and an unknown one is pointed out', async () => {
   expect((await read('user,expire time,expiry\na,10:00,2027-04-03')).errors).toEqual([]);
   expect((await read('user,Line expires (local)\na,2027-04-03')).warnings).toMatchObject([saying('not stored')]);
+});
+
+test('leaves out a guessed state column with another value, and names the row', async () => {
+  const file = `user,Disabled\n${'a,yes\n'.repeat(600)}b,perhaps`;
+  const { columns, errors, warnings } = await read(file);
+  expect([columns[1]?.field, errors, warnings]).toMatchObject([null, [], [saying('because row 602')]]);
+  expect((await read(file, { is_active_column: 'Disabled' })).errors).toMatchObject([{ row: 602 }]);
+});
+
+test('of two guessed columns, reads the one whose cells fit', async () => {
+  const { values } = await read('user,Activated,Blocked,Expire Time,Expire Date\na,2026-01-01,yes,10:00,2027-04-03');
+  expect(values).toEqual([{ username: 'a', is_active: false, expires_at: '2027-04-02T20:00:00.000Z' }]);
 });
 
 test("a service's Arabic name is found in another spelling", async () => {

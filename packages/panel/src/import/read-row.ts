@@ -13,12 +13,12 @@ import { normalizeTyped } from '@proxpanel/contracts/values/text';
 import { createZoneConverter } from '@proxpanel/contracts/values/time-zone';
 import { unescapeFormulas, unwrapText } from './unescape-formulas.ts';
 import type { ImportCatalog, ImportedValues, NamedRow } from '../import-ports.ts';
-import { unusedOppositeColumns, type Columns } from './columns.ts';
+import { unusedOppositeColumns, type Columns, type UnfitColumns } from './columns.ts';
 import { readDate, type FileDateOrder } from './date-order.ts';
 import { suspicion } from './findings.ts';
 import type { TableFormat } from './scan-table.ts';
 import { damageOf, hashOf, impossibleYearOf, isTotalLabel, reformattingOf } from './suspicious-values.ts';
-import { isFilled, type Table, type TableRow } from './table.ts';
+import { isEmptyCell, isFilled, type Table, type TableRow } from './table.ts';
 import { foldArabic, isOppositeHeading, parseIsActive } from './words.ts';
 
 /** A value is missing if the file says nothing about it. */
@@ -39,8 +39,6 @@ interface RowInProgress extends FileRow {
   readonly warnings: ImportError[];
 }
 
-/** The last two are how databases export a missing value. */
-const EMPTY = /^\s*(?:NULL\s*|\\N\s*)?$/;
 const AMOUNT = /^\s*\$?\d[\d., ]*$/;
 const WHEN_EMPTY: Partial<Record<ImportField, CellValues>> = {
   password: {},
@@ -51,7 +49,7 @@ const WHEN_EMPTY: Partial<Record<ImportField, CellValues>> = {
   fixed_ip: { fixed_ip: null },
 };
 
-type RowFormat = TableFormat & Pick<Table, 'source'>;
+type RowFormat = TableFormat & Pick<Table, 'source'> & { readonly unfit: UnfitColumns };
 
 export function createRowReader(
   columns: Columns,
@@ -60,7 +58,7 @@ export function createRowReader(
   options: ImportOptions,
 ): (row: TableRow) => FileRow {
   const readCell = createCellReader(columns, catalog, format);
-  const opposites = unusedOppositeColumns(columns, options);
+  const opposites = unusedOppositeColumns(columns, options, format.unfit);
   const nameIndex = columns.findIndex(({ field }) => field === 'username');
   const minCells = columns.findLastIndex(({ field }) => field !== null && field !== 'note') + 1;
   return ({ row, cells }) => {
@@ -115,7 +113,7 @@ function createCellReader(
     // The export has no passwords, so an apostrophe in one is its own.
     const unescape = field === 'password' ? unwrapText : unescapeFormulas;
     const text = source === 'csv' ? unescape(cell) : cell;
-    const isEmpty = source === 'csv' ? EMPTY.test(text) : text === '';
+    const isEmpty = source === 'csv' ? isEmptyCell(text) : text === '';
     const result = (isEmpty ? WHEN_EMPTY[field] : undefined) ?? readers[field](text);
     // The raw cell, because `="1E+11"` was protected from the spreadsheet.
     const damage = source === 'csv' ? damageOf(cell) : null;
@@ -195,13 +193,13 @@ function bySchema(name: keyof Values, schema: z.ZodType<string | null>, text: st
 
 /** The exact name wins. Another spelling counts only if it fits one row alone. */
 function createLookup(rows: readonly NamedRow[]): (name: string) => number | undefined {
-  const keyOf = (name: string): string =>
-    foldArabic(normalizeTyped(name).normalize('NFKC')).toLowerCase().replaceAll(/\s+/g, ' ');
+  const keyOf = (name: string): string => normalizeTyped(name).normalize('NFKC').toLowerCase().replaceAll(/\s+/g, ' ');
   const exact = new Map(rows.map(({ id, name }) => [name, id]));
   const similar = Map.groupBy(rows, ({ name }) => keyOf(name));
-  const findSimilar = (name: string): number | undefined => {
-    const found = similar.get(keyOf(name));
+  const folded = Map.groupBy(rows, ({ name }) => keyOf(foldArabic(keyOf(name))));
+  const findSimilar = (key: string): number | undefined => {
+    const found = similar.get(key) ?? folded.get(keyOf(foldArabic(key)));
     return found?.length === 1 ? found[0]?.id : undefined;
   };
-  return (name) => exact.get(name.trim()) ?? findSimilar(name);
+  return (name) => exact.get(name.trim()) ?? findSimilar(keyOf(name));
 }

@@ -4,7 +4,7 @@ import { CsvError, parse, type Info, type Options, type Parser } from 'csv-parse
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
-import { fieldsNamedBy } from './columns.ts';
+import { fieldsNamedBy, guessedFieldOf } from './columns.ts';
 import { detectEncoding, readText, type ReadBytes } from './encoding.ts';
 import { AmbiguousFile } from './question.ts';
 import { isRouterExport, readRouterExport } from './router-export.ts';
@@ -33,6 +33,8 @@ const MAX_COLUMNS = 1_024;
 const MAX_ROWS = 1_048_576;
 
 export const isFilled = (cell: string): boolean => cell.trim() !== '';
+/** Databases export a missing value as NULL or \N. */
+export const isEmptyCell = (cell: string): boolean => /^\s*(?:NULL\s*|\\N\s*)?$/.test(cell);
 const widthOf = ({ cells }: TableRow): number => cells.filter(isFilled).length;
 
 /** @throws AmbiguousFile; Fault INVALID_REQUEST or BODY_TOO_LARGE, also while the rows are read. */
@@ -96,7 +98,15 @@ async function* firstChunks(text: AsyncIterable<string>): AsyncGenerator<string>
 
 /** Asks unless it is sure, because a wrong header would drop the subscribers in and above it. */
 function findHeader(head: readonly TableRow[], options: ImportOptions): TableRow {
-  const known = (row: TableRow) => fieldsNamedBy(row.cells, options);
+  const first = head.find(({ cells }) => fieldsNamedBy(cells, options).includes('username'));
+  const known = (row: TableRow) => {
+    // Below a possible header, a word such as "blocked" is a value.
+    const isBelow = first !== undefined && row.row > first.row && widthOf(row) <= widthOf(first);
+    return fieldsNamedBy(
+      row.cells.filter((cell) => !isBelow || guessedFieldOf(cell) !== 'is_active'),
+      options,
+    );
+  };
   const [widest] = head.toSorted((left, right) => widthOf(right) - widthOf(left));
   if (widest === undefined) throw new Fault('INVALID_REQUEST', 'The file is empty, or it is not CSV.');
   const given = options.header_row;

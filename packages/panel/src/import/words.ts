@@ -1,5 +1,6 @@
 /** The words of headings and of yes-or-no cells, however they are spelt (docs/import.md#columns). */
 import { parseSwitch } from '@proxpanel/contracts/values/switch';
+import { normalizeTyped } from '@proxpanel/contracts/values/text';
 
 /** People type hamza, teh marbuta and alef maksura either way, and Persian keyboards have their own yeh and kaf. */
 export const foldArabic = (text: string): string =>
@@ -19,6 +20,13 @@ function wordsOf(text: string): string[] {
 /** The same for all spellings of a text. */
 export const keyOf = (text: string): string => wordsOf(text).join('');
 
+/** Ignores only case, spaces and punctuation. */
+export const exactKeyOf = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]/gu, '');
+
 export const keysOf = (list: string): string[] => list.split(',').map(keyOf);
 
 const ACTIVE = keysOf(
@@ -37,12 +45,36 @@ const negated = (keys: readonly string[]): string[] => NOT.flatMap((not) => keys
 export const ACTIVE_KEYS: ReadonlySet<string> = new Set([...ACTIVE, ...negated(INACTIVE)]);
 export const INACTIVE_KEYS: ReadonlySet<string> = new Set([...INACTIVE, ...negated(ACTIVE)]);
 
-/** True if "yes" below this heading means that the subscriber is not active. */
+/** In a heading, these also turn the next word round: "Paid (else blocked)". */
+const NEGATIONS = [...NOT, ...keysOf('never, else, otherwise, unless')];
+
+const YES_OR_NO = '[01yn]|yes|no|true|false|نعم|لا';
+const VALUE = String.raw`(?<![\p{L}\p{N}])(?<value>${YES_OR_NO})(?![\p{L}\p{N}])`;
+const STATE = String.raw`(?<state>(?:(?:${NOT.join('|')})[ -])?[\p{L}\p{M}]{1,20})`;
+/** "0=disabled" and "0 means disabled"; "(0 disabled"; "disabled=0)"; "Disabled/Enabled (0/1)". */
+const LEGENDS = [
+  String.raw`(?<!= ?|-)${VALUE} ?(?:[-=]>?|[:\u2013\u2192]|(?:means|for|is|if|when) ) ?${STATE}`,
+  String.raw`[(\[,;] ?(?=\d)${VALUE} ${STATE}`,
+  String.raw`${STATE}(?: ?[=:]| if| when) ?${VALUE} ?(?:$|[)\]])`,
+  String.raw`/ ?(?<state>active|enabled?) ?[(\[]?0 ?/ ?${VALUE}`,
+].map((source) => new RegExp(source, 'gu'));
+
+/** True if "yes" below this heading means that the subscriber is not active. A legend in the heading decides that. */
 export function isOppositeHeading(heading: string): boolean {
-  const words = wordsOf(heading).map((word) => word.replace(/^(?:is|account|user)(?=...)/, ''));
+  const text = normalizeTyped(heading).toLowerCase().replaceAll(/["']/g, '').replaceAll(/\s+/g, ' ');
+  for (const { groups } of LEGENDS.flatMap((legend) => [...text.matchAll(legend)])) {
+    const isActive = firstStateIn(groups?.['state'] ?? '');
+    if (isActive !== null) return isActive !== parseSwitch(groups?.['value'] ?? '');
+  }
+  return firstStateIn(heading) === false;
+}
+
+/** True for active. null: the text names no state. */
+function firstStateIn(text: string): boolean | null {
+  const words = wordsOf(text).map((word) => word.replace(/^(?:is|account|user)(?=...)/, ''));
   // "Active/Inactive" begins with its own sense.
   const index = words.findIndex((word) => ACTIVE_KEYS.has(word) || INACTIVE_KEYS.has(word) || ENDED.includes(word));
-  return index >= 0 && ACTIVE_KEYS.has(words[index] ?? '') === NOT.includes(words[index - 1] ?? '');
+  return index < 0 ? null : ACTIVE_KEYS.has(words[index] ?? '') !== NEGATIONS.includes(words[index - 1] ?? '');
 }
 
 /** A word such as "blocked" means the same below every heading. null: the text says neither. */
