@@ -12,7 +12,7 @@ import lighthouse, { desktopConfig, type RunnerResult as Result } from 'lighthou
 import { chromium } from 'playwright';
 import { report, say } from '@proxpanel/testbed/bench-report';
 import { reservePort } from '@proxpanel/testbed/free-port';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { chromiumOptions } from '../chromium.ts';
@@ -29,7 +29,7 @@ const staticPage = `<!doctype html><html lang="en"><head><meta charset="utf-8"><
 
 await withTestbed({}, async (testbed) => {
   const [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
+  await joinPair(main, secondary);
   const control = createServer((_, reply) => reply.setHeader('content-type', 'text/html').end(staticPage));
   control.listen(0, '127.0.0.1');
   await once(control, 'listening');

@@ -1,7 +1,7 @@
 /** Measures whether a page that stays open needs more and more memory: the Overview of a main server, over 1 000 polls. */
 import { chromium } from 'playwright';
 import { report, say } from '@proxpanel/testbed/bench-report';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { chromiumOptions } from '../chromium.ts';
 import { waitUntilDrawn } from '../drawn-page.ts';
@@ -19,7 +19,7 @@ const marks = [0, 100, 250, warmUp, 1_000, warmUp + polls, 2_000];
 
 await withTestbed({}, async (testbed) => {
   const [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
+  await joinPair(main, secondary);
   const browser = await chromium.launch(chromiumOptions);
   try {
     const context = await browser.newContext({ baseURL: main.url, viewport: { width: 1_280, height: 900 } });

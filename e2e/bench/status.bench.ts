@@ -4,7 +4,7 @@
  * requests without a pause. For comparison: GET /health of the same process.
  */
 import { randomUUID } from 'node:crypto';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { withTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -24,7 +24,7 @@ const paths = ['/api/cluster/status', '/health'] as const;
 
 await withTestbed({}, async (testbed) => {
   const [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
+  await joinPair(main, secondary);
   for (const server of [main, secondary]) await measureServer(server, main);
 });
 

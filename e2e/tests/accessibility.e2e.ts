@@ -2,7 +2,7 @@
  * Checks every page and every dialog of the panel with axe's accessibility rules. Also tests that no page writes errors into
  * the browser's console.
  */
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { configureAsMain, expectStreaming, fillJoinForm, testConnection } from './steps/cluster-page.ts';
@@ -15,7 +15,7 @@ const testbed = testbedOfFile({ timers: 'long' }, ['main', 'secondary', 'alone']
 const STANDBY = 'DC2 Standby';
 
 test.beforeAll(async () => {
-  await joinServers(testbed().server('main'), testbed().server('secondary'));
+  await joinPair(testbed().server('main'), testbed().server('secondary'));
   await fillPanel(testbed().server('main'));
 });
 

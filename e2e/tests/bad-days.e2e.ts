@@ -2,7 +2,8 @@
  * Tests what the page shows after wrong input and when a server is lost. Also tests removing a server and disbanding
  * (docs/joining.md#leaving).
  */
-import { configureMain, joinSecondary, type ConfiguredMain } from '@proxpanel/testbed/join-servers';
+import { joinSecondary, type ConfiguredMain } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Locator } from 'playwright/test';
 import { expectEvent, fillJoinForm, saveSecret, serverCard, testConnection } from './steps/cluster-page.ts';
 import { addSubscriber, goToCluster, goToClusterPage, goToSubscribers, openClusterTab } from './steps/panel-page.ts';
@@ -18,8 +19,7 @@ let configured: ConfiguredMain;
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
-  configured = await configureMain(testbed().server('main'), MAIN);
-  await joinSecondary(testbed().server('main'), testbed().server('second'), configured.clusterSecret, SECOND);
+  configured = (await joinPair(testbed().server('main'), testbed().server('second'))).joined.main;
 });
 
 test('joining: a secret of 63 characters is refused before it is sent', async ({ browser }) => {

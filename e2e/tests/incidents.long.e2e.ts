@@ -2,7 +2,7 @@
  * Two servers without an arbiter, at the default timers: a failover, and a split brain for each choice of the recovery page. Both
  * pages and the notifications must tell the same short, true story.
  */
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { falseClaimsOf, openInbox, type Member, type Notification } from './steps/inbox.ts';
@@ -13,7 +13,7 @@ import { testbedOfFile } from './steps/servers.ts';
 const IS_SHORT = process.env['INCIDENT_TIMERS'] === 'short';
 const shortTimers = { AUTO_FAILOVER: 'true', FAILOVER_AFTER_MS: '25000' };
 const testbed = testbedOfFile({ mode: 'hosts', timers: IS_SHORT ? 'short' : 'product' }, ['beirut', 'tripoli'], {
-  environment: IS_SHORT ? shortTimers : {},
+  environment: { RUN_SCRIPTS: 'true', ...(IS_SHORT && shortTimers) },
 });
 
 const MAX_NOTIFICATIONS = { failover: 4, split: 6 };
@@ -29,9 +29,9 @@ type Headlines = readonly [main: RegExp | null, other: RegExp];
 
 test('one incident, one story: on both pages and on the phone', async ({ browser }, testInfo) => {
   test.setTimeout(45 * 60_000);
-  await joinServers(testbed().server('beirut'), testbed().server('tripoli'), { main: 'Beirut', secondary: 'Tripoli' });
-  // Only now, or the panel would run the join's script too.
-  await Promise.all(testbed().servers.map(({ bff }) => bff.restart({ RUN_SCRIPTS: 'true' })));
+  await joinPair(testbed().server('beirut'), testbed().server('tripoli'), {
+    names: { main: 'Beirut', secondary: 'Tripoli' },
+  });
   const open = async (name: string): Promise<Side> => {
     const server = testbed().server(name.toLowerCase());
     return { name, server, panel: await server.panel().signIn(), page: await openClusterTab(browser, server) };

@@ -1,4 +1,4 @@
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { startHttpReceiver } from '@proxpanel/testbed/receivers';
 import { expect, test } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
@@ -10,7 +10,7 @@ const testbed = testbedOfFile({ mode: 'ports' }, ['main', 'secondary'], { enviro
 
 test('on the server that has just joined, an admin adds, tests, changes and removes a channel', async ({ browser }) => {
   await using receiver = await startHttpReceiver();
-  await joinServers(testbed().server('main'), testbed().server('secondary'));
+  await joinPair(testbed().server('main'), testbed().server('secondary'));
   const page = await openClusterTab(browser, testbed().server('secondary'));
   const dialog = page.getByRole('dialog');
   const row = page.getByRole('group', { name: 'Webhook' });

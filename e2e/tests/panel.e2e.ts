@@ -3,7 +3,7 @@
  * pages of a secondary.
  */
 import { readFile } from 'node:fs/promises';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Browser, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { card, expectReadOnly, findSubscriber, goToSubscribers, openPanel, sendSignIn } from './steps/panel-page.ts';
@@ -17,7 +17,7 @@ const SUBSCRIBER = 'amina@north';
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
-  await joinServers(testbed().server('main'), testbed().server('secondary'));
+  await joinPair(testbed().server('main'), testbed().server('secondary'));
 });
 
 async function openSignedIn(browser: Browser, name: 'main' | 'secondary', path: string): Promise<Page> {

@@ -1,6 +1,6 @@
 /** Both servers took writes while their link was cut. An admin repairs that (docs/failover.md#recovery). */
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { expect, test } from 'playwright/test';
 import { runInShell } from './steps/cluster-page.ts';
@@ -20,18 +20,15 @@ async function sell(panel: PanelClient, names: readonly string[]): Promise<void>
 
 test.beforeAll(async () => {
   const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
-  await joinServers(beirut, tripoli, { main: 'Beirut', secondary: 'Tripoli' });
-  const [old, main] = await Promise.all([beirut.panel().signIn(), tripoli.panel().signIn()]);
+  const names = { main: 'Beirut', secondary: 'Tripoli' };
+  const { onePanel: old, otherPanel: main } = await joinPair(beirut, tripoli, { names });
   const status = () => main.expectOk(main.get<ClusterStatus>('/api/cluster/status'));
   await testbed().cutLink(beirut, tripoli);
   // The name to confirm changes once main counts as silent.
-  await expect(async () => {
-    const { promote } = await status();
-    expect(promote).toMatchObject({ allowed: true, mode: 'emergency' });
-    await main.expectOk(
-      main.post('/api/cluster/promote', { mode: 'emergency', confirm: promote.confirm_name ?? undefined }),
-    );
-  }).toPass({ timeout: 90_000 });
+  await expect
+    .poll(async () => (await status()).promote, { timeout: 90_000 })
+    .toMatchObject({ allowed: true, mode: 'emergency', confirm_name: 'Beirut' });
+  await main.expectOk(main.post('/api/cluster/promote', { mode: 'emergency', confirm: 'Beirut' }));
   await expect.poll(async () => (await status()).writes.allowed, { timeout: 90_000 }).toBe(true);
   await sell(old, ['rania', 'omar', 'lina', 'karim']);
   await sell(main, ['karim', 'samir']);

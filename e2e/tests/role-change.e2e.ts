@@ -3,7 +3,7 @@
  * planned switchover (docs/failover.md).
  */
 import { waitForCompletion } from '@proxpanel/testbed/ha/change-main';
-import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
+import { joinPair, waitUntilSettled, type JoinedPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectEvent, expectStreaming, serverCard } from './steps/cluster-page.ts';
 import { addSubscriber, card, goToSubscribers, goToClusterPage, openClusterTab } from './steps/panel-page.ts';
@@ -12,13 +12,13 @@ import { testbedOfFile } from './steps/servers.ts';
 const MAIN = 'DC1 Primary';
 const SECOND = 'DC2 Standby';
 const testbed = testbedOfFile({ timers: 'long' }, ['main', 'second']);
+let pair: JoinedPair;
 
 // All tests use the same cluster, so they must run in this order.
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
-  const configured = await configureMain(testbed().server('main'), MAIN);
-  await joinSecondary(testbed().server('main'), testbed().server('second'), configured.clusterSecret, SECOND);
+  pair = await joinPair(testbed().server('main'), testbed().server('second'));
 });
 
 test('"Pause automatic failover" takes an optional reason, stands on both pages, and is ended on either', async ({
@@ -112,6 +112,7 @@ test('with write forwarding, forms on both servers are saved once through a swit
 
   const other = await openClusterTab(browser, oldMain);
   const buttons = [await typeSubscriber(page, 'via-new-main'), await typeSubscriber(other, 'via-old-main')];
+  await waitUntilSettled(pair);
   // A click may take longer than the pause in writes. So click first, and release both requests when the pause begins.
   const pause = Promise.withResolvers<undefined>();
   for (const each of [page, other])

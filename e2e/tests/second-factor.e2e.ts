@@ -1,6 +1,6 @@
 /** Tests the second factor in a browser: an admin turns it on, and signs in on two servers (docs/panel.md#second-factor). */
 import { createAuthenticatorApp, type AuthenticatorApp } from '@proxpanel/testbed/authenticator-app';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Browser, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { card, openPanel, sendSignIn } from './steps/panel-page.ts';
@@ -17,18 +17,15 @@ let recoveryCodes: string[];
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
-  await joinServers(testbed().server('main'), testbed().server('secondary'));
+  await joinPair(testbed().server('main'), testbed().server('secondary'));
 });
 
 /** Sends the right password. The sign-in then asks for a code. */
 async function openCodeField(browser: Browser, name: 'main' | 'secondary'): Promise<Page> {
   const server = testbed().server(name);
   const page = await openPanel(browser, server, '/settings/account');
-  await expect(async () => {
-    await page.goto('/settings/account');
-    await sendSignIn(page, 'admin', server.adminPassword);
-    await expect(page.getByLabel('Code of your app')).toBeFocused({ timeout: 5_000 });
-  }).toPass();
+  await sendSignIn(page, 'admin', server.adminPassword);
+  await expect(page.getByLabel('Code of your app')).toBeFocused();
   return page;
 }
 

@@ -1,6 +1,6 @@
 /** Tests what an admin reads first, with real servers (docs/verdict.md). */
 import { setupNames } from '@proxpanel/contracts/health/setup-list';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { waitUntilDrawn } from '../drawn-page.ts';
@@ -18,8 +18,7 @@ const STANDBY = 'DC2 Standby';
 test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async () => {
-  await joinServers(testbed().server('main'), testbed().server('secondary'));
-  const panel = await testbed().server('main').panel().signIn();
+  const { onePanel: panel } = await joinPair(testbed().server('main'), testbed().server('secondary'));
   const settings = { auto_failover: true, failover_after_ms: 120_000 };
   await panel.expectOk(panel.patch('/api/cluster/settings', settings));
 });

@@ -3,13 +3,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 import type { Service } from '@proxpanel/contracts/panel/services';
 import type { CoaStatus, SubscriberSessions } from '@proxpanel/contracts/radius/coa';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startRadius } from '@proxpanel/testbed/radius-server';
 import { entryOf, StrictRouter, type Session } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { KNOWN_USER, LISTENER_SECRET, StockCoaListener } from '@proxpanel/testbed/stock-coa-listener';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { waitUntilWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import { importByApi } from './support/imports.ts';
@@ -28,10 +28,7 @@ let home: Service;
 let office: Service;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  panel = await main.panel().signIn();
+  ({ testbed, one: main, other: secondary, onePanel: panel } = await makePair());
   const addService = (name: string, kbps: number) =>
     panel.expectOk(panel.post<Service>('/api/services', { name, download_kbps: kbps, upload_kbps: 5, pool: '' }));
   [home, office] = [await addService('Home', 20), await addService('Office', 90)];

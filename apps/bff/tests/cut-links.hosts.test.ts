@@ -4,10 +4,10 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { addSubscriber, expectRefusal, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { askToPromote, promote, writableServers } from './support/promotions.ts';
@@ -20,11 +20,9 @@ let secondaryPanel: PanelClient;
 let nodeId: number;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ mode: 'hosts' });
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  const joined = await joinServers(main, secondary);
-  nodeId = joined.secondary.nodeId;
-  [mainPanel, secondaryPanel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  const pair = await makePair({ mode: 'hosts' });
+  ({ testbed, one: main, other: secondary, onePanel: mainPanel, otherPanel: secondaryPanel } = pair);
+  nodeId = pair.joined.secondary.nodeId;
   // The panel computes a node's status for each request. Main writes the event of the node's first time online only at its
   // next tick.
   await waitFor(() => countEvents('node_online'), { describe: 'the event of the join', until: (count) => count > 0 });
@@ -187,7 +185,7 @@ test('promoted across a cut link there are two mains; healed, the old one is shu
   const healedAtMs = performance.now();
   await waitFor(() => writableServers(main, secondary), {
     describe: 'one writable server',
-    until: (names) => names.join() === 'secondary (main)',
+    until: (names) => names.join() === `${secondary.name} (main)`,
   });
   // The limit covers one probe each second, the time that TCP needs to notice the healed link, and a fence.
   expect(performance.now() - healedAtMs).toBeLessThan(25_000);

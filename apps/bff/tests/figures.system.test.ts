@@ -9,10 +9,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { nodeMetricsReplySchema } from '@proxpanel/contracts/cluster/membership';
 import { runChecked } from '@proxpanel/testbed/command';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { addSubscriber, readStatus, waitForStatus } from './support/panel-status.ts';
 import { withSmallDisk } from './support/small-disk.ts';
@@ -33,11 +33,9 @@ let secondaryPanel: PanelClient;
 let ids: { main: number; secondary: number };
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  const joined = await joinServers(main, secondary);
-  ids = { main: joined.main.nodeId, secondary: joined.secondary.nodeId };
-  [mainPanel, secondaryPanel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  const pair = await makePair({ timers: 'long' });
+  ({ testbed, one: main, other: secondary, onePanel: mainPanel, otherPanel: secondaryPanel } = pair);
+  ids = { main: pair.joined.main.nodeId, secondary: pair.joined.secondary.nodeId };
 }, 180_000);
 
 afterAll(() => testbed.dispose());

@@ -3,30 +3,33 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runChecked } from '@proxpanel/testbed/command';
-import { makePerishableDisk } from '@proxpanel/testbed/ha/perishable-disk';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePerishableDisk, type PowerLossDisk } from '@proxpanel/testbed/ha/perishable-disk';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startHttpReceiver } from '@proxpanel/testbed/receivers';
-import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { readStatus, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
 
 /** @param diskName `main` puts all files of that server on the disk. */
 async function makeCluster(diskName: string, hasArbiter: boolean) {
-  const testbed = await createTestbed({ timers: 'product' });
-  onTestFinished(() => testbed.dispose());
-  const disk = await makePerishableDisk(testbed.workspace, diskName, 400);
-  const environment = { AUTO_FAILOVER: 'true', ...(hasArbiter && (await testbed.addArbiter()).environment) };
-  const [main, other] = await Promise.all([
-    testbed.addServer('main', { environment }),
-    testbed.addServer('other', { environment }),
-  ]);
-  await joinServers(main, other, { main: 'Beirut', secondary: 'Tripoli' });
+  let disk!: PowerLossDisk;
+  const pair = await makePair({
+    timers: 'product',
+    arbiter: hasArbiter,
+    environment: { AUTO_FAILOVER: 'true' },
+    names: { main: 'Beirut', secondary: 'Tripoli' },
+    one: { name: 'main' },
+    prepare: async ({ workspace }) => {
+      disk = await makePerishableDisk(workspace, diskName, 400);
+    },
+  });
+  onTestFinished(() => pair.testbed.dispose());
+  const main = pair.one;
   // The probe connects for its first write as main. It could not connect any more while the disk hangs.
   await waitFor(() => existsSync(join(main.postgres.dataDirectory, 'pg_wal/proxpanel.probe')), {
     describe: 'the first probe of the disks',
   });
-  return { disk, main, panels: await Promise.all([main.panel().signIn(), other.panel().signIn()]) };
+  return { disk, main, panels: [pair.onePanel, pair.otherPanel] as const };
 }
 
 async function expectNamed(panels: readonly PanelClient[], disk: string): Promise<void> {

@@ -3,13 +3,11 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
-import { joinServers } from '@proxpanel/testbed/join-servers';
-import { createTestbed } from '@proxpanel/testbed/testbed';
-import { waitUntilSettled } from '@proxpanel/testbed/pair';
+import { makePair, waitUntilSettled } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
 import { waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
-import { askToSwitch } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const PATIENCE = { timeout: 60_000 };
 
@@ -25,11 +23,9 @@ test('hooks follow a join, a switchover and a failover; a restore names them', {
   write('2-slow', '[ $PROXPANEL_ROLE$PROXPANEL_TERM != main1 ] || { echo main >>../slow; sleep 600; }');
   write('3-last', 'echo $PROXPANEL_ROLE >>../last-$PROXPANEL_NODE_NAME');
   write('4-broken', 'exit 1');
-  const testbed = await createTestbed();
+  const pair = await makePair({ environment, names: { main: 'a', secondary: 'b' } });
+  const { testbed, one: a, other: b, otherPanel: panel } = pair;
   onTestFinished(() => testbed.dispose());
-  const [a, b] = await Promise.all([testbed.addServer('a', { environment }), testbed.addServer('b', { environment })]);
-  await joinServers(a, b, { main: 'a', secondary: 'b' });
-  const panel = await b.panel().signIn();
 
   // A secondary's failure is a condition until the file is fixed, and both runs reach main's History.
   const waitForFailure = (wanted: boolean) =>
@@ -49,23 +45,14 @@ test('hooks follow a join, a switchover and a failover; a restore names them', {
   await expectRuns('slow', 'main', 'main');
 
   // The slow hook delays nothing, and the one behind it never hears the old role.
-  const pair = {
-    testbed,
-    one: a,
-    other: b,
-    panels: new Map([
-      [a, await a.panel().signIn()],
-      [b, panel],
-    ]),
-  };
-  await askToSwitch(pair, b);
+  await waitForOperation(pair, b, await askToSwitch(pair, b));
   await waitUntilSettled(pair);
   await expectRuns('last-a', 'secondary');
   await expectRuns('last-b', 'secondary', 'main');
 
   await b.bff.stop();
   await b.postgres.stop();
-  await promoteWhenLost(await a.panel().signIn());
+  await promoteWhenLost(pair.onePanel);
   await expectRuns('first-a', 'main', 'secondary', 'main');
   await b.bff.start();
   await expectRuns('first-b', 'secondary', 'main', 'fenced');

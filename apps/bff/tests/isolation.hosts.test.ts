@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { DirectLink, Host } from '@proxpanel/testbed/hosts';
-import { joinServers, waitForWrites } from '@proxpanel/testbed/join-servers';
+import { waitForWrites } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
@@ -31,8 +32,7 @@ beforeAll(async () => {
   if (main.host === undefined || secondary.host === undefined) throw new Error('Each server has a host.');
   for (const host of [main.host, secondary.host]) await host.setGateway(gateway);
   otherPath = await testbed.network.addDirectLink(main.host, secondary.host);
-  await joinServers(main, secondary);
-  [onMain, onSecondary] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  ({ onePanel: onMain, otherPanel: onSecondary } = await joinPair(main, secondary));
 }, LIMIT_MS);
 
 afterAll(() => testbed.dispose());

@@ -10,8 +10,8 @@ import { readProcess, signalProcess } from '@proxpanel/testbed/processes';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
-import { waitForStatus } from './support/panel-status.ts';
-import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
+import { promoteWhenLost } from './support/promotions.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 let pair: Pair;
@@ -19,9 +19,7 @@ let prometheus: PanelClient;
 let token: string;
 
 beforeAll(async () => {
-  pair = await makePair();
-  await setControl(pair, true);
-  await waitUntilSettled(pair);
+  pair = await makePair({ control: true });
   const panel = panelOf(pair, pair.one);
   const body = { name: 'prometheus', scopes: ['metrics'], own_password: pair.one.adminPassword };
   ({ token } = await panel.expectOk(panel.post<{ token: string }>('/api/cluster/tokens', body)));
@@ -137,15 +135,7 @@ test('a failover fires its alert, and has a write gap', { tags: 'long', timeout:
   const { main, secondary } = await waitUntilSettled(pair);
   const panel = panelOf(pair, secondary);
   await main.kill();
-  // The name to confirm changes until main counts as off.
-  await waitForStatus(
-    panel,
-    'the offer to promote',
-    ({ promote }) =>
-      promote.allowed && promote.mode === 'emergency' && !promote.warnings.some(({ code }) => code.startsWith('main_')),
-    60_000,
-  );
-  await panel.expectOk(panel.post('/api/cluster/promote', { mode: 'emergency', confirm: 'DC1 Primary' }));
+  await promoteWhenLost(panel);
   await waitForSeries(`ALERTS{alertname="ProxPanelFailover", alertstate="firing", ${on(secondary)}}`);
   expect(await query(`proxpanel_last_write_gap_seconds{${on(secondary)}} > 0`)).toHaveLength(1);
 });

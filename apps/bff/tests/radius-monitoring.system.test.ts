@@ -3,12 +3,12 @@ import { rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { entryOf, StrictRouter } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { readHeardRouters } from '@proxpanel/adapters/radius/monitoring/read-spool';
 import { cli } from './support/command-line.ts';
 
@@ -23,10 +23,7 @@ let mainRadius: RadiusServer;
 let secondaryRadius: RadiusServer;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  panel = await main.panel().signIn();
+  ({ testbed, one: main, other: secondary, onePanel: panel } = await makePair({ timers: 'long' }));
   [mainRadius, secondaryRadius] = await Promise.all([startRadius(main), startRadius(secondary)]);
 }, 240_000);
 

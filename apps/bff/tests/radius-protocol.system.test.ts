@@ -4,12 +4,12 @@ import { readdir, readFile, rename, rm, symlink, writeFile, chown, stat } from '
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { RadiusClient, type Attributes, type Reply } from '@proxpanel/testbed/router/radius-client';
 import { entryOf } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { isSpoolEmpty, sessionsOf } from './support/radius.ts';
 
@@ -27,10 +27,9 @@ let toMain: RadiusClient;
 let toSecondary: RadiusClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  const panel = await main.panel().signIn();
+  const pair = await makePair();
+  ({ testbed, one: main, other: secondary } = pair);
+  const panel = pair.onePanel;
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
   for (const username of ['anna', '0xff', 'renewed', '+15550100', 'AA:BB:CC:DD:EE:01']) {
     await panel.expectOk(panel.post('/api/subscribers', { username, password, is_active: username !== 'renewed' }));

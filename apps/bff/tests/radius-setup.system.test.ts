@@ -3,7 +3,7 @@ import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { releasedTexts } from '@proxpanel/adapters/radius/recognise-configuration';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { joinPair } from '@proxpanel/testbed/pair';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -96,7 +96,7 @@ test('a join changes pg_service.conf by itself, and no other file', async () => 
   await writeRelease(0);
   const before = await readFiles();
   const secondary = await testbed.addServer('secondary');
-  await joinServers(radius.server, secondary);
+  await joinPair(radius.server, secondary);
   const services = await waitFor(() => read('pg_service.conf'), {
     describe: 'the new member in pg_service.conf',
     until: (text: string) => text.includes(`,${String(secondary.postgres.port)}\n`),

@@ -7,12 +7,12 @@ import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { startAccessServer, type AccessServer, type Tunnel } from '@proxpanel/testbed/router/access-server';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { Service } from '@proxpanel/contracts/panel/services';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
@@ -49,13 +49,7 @@ let service: Service;
 let ocserv: AccessServer;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary] = (await Promise.all(['main', 'secondary'].map((name) => testbed.addServer(name)))) as [
-    TestServer,
-    TestServer,
-  ];
-  await joinServers(main, secondary);
-  panel = await main.panel().signIn();
+  ({ testbed, one: main, other: secondary, onePanel: panel } = await makePair());
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
   service = await panel.expectOk(
     panel.post<Service>('/api/services', {

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddAllResult } from '@proxpanel/contracts/cluster/lost-rows';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { makePair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startRadius } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { readNodeFile, subscribersOf } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
@@ -35,16 +35,13 @@ const sell = (server: TestServer, names: string[], amount: number) =>
       SELECT id, gen_random_uuid(), username, '127.0.0.1', now(), now() FROM subscribers WHERE id > 100`);
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'off' } };
-  [old, main] = await Promise.all([testbed.addServer('old', options), testbed.addServer('main', options)]);
-  await joinServers(old, main);
-  const before = await old.panel().signIn();
+  const pair = await makePair();
+  ({ testbed, one: old, other: main, otherPanel: panel } = pair);
+  const before = pair.onePanel;
   await before.expectOk(before.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
   await before.expectOk(before.post('/api/subscribers', { username: 'before', password }));
   await waitFor(() => subscribersOf(main), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
   await old.kill();
-  panel = await main.panel().signIn();
   await promoteWhenLost(panel);
   await sell(main, ['twice'], 2);
   await rm(join(old.postgres.dataDirectory, 'standby.signal'), { force: true });

@@ -8,15 +8,6 @@ import type { OperationView } from './status-view.ts';
 /** Starts a switchover. Returns the operation's id. `via`: the server whose API is called. */
 export async function askForSwitchover(cluster: HaCluster, to: HaNode, via: HaNode): Promise<string> {
   const body = { mode: 'switchover', node_id: to.nodeId, reason: 'measured' };
-  return askToPromote(cluster, via, body);
-}
-
-/** Starts an emergency promotion of a secondary whose main is lost. Returns the operation's id. */
-export async function askForEmergency(cluster: HaCluster, node: HaNode): Promise<string> {
-  return askToPromote(cluster, node, { mode: 'emergency' });
-}
-
-async function askToPromote(cluster: HaCluster, via: HaNode, body: object): Promise<string> {
   const { promote } = await cluster.status(via);
   const confirm = promote.confirm_name === null ? {} : { confirm: promote.confirm_name };
   const reply = await via.panel.expectOk(

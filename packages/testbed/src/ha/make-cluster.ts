@@ -4,7 +4,7 @@
  */
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { configureMain, joinSecondary, waitForWrites } from '../join-servers.ts';
+import { configureMain, joinSecondary } from '../join-servers.ts';
 import type { TestServer } from '../server.ts';
 import { createTestbed, type Testbed } from '../testbed.ts';
 import { waitFor } from '../wait-for.ts';
@@ -98,23 +98,21 @@ async function fillTestbed(testbed: Testbed, options: ClusterOptions): Promise<H
     const joined = await joinSecondary(main.server, node.server, configured.clusterSecret, node.displayName);
     node.nodeId = joined.nodeId;
   }
-  // Set these variables only after the join. With RUN_SCRIPTS, the panel would run the join script itself, but in this
-  // testbed `joinSecondary` runs it. The arbiter is also added after the join, as in real clusters.
+  // Real clusters get their arbiter after the join, and an old build with RUN_SCRIPTS would run the join script itself.
   const later = { ...arbiter?.environment, ...(options.control ? { RUN_SCRIPTS: 'true' } : {}) };
   if (Object.keys(later).length > 0) await Promise.all(nodes.map(({ server }) => server.bff.restart(later)));
   await Promise.all(nodes.map(({ panel }) => panel.signIn()));
-  // An admin can sign in before the panel knows that its database takes writes. So wait until the panel knows it.
-  await waitForWrites(main.server);
-  if (options.durability === 'sync') {
-    // On a slow machine, main may miss a renewal of its short lease and be read-only for a moment. So try again.
-    await waitFor(() => main.panel.patch('/api/cluster/settings', { durability: 'sync' }), {
-      describe: 'main to accept the setting `sync`',
-      intervalMs: 250,
-      until: ({ status }) => status === 200,
-    });
-  }
   const cluster = new HaCluster(testbed, nodes, arbiter);
   await waitUntilSteady(cluster);
+  if (options.durability === 'sync') {
+    await main.panel.expectOk(main.panel.patch('/api/cluster/settings', { durability: 'sync' }));
+    await waitFor(() => cluster.status(main), {
+      describe: 'commits to wait for a secondary',
+      intervalMs: 250,
+      until: ({ durability }) => durability?.state === 'sync',
+    });
+    await waitUntilSteady(cluster);
+  }
   // The testbed's initdb does not sync its files. On a real server, these files are on the disk long before the first power
   // cut.
   for (const { disk } of nodes) await disk?.syncAll();

@@ -1,13 +1,10 @@
+import { findPairFaults } from '../pair-faults.ts';
 import { waitFor } from '../wait-for.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
 import { standingBlockers } from './status-view.ts';
 
 /**
- * Waits until the cluster is healthy:
- *
- * - One main takes writes, and its panel accepts them too.
- * - All other nodes stream from main.
- * - If main died now, nothing would prevent a secondary from taking over.
+ * Waits until each secondary has settled with main, as `waitUntilSettled` says, and could take over if main died now.
  *
  * @throws TestbedError `DEADLINE` with the remaining problems.
  */
@@ -27,24 +24,17 @@ export async function findFaults(cluster: HaCluster): Promise<string[]> {
   const [main, ...more] = writable;
   if (main === undefined || more.length > 0) return [`writable: ${writable.map(({ server }) => server.name).join()}`];
   const faults: string[] = [];
-  const streaming = await streamingNodes(main);
-  const { cluster: own } = await cluster.status(main);
-  for (const node of cluster.others(main)) {
-    if (!streaming.has(node.nodeId)) faults.push(`${node.server.name} does not stream`);
-    const status = await cluster.status(node);
-    if (status.server.effective_role !== 'secondary') {
-      faults.push(`${node.server.name} is ${status.server.effective_role}`);
-    }
-    if (status.cluster?.term !== own?.term) faults.push(`${node.server.name} does not know main's term`);
-    if (status.divergence) faults.push(`${node.server.name}: ${status.divergence.reason}`);
-    for (const code of standingBlockers(status)) faults.push(`${node.server.name}: ${code}`);
-    // An operation may still run after the new main takes writes.
-    if (status.operation?.state === 'running') faults.push(`${node.server.name}: ${status.operation.kind} runs`);
-  }
   const status = await cluster.status(main);
+  for (const node of cluster.others(main)) {
+    const { server } = node;
+    if (!server.postgres.isRunning()) return [`the PostgreSQL of ${server.name} is down`];
+    faults.push(...(await findPairFaults(main.server, server, (each) => (each === server ? node : main).panel)));
+    const own = await cluster.status(node);
+    if (own.cluster?.term !== status.cluster?.term) faults.push(`${server.name} does not know main's term`);
+    for (const code of standingBlockers(own)) faults.push(`${server.name}: ${code}`);
+  }
+  // Main may have no secondary yet.
   if (!status.writes.allowed) faults.push(`${main.server.name}: ${status.writes.sentence}`);
-  if (status.operation?.state === 'running') faults.push(`${main.server.name}: ${status.operation.kind} runs`);
-  if (status.server.effective_role !== 'main') faults.push(`${main.server.name} is ${status.server.effective_role}`);
   if (status.arbiter && status.arbiter.state !== 'ok') faults.push(`${main.server.name}: ${status.arbiter.sentence}`);
   if (status.durability && !['async', 'sync'].includes(status.durability.state)) {
     faults.push(`${main.server.name}: ${status.durability.sentence}`);

@@ -1,6 +1,5 @@
 import { startHttpReceiver } from '../../receivers.ts';
-import { joinServers } from '../../join-servers.ts';
-import { createTestbed } from '../../testbed.ts';
+import { makePair } from '../../pair.ts';
 import { waitFor } from '../../wait-for.ts';
 import { monotonicMs } from '../monotonic.ts';
 import type { Scenario } from '../scenario.ts';
@@ -22,10 +21,8 @@ export const firstMessage: Scenario = {
 
 async function measureSeconds(): Promise<number> {
   await using receiver = await startHttpReceiver();
-  await using testbed = await createTestbed({ timers: 'product' });
-  const [main, secondary] = await Promise.all([testbed.addServer('one'), testbed.addServer('other')]);
-  await joinServers(main, secondary);
-  const [mains, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  await using pair = await makePair({ timers: 'product' });
+  const { one: main, onePanel: mains, otherPanel: panel } = pair;
   const path = '/api/cluster/notifications';
   await mains.expectOk(mains.post(`${path}/channels`, { kind: 'webhook', name: 'Bench', url: receiver.url }));
   const timeOf = async (describe: string, isTrue: () => boolean | Promise<boolean>): Promise<number> => {
