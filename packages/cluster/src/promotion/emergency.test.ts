@@ -38,6 +38,18 @@ test('the name that the admin has to type is main’s if main may be alive, and 
   await expect(promote(fenced, { confirm: 'Tripoli' })).resolves.toMatchObject({ kind: 'emergency_promotion' });
 });
 
+test("main's name still confirms when a silent main turns out to refuse connections, but not when it answers", async () => {
+  const fence = { kind: 'superseded', at: '2026-01-01T00:00:00.000Z', reason: 'Two mains.', term: 1 } as const;
+  await using answering = await afterLossOfMain({ hasArbiter: false, changes: { fence } });
+  const status = { ...answering.outside.status, database_state: 'down' };
+  Object.assign(answering.members.get(1)?.answers ?? {}, { peerStatus: () => status });
+  answering.clock.pass(1_000);
+  await expect(promote(answering, { confirm: 'Node 1' })).rejects.toThrow('Type the name of this server');
+  await using refusing = await afterLossOfMain({ hasArbiter: false, changes: { fence } });
+  await expect(promote(refusing, { confirm: 'Node 3' })).rejects.toThrow('Type the name of this server');
+  await expect(promote(refusing, { confirm: 'Node 1' })).resolves.toMatchObject({ kind: 'emergency_promotion' });
+});
+
 test('safety.md#arbiter-away: an admin can go on without the arbiter, but not past a promise to main', async () => {
   await using lost = await afterLossOfMain();
   const { context, operations, clock } = lost;

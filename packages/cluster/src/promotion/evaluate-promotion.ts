@@ -39,6 +39,11 @@ export interface Evaluation extends PromotionEvaluation {
   readonly insteadNodeId: number | null;
   /** The name that the admin must type. The page, the command line and the API all ask for this one. null: none. */
   readonly confirmName: string | null;
+  /**
+   * The name that was asked for while main was silent, if main refuses connections now. It still confirms, because the risk has only
+   * fallen since the admin typed it.
+   */
+  readonly earlierName: string | null;
 }
 
 /**
@@ -54,7 +59,8 @@ export function evaluateOwnPromotion(context: PromotionContext, ignoreLock = fal
   const facts = promotionFacts(context, membership, view, ignoreLock);
   const better = secondariesAhead(view).find(({ apiSilent }) => !apiSilent);
   const evaluation = evaluatePromotion(facts);
-  const named = evaluation.nameToType === 'main' ? mainPeer(membership) : membership;
+  const nameOf = ({ nameToType }: PromotionEvaluation): string | null =>
+    nameToType === null ? null : ((nameToType === 'main' ? mainPeer(membership) : membership)?.display_name ?? null);
   // This holds in nearly every emergency, so it changes the forecast but adds no warning.
   const mayWriteUnseen =
     facts.mainContact !== 'refuses' && !receiverStreams(context.memory.positions) && !hasEveryCommit(view);
@@ -62,7 +68,9 @@ export function evaluateOwnPromotion(context: PromotionContext, ignoreLock = fal
     ...evaluation,
     forecast: mayWriteUnseen ? withUnseenWrites(facts.lossForecast) : facts.lossForecast,
     insteadNodeId: better?.nodeId ?? null,
-    confirmName: evaluation.nameToType === null ? null : (named?.display_name ?? null),
+    confirmName: nameOf(evaluation),
+    earlierName:
+      facts.mainContact === 'refuses' ? nameOf(evaluatePromotion({ ...facts, mainContact: 'silent' })) : null,
   };
 }
 

@@ -132,8 +132,9 @@ function refuse(context: PromotionContext, body: PromoteBody): void {
   const blockers = evaluation.blockers.filter(({ code }) => withoutArbiter !== true || code !== 'arbiter_away');
   const [blocker] = blockers;
   if (blocker !== undefined) throw new Fault('BLOCKED', blocker.sentence, { reasons: blockers });
-  const { confirmName: name, nameToType } = evaluation;
+  const { confirmName: name, nameToType, earlierName } = evaluation;
   if (name === null || isSameName(confirm, name)) return;
+  if (earlierName !== null && isSameName(confirm, earlierName)) return;
   const sentence =
     nameToType === 'main'
       ? say('Type the name of main, "{name}", to confirm that it is off.', { name })
