@@ -6,14 +6,13 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { EtcdServer } from '@proxpanel/testbed/etcd-server';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { findPostmaster } from '@proxpanel/testbed/postmaster';
 import { signalProcess, withDescendants } from '@proxpanel/testbed/processes';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
+import { makePair, arbiterOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -24,7 +23,7 @@ import {
 } from './support/panel-status.ts';
 import { askToPromote, promote, writableServers } from './support/promotions.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let arbiter: EtcdServer;
 let one: TestServer;
 let other: TestServer;
@@ -32,28 +31,20 @@ let onePanel: PanelClient;
 let otherPanel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  arbiter = await testbed.addArbiter();
-  const environment = {
-    ...arbiter.environment,
-    AUTO_FAILOVER: 'true',
-    LEASE_TTL_MS: '6000',
-    DB_DOWN_AFTER_MS: '60000',
-  };
-  [one, other] = await Promise.all([
-    testbed.addServer('one', { environment }),
-    testbed.addServer('other', { environment }),
-  ]);
+  pair = await makePair({
+    arbiter: true,
+    environment: { AUTO_FAILOVER: 'true', LEASE_TTL_MS: '6000', DB_DOWN_AFTER_MS: '60000' },
+  });
+  ({ one, other, onePanel, otherPanel } = pair);
+  arbiter = arbiterOf(pair);
 }, 180_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 const writes = (panel: PanelClient, name: string) =>
   waitForStatus(panel, `${name} to take writes`, (status) => status.writes.allowed, 90_000);
 
 test('safety.md#lease: main has one before the first other server is listed, and nobody is shut by a join', async () => {
-  await joinServers(one, other);
-  [onePanel, otherPanel] = await Promise.all([one.panel().signIn(), other.panel().signIn()]);
   const status = await writes(onePanel, 'main');
   expect(status.arbiter).toMatchObject({ state: 'ok', lease_node_id: status.server.node_id });
   expect(status.events.map(({ type }) => type)).not.toContain('main_fenced');
@@ -122,12 +113,7 @@ test('safety.md#silence: main is lost with its machine, and the other server tak
   await addSubscriber(otherPanel, 'after');
   await Promise.all([one.postgres.start(), one.redis.start()]);
   await one.bff.start();
-  await waitForStatus(
-    otherPanel,
-    'the old main to follow',
-    ({ nodes }) => nodes.some((node) => !node.is_main && node.status === 'online'),
-    90_000,
-  );
+  await waitUntilSettled(pair, 90_000);
   expect(await writableServers(one, other)).toEqual(['other (main)']);
 }, 180_000);
 

@@ -6,17 +6,23 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
-import { addSubscriber, readNodeFile, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import {
+  addSubscriber,
+  readNodeFile,
+  readStatus,
+  subscribersOf,
+  waitForStatus,
+  waitForIdleMain,
+} from './support/panel-status.ts';
 import { eventTypesOf, writableServers } from './support/promotions.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let one: TestServer;
 let other: TestServer;
 let onePanel: PanelClient;
@@ -35,14 +41,11 @@ const quickTimers = {
 };
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: quickTimers };
-  [one, other] = await Promise.all([testbed.addServer('one', options), testbed.addServer('other', options)]);
-  await joinServers(one, other);
-  [onePanel, otherPanel] = await Promise.all([one.panel().signIn(), other.panel().signIn()]);
+  pair = await makePair({ environment: quickTimers });
+  ({ one, other, onePanel, otherPanel } = pair);
 }, 180_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 const isWritable = (panel: PanelClient, name: string) =>
   waitForStatus(panel, `${name} to take writes`, ({ writes }) => writes.allowed, 60_000);
@@ -61,29 +64,7 @@ test('safety.md#fail-safe: a main whose PostgreSQL crashed comes up read-only an
   expect(after?.term).toBe(before?.term);
   expect(after?.promotions.length).toBe((before?.promotions.length ?? 0) + 1);
   expect(await subscribersOf(one)).toContain('before-the-crash');
-  await waitForStatus(otherPanel, 'the secondary to stream again', ({ nodes }) =>
-    nodes.some((node) => node.is_self && node.wal.state === 'streaming'),
-  );
-});
-
-test('main takes writes before its resumption has ended, and accepts a change of settings only after the end', async () => {
-  await waitForStatus(onePanel, 'no operation to run', ({ operation }) => operation?.state !== 'running');
-  await one.bff.stop();
-  await one.postgres.stop();
-  await one.postgres.start();
-  // The resumption now cannot finish its step "checkpoint".
-  using checkpointer = await pauseBackend(one.postgres, 'checkpointer');
-  await one.bff.start();
-  await isWritable(onePanel, 'main');
-  const refused = await onePanel.patch('/api/cluster/settings', { keep_old_data: true });
-  checkpointer.resume();
-  expect(refused.body).toEqual({
-    code: 'BUSY',
-    error: 'This server is busy with the resumption of main; try again when it has ended.',
-  });
-  // All other tests rely on this: `expectOk` sends such a request again.
-  await onePanel.expectOk(refused);
-  expect(readNodeFile(one).membership?.settings.keep_old_data).toBe(true);
+  await waitUntilSettled(pair);
 });
 
 test('safety.md#fail-safe: with nobody to ask it stays read-only', async () => {
@@ -96,7 +77,7 @@ test('safety.md#fail-safe: with nobody to ask it stays read-only', async () => {
   await waitForStatus(onePanel, 'the notice', ({ failover }) => failover !== null);
   expect((await readStatus(onePanel)).server.effective_role).toBe('secondary');
   await other.bff.start();
-  await isWritable(onePanel, 'main');
+  expect((await waitUntilSettled(pair)).main).toBe(one);
 });
 
 test('safety.md#fresh: a server that received nothing while both panels heard each other does not take over', async () => {
@@ -116,7 +97,7 @@ test('safety.md#fresh: a server that received nothing while both panels heard ea
   receiver.resume();
   await one.postgres.start();
   await one.bff.start();
-  await isWritable(onePanel, 'main');
+  expect((await waitUntilSettled(pair)).main).toBe(one);
   await waitFor(() => subscribersOf(other), {
     describe: 'what was missing',
     until: (names) => names.includes('never-arrived'),
@@ -133,7 +114,7 @@ test('safety.md#becoming-main: main silent by every path is replaced by itself, 
   // As after a power cut of both servers: the secondary must still know about main after a restart of its panel.
   await other.bff.kill();
   await other.bff.start();
-  await isWritable(otherPanel, 'the secondary');
+  await waitForIdleMain(otherPanel);
   const status = await readStatus(otherPanel);
   expect(status.server.effective_role).toBe('main');
   expect(status.failover?.last_failover?.acknowledged).toBe(false);

@@ -3,12 +3,12 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { makeCertificate } from '@proxpanel/adapters/testing/certificate';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startHttpReceiver, startSmtpReceiver, startTelegramStandIn } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from './support/panel-status.ts';
 
 const BASE = '/api/cluster/notifications';
@@ -20,10 +20,8 @@ let secondary: TestServer;
 let panel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  panel = await secondary.panel().signIn();
+  // No shared pair: the alerts of earlier outages would arrive at these receivers.
+  ({ testbed, one: main, other: secondary, otherPanel: panel } = await makePair({ timers: 'long' }));
 }, 240_000);
 
 afterAll(() => testbed.dispose());

@@ -1,32 +1,32 @@
 /** Tests `proxpanel-cluster` while the panel is down, and beside a running panel (docs/command-line.md). */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { issueCertificate } from '@proxpanel/adapters/testing/issued-certificate';
 import { clusterStatusSchema } from '@proxpanel/contracts/health/status';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { reservePort } from '@proxpanel/testbed/free-port';
-import { joinServers, waitForRole } from '@proxpanel/testbed/join-servers';
+import { waitForRole } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
-import { waitFor } from '@proxpanel/testbed/wait-for';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli, startCli } from './support/command-line.ts';
-import { addSubscriber, readNodeFile, readStatus, subscribersOf } from './support/panel-status.ts';
+import { addSubscriber, readNodeFile, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let secondary: TestServer;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  // These tests stop a panel for longer than a secondary would wait before it takes over.
-  const options = { environment: { AUTO_FAILOVER: 'false', SELF_PROMOTE_AFTER_MS: 'none' } };
-  [main, secondary] = await Promise.all([testbed.addServer('main', options), testbed.addServer('secondary', options)]);
-  await joinServers(main, secondary);
-  await addSubscriber(await main.panel().signIn(), 'first');
+  pair = await makePair({
+    // These tests stop a panel for longer than a secondary would wait before it takes over.
+    environment: { SELF_PROMOTE_AFTER_MS: 'none' },
+  });
+  ({ one: main, other: secondary } = pair);
+
+  await addSubscriber(pair.onePanel, 'first');
 }, 300_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 /** Runs a command of `proxpanel-cluster`. Returns its exit code and all that it printed. */
 async function said(server: TestServer, ...words: string[]): Promise<[number, string]> {
@@ -34,13 +34,10 @@ async function said(server: TestServer, ...words: string[]): Promise<[number, st
   return [exitCode, `${stdout}\n${stderr}`];
 }
 
-async function untilWell(server: TestServer): Promise<void> {
-  await waitFor(() => said(server, 'status'), {
-    describe: `proxpanel-cluster status on ${server.name} to end with 0`,
-    deadlineMs: 90_000,
-    intervalMs: 500,
-    until: ([code]) => code === 0,
-  });
+async function expectHealthy(): Promise<void> {
+  await waitUntilSettled(pair);
+  for (const panel of pair.panels.values())
+    await waitForStatus(panel, 'a good verdict', ({ verdict }) => verdict.level === 'by_hand');
 }
 
 async function startPanel(server: TestServer): Promise<void> {
@@ -57,8 +54,9 @@ async function crashWithoutPanel(server: TestServer): Promise<void> {
 }
 
 test('beside running panels the status of either server is well, and --json is the API’s', async () => {
-  await untilWell(main);
-  await untilWell(secondary);
+  await expectHealthy();
+  for (const server of [main, secondary])
+    await expect.poll(() => said(server, 'status')).toEqual([0, expect.any(String)]);
   const { stdout } = await cli(secondary, 'status');
   expect(stdout).toMatch(/DC2 Standby.*secondary/);
   expect(stdout).toContain('DC1 Primary takes writes');
@@ -136,52 +134,59 @@ test('a main that came up read-only is resumed by promote without a panel, by th
   expect(await main.postgres.isInRecovery()).toBe(false);
   await main.postgres.query("INSERT INTO subscribers (username) VALUES ('resumed')");
   await startPanel(main);
-  await untilWell(main);
+  await expectHealthy();
   expect(readNodeFile(main).membership?.main_node_id).toBe(readNodeFile(main).membership?.node_id);
 });
 
-test.each([
-  ['running', true],
-  ['stopped', false],
-])('demote with the panel %s shuts main until promote, through a restart of the panel', async (_, runs) => {
-  if (!runs) await main.bff.stop();
-  expect(await said(main, 'demote')).toEqual([1, expect.stringContaining('--confirm')]);
-  const [code, text] = await said(main, 'demote', '--confirm', 'DC1 Primary', '--reason', 'a trial');
-  expect(code, text).toBe(0);
-  expect(await main.postgres.isInRecovery()).toBe(true);
-  if (runs) await main.bff.restart();
-  else await startPanel(main);
-  const panel = await main.panel().signIn();
-  await expect.poll(async () => (await readStatus(panel)).failover?.sentence, { timeout: 30_000 }).toBeTruthy();
-  const [demoted, shown] = await said(main, 'status');
-  expect(demoted).toBe(2);
-  expect(shown).toContain('shut the writes of this main (a trial)');
-  expect(await main.postgres.isInRecovery()).toBe(true);
-  const [promoted, how] = await said(main, 'promote');
-  expect(promoted, how).toBe(0);
-  expect(await main.postgres.isInRecovery()).toBe(false);
-  await untilWell(main);
-  await untilWell(secondary);
-});
+for (const runs of [true, false]) {
+  const tags = runs ? [] : 'long';
+  test(
+    `demote with the panel ${runs ? 'running' : 'stopped'} shuts main until promote, through a restart`,
+    { tags },
+    async () => {
+      if (!runs) await main.bff.stop();
+      expect(await said(main, 'demote')).toEqual([1, expect.stringContaining('--confirm')]);
+      const [code, text] = await said(main, 'demote', '--confirm', 'DC1 Primary', '--reason', 'a trial');
+      expect(code, text).toBe(0);
+      expect(await main.postgres.isInRecovery()).toBe(true);
+      if (runs) await main.bff.restart();
+      else await startPanel(main);
+      const panel = pair.onePanel;
+      await expect.poll(async () => (await readStatus(panel)).failover?.sentence, { timeout: 30_000 }).toBeTruthy();
+      const [demoted, shown] = await said(main, 'status');
+      expect(demoted).toBe(2);
+      expect(shown).toContain('shut the writes of this main (a trial)');
+      expect(await main.postgres.isInRecovery()).toBe(true);
+      const [promoted, how] = await said(main, 'promote');
+      expect(promoted, how).toBe(0);
+      expect(await main.postgres.isInRecovery()).toBe(false);
+      await expectHealthy();
+    },
+  );
+}
 
-test('two commands at once: the second is refused; killed, the first leaves nothing in the way', async () => {
-  await secondary.bff.stop();
-  await crashWithoutPanel(main);
-  // No other server answers, so the command waits until another server or an admin says that this is still main.
-  const waiting = await startCli(main, 'promote');
-  const lockText = (): string => readFileSync(join(main.stateDirectory, 'lock'), 'utf8');
-  await expect.poll(lockText, { timeout: 30_000 }).toContain('proxpanel-cluster promote');
-  expect(await said(main, 'status')).toEqual([
-    3,
-    expect.stringContaining('in use by proxpanel-cluster promote (process'),
-  ]);
-  await waiting.end('SIGKILL');
-  const [code, text] = await said(main, 'status');
-  expect(code, text).toBe(2);
-  expect(text).toContain('proxpanel-cluster promote');
-});
+test(
+  'two commands at once: the second is refused; killed, the first leaves nothing in the way',
+  { tags: 'long' },
+  async () => {
+    await secondary.bff.stop();
+    await crashWithoutPanel(main);
+    // No other server answers, so the command waits until another server or an admin says that this is still main.
+    const waiting = await startCli(main, 'promote');
+    const lockText = (): string => readFileSync(join(main.stateDirectory, 'lock'), 'utf8');
+    await expect.poll(lockText, { timeout: 30_000 }).toContain('proxpanel-cluster promote');
+    expect(await said(main, 'status')).toEqual([
+      3,
+      expect.stringContaining('in use by proxpanel-cluster promote (process'),
+    ]);
+    await waiting.end('SIGKILL');
+    const [code, text] = await said(main, 'status');
+    expect(code, text).toBe(2);
+    expect(text).toContain('proxpanel-cluster promote');
+  },
+);
 
-test('where nobody answers, main goes on by the admin’s word alone', async () => {
+test('where nobody answers, main goes on by the admin’s word alone', { tags: 'long' }, async () => {
   expect(await said(main, 'claim-main')).toEqual([1, expect.stringContaining('--confirm NAME')]);
   expect(await said(main, 'claim-main', '--confirm', 'DC2')).toEqual([1, expect.stringContaining('"DC1 Primary"')]);
   const [code, text] = await said(main, 'claim-main', '--confirm', 'DC1 Primary');
@@ -189,28 +194,25 @@ test('where nobody answers, main goes on by the admin’s word alone', async () 
   expect(text).toMatch(/done +promote_database/);
   expect(await main.postgres.isInRecovery()).toBe(false);
   await Promise.all([startPanel(main), startPanel(secondary)]);
-  await untilWell(main);
-  await untilWell(secondary);
+  await expectHealthy();
 });
 
-test('a planned switchover by promote, and back again by a main whose panel is stopped', async () => {
+test('a planned switchover by promote, and back again by a main whose panel is stopped', { tags: 'long' }, async () => {
   const [code, text] = await said(main, 'promote', '--yes', '--confirm', 'DC2 Standby');
   expect(code, text).toBe(0);
-  await untilWell(secondary);
+  await expectHealthy();
   expect(await secondary.postgres.isInRecovery()).toBe(false);
-  await untilWell(main);
   await secondary.bff.stop();
   const [back, how] = await said(secondary, 'promote', '--switchover', '--yes', '--confirm', 'DC1 Primary');
   expect(back, how).toBe(0);
   expect(await main.postgres.isInRecovery()).toBe(false);
   await startPanel(secondary);
-  await untilWell(main);
-  await untilWell(secondary);
+  await expectHealthy();
   expect(await secondary.postgres.isInRecovery()).toBe(true);
 });
 
 test('the host of main is lost and the secondary’s panel is stopped: promote --emergency', async () => {
-  const panel = await main.panel().signIn();
+  const panel = pair.onePanel;
   await addSubscriber(panel, 'last');
   await expect.poll(() => subscribersOf(secondary), { timeout: 30_000 }).toContain('last');
   await secondary.bff.stop();

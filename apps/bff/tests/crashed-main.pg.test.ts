@@ -9,8 +9,7 @@ import { addSubscriber, readNodeFile, subscribersOf, waitForIdleMain, waitForSta
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ environment: { DB_DOWN_AFTER_MS: '1000' } });
-  await pair.one.bff.restart({ RUN_SCRIPTS: 'true' });
+  pair = await makePair({ environment: { DB_DOWN_AFTER_MS: '1000' }, one: { environment: { RUN_SCRIPTS: 'true' } } });
 }, 180_000);
 
 afterAll(() => pair.testbed.dispose());

@@ -11,9 +11,9 @@ import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { expectNoLogin, expectNoVoice, joinOnPaper, membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile } from './support/panel-status.ts';
-import { promote } from './support/promotions.ts';
 import { peerStatusCall, sendSigned } from './support/signed-calls.ts';
 import { startStatementGate, type StatementGate } from './support/statement-gate.ts';
+import { promoteWhenLost } from './support/promotions.ts';
 
 /** All that a removal changes in the database, in its order, once it has dropped the slot. */
 const statements = [
@@ -183,9 +183,10 @@ async function expectStillMember(member: NodeFile, server: TestServer): Promise<
   expect(await signIn(server, membershipIn(member).replication)).toBe('in');
 }
 
-test.each(places)(
-  'main dies before statement %i, "%s"',
-  async (place) => {
+for (const [place, text] of places) {
+  // Directly after the first commit, the new main has the most left to do.
+  const tags = place === firstCommit + 1 ? [] : 'long';
+  test(`main dies before statement ${String(place)}, "${text}"`, { tags }, async () => {
     const { main, secondary } = await waitUntilSettled(pair, settledWithinMs);
     removedMember ??= await joinOnPaper(main, membershipIn(readNodeFile(main)).secret);
     await secondary.postgres.query('SELECT pg_wal_replay_pause()');
@@ -198,8 +199,7 @@ test.each(places)(
     const begun = await rotationsOf(secondary);
 
     const panel = panelOf(pair, secondary);
-    const operation = await promote(panel);
-    expect(operation.state, JSON.stringify(operation)).toBe('completed');
+    await promoteWhenLost(panel);
     await expectLogins(secondary);
     await addSubscriber(panel, `after-statement-${String(place)}`);
     if (place > firstCommit) {
@@ -218,6 +218,5 @@ test.each(places)(
       until: (rows) => JSON.stringify(rows) === JSON.stringify(begun.map((row) => ({ ...row, is_finished: true }))),
     });
     expect(membershipIn(readNodeFile(main)).secret).toBe(membershipIn(readNodeFile(secondary)).secret);
-  },
-  60_000,
-);
+  });
+}

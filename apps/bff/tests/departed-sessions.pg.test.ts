@@ -4,12 +4,13 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SignJWT } from 'jose';
-import { configureMain, joinSecondary, waitForRole, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
+import { waitForRole, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { privateKeyOf, type ServerKeys } from '@proxpanel/cluster/ports/server-keys';
+import { makePair } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -18,6 +19,7 @@ import {
   subscribersOf,
   waitForStatus,
 } from './support/panel-status.ts';
+import { isInDatabase, meStatus, refresh, refusals, signIn, signOut, type SignedIn } from './support/sessions.ts';
 
 const monthSeconds = 30 * 24 * 3_600;
 
@@ -28,18 +30,27 @@ let going: JoinedSecondary;
 let mainPanel: PanelClient;
 /** A client that signed in on the secondary before the secondary joined. */
 let formerPanel: PanelClient;
+/** Two more such sessions. `formerEnded` was signed out there. */
+let formerGoing: SignedIn;
+let formerEnded: SignedIn;
 /** Signing keys of the server `goes`, copied from its node.json: before it joined, and as a member. */
-let keys: { readonly before: ServerKeys; readonly asMember: ServerKeys };
+let formerKeys: ServerKeys;
+let memberKeys: ServerKeys;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, goes] = await Promise.all([testbed.addServer('main'), testbed.addServer('goes')]);
-  formerPanel = await goes.panel().signIn();
-  const before = readNodeFile(goes).member_keys;
-  const { clusterSecret } = await configureMain(main, 'DC1 Primary');
-  mainPanel = await main.panel().signIn();
-  going = await joinSecondary(main, goes, clusterSecret, 'Goes');
-  keys = { before, asMember: readNodeFile(goes).member_keys };
+  const pair = await makePair({
+    timers: 'long',
+    names: { main: 'DC1 Primary', secondary: 'Goes' },
+    beforeJoin: async (_, other) => {
+      formerPanel = await other.panel().signIn();
+      [formerGoing, formerEnded] = [await signIn(other), await signIn(other)];
+      await signOut(other, formerEnded);
+      formerKeys = readNodeFile(other).member_keys;
+    },
+  });
+  ({ testbed, one: main, other: goes, onePanel: mainPanel } = pair);
+  going = pair.joined.secondary;
+  memberKeys = readNodeFile(goes).member_keys;
 }, 300_000);
 
 afterAll(() => testbed.dispose());
@@ -74,10 +85,23 @@ test("an admin of before the join goes on with that server's cluster, and acts o
   expect(await meAt(main, formerPanel.token)).toBe(401);
 });
 
+test('a session of before the join goes on where it began and nowhere else; one that was ended stays ended', async () => {
+  expect(await meStatus(goes, formerGoing)).toBe(200);
+  const renewed = await refresh(goes, formerGoing);
+  expect(renewed.status).toBe(200);
+  expect(await meStatus(goes, { ...formerGoing, token: renewed.body.token })).toBe(200);
+  expect(await meStatus(main, { ...formerGoing, token: renewed.body.token })).toBe(401);
+  // The clone replaced the database that had this sign-out. So the secondary tells main about it from its own file.
+  await waitFor(() => isInDatabase(main, formerEnded), { describe: 'main to be told of it' });
+  expect(await refusals(goes, formerEnded)).toEqual([401, 401]);
+  await goes.bff.restart();
+  expect(await refusals(goes, formerEnded)).toEqual([401, 401]);
+});
+
 test('even a member makes no session for a month, and none for a user whom main does not have', async () => {
-  const month = await forge(keys.asMember, monthSeconds);
-  const impostor = await forge(keys.asMember, 60, { sub: 'only-there' });
-  const before = await forge(keys.before, 60);
+  const month = await forge(memberKeys, monthSeconds);
+  const impostor = await forge(memberKeys, 60, { sub: 'only-there' });
+  const before = await forge(formerKeys, 60);
   expect([await meAt(main, month), await meAt(main, impostor), await meAt(main, before)]).toEqual([401, 401, 401]);
 });
 
@@ -98,11 +122,11 @@ test('who is switched off on main is refused there at once, and on the secondary
 
 test('two seconds after its removal nothing that it signed or signs reads or writes on main', async () => {
   const { token: honest } = await goes.panel().signIn();
-  const refresh = await forge(keys.asMember, monthSeconds, { aud: 'proxpanel/refresh' });
+  const refresh = await forge(memberKeys, monthSeconds, { aud: 'proxpanel/refresh' });
   const renew = (token: string) => main.panel().post<{ token?: string }>('/api/auth/refresh', {}, bearer(token));
   const { token: renewed } = await mainPanel.expectOk(renew(refresh));
-  const forged = await forge(keys.asMember, 120);
-  const servers = await forge(keys.asMember, 120, { aud: 'proxpanel/server' });
+  const forged = await forge(memberKeys, 120);
+  const servers = await forge(memberKeys, 120, { aud: 'proxpanel/server' });
   const tokens = [honest, renewed, forged, servers];
   // The tokens must work while the server is a member. Otherwise the refusals below would prove nothing.
   for (const token of tokens) expect(await meAt(main, token)).toBe(200);
@@ -111,7 +135,7 @@ test('two seconds after its removal nothing that it signed or signs reads or wri
   const removal = mainPanel.expectOk(mainPanel.delete(`/api/cluster/nodes/${String(going.nodeId)}`));
   await waitFor(() => meAt(main, forged), { describe: 'main to refuse it', until: (status) => status === 401 });
   expect(performance.now() - beganMs).toBeLessThan(2_000);
-  for (const token of [...tokens, await forge(keys.asMember, 120), await forge(keys.asMember, monthSeconds)]) {
+  for (const token of [...tokens, await forge(memberKeys, 120), await forge(memberKeys, monthSeconds)]) {
     expect((await main.panel().get('/api/subscribers', bearer(token))).status).toBe(401);
     expect((await main.panel().post('/api/subscribers', { username: 'forged' }, bearer(token))).status).toBe(401);
     expect((await main.panel().post('/api/cluster/secret/rotate', {}, bearer(token))).status).toBe(401);

@@ -1,13 +1,16 @@
 /**
  * Tests that a removed server cannot sign in anywhere, even with a copy of its whole node.json. The tests also record the
  * traffic between the servers: it must hold no secret in clear text (docs/safety.md#leavers).
+ *
+ * @module-tag long
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { configureMain, joinSecondary, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
+import { joinSecondary, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, addSecondary } from '@proxpanel/testbed/pair';
 import { expectNoLogin, expectNoVoice, expectSealed, membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { startWireTap, type WireTap } from './support/wire-tap.ts';
@@ -31,22 +34,21 @@ let going: JoinedSecondary;
 let secret: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
   taps = await Promise.all([startWireTap(), startWireTap()]);
   const [mainTap, otherTap] = taps as [WireTap, WireTap];
-  [main, stays, goes] = await Promise.all([
+  const pair = await makePair({
+    environment: timers,
     // The taps use this address.
-    testbed.addServer('main', { address: '127.0.0.1', environment: { ...timers, NODE_API_URL: mainTap.url } }),
-    testbed.addServer('stays', { address: '127.0.0.1', environment: { ...timers, NODE_API_URL: otherTap.url } }),
-    testbed.addServer('goes', { environment: timers }),
-  ]);
-  mainTap.targetPort = main.ports.bff;
-  otherTap.targetPort = stays.ports.bff;
-  ({ clusterSecret: secret } = await configureMain(main, 'DC1 Primary'));
-  mainPanel = await main.panel().signIn();
-  await addSubscriber(mainPanel, 'first');
-  await joinSecondary(main, stays, secret, 'Stays');
-  going = await joinSecondary(main, goes, secret, 'Goes');
+    address: '127.0.0.1',
+    one: { environment: { NODE_API_URL: mainTap.url } },
+    other: { environment: { NODE_API_URL: otherTap.url } },
+    beforeJoin: (one, other) => {
+      mainTap.targetPort = one.ports.bff;
+      otherTap.targetPort = other.ports.bff;
+    },
+  });
+  ({ testbed, one: main, other: stays, onePanel: mainPanel } = pair);
+  ({ server: goes, ...going } = await addSecondary(pair, 'Goes', { environment: timers }));
 }, 300_000);
 
 afterAll(async () => {

@@ -3,12 +3,12 @@
  * cluster (docs/joining.md#leaving).
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { configureMain, joinSecondary, joinServers, waitForRole } from '@proxpanel/testbed/join-servers';
+import { configureMain, joinSecondary, waitForRole } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startHttpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, type Pair } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -26,7 +26,7 @@ interface Disbanded {
 }
 
 const NOTIFICATIONS = '/api/cluster/notifications';
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let other: TestServer;
 let mainPanel: PanelClient;
@@ -37,10 +37,9 @@ let clusterId: string;
 let monitor: HttpReceiver;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
-  ({ slotName, nodeId } = (await joinServers(main, other)).secondary);
-  [mainPanel, otherPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
+  pair = await makePair();
+  ({ one: main, other, onePanel: mainPanel, otherPanel } = pair);
+  ({ slotName, nodeId } = pair.joined.secondary);
   await addSubscriber(mainPanel, 'first');
   clusterId = readNodeFile(main).membership?.cluster_id ?? '';
   monitor = await startHttpReceiver();
@@ -48,7 +47,7 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  await Promise.all([testbed.dispose(), monitor.stop()]);
+  await Promise.all([pair.testbed.dispose(), monitor.stop()]);
 });
 
 async function expectToArrive(row: string): Promise<void> {

@@ -7,7 +7,7 @@ import { shellBlocksOf } from './support/documents.ts';
 const docs = join(import.meta.dirname, '../../../docs');
 
 const notRun: Readonly<Record<string, string>> = {
-  'api.md': 'Examples of calls. endpoints.pg.test.ts calls each, and api-tokens.pg.test.ts runs the token commands.',
+  'api.md': 'Examples of calls. endpoints.pg.test.ts calls each, and api-tokens.suite.ts runs the token commands.',
   'command-line.md': 'A list of commands. Each has a test of its own, on test servers.',
   'failover.md#never-promote-automatically': 'placement.pg.test.ts runs these commands on test servers.',
   'failover.md#preferred-main': 'placement.pg.test.ts runs these commands on test servers.',

@@ -2,11 +2,12 @@
  * Compares the endpoint table with a running server: which endpoints it serves, which ones not yet, and who may not call
  * them.
  */
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { isForPeople } from '@proxpanel/contracts/api/endpoint';
 import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { waitForWrites } from '@proxpanel/testbed/join-servers';
 
 /** Endpoints that the panel does not serve yet. Never add a name to this list. */
 const notYetServed: readonly EndpointName[] = [];
@@ -50,4 +51,11 @@ test('the API page is for admins and runs no script', async () => {
   expect(page.body).toContain('POST /api/cluster/setup-main');
   expect(page.body).not.toContain('<script');
   expect((await server.panel().get('/api/docs')).status).toBe(401);
+});
+
+test.each(['GET', 'HEAD', 'OPTIONS'])('%s tells load balancers that a standalone server writes', async (method) => {
+  await waitForWrites(server);
+  const paths = ['/primary', '/read-write', '/replica', '/read-only'];
+  const replies = await Promise.all(paths.map((path) => fetch(server.url + path, { method })));
+  expect(replies.map(({ status }) => status)).toEqual([200, 200, 503, 200]);
 });

@@ -4,13 +4,12 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
-import { joinSecondary, joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { waitUntilWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
+import { makePair, type Pair, addSecondary } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -27,27 +26,20 @@ import {
   writableServers,
 } from './support/promotions.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let a: TestServer;
 let b: TestServer;
 let c: TestServer;
 let panels: Record<'a' | 'b' | 'c', PanelClient>;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'false' } };
-  [a, b, c] = (await Promise.all(['a', 'b', 'c'].map((name) => testbed.addServer(name, options)))) as [
-    TestServer,
-    TestServer,
-    TestServer,
-  ];
-  const joined = await joinServers(a, b, { main: 'a', secondary: 'b' });
-  await joinSecondary(a, c, joined.main.clusterSecret, 'c');
-  const [pa, pb, pc] = await Promise.all([a.panel().signIn(), b.panel().signIn(), c.panel().signIn()]);
-  panels = { a: pa, b: pb, c: pc };
+  pair = await makePair({ one: { name: 'a' }, other: { name: 'b' }, names: { main: 'a', secondary: 'b' } });
+  ({ one: a, other: b } = pair);
+  ({ server: c } = await addSecondary(pair, 'c'));
+  panels = { a: pair.onePanel, b: pair.otherPanel, c: await c.panel().signIn() };
 }, 300_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 const nodeIdOf = (server: TestServer): number => readNodeFile(server).membership?.node_id ?? 0;
 const streams = (panel: PanelClient, name: string) =>
@@ -95,6 +87,12 @@ test('safety.md#promotions: the other secondary follows the new main', async () 
   expect(membership?.attached).toEqual({ main_node_id: nodeIdOf(b), term: 2 });
   expect(membership?.promotions).toEqual(readNodeFile(b).membership?.promotions);
   expect(await readPromotionRows(c)).toEqual(await readPromotionRows(b));
+});
+
+test('safety.md#promotion: a late emergency for the dead main does not shut the server that has replaced it', async () => {
+  const reply = await askToPromote(panels.c, { confirm: 'c', replaces_node_id: nodeIdOf(a) });
+  expectRefusal(reply, 'BLOCKED', /^Another server has become main/);
+  await addSubscriber(panels.b, 'after-the-refusal');
 });
 
 test('safety.md#slots: the old main follows by itself, drops the slots that it kept, and its events reach main', async () => {

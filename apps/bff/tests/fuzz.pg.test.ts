@@ -3,13 +3,13 @@
  * growth of memory. `pnpm fuzz` runs this test with more requests, or again with the seed of a run that failed.
  */
 import { randomInt, randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { configureMain } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { afterAll, beforeAll, expect, test } from 'vitest';
 import { audienceOf, signRequest, TOKEN_HEADER } from '@proxpanel/adapters/peer/cluster-token';
 import { heapBytesOf, withInspector } from './fuzz/heap.ts';
 import { requestsTo, type FuzzRequest } from './fuzz/requests.ts';
@@ -18,11 +18,13 @@ import { joinOnPaper, membershipIn } from './support/removed-members.ts';
 import { readNodeFile } from './support/panel-status.ts';
 import { RESELLER } from './support/refused-bodies.ts';
 
-const count = Number(process.env['FUZZ_REQUESTS'] ?? 5_000);
+const sizes = [
+  { count: 500, tags: [] },
+  { count: Number(process.env['FUZZ_REQUESTS'] ?? 5_000), tags: ['long'] },
+];
 const seed = Number(process.env['FUZZ_SEED'] ?? randomInt(1e9));
 /** Lists in memory grow with the rows that the requests make, and have limits. A leak of 2 kB per request is more than this. */
 const GROWTH_BYTES = 8 * 2 ** 20;
-const options = { timeout: 60_000 + 100 * count };
 
 let testbed: Testbed;
 let main: TestServer;
@@ -68,22 +70,28 @@ async function asMember({ name, method, path, body }: FuzzRequest): Promise<Reco
   return { [TOKEN_HEADER]: token };
 }
 
-test(`people send ${String(count)} odd requests, seed ${String(seed)}`, options, async () => {
-  const requests = requestsTo(({ access }) => access !== 'server');
-  const part = { url: main.url, requests, headersFor: asPerson };
-  const first = await fuzz({ ...part, seed, count: Math.ceil(count / 5) });
-  const beforeBytes = await heapBytesOf(main);
-  const rest = await fuzz({ ...part, seed: seed + count, count: Math.floor((count * 4) / 5) });
-  expect([...first, ...rest]).toEqual([]);
-  // What was sent last may be in memory for a while.
-  await waitFor(() => heapBytesOf(main), {
-    describe: `the panel to use less than ${String(GROWTH_BYTES)} bytes more than the ${String(beforeBytes)} of before`,
-    until: (bytes) => bytes < beforeBytes + GROWTH_BYTES,
+for (const { count, tags } of sizes) {
+  const options = { tags, timeout: 60_000 + 100 * count };
+  test(`people send ${String(count)} odd requests, seed ${String(seed)}`, options, async () => {
+    const requests = requestsTo(({ access }) => access !== 'server');
+    const part = { url: main.url, requests, headersFor: asPerson };
+    const first = await fuzz({ ...part, seed, count: Math.ceil(count / 5) });
+    const beforeBytes = await heapBytesOf(main);
+    const rest = await fuzz({ ...part, seed: seed + count, count: Math.floor((count * 4) / 5) });
+    expect([...first, ...rest]).toEqual([]);
+    // What was sent last may be in memory for a while.
+    await waitFor(() => heapBytesOf(main), {
+      describe: `the panel to use less than ${String(GROWTH_BYTES)} bytes more than the ${String(beforeBytes)} of before`,
+      until: (bytes) => bytes < beforeBytes + GROWTH_BYTES,
+    });
   });
-});
+}
 
-test(`members send odd requests, seed ${String(seed)}`, options, async () => {
-  const requests = requestsTo(({ access }) => access === 'server');
-  const findings = await fuzz({ url: main.url, requests, headersFor: asMember, seed, count: Math.ceil(count / 5) });
-  expect(findings).toEqual([]);
-});
+for (const { count, tags } of sizes) {
+  const options = { tags, timeout: 60_000 + 100 * count };
+  test(`members send ${String(Math.ceil(count / 5))} odd requests, seed ${String(seed)}`, options, async () => {
+    const requests = requestsTo(({ access }) => access === 'server');
+    const findings = await fuzz({ url: main.url, requests, headersFor: asMember, seed, count: Math.ceil(count / 5) });
+    expect(findings).toEqual([]);
+  });
+}

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
 import { expectRefusal, readNodeFile, subscribersOf } from './support/panel-status.ts';
 import { promoteWhenLost, waitForEnd, writableServers } from './support/promotions.ts';
@@ -27,14 +27,16 @@ const sell = ({ panel }: Side, username: string) =>
   panel.expectOk(panel.post('/api/subscribers', { username, password: 'a-long-password' }));
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'off' } };
-  const [one, other] = await Promise.all([testbed.addServer('a', options), testbed.addServer('b', options)]);
-  await joinServers(one, other, { main: 'a', secondary: 'b' });
-  // So b is shut by a stop, and a by a demotion.
-  await other.bff.restart({ RUN_SCRIPTS: 'true' });
-  a = { name: 'a', server: one, panel: await one.panel().signIn() };
-  b = { name: 'b', server: other, panel: await other.panel().signIn() };
+  const pair = await makePair({
+    names: { main: 'a', secondary: 'b' },
+    one: { name: 'a' },
+    // So b is shut by a stop, and a by a demotion.
+    other: { name: 'b', environment: { RUN_SCRIPTS: 'true' } },
+  });
+  const { one, other } = pair;
+  testbed = pair.testbed;
+  a = { name: 'a', server: one, panel: pair.onePanel };
+  b = { name: 'b', server: other, panel: pair.otherPanel };
   await sell(a, 'before');
   await waitFor(() => subscribersOf(other), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
   await one.kill();

@@ -5,11 +5,11 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { expectRefusal, readNodeFile, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promote, readPromotionRows, writableServers } from './support/promotions.ts';
 import { startDirectWriter, startPanelWriters, type DirectWriter, type PanelWriter } from './support/writers.ts';
@@ -25,10 +25,14 @@ let onMain: DirectWriter;
 let onSecondary: DirectWriter;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  ({
+    testbed,
+    one: main,
+    other: secondary,
+    onePanel: mainPanel,
+    otherPanel: panel,
+  } = await makePair({ timers: 'long' }));
+
   await main.postgres.query('CREATE TABLE written (id text PRIMARY KEY)');
   await waitFor(() => secondary.postgres.query("SELECT 1 FROM pg_class WHERE relname = 'written'"), {
     describe: 'the table to arrive',
@@ -43,7 +47,7 @@ beforeAll(async () => {
     });
     // Before the promotion only main takes writes.
     expect(onSecondary.acknowledged).toHaveLength(0);
-    operation = await promote(panel);
+    operation = await promote(panel, { confirm: 'DC2 Standby' });
     await waitFor(() => onSecondary.acknowledged.length >= 50, { describe: 'the new main to take writes' });
     // Wait for 50 refusals: if the old main still took writes, it would have accepted one of these requests.
     await waitFor(() => [...byPanel.answers].some(([answer, times]) => answer === '503 READ_ONLY' && times >= 50), {
@@ -72,7 +76,7 @@ test('never two writable servers: the old main’s last acknowledgement comes be
   // client sent it. So these two times prove the order.
   expect(lastOnMain?.sentAtMs).toBeLessThan(firstOnSecondary?.sentAtMs ?? 0);
   expect(lastOnMain?.heardAtMs).toBeLessThan(firstOnSecondary?.heardAtMs ?? 0);
-  expect(await writableServers(main, secondary)).toEqual(['secondary (main)']);
+  expect(await writableServers(main, secondary)).toEqual(['other (main)']);
 });
 
 test('writes that race the fence get 201, 503 or no answer, and never a 500', () => {

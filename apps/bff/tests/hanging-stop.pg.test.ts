@@ -21,33 +21,41 @@ test('safety.md#limits: a demotion does not wait for the archiver', async () => 
   await changeWithHungArchiver(pair);
 });
 
-test('safety.md#limits: shut down but held up by its archiver, main is waited for no longer', async () => {
-  await setControl(pair, true);
-  const { phases } = await changeWithHungArchiver(pair);
-  expect(phases.find(({ name }) => name === 'shut_database')?.detail).toContain('has not ended within 20 s');
-});
+test(
+  'safety.md#limits: shut down but held up by its archiver, main is waited for no longer',
+  { tags: 'long' },
+  async () => {
+    await setControl(pair, true);
+    const { phases } = await changeWithHungArchiver(pair);
+    expect(phases.find(({ name }) => name === 'shut_database')?.detail).toContain('has not ended within 20 s');
+  },
+);
 
-test('safety.md#limits: supervised, a process beside PostgreSQL ends the stop that hangs', async () => {
-  await Promise.all([pair.one, pair.other].map(({ bff }) => bff.restart({ POSTGRES_CONTROL: 'supervised' })));
-  const supervision = new AbortController();
-  const supervise = async ({ postgres }: TestServer): Promise<void> => {
-    const { signal } = supervision;
-    while (!signal.aborted) {
-      await waitFor(() => signal.aborted || !postgres.isRunning(), {
-        describe: 'PostgreSQL to end, or the test',
-        deadlineMs: 300_000,
-      });
-      if (!signal.aborted) await postgres.start();
+test(
+  'safety.md#limits: supervised, a process beside PostgreSQL ends the stop that hangs',
+  { tags: 'long' },
+  async () => {
+    await Promise.all([pair.one, pair.other].map(({ bff }) => bff.restart({ POSTGRES_CONTROL: 'supervised' })));
+    const supervision = new AbortController();
+    const supervise = async ({ postgres }: TestServer): Promise<void> => {
+      const { signal } = supervision;
+      while (!signal.aborted) {
+        await waitFor(() => signal.aborted || !postgres.isRunning(), {
+          describe: 'PostgreSQL to end, or the test',
+          deadlineMs: 300_000,
+        });
+        if (!signal.aborted) await postgres.start();
+      }
+    };
+    const supervisors = [pair.one, pair.other].map(supervise);
+    try {
+      await changeWithHungArchiver(pair);
+    } finally {
+      supervision.abort();
+      await Promise.all(supervisors);
     }
-  };
-  const supervisors = [pair.one, pair.other].map(supervise);
-  try {
-    await changeWithHungArchiver(pair);
-  } finally {
-    supervision.abort();
-    await Promise.all(supervisors);
-  }
-});
+  },
+);
 
 /** Expects that main rolled the change back, and that the operation says why and for how long nobody could write. */
 async function expectRolledBack(main: TestServer, operation: Operation, reason: RegExp): Promise<void> {
@@ -75,10 +83,14 @@ test('safety.md#limits: a stop that does not get as far as its checkpoint is end
   await expectRolledBack(main, operation, /not shut down within 20 s/);
 });
 
-test('safety.md#limits: a candidate that never gets the last record says so, and main writes again', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  using receiver = await pauseBackend(secondary.postgres, 'walreceiver');
-  const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
-  receiver.resume();
-  await expectRolledBack(main, operation, /gave it up: Not all of main's WAL was replayed in time/);
-});
+test(
+  'safety.md#limits: a candidate that never gets the last record says so, and main writes again',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    using receiver = await pauseBackend(secondary.postgres, 'walreceiver');
+    const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
+    receiver.resume();
+    await expectRolledBack(main, operation, /gave it up: Not all of main's WAL was replayed in time/);
+  },
+);

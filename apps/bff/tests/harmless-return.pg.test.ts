@@ -17,13 +17,11 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { eventTypesOf, promoteWhenLost } from './support/promotions.ts';
-import { setControl } from './support/switchovers.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ environment: { AUTO_FAILOVER: 'true' } });
-  await setControl(pair, true);
+  pair = await makePair({ environment: { AUTO_FAILOVER: 'true' }, control: true });
   await pair.one.postgres.query(`
     INSERT INTO subscribers (username) SELECT unnest('{anna,omar,lina,sami,nour,gone}'::text[]);
     INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) SELECT id, username, 1 FROM subscribers WHERE username = 'gone'`);

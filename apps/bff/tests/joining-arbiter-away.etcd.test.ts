@@ -32,7 +32,7 @@ async function failHalfWay(main: TestServer, joining: TestServer, join: () => Pr
 
 test(
   'safety.md#newcomers: main writes on if the arbiter is away before a join, after half of one, or during the clone',
-  { timeout: 240_000 },
+  { tags: 'long', timeout: 240_000 },
   async () => {
     const testbed = await createTestbed();
     onTestFinished(() => testbed.dispose());

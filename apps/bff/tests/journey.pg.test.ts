@@ -1,4 +1,8 @@
-/** The journey of e2e/tests/journey.e2e.ts by API. `npm test` runs this one on a machine without Chromium. */
+/**
+ * The journey of e2e/tests/journey.e2e.ts by API. `npm test` runs this one on a machine without Chromium.
+ *
+ * @module-tag long
+ */
 import { expect, test } from 'vitest';
 import { configureMain, joinSecondary, waitForRole, waitForWrites } from '@proxpanel/testbed/join-servers';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
@@ -18,7 +22,6 @@ test('two servers, by API: configure, test, join, refuse, switch over, fail over
     expect(clusterSecret).toMatch(/^[0-9a-f]{64}$/);
     const [first, second] = await Promise.all([one.panel().signIn(), other.panel().signIn()]);
     const pair = {
-      testbed,
       one,
       other,
       panels: new Map([

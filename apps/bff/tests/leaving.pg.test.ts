@@ -4,18 +4,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import {
-  configureMain,
-  joinSecondary,
-  renewClusterSecret,
-  waitForRole,
-  type JoinedSecondary,
-} from '@proxpanel/testbed/join-servers';
+import { joinSecondary, renewClusterSecret, waitForRole, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { configuredRole } from '@proxpanel/cluster/state/membership';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, type Pair } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -34,7 +28,7 @@ interface Left {
   sentence: string;
 }
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let other: TestServer;
 let mainPanel: PanelClient;
@@ -42,16 +36,15 @@ let secret: string;
 let joined: JoinedSecondary;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
-  ({ clusterSecret: secret } = await configureMain(main, 'DC1 Primary'));
-  mainPanel = await main.panel().signIn();
+  pair = await makePair();
+  ({ one: main, other, onePanel: mainPanel } = pair);
+  secret = pair.joined.main.clusterSecret;
+  joined = pair.joined.secondary;
   await addSubscriber(mainPanel, 'first');
-  joined = await joinSecondary(main, other, secret, 'DC2 Standby');
 });
 
 afterAll(async () => {
-  await testbed.dispose();
+  await pair.testbed.dispose();
 });
 
 async function leave(promoteDatabase: boolean): Promise<Left> {

@@ -1,4 +1,8 @@
-/** Two panels that are never restarted make one cluster after the other. `LIFECYCLE_ROUNDS` says how many. */
+/**
+ * Two panels that are never restarted make one cluster after the other. `LIFECYCLE_ROUNDS` says how many.
+ *
+ * @module-tag long
+ */
 import { expect, onTestFinished, test } from 'vitest';
 import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -42,7 +46,7 @@ test(
         [main, await main.panel().signIn()],
         [other, await other.panel().signIn()],
       ]);
-      const pair = { testbed, one: main, other, panels };
+      const pair = { one: main, other, panels };
       await waitUntilSettled(pair);
       expect(await stopWriting(), `before switchover ${String(round)}`).toEqual(['201']);
 

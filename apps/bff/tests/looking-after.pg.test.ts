@@ -1,33 +1,34 @@
 /** Tests `doctor`, `backup`, `restore` and `old-data` of `proxpanel-cluster` (docs/command-line.md, docs/backup.md). */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test, onTestFinished } from 'vitest';
 import { packArchive, unpackArchive } from '@proxpanel/cli/archive';
 import type { Finding } from '@proxpanel/cli/doctor/finding';
 import { formatEnvFile, parseEnvFile } from '@proxpanel/cli/env-file';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { run } from '@proxpanel/testbed/command';
-import { joinSecondary, joinServers, renewClusterSecret, waitForRole } from '@proxpanel/testbed/join-servers';
+import { joinSecondary, renewClusterSecret } from '@proxpanel/testbed/join-servers';
 import { root } from '@proxpanel/testbed/paths';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { runBackupScript } from './compatibility/nightly-backup.ts';
 import { cli } from './support/command-line.ts';
 import { readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let secondary: TestServer;
 let backup: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
+  pair = await makePair();
+  ({ one: main, other: secondary } = pair);
+
   backup = join(main.directory, 'backup.tar.gz');
 }, 300_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 async function examine(server: TestServer): Promise<{ findings: Finding[]; bad: string[] }> {
   const { stdout } = await cli(server, 'doctor', '--json');
@@ -80,28 +81,31 @@ test('a support archive has none of the secrets of its server', async () => {
   for (const secret of secrets.filter((each) => each !== '')) expect(text).not.toContain(secret);
 });
 
-test("the doctor on main exits with 1 without the secondary's panel, and without main's Redis", async () => {
-  await using own = await createTestbed();
-  const [one, other] = await Promise.all([own.addServer('one'), own.addServer('other')]);
-  await joinServers(one, other);
-  const panel = await one.panel().signIn();
-  const waitForCondition = (code: string) =>
-    waitForStatus(panel, code, ({ conditions = [] }) => conditions.some((each) => each.code === code));
-  await other.bff.stop();
-  await waitForCondition('node_offline');
-  expect((await cli(one, 'doctor')).exitCode).toBe(1);
-  await other.bff.start();
-  await waitForStatus(panel, 'the secondary', ({ verdict }) => verdict.level === 'by_hand');
-  await one.redis.stop();
-  await waitForCondition('redis_down');
-  expect((await cli(one, 'doctor')).exitCode).toBe(1);
-}, 300_000);
+test(
+  "the doctor on main exits with 1 without the secondary's panel, and without main's Redis",
+  { tags: 'long', timeout: 300_000 },
+  async () => {
+    const { one, other, onePanel: panel } = pair;
+    const waitForCondition = (code: string) =>
+      waitForStatus(panel, code, ({ conditions = [] }) => conditions.some((each) => each.code === code));
+    await other.bff.stop();
+    await waitForCondition('node_offline');
+    expect((await cli(one, 'doctor')).exitCode).toBe(1);
+    await other.bff.start();
+    await waitForStatus(panel, 'the secondary', ({ verdict }) => verdict.level === 'by_hand');
+    await one.redis.stop();
+    onTestFinished(() => one.redis.start());
+    await waitForCondition('redis_down');
+    expect((await cli(one, 'doctor')).exitCode).toBe(1);
+  },
+);
 
 test('the doctor works while PostgreSQL is down, and says so', async () => {
-  const lone = await testbed.addServer('lone');
+  const lone = await pair.testbed.addServer('lone');
   await lone.postgres.stop();
   expect((await examine(lone)).bad).toEqual(expect.arrayContaining([expect.stringMatching(/PostgreSQL/)]));
   expect((await cli(lone, 'doctor')).exitCode).toBe(2);
+  await lone.kill();
 });
 
 test('what a join has kept is listed, and deleted after a yes', async () => {
@@ -119,7 +123,7 @@ test('what a join has kept is listed, and deleted after a yes', async () => {
 
 test('a backup of another tool is known on both servers, whichever has told it', async () => {
   const consequence = async (server: TestServer) => {
-    const { verdict } = await readStatus(await server.panel().signIn());
+    const { verdict } = await readStatus(panelOf(pair, server));
     return verdict.consequence;
   };
   await expect.poll(() => consequence(secondary), { timeout: 30_000 }).toContain('No backup is known.');
@@ -133,7 +137,7 @@ test('a backup of another tool is known on both servers, whichever has told it',
 });
 
 test('a failed or overdue backup is a condition on both servers, until one is verified or they are turned off', async () => {
-  const panels = await Promise.all([main, secondary].map((server) => server.panel().signIn()));
+  const panels = [...pair.panels.values()];
   const expectWarnings = async (...expected: RegExp[]) => {
     for (const panel of panels) {
       const warnings = async () =>
@@ -191,7 +195,7 @@ test("the backups' recipient is set on main, reaches the secondary, and stops an
 test('safety.md#restores: a restored server is in no cluster, and main goes on', async () => {
   expect((await cli(main, 'backup', backup)).exitCode).toBe(0);
   expect((await cli(main, 'backup', backup)).stderr).toContain('exist');
-  const third = await testbed.addServer('third');
+  const third = await pair.testbed.addServer('third');
   await third.bff.stop();
   const before = readNodeFile(third);
   const refused = await cli(third, 'restore', backup);
@@ -218,6 +222,7 @@ test('safety.md#restores: a restored server is in no cluster, and main goes on',
   await expect.poll(told, { timeout: 30_000 }).toContain('Backups are off; the last one is');
   expect((await readStatus(await main.panel().signIn())).writes.allowed).toBe(true);
   expect((await cli(main, 'restore', backup, '--apart')).stderr).toContain('in a cluster');
+  await third.kill();
 });
 
 /** Runs the command line with a settings file as it is, and without the shell's variables. */
@@ -270,30 +275,33 @@ test('a restore brings an exported key, and changes nothing while a locale is mi
   expect(parseEnvFile(await readFile(at('new.env'), 'utf8'))).toMatchObject({ PANEL_ENCRYPTION_KEY });
 });
 
-test('a server that has lost node.json joins again under the same name, and the old entry is removed', async () => {
-  const mainPanel = await main.panel().signIn();
-  const { operation_id: id } = await mainPanel.expectOk(
-    mainPanel.post<{ operation_id: string }>('/api/cluster/promote', { mode: 'switchover' }),
-  );
-  expect(id).toBeTruthy();
-  await waitForRole(secondary, 'main');
-  await waitForRole(main, 'secondary');
-  const { node_id: lost } = readNodeFile(main).membership ?? {};
-  await main.bff.stop();
-  await rm(join(main.stateDirectory, 'node.json'));
-  // The database has main's logins. The backup has them too, so this server can sign in to its database.
-  expect((await cli(main, 'restore', backup, '--apart')).stderr).toBe('');
-  await main.bff.start();
-  await main.bff.waitUntilReady();
-  expect((await readStatus(await main.panel().signIn())).database.state).toBe('recovery');
+test(
+  'a server that has lost node.json joins again under the same name, and the old entry is removed',
+  { tags: 'long' },
+  async () => {
+    const own = join(main.directory, 'before-the-loss.tar.gz');
+    expect((await cli(main, 'backup', own)).exitCode).toBe(0);
+    await waitForOperation(pair, main, await askToSwitch(pair, main));
+    expect((await waitUntilSettled(pair)).main).toBe(secondary);
+    const { node_id: lost } = readNodeFile(main).membership ?? {};
+    await main.bff.stop();
+    await rm(join(main.stateDirectory, 'node.json'));
+    // The database has main's logins. The backup has them too, so this server can sign in to its database.
+    expect((await cli(main, 'restore', own, '--apart')).stderr).toBe('');
+    await main.bff.start();
+    await main.bff.waitUntilReady();
+    expect((await readStatus(await main.panel().signIn())).database.state).toBe('recovery');
 
-  const joined = await joinSecondary(secondary, main, await renewClusterSecret(secondary), 'DC1 Primary');
-  const panel = await secondary.panel().signIn();
-  await panel.expectOk(panel.delete(`/api/cluster/nodes/${String(lost)}`));
-  const isOnline = async () =>
-    (await readStatus(panel)).nodes.filter(({ status }) => status !== 'removed').map(({ id, status }) => [id, status]);
-  await expect.poll(isOnline, { timeout: 60_000 }).toEqual([
-    [readNodeFile(secondary).membership?.node_id, 'online'],
-    [joined.nodeId, 'online'],
-  ]);
-});
+    const joined = await joinSecondary(secondary, main, await renewClusterSecret(secondary), 'DC1 Primary');
+    const panel = await secondary.panel().signIn();
+    await panel.expectOk(panel.delete(`/api/cluster/nodes/${String(lost)}`));
+    const isOnline = async () =>
+      (await readStatus(panel)).nodes
+        .filter(({ status }) => status !== 'removed')
+        .map(({ id, status }) => [id, status]);
+    await expect.poll(isOnline, { timeout: 60_000 }).toEqual([
+      [readNodeFile(secondary).membership?.node_id, 'online'],
+      [joined.nodeId, 'online'],
+    ]);
+  },
+);

@@ -1,20 +1,20 @@
 /**
  * Main removes a server while no other member runs, and then dies. The removed server becomes main. Three real servers without an
  * arbiter (docs/safety.md#leavers).
+ *
+ * @module-tag long
  */
 import { expect, test } from 'vitest';
-import { joinSecondary, joinServers } from '@proxpanel/testbed/join-servers';
-import { createTestbed } from '@proxpanel/testbed/testbed';
+import { joinSecondary } from '@proxpanel/testbed/join-servers';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, addSecondary } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost, writableServers } from './support/promotions.ts';
 
 test('the old main says that it cannot follow, and its advice brings it back', { timeout: 400_000 }, async () => {
-  await using testbed = await createTestbed();
-  const add = (name: string) => testbed.addServer(name, { environment: { AUTO_FAILOVER: 'false' } });
-  const [a, b, c] = await Promise.all([add('a'), add('b'), add('c')]);
-  const joined = await joinServers(a, b, { main: 'a', secondary: 'b' });
-  await joinSecondary(a, c, joined.main.clusterSecret, 'c');
+  await using pair = await makePair({ one: { name: 'a' }, other: { name: 'b' }, names: { main: 'a', secondary: 'b' } });
+  const { one: a, other: b, joined } = pair;
+  const { server: c } = await addSecondary(pair, 'c');
 
   await Promise.all([b, c].map((server) => server.bff.stop()));
   await Promise.all([b, c].map((server) => server.postgres.stop()));

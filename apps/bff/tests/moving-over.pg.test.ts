@@ -6,10 +6,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fileForm } from '@proxpanel/cluster/ports/file-form';
-import { joinServers, waitForStreaming, waitForWrites } from '@proxpanel/testbed/join-servers';
+import { waitForStreaming, waitForWrites } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, type Pair } from '@proxpanel/testbed/pair';
 import { membershipIn, signIn } from './support/removed-members.ts';
 import { addSubscriber, readNodeFile, subscribersOf } from './support/panel-status.ts';
 
@@ -20,23 +20,21 @@ const shared = {
   panel: { user: 'proxpanel_panel', password: 'shared-by-all-people' },
 };
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let other: TestServer;
 let slotName: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
-  ({
-    secondary: { slotName },
-  } = await joinServers(main, other));
+  pair = await makePair();
+  ({ one: main, other } = pair);
+  ({ slotName } = pair.joined.secondary);
   await Promise.all([main.bff.stop(), other.bff.stop()]);
   await makeOldDatabase();
   for (const server of [main, other]) makeOldNodeFile(server);
 }, 300_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 /** Changes the database to the roles and tables of the former version. */
 async function makeOldDatabase(): Promise<void> {

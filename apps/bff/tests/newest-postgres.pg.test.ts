@@ -17,8 +17,8 @@ const newest = String(Math.max(...TRIED_VERSIONS));
 test(`PostgreSQL ${newest}: join, write, planned change, and take-over from a main that is lost`, async () => {
   const timers = { HEARTBEAT_INTERVAL_MS: '500', PROBE_INTERVAL_MS: '500', LATE_AFTER_MS: '1500' };
   const environment = { ...timers, OFFLINE_AFTER_MS: '3000', FAILOVER_AFTER_MS: '4000', AUTO_FAILOVER: 'true' };
-  const pair = await makePair({ environment, postgresVersion: newest });
-  await using _testbed = pair.testbed;
+  await using pair = await makePair({ environment, postgresVersion: newest });
+
   const { one, other } = pair;
   expect(await one.postgres.query('SHOW server_version')).toMatchObject([
     { server_version: expect.stringMatching(`^${newest}`) as string },
@@ -26,7 +26,6 @@ test(`PostgreSQL ${newest}: join, write, planned change, and take-over from a ma
   const control = await readFile(join(one.postgres.dataDirectory, 'global/pg_control'));
   expect(neededSettingsIn(control)).toContainEqual({ name: 'max_connections', least: 100 });
 
-  await waitUntilSettled(pair);
   await addSubscriber(panelOf(pair, one), 'before-the-change');
   const id = await askToSwitch(pair, other);
   expect(await waitForOperation(pair, other, id)).toMatchObject({ state: 'completed' });

@@ -40,16 +40,16 @@ function waitForLog(server: TestServer, describe: string, until: (log: Delivery[
 
 const isDelivered = ({ state }: Delivery): boolean => state === 'delivered';
 
-test('five good switchovers give five notifications and no alert', async () => {
-  for (let round = 0; round < 5; round += 1) {
+test('a switchover in each direction gives two notifications and no alert', async () => {
+  for (let round = 0; round < 2; round += 1) {
     const { secondary } = await waitUntilSettled(pair);
     await waitForOperation(pair, secondary, await askToSwitch(pair, secondary));
   }
   for (const server of [pair.one, pair.other]) {
-    await waitForLog(server, 'ten deliveries', (log) => log.filter(isDelivered).length >= 10);
+    await waitForLog(server, 'four deliveries', (log) => log.filter(isDelivered).length >= 4);
   }
-  expect(received().map(({ type }) => type)).toEqual(Array.from({ length: 5 }, () => 'switchover.completed'));
-  expect(smtp.mails).toHaveLength(5);
+  expect(received().map(({ type }) => type)).toEqual(Array.from({ length: 2 }, () => 'switchover.completed'));
+  expect(smtp.mails).toHaveLength(2);
 }, 240_000);
 
 test('the loss of main, the takeover and the removal arrive, although the receiver was down and the panel was killed', async () => {

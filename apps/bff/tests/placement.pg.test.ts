@@ -25,26 +25,30 @@ async function run(server: TestServer, ...words: string[]): Promise<string> {
 const until = (server: TestServer, what: string, isSo: (status: ClusterStatus) => boolean) =>
   waitForStatus(panelOf(pair, server), what, isSo, 90_000);
 
-test('after unattended updates, the role returns when the hold ends, and no row is lost', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  await run(secondary, 'prefer', '--healthy-for', '1s');
-  await run(main, 'hold', '--for', '1h', '--reason', 'Updates');
-  const writers = startClients(pair);
-  try {
-    await run(main, 'promote', '--switchover', '--yes', '--reason', "Debian's unattended updates");
-    await until(
-      main,
-      'the return to wait',
-      ({ placement }) => placement?.waiting?.sentence.includes('paused') === true,
-    );
-    await run(main, 'hold', '--end');
-    await until(main, 'the return', ({ writes, placement }) => writes.allowed && placement?.return_node_id === null);
-    await writers.waitForAcks(20);
-  } finally {
-    await writers.stop();
-  }
-  await expectNothingLost(main, writers);
-});
+test(
+  'after unattended updates, the role returns when the hold ends, and no row is lost',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    await run(secondary, 'prefer', '--healthy-for', '1s');
+    await run(main, 'hold', '--for', '1h', '--reason', 'Updates');
+    const writers = startClients(pair);
+    try {
+      await run(main, 'promote', '--switchover', '--yes', '--reason', "Debian's unattended updates");
+      await until(
+        main,
+        'the return to wait',
+        ({ placement }) => placement?.waiting?.sentence.includes('paused') === true,
+      );
+      await run(main, 'hold', '--end');
+      await until(main, 'the return', ({ writes, placement }) => writes.allowed && placement?.return_node_id === null);
+      await writers.waitForAcks(20);
+    } finally {
+      await writers.stop();
+    }
+    await expectNothingLost(main, writers);
+  },
+);
 
 test('a member that is never promoted automatically says so, and a scheduled switchover makes it main', async () => {
   const { main, secondary } = await waitUntilSettled(pair);

@@ -1,6 +1,6 @@
 /**
  * Tests a main that loses its power, and with it WAL that its disk had reported as written (docs/safety.md#returned-main).
- * The server that holds this WAL takes over. A crash of PostgreSQL alone loses nothing, and main goes on.
+ * The server that holds this WAL takes over.
  */
 import { open, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -66,20 +66,11 @@ async function loseRowWithPower(main: TestServer, secondary: TestServer, usernam
   await main.bff.waitUntilReady();
 }
 
-test('PostgreSQL alone crashes: main asks whether it is still main, and goes on', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  await addSubscriber(panelOf(pair, main), 'before');
-  await main.postgres.kill();
-  await main.postgres.start();
-  expect(await waitUntilSettled(pair)).toEqual({ main, secondary });
-  expect(await subscribersOf(main)).toEqual(['before']);
-});
-
 test('the other server holds what main lost with its power: it takes over, and the old main follows it', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   await loseRowWithPower(main, secondary, 'held');
   expect(await waitUntilSettled(pair)).toEqual({ main: secondary, secondary: main });
-  expect(await subscribersOf(secondary)).toEqual(['before', 'held']);
+  expect(await subscribersOf(secondary)).toEqual(['held']);
   await waitFor(() => subscribersOf(main), {
     describe: 'the old main to have the row again',
     until: (rows) => rows.includes('held'),

@@ -4,42 +4,35 @@
  * panel offers to make this server main.
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { askToPromote, promote, writableServers } from './support/promotions.ts';
 import { runScript } from './support/scripts.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let secondary: TestServer;
 let mainPanel: PanelClient;
 let panel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  // PostgreSQL may start slowly on a busy machine. With this high limit main does not hand over its role because of that.
-  const options = { environment: { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '60000' } };
-  [main, secondary] = await Promise.all([testbed.addServer('main', options), testbed.addServer('secondary', options)]);
-  await joinServers(main, secondary);
-  [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  pair = await makePair({
+    // PostgreSQL may start slowly on a busy machine. With this high limit main does not hand over its role because of that.
+    environment: { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '60000' },
+  });
+  ({ one: main, other: secondary, onePanel: mainPanel, otherPanel: panel } = pair);
 }, 240_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 const membershipOf = (server: TestServer) => readNodeFile(server).membership;
 
 /** Waits until the secondary is proved to be main's copy, and a new row of main has arrived there. */
-async function waitUntilProved(username: string): Promise<void> {
-  await waitFor(() => Promise.resolve(membershipOf(secondary)), {
-    describe: 'the secondary to be proved',
-    deadlineMs: 60_000,
-    until: (membership) =>
-      membership?.attached != null && membership.unproved === null && membership.divergence === null,
-  });
+async function expectReplication(username: string): Promise<void> {
+  await waitUntilSettled(pair);
   await addSubscriber(mainPanel, username);
   await waitFor(() => subscribersOf(secondary), {
     describe: `${username} to arrive`,
@@ -66,43 +59,46 @@ async function rejoin(): Promise<void> {
 }
 
 test('beside a living main: it is shut and has diverged, is not promoted beside main, and Rejoin makes it a copy again', async () => {
-  await waitUntilProved('before');
   await promoteByHand();
   expectRefusal(await askToPromote(panel, { confirm: 'DC2 Standby' }), 'BLOCKED', /Main takes writes/);
-  expect(await writableServers(main, secondary)).toEqual(['main (main)']);
+  expect(await writableServers(main, secondary)).toEqual(['one (main)']);
   await addSubscriber(mainPanel, 'only-on-main');
   // Main was never promoted, so it has no list of promotions that could prove the repair.
   await rejoin();
-  await waitUntilProved('after-the-repair');
+  await expectReplication('after-the-repair');
   expect(await subscribersOf(secondary)).toContain('only-on-main');
 });
 
-test('main dies afterwards: it does not make itself main without main’s rows, says why, and offers it', async () => {
-  await promoteByHand();
-  await addSubscriber(mainPanel, 'missing-here');
-  await main.kill();
-  const alive = ['main_not_silent_long_enough', 'main_answers', 'main_database_answers', 'wal_flows'];
-  const { failover } = await waitForStatus(
-    panel,
-    'main to count as lost',
-    ({ failover: now }) =>
-      now !== null && now.blockers.length > 0 && !now.blockers.some(({ code }) => alive.includes(code)),
-    60_000,
-  );
-  expect(failover?.blockers.map(({ code }) => code)).toContain('diverged');
-  expect(await secondary.postgres.isInRecovery()).toBe(true);
-  const offered = await waitForStatus(panel, 'the offer to write here', ({ notices }) =>
-    notices.some(({ code, command }) => code === 'promote_offered' && command !== null),
-  );
-  expect(offered.promote).toMatchObject({ allowed: true, mode: 'emergency', confirm_name: 'DC2 Standby' });
+test(
+  'main dies after a promotion by hand: it does not make itself main without main’s rows, says why, and offers it',
+  { tags: 'long' },
+  async () => {
+    await promoteByHand();
+    await addSubscriber(mainPanel, 'missing-here');
+    await main.kill();
+    const alive = ['main_not_silent_long_enough', 'main_answers', 'main_database_answers', 'wal_flows'];
+    const { failover } = await waitForStatus(
+      panel,
+      'main to count as lost',
+      ({ failover: now }) =>
+        now !== null && now.blockers.length > 0 && !now.blockers.some(({ code }) => alive.includes(code)),
+      60_000,
+    );
+    expect(failover?.blockers.map(({ code }) => code)).toContain('diverged');
+    expect(await secondary.postgres.isInRecovery()).toBe(true);
+    const offered = await waitForStatus(panel, 'the offer to write here', ({ notices }) =>
+      notices.some(({ code, command }) => code === 'promote_offered' && command !== null),
+    );
+    expect(offered.promote).toMatchObject({ allowed: true, mode: 'emergency', confirm_name: 'DC2 Standby' });
 
-  await main.start();
-  await mainPanel.signIn();
-  await waitForStatus(mainPanel, 'main to take writes', ({ writes }) => writes.allowed);
-  await rejoin();
-  await waitUntilProved('main-is-back');
-  expect(await subscribersOf(secondary)).toContain('missing-here');
-});
+    await main.start();
+    await mainPanel.signIn();
+    await waitForStatus(mainPanel, 'main to take writes', ({ writes }) => writes.allowed);
+    await rejoin();
+    await expectReplication('main-is-back');
+    expect(await subscribersOf(secondary)).toContain('missing-here');
+  },
+);
 
 test('promoted with main dead and the panel down: the panel shuts it, offers at once to make it main, and it takes writes', async () => {
   await secondary.bff.kill();

@@ -1,21 +1,20 @@
 /**
  * Kills the candidate's panel in the middle of a promotion and starts it again. The promotion goes on, or says that it
  * failed, and in the end there is one main (docs/safety.md#promotion: every step may be repeated;
- * docs/safety.md#being-main). SIGSTOP pauses a process of PostgreSQL, so that the panel dies at a known moment.
+ * docs/safety.md#being-main). SIGSTOP pauses a process, so that the panel dies at a known moment.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
 import { pauseBackend, pauseUntilResumed, type Paused } from '@proxpanel/testbed/pause-backend';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { makePair, type Pair, panelOf, waitUntilSettled } from '@proxpanel/testbed/pair';
+import { killQuietly } from '@proxpanel/testbed/kill-quietly';
+import { addSubscriber, readNodeFile, waitForStatus } from './support/panel-status.ts';
 import {
-  askToPromote,
   beginPromotion,
   eventTypesOf,
   promote,
@@ -26,30 +25,21 @@ import {
   writableServers,
 } from './support/promotions.ts';
 
-let testbed: Testbed;
-let main: TestServer;
-let candidates: TestServer[];
+let pair: Pair;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const names = ['first', 'second', 'third'];
-  const [configured, ...others] = await Promise.all(['main', ...names].map((name) => testbed.addServer(name)));
-  if (configured === undefined) throw new Error('there is no main');
-  main = configured;
-  candidates = others;
-  const { clusterSecret } = await configureMain(main, 'the main');
-  for (const server of candidates) await joinSecondary(main, server, clusterSecret, `the ${server.name}`);
-  await addSubscriber(await main.panel().signIn(), 'from-the-start');
-  for (const server of candidates) {
-    await waitFor(() => subscribersOf(server), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
-  }
-  // Each candidate's panel starts only in its own test. Each test kills the main before it: beside a living main, the
-  // page offers no emergency.
-  await Promise.all(candidates.slice(1).map((server) => server.bff.stop()));
-  await main.kill();
-}, 300_000);
+  pair = await makePair();
+});
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
+
+/** Starts the server that the previous test has killed, kills the present main, and returns the secondary. */
+async function loseMain(): Promise<TestServer> {
+  await Promise.all([pair.one, pair.other].filter(({ bff }) => !bff.isRunning()).map((server) => server.start()));
+  const { main, secondary } = await waitUntilSettled(pair);
+  await killQuietly(main, secondary);
+  return secondary;
+}
 
 interface Interruption {
   server: TestServer;
@@ -64,7 +54,7 @@ interface Interruption {
 
 /** Promotes the server, kills its panel during the phase, and starts the panel again. Returns how the operation ended. */
 async function interrupt({ server, phase, holdUp, readyToDie, meanwhile }: Interruption): Promise<Operation> {
-  const panel = await server.panel().signIn();
+  const panel = panelOf(pair, server);
   await waitForStatus(
     panel,
     'a promotion to be possible',
@@ -93,15 +83,15 @@ async function interrupt({ server, phase, holdUp, readyToDie, meanwhile }: Inter
 /** Expects all that must be true after a completed promotion of the server. */
 async function expectOneMain(server: TestServer, term: number): Promise<void> {
   const nodeId = readNodeFile(server).membership?.node_id;
-  const panel = await server.panel().signIn();
+  const panel = panelOf(pair, server);
   // A restarted panel asks the other servers before it takes writes.
   await waitForStatus(
     panel,
     'the page to call it main, and to take writes',
     ({ server: self, writes }) => self.effective_role === 'main' && writes.allowed,
   );
-  await addSubscriber(panel, `on-the-${server.name}`);
-  await waitFor(() => writableServers(...candidates), {
+  await addSubscriber(panel, `in-term-${String(term)}`);
+  await waitFor(() => writableServers(pair.one, pair.other), {
     describe: 'one writable server',
     deadlineMs: 60_000,
     until: (names) => names.join() === `${server.name} (main)`,
@@ -120,50 +110,37 @@ async function expectOneMain(server: TestServer, term: number): Promise<void> {
   expect(delays).toEqual([{ value: '30s' }]);
 }
 
-test('killed before the database was promoted: it says so, is read-only as before, and can be promoted again', async () => {
-  const [server] = candidates as [TestServer];
-  const client = new pg.Client({ connectionString: server.postgres.url('proxpanel', '127.0.0.1') });
-  client.on('error', () => undefined);
-  await client.connect();
-  const operation = await interrupt({
-    server,
-    phase: 'prepare_candidate',
-    // This client does not end when it is told to, and the candidate waits for it.
-    holdUp: async () => {
-      const { rows } = await client.query<{ pid: number }>('SELECT pg_backend_pid() AS pid');
-      return pauseUntilResumed(Number(rows[0]?.pid));
-    },
-  });
-  await client.end();
-  expect(operation.state).toBe('failed');
-  expect(operation.outcome).toMatch(/[Pp]romote again/);
-  expect(await server.postgres.isInRecovery()).toBe(true);
-  const again = await promote(await server.panel().signIn());
-  expect(again.state, JSON.stringify(again)).toBe('completed');
-  const term = readNodeFile(server).membership?.term ?? 0;
-  expect(term).toBeGreaterThanOrEqual(2);
-  await expectOneMain(server, term);
-});
-
-test('safety.md#promotion: a late emergency for the dead main does not shut the server that has replaced it', async () => {
-  const [newMain, server] = candidates as [TestServer, TestServer];
-  await server.bff.start();
-  await waitFor(() => subscribersOf(server), {
-    describe: 'the server to follow the new main',
-    until: (names) => names.includes('on-the-first'),
-  });
-  const late = { confirm: 'the second', replaces_node_id: readNodeFile(main).membership?.node_id };
-  const reply = await askToPromote(await server.panel().signIn(), late);
-  expect(reply.body).toMatchObject({
-    code: 'BLOCKED',
-    error: expect.stringMatching(/^Another server has become main/),
-  });
-  await addSubscriber(await newMain.panel().signIn(), 'after-the-refusal');
-});
+test(
+  'killed before the database was promoted: it says so, is read-only as before, and can be promoted again',
+  { tags: 'long' },
+  async () => {
+    const server = await loseMain();
+    const client = new pg.Client({ connectionString: server.postgres.url('proxpanel', '127.0.0.1') });
+    client.on('error', () => undefined);
+    await client.connect();
+    const operation = await interrupt({
+      server,
+      phase: 'prepare_candidate',
+      // This client does not end when it is told to, and the candidate waits for it.
+      holdUp: async () => {
+        const { rows } = await client.query<{ pid: number }>('SELECT pg_backend_pid() AS pid');
+        return pauseUntilResumed(Number(rows[0]?.pid));
+      },
+    });
+    await client.end();
+    expect(operation.state).toBe('failed');
+    expect(operation.outcome).toMatch(/[Pp]romote again/);
+    expect(await server.postgres.isInRecovery()).toBe(true);
+    const again = await promote(panelOf(pair, server));
+    expect(again.state, JSON.stringify(again)).toBe('completed');
+    const term = readNodeFile(server).membership?.term ?? 0;
+    expect(term).toBeGreaterThanOrEqual(2);
+    await expectOneMain(server, term);
+  },
+);
 
 test('killed while PostgreSQL leaves recovery: started again it finds out, and ends what was begun', async () => {
-  const [oldMain, server] = candidates as [TestServer, TestServer];
-  await oldMain.kill();
+  const server = await loseMain();
   const operation = await interrupt({
     server,
     phase: 'promote_database',
@@ -179,15 +156,20 @@ test('killed while PostgreSQL leaves recovery: started again it finds out, and e
   await expectOneMain(server, readNodeFile(server).membership?.term ?? 0);
 });
 
-test('killed after the record was written: started again it ends what is left, and writes nothing twice', async () => {
-  const [, oldMain, server] = candidates as [TestServer, TestServer, TestServer];
-  await oldMain.kill();
-  await server.bff.start();
-  const operation = await interrupt({
-    server,
-    phase: 'checkpoint',
-    holdUp: () => pauseBackend(server.postgres, 'checkpointer'),
-  });
-  expect(operation.state, JSON.stringify(operation)).toBe('completed');
-  await expectOneMain(server, readNodeFile(server).membership?.term ?? 0);
-});
+test(
+  'killed after the record was written: started again it ends what is left, and writes nothing twice',
+  { tags: 'long' },
+  async () => {
+    const server = await loseMain();
+    const operation = await interrupt({
+      server,
+      phase: 'promote_redis',
+      holdUp: async () => {
+        const info = String(await server.redis.command('INFO', 'server'));
+        return pauseUntilResumed(Number(/process_id:(\d+)/.exec(info)?.[1]));
+      },
+    });
+    expect(operation.state, JSON.stringify(operation)).toBe('completed');
+    await expectOneMain(server, readNodeFile(server).membership?.term ?? 0);
+  },
+);

@@ -9,11 +9,10 @@ import { errorReplySchema } from '@proxpanel/contracts/fault';
 import { stepNames } from '@proxpanel/failover/operations/plans';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { plainEnvironment } from '@proxpanel/testbed/command';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, type Pair } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -33,7 +32,7 @@ import {
 } from './support/promotions.ts';
 
 const secondaryName = 'DC2 "Standby" $(id)';
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let secondary: TestServer;
 let third: TestServer;
@@ -43,17 +42,14 @@ let clusterSecret: string;
 let nodeId: number;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary, third] = (await Promise.all(
-    ['main', 'secondary', 'third'].map((name) => testbed.addServer(name)),
-  )) as [TestServer, TestServer, TestServer];
-  const joined = await joinServers(main, secondary, { main: 'DC1 Primary', secondary: secondaryName });
-  clusterSecret = joined.main.clusterSecret;
-  nodeId = joined.secondary.nodeId;
-  [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  pair = await makePair({ names: { main: 'DC1 Primary', secondary: secondaryName } });
+  ({ one: main, other: secondary, onePanel: mainPanel, otherPanel: panel } = pair);
+  ({ clusterSecret } = pair.joined.main);
+  ({ nodeId } = pair.joined.secondary);
+  third = await pair.testbed.addServer('third');
 }, 240_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 test('promote is refused on main and on a server without a cluster, each with its own sentence', async () => {
   const onMain = expectRefusal(await askToPromote(mainPanel, { confirm: 'DC1 Primary' }), 'BLOCKED');

@@ -8,17 +8,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddedRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
 import { addSubscriber, expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 import { runScript } from './support/scripts.ts';
-
-const promotedByHand = { environment: { AUTO_FAILOVER: 'off' } };
 
 let testbed: Testbed;
 let old: TestServer;
@@ -27,13 +25,8 @@ let oldPanel: PanelClient;
 let mainPanel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [old, main] = await Promise.all([
-    testbed.addServer('old', promotedByHand),
-    testbed.addServer('main', promotedByHand),
-  ]);
-  await joinServers(old, main);
-  [oldPanel, mainPanel] = await Promise.all([old.panel().signIn(), main.panel().signIn()]);
+  ({ testbed, one: old, other: main, onePanel: oldPanel, otherPanel: mainPanel } = await makePair());
+
   await old.postgres.query(`
     INSERT INTO nas_devices (name, address, type, secret_sealed)
       SELECT name, name, 'other', 'a secret' FROM unnest(ARRAY['to change', 'to delete', 'for both']) AS name;

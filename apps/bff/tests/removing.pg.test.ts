@@ -1,10 +1,10 @@
 /** Tests that main removes one secondary while another one goes on (docs/joining.md#leaving, docs/safety.md#leavers). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { configureMain, joinSecondary, waitForStreaming, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
+import { joinSecondary, waitForStreaming, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, type Pair, addSecondary } from '@proxpanel/testbed/pair';
 import {
   addSubscriber,
   expectRefusal,
@@ -24,7 +24,7 @@ interface Removed {
   cluster_secret: string | null;
 }
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 let stays: TestServer;
 let goes: TestServer;
@@ -36,22 +36,17 @@ let oldSecret: string;
 let newSecret: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, stays, goes] = (await Promise.all(['main', 'stays', 'goes'].map((name) => testbed.addServer(name)))) as [
-    TestServer,
-    TestServer,
-    TestServer,
-  ];
-  ({ clusterSecret: oldSecret } = await configureMain(main, 'DC1 Primary'));
-  mainPanel = await main.panel().signIn();
+  pair = await makePair({ timers: 'long', names: { main: 'DC1 Primary', secondary: 'Stays' } });
+  ({ one: main, other: stays, onePanel: mainPanel } = pair);
+  oldSecret = pair.joined.main.clusterSecret;
+  staying = pair.joined.secondary;
   await addSubscriber(mainPanel, 'first');
-  staying = await joinSecondary(main, stays, oldSecret, 'Stays');
-  going = await joinSecondary(main, goes, oldSecret, 'Goes');
+  ({ server: goes, ...going } = await addSecondary(pair, 'Goes'));
   goesPanel = await goes.panel().signIn();
 });
 
 afterAll(async () => {
-  await testbed.dispose();
+  await pair.testbed.dispose();
 });
 
 /** Restarts the PostgreSQL of a secondary, and expects that it can open a new connection to main and stream. */

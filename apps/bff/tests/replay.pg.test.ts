@@ -18,6 +18,8 @@ import {
 import { askToPromote, promoteWhenLost, settingOf } from './support/promotions.ts';
 
 let pair: Pair;
+/** The roles at the time when main's setting was raised. */
+let raised: Record<'main' | 'secondary', TestServer>;
 
 beforeAll(async () => {
   pair = await makePair();
@@ -103,40 +105,52 @@ test('safety.md#replay: an emergency resumes it, and every row that was received
   await waitUntilSettled(pair);
 });
 
-test('safety.md#replay: a setting raised on main alone is told with both values, and main is not shut', async () => {
-  const roles = await waitUntilSettled(pair);
-  await raiseOn(roles.main, 80);
-  await expectToldAndRefused(roles, {
-    code: 'replay_cannot_end',
-    words: /max_locks_per_transaction is 64 here and 80 on main/,
-    remedy: /ALTER SYSTEM SET max_locks_per_transaction = 80.* restart$/,
-  });
-});
+test(
+  'safety.md#replay: a setting raised on main alone is told with both values, and main is not shut',
+  { tags: 'long' },
+  async () => {
+    raised = await waitUntilSettled(pair);
+    await raiseOn(raised.main, 80);
+    await expectToldAndRefused(raised, {
+      code: 'replay_cannot_end',
+      words: /max_locks_per_transaction is 64 here and 80 on main/,
+      remedy: /ALTER SYSTEM SET max_locks_per_transaction = 80.* restart$/,
+    });
+  },
+);
 
-test('safety.md#replay: with main dead and no control it is refused, and the last PostgreSQL runs on', async () => {
-  const [main, secondary] = [pair.other, pair.one];
-  await lose(main);
-  const panel = panelOf(pair, secondary);
-  const { promote } = await waitForStatus(panel, 'main to be lost', (status) => status.promote.mode === 'emergency');
-  expect(promote).toMatchObject({ allowed: false });
-  const confirm = readNodeFile(secondary).membership?.display_name;
-  const refused = await askToPromote(panel, { confirm });
-  expectRefusal(refused, 'BLOCKED', /64 here and 80 on main/, /Run this here: .* restart$/);
-  expect(await secondary.postgres.isInRecovery()).toBe(true);
-  expect(readNodeFile(secondary).membership?.main_node_id).toBe(readNodeFile(main).membership?.node_id);
-});
+test(
+  'safety.md#replay: with main dead and no control it is refused, and the last PostgreSQL runs on',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = raised;
+    await lose(main);
+    const panel = panelOf(pair, secondary);
+    const { promote } = await waitForStatus(panel, 'main to be lost', (status) => status.promote.mode === 'emergency');
+    expect(promote).toMatchObject({ allowed: false });
+    const confirm = readNodeFile(secondary).membership?.display_name;
+    const refused = await askToPromote(panel, { confirm });
+    expectRefusal(refused, 'BLOCKED', /64 here and 80 on main/, /Run this here: .* restart$/);
+    expect(await secondary.postgres.isInRecovery()).toBe(true);
+    expect(readNodeFile(secondary).membership?.main_node_id).toBe(readNodeFile(main).membership?.node_id);
+  },
+);
 
-test("safety.md#replay: with control it is restarted with main's value, and can be promoted", async () => {
-  const [main, secondary] = [pair.other, pair.one];
-  await secondary.bff.restart({ RUN_SCRIPTS: 'true' });
-  await waitFor(() => settingOf(secondary, setting).catch(String), {
-    describe: "the secondary to run with main's value",
-    deadlineMs: 60_000,
-    until: (value) => value === '80',
-  });
-  await promoteWhenLost(panelOf(pair, secondary));
-  expect(await subscribersOf(secondary)).toContain('while-replay_cannot_end');
-  await main.start();
-  await waitUntilSettled(pair);
-  expect(readNodeFile(secondary).restarting_postgres_since).toBeNull();
-});
+test(
+  "safety.md#replay: with control it is restarted with main's value, and can be promoted",
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = raised;
+    await secondary.bff.restart({ RUN_SCRIPTS: 'true' });
+    await waitFor(() => settingOf(secondary, setting).catch(String), {
+      describe: "the secondary to run with main's value",
+      deadlineMs: 60_000,
+      until: (value) => value === '80',
+    });
+    await promoteWhenLost(panelOf(pair, secondary));
+    expect(await subscribersOf(secondary)).toContain('while-replay_cannot_end');
+    await main.start();
+    await waitUntilSettled(pair);
+    expect(readNodeFile(secondary).restarting_postgres_since).toBeNull();
+  },
+);

@@ -1,7 +1,10 @@
-/** Panels that are filled for a trial: at any size, repeatable, and never by mistake somebody's real one. */
+/**
+ * Panels that are filled for a trial: at any size, repeatable, and never by mistake somebody's real one.
+ *
+ * @module-tag long
+ */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { SubscriberListReply } from '@proxpanel/contracts/panel/subscribers';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { fillPanel, resellersPassword } from './support/fill-panel.ts';
@@ -67,12 +70,4 @@ test('beside real subscribers it does nothing until it is told to', async () => 
   const told = await fillPanel(other, 3_000, '--beside-real-ones');
   expect(told.exitCode).toBe(0);
   expect(await subscribersOn(other)).toBe(3_001);
-});
-
-test('a secondary is not filled: it is read-only', async () => {
-  await joinServers(main, other);
-  const refused = await fillPanel(other, 70_000);
-  expect(refused.exitCode).toBe(1);
-  expect(refused.stderr).toContain('secondary server is read-only');
-  expect(await subscribersOn(other)).toBe(15_000);
 });

@@ -159,6 +159,7 @@ test.each(['', 'trial.large', 'trial.small'])(
 
 test.each(['', 'trial.large', 'trial.small'])(
   'searches of reseller "%s" find the same in every order and filter',
+  { tags: 'long' },
   async (name) => {
     const owner = name === '' ? null : (resellers.get(name) ?? 0);
     for (const order of orders) {
@@ -171,6 +172,14 @@ test.each(['', 'trial.large', 'trial.small'])(
     }
   },
 );
+
+test('each search finds the same on each way', async () => {
+  for (const owner of [null, resellers.get('trial.large') ?? 0]) {
+    for (const search of searches) {
+      for (const limits of everyLimits) await expectAlike({ query: queryOf({ search, limit: 30 }), owner, limits }, 2);
+    }
+  }
+});
 
 test('pages go on to the last row, whatever the order, with no row twice and none left out', async () => {
   for (const order of orders) {

@@ -6,11 +6,11 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { addSubscriber, expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost, writableServers } from './support/promotions.ts';
 import { startPanelWriters } from './support/writers.ts';
@@ -22,11 +22,8 @@ let mainPanel: PanelClient;
 let panel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'false' } };
-  [main, secondary] = await Promise.all([testbed.addServer('main', options), testbed.addServer('secondary', options)]);
-  await joinServers(main, secondary);
-  [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  ({ testbed, one: main, other: secondary, onePanel: mainPanel, otherPanel: panel } = await makePair());
+
   await addSubscriber(mainPanel, 'on-the-old-main');
   await waitFor(() => subscribersOf(secondary), { describe: 'the row to arrive', until: (rows) => rows.length === 1 });
   // With this setting of an admin no fence is possible (docs/safety.md#fence): PostgreSQL would stop instead of restarting
@@ -114,7 +111,7 @@ test('once the fence is possible it happens by itself, and outlasts restarts of 
     await writers.stop();
   }
   expect(writers.created).toEqual([]);
-  expect(await writableServers(main, secondary)).toEqual(['secondary (main)']);
+  expect(await writableServers(main, secondary)).toEqual(['other (main)']);
 });
 
 test('its database is shut again when somebody opens it, and that is told', async () => {

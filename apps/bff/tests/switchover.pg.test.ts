@@ -1,63 +1,26 @@
-/**
- * Tests switchovers on real servers while clients write: no row is lost, and the old main follows the new one by
- * itself (docs/failover.md#switchover).
- */
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
-import type { TestServer } from '@proxpanel/testbed/server';
-import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
-import { readNodeFile } from './support/panel-status.ts';
-import { readPromotionRows } from './support/promotions.ts';
-import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
+/** Switchovers on one pair: refused, completed and interrupted. */
+import { describe } from 'vitest';
+import { sharePair } from './support/shared-pair.ts';
 
-let pair: Pair;
+sharePair({ timers: 'long', writers: true });
 
-beforeAll(async () => {
-  pair = await makePair({ timers: 'long', writers: true });
-}, 240_000);
-
-afterAll(() => pair.testbed.dispose());
-
-/**
- * Changes main while clients write, and checks the result against the rows that were acknowledged. `on` chooses the server
- * on whose page the admin asks for the change.
- */
-async function changePlaces(on: (roles: { main: TestServer; secondary: TestServer }) => TestServer): Promise<void> {
-  const before = await waitUntilSettled(pair);
-  const term = readNodeFile(before.main).membership?.term ?? 0;
-  const writers = startClients(pair);
-  try {
-    await writers.waitForAcks(100);
-    const id = await askToSwitch(pair, on(before));
-    const [mains, candidates] = await Promise.all([
-      waitForOperation(pair, before.main, id),
-      waitForOperation(pair, before.secondary, id),
-    ]);
-    await writers.waitForAck(monotonicMs(), { server: before.secondary.name });
-    await writers.waitForAcks(50);
-    expect(mains.state, JSON.stringify(mains)).toBe('completed');
-    expect(candidates.state, JSON.stringify(candidates)).toBe('completed');
-    expect([mains.kind, candidates.kind]).toEqual(['switchover', 'switchover']);
-  } finally {
-    await writers.stop();
-  }
-  const after = await waitUntilSettled(pair);
-  expect([after.main.name, after.secondary.name]).toEqual([before.secondary.name, before.main.name]);
-  await expectNothingLost(after.main, writers);
-  expect(readNodeFile(after.main).membership?.term).toBe(term + 1);
-  const rows = await readPromotionRows(after.main);
-  expect(rows.filter((row) => row.term === term + 1)).toHaveLength(1);
-}
-
-test('safety.md#demote: planned and without control, main is put into recovery, nothing is lost and it follows by itself', async () => {
-  await changePlaces(({ main }) => main);
+// These two need the first main, and a cluster without an earlier switchover.
+describe('switchover-refused', async () => {
+  await import('./switchover-refused.suite.ts');
 });
-
-test('safety.md#stop: planned and with control, main is stopped and comes back as a standby of the new one', async () => {
-  await setControl(pair, true);
-  await changePlaces(({ main }) => main);
+describe('renaming', async () => {
+  await import('./renaming.suite.ts');
 });
-
-test('asked for on the page of the secondary, main does its part all the same', async () => {
-  await changePlaces(({ secondary }) => secondary);
+// The rest works with either main.
+describe('writers-across-switchovers', async () => {
+  await import('./writers-across-switchovers.suite.ts');
+});
+describe('switchover', async () => {
+  await import('./switchover.suite.ts');
+});
+describe('switchover-grant', async () => {
+  await import('./switchover-grant.suite.ts');
+});
+describe('switchover-interrupted', async () => {
+  await import('./switchover-interrupted.suite.ts');
 });

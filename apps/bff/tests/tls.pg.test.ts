@@ -9,12 +9,13 @@ import {
   makeServerCertificate,
 } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
 import { TLS_AUTHORITIES_FILE, TLS_OWN_FILE } from '@proxpanel/cluster/ports/shared/tls-files';
-import { joinServers, waitForStreaming } from '@proxpanel/testbed/join-servers';
+import { waitForStreaming } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { startTlsRelay, type TlsRelay } from '@proxpanel/adapters/postgres/testing/tls-relay';
+import { makePair } from '@proxpanel/testbed/pair';
 import { membershipIn } from './support/removed-members.ts';
 import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
@@ -32,21 +33,19 @@ let secret: string;
 let slotName: string;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
   // The certificate of another cluster is as good as any impostor's.
   relay = await startTlsRelay(await makeServerCertificate('b'.repeat(64), 1, Date.now()));
-  [main, other, third] = await Promise.all([
+  const pair = await makePair({
+    timers: 'long',
     // The relay uses this address.
-    testbed.addServer('main', { address: '127.0.0.1', environment: { NODE_POSTGRES_PORT: String(relay.port) } }),
-    testbed.addServer('other'),
-    testbed.addServer('third'),
-  ]);
-  relay.targetPort = main.ports.postgres;
-  const joined = await joinServers(main, other);
-  secret = joined.main.clusterSecret;
-  slotName = joined.secondary.slotName;
-  panels = new Map([main, other, third].map((server) => [server, server.panel()] as const));
-  await Promise.all([...panels.values()].map((panel) => panel.signIn()));
+    one: { address: '127.0.0.1', environment: { NODE_POSTGRES_PORT: String(relay.port) } },
+    beforeJoin: ({ ports }) => (relay.targetPort = ports.postgres),
+  });
+  ({ testbed, one: main, other } = pair);
+  secret = pair.joined.main.clusterSecret;
+  slotName = pair.joined.secondary.slotName;
+  third = await testbed.addServer('third');
+  panels = new Map(pair.panels).set(third, await third.panel().signIn());
 });
 
 afterAll(async () => {
@@ -202,7 +201,7 @@ test('a join refuses an impostor in one sentence, and works with main itself', a
 });
 
 test('another server becomes main, all follow it by TLS, and it is switched off there', async () => {
-  const pair = { testbed, one: main, other, panels };
+  const pair = { one: main, other, panels };
   const id = await askToSwitch(pair, other);
   expect(await waitForOperation(pair, other, id)).toMatchObject({ state: 'completed' });
   await waitFor(() => standbysOf(other), {

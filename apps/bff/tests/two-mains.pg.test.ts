@@ -3,32 +3,25 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import { joinSecondary, joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair, type Pair, addSecondary } from '@proxpanel/testbed/pair';
+import { waitForWrites } from '@proxpanel/testbed/join-servers';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost, writableServers } from './support/promotions.ts';
 
-let testbed: Testbed;
+let pair: Pair;
 let a: TestServer;
 let b: TestServer;
 let c: TestServer;
 let panels: Record<'b' | 'c', PanelClient>;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'false' } };
-  [a, b, c] = (await Promise.all(['a', 'b', 'c'].map((name) => testbed.addServer(name, options)))) as [
-    TestServer,
-    TestServer,
-    TestServer,
-  ];
-  const joined = await joinServers(a, b, { main: 'a', secondary: 'b' });
-  await joinSecondary(a, c, joined.main.clusterSecret, 'c');
-  const [pb, pc] = await Promise.all([b.panel().signIn(), c.panel().signIn()]);
-  panels = { b: pb, c: pc };
+  pair = await makePair({ one: { name: 'a' }, other: { name: 'b' }, names: { main: 'a', secondary: 'b' } });
+  ({ one: a, other: b } = pair);
+  ({ server: c } = await addSecondary(pair, 'c'));
+  panels = { b: pair.otherPanel, c: await c.panel().signIn() };
   // Main is lost. An admin promotes each of the others while the panel of the other one does not answer.
   await Promise.all([a.kill(), c.bff.kill()]);
   await promoteWhenLost(panels.b);
@@ -40,7 +33,7 @@ beforeAll(async () => {
   await addSubscriber(panels.c, 'on-c');
 }, 300_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 const isReadOnly = async (server: TestServer) => server.postgres.isRunning() && (await server.postgres.isInRecovery());
 
@@ -105,12 +98,10 @@ test('safety.md#terms: the chosen one is not shut again by the other, which hear
 
 test('safety.md#terms: after a restart the chosen one is main again by itself, for the other one says so', async () => {
   await b.postgres.kill();
+  await waitForWrites(b, false);
   await b.postgres.start();
-  await waitFor(() => panels.b.post('/api/subscribers', { username: 'after-the-restart' }), {
-    describe: 'b to take writes again',
-    deadlineMs: 60_000,
-    until: ({ status }) => status === 201,
-  });
+  await waitForWrites(b);
+  await addSubscriber(panels.b, 'after-the-restart');
   expect(await subscribersOf(b)).toEqual(['after-the-choice', 'after-the-restart', 'on-b']);
   expect(await subscribersOf(c)).toEqual(['on-c']);
 });

@@ -1,31 +1,29 @@
 /**
  * Tests that requests from unauthenticated clients cannot delay main's lease (docs/safety.md#strangers).
  * `npm run bench:flood` tests the other cases.
+ *
+ * @module-tag long
  */
 import { once } from 'node:events';
 import { request, type IncomingMessage } from 'node:http';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { keysOf } from '@proxpanel/adapters/etcd/keys';
+import { makePair, arbiterOf, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile, readStatus } from './support/panel-status.ts';
 
 const SIGN_INS = 400;
 
-let testbed: Testbed;
+let pair: Pair;
 let main: TestServer;
 /** Reads the number of main's last renewal from the arbiter. Each renewal has a higher number. */
 let lastRenewal: () => Promise<number>;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const arbiter = await testbed.addArbiter();
-  const environment = { ...arbiter.environment, LEASE_TTL_MS: '3000' };
-  const secondary = testbed.addServer('secondary', { environment });
-  main = await testbed.addServer('main', { environment });
-  await joinServers(main, await secondary);
+  pair = await makePair({ arbiter: true, environment: { LEASE_TTL_MS: '3000' } });
+  ({ one: main } = pair);
+  const arbiter = arbiterOf(pair);
   const key = keysOf(readNodeFile(main).membership?.cluster_id ?? '').end;
   lastRenewal = async () => {
     const { kvs } = (await arbiter.client.call('/v3/kv/range', { key })) as { kvs?: { value: string }[] };
@@ -34,7 +32,7 @@ beforeAll(async () => {
   };
 }, 180_000);
 
-afterAll(() => testbed.dispose());
+afterAll(() => pair.testbed.dispose());
 
 /** Signs in from the given address: all of 127.0.0.0/8 belongs to this machine. */
 async function signIn(localAddress: string, password: string, cookie = ''): Promise<IncomingMessage> {

@@ -5,11 +5,11 @@
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promote, readPromotionRows, writableServers } from './support/promotions.ts';
 
@@ -20,10 +20,8 @@ let mainPanel: PanelClient;
 let panel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  ({ testbed, one: main, other: secondary, onePanel: mainPanel, otherPanel: panel } = await makePair());
+
   await main.postgres.query('ALTER SYSTEM SET restart_after_crash = off');
   await main.postgres.query('SELECT pg_reload_conf()');
 }, 180_000);
@@ -42,7 +40,7 @@ async function expectRefusedAtTheFence(operation: Operation, ...words: RegExp[])
 test('a panel of main that hangs while its database sends WAL: the promotion stops and says to stop that database', async () => {
   await main.bff.pause();
   try {
-    const operation = await promote(panel);
+    const operation = await promote(panel, { confirm: 'DC2 Standby' });
     await expectRefusedAtTheFence(operation, /WAL/, /[Ss]top PostgreSQL/, /read-only as before/);
     // There is still only one main, so its clients may go on writing. The secondary gets their rows.
     await main.postgres.query("INSERT INTO subscribers (username) VALUES ('while-the-panel-hung')");
@@ -56,7 +54,7 @@ test('a panel of main that hangs while its database sends WAL: the promotion sto
 });
 
 test('a main that answers but cannot be made read-only: the promotion stops, and main’s gate is shut', async () => {
-  const operation = await promote(panel);
+  const operation = await promote(panel, { confirm: 'DC2 Standby' });
   await expectRefusedAtTheFence(operation, /could not shut its writes/, /read-only as before/);
   await waitForStatus(mainPanel, 'main to say why', ({ notices }) =>
     notices.some(({ code, sentence }) => code === 'fence' && sentence.includes('restart_after_crash')),
@@ -68,11 +66,11 @@ test('once main can be shut, Promote works, and all that main had acknowledged i
   await main.postgres.query('ALTER SYSTEM SET restart_after_crash = on');
   await main.postgres.query('SELECT pg_reload_conf()');
   await waitFor(() => main.postgres.isInRecovery(), { describe: 'main to be fenced', deadlineMs: 60_000 });
-  const operation = await promote(panel);
+  const operation = await promote(panel, { confirm: 'DC2 Standby' });
   expect(operation.state, JSON.stringify(operation)).toBe('completed');
   await addSubscriber(panel, 'on-the-new-main');
   expect(await subscribersOf(secondary)).toEqual(['on-the-new-main', 'while-the-panel-hung']);
-  expect(await writableServers(main, secondary)).toEqual(['secondary (main)']);
+  expect(await writableServers(main, secondary)).toEqual(['other (main)']);
   const [row] = await readPromotionRows(secondary);
   expect(readNodeFile(main).membership?.term).toBe(row?.term);
 });

@@ -34,57 +34,65 @@ async function resumeMain(main: TestServer): Promise<void> {
   await waitFor(() => keptPromotions(main).length > before, { describe: 'main to have promoted itself again' });
 }
 
-test('safety.md#promotions: a promotion whose row a crash came before gets it with the next one, and its server follows the next main', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  await main.postgres.query(
-    `CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'not now'; END $$;
+test(
+  'safety.md#promotions: a promotion whose row a crash came before gets it with the next one, and its server follows the next main',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    await main.postgres.query(
+      `CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'not now'; END $$;
      CREATE TRIGGER refuse BEFORE INSERT ON cluster_promotions EXECUTE FUNCTION refuse()`,
-  );
-  await resumeMain(main);
-  await resumeMain(main);
-  expect(await readPromotionRows(main)).toEqual([]);
-  await main.postgres.query('DROP TRIGGER refuse ON cluster_promotions');
-  const rows = await waitFor(() => readPromotionRows(main), {
-    describe: 'the promotion to be recorded',
-    until: (recorded) => recorded.length > 0,
-  });
-  expect(rows.map((row) => row.promotion_id).toSorted()).toEqual(
-    keptPromotions(main)
-      .map((each) => each.promotion_id)
-      .toSorted(),
-  );
-  await waitUntilSettled(pair);
+    );
+    await resumeMain(main);
+    await resumeMain(main);
+    expect(await readPromotionRows(main)).toEqual([]);
+    await main.postgres.query('DROP TRIGGER refuse ON cluster_promotions');
+    const rows = await waitFor(() => readPromotionRows(main), {
+      describe: 'the promotion to be recorded',
+      until: (recorded) => recorded.length > 0,
+    });
+    expect(rows.map((row) => row.promotion_id).toSorted()).toEqual(
+      keptPromotions(main)
+        .map((each) => each.promotion_id)
+        .toSorted(),
+    );
+    await waitUntilSettled(pair);
 
-  const id = await askToSwitch(pair, main);
-  const operation = await waitForOperation(pair, main, id);
-  expect(operation.state, JSON.stringify(operation)).toBe('completed');
-  expect((await waitUntilSettled(pair)).main).toBe(secondary);
-});
+    const id = await askToSwitch(pair, main);
+    const operation = await waitForOperation(pair, main, id);
+    expect(operation.state, JSON.stringify(operation)).toBe('completed');
+    expect((await waitUntilSettled(pair)).main).toBe(secondary);
+  },
+);
 
-test('safety.md#promotions: a promotion of main that nobody saw gets its record from the next tick, and the others may follow it', async () => {
-  const { main, secondary } = await waitUntilSettled(pair);
-  // Promote main once before the promotion that this test is about: only a record can tell of a cluster's first promotion.
-  await resumeMain(main);
-  await waitUntilSettled(pair);
-  const before = await readPromotionRows(main);
-  await main.bff.kill();
-  await fenceDatabase(main);
-  await main.postgres.query('SELECT pg_promote()');
-  const { timeline } = await readHistory(main);
-  await main.bff.start();
-  await main.bff.waitUntilReady();
-  await panelOf(pair, main).signIn();
-  const rows = await waitFor(() => readPromotionRows(main), {
-    describe: 'the promotion to be recorded',
-    until: (recorded) => recorded.length > before.length,
-  });
-  expect(rows.at(-1)).toMatchObject({ timeline });
+test(
+  'safety.md#promotions: a promotion of main that nobody saw gets its record from the next tick, and the others may follow it',
+  { tags: 'long' },
+  async () => {
+    const { main, secondary } = await waitUntilSettled(pair);
+    // Promote main once before the promotion that this test is about: only a record can tell of a cluster's first promotion.
+    await resumeMain(main);
+    await waitUntilSettled(pair);
+    const before = await readPromotionRows(main);
+    await main.bff.kill();
+    await fenceDatabase(main);
+    await main.postgres.query('SELECT pg_promote()');
+    const { timeline } = await readHistory(main);
+    await main.bff.start();
+    await main.bff.waitUntilReady();
+    await panelOf(pair, main).signIn();
+    const rows = await waitFor(() => readPromotionRows(main), {
+      describe: 'the promotion to be recorded',
+      until: (recorded) => recorded.length > before.length,
+    });
+    expect(rows.at(-1)).toMatchObject({ timeline });
 
-  await waitUntilSettled(pair);
-  const operation = await waitForOperation(pair, main, await askToSwitch(pair, main));
-  expect(operation.state, JSON.stringify(operation)).toBe('completed');
-  expect((await waitUntilSettled(pair)).main).toBe(secondary);
-});
+    await waitUntilSettled(pair);
+    const operation = await waitForOperation(pair, main, await askToSwitch(pair, main));
+    expect(operation.state, JSON.stringify(operation)).toBe('completed');
+    expect((await waitUntilSettled(pair)).main).toBe(secondary);
+  },
+);
 
 test('safety.md#standings: past a fork that only PostgreSQL knows of, an old main says that it has diverged, and does not wait for WAL that never comes', async () => {
   const { main, secondary } = await waitUntilSettled(pair);

@@ -9,14 +9,12 @@ import { json } from 'node:stream/consumers';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { noisePng } from '@proxpanel/panel/testing/png';
+import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readStatus, waitForStatus } from './support/panel-status.ts';
-import { promoteWhenLost } from './support/promotions.ts';
 import { startUploadGate, type UploadGate } from './support/upload-gate.ts';
 import {
   filesOf,
@@ -28,11 +26,12 @@ import {
   waitForParity,
   waitForImage,
 } from './support/uploads.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const logo = noisePng(60, 40);
 const background = noisePng(2_200, 2_200);
 const otherKey = 'b1'.repeat(32);
-let testbed: Testbed;
+let pair: Pair;
 let gate: UploadGate;
 let main: TestServer;
 let secondary: TestServer;
@@ -40,18 +39,17 @@ let mainPanel: PanelClient;
 let panel: PanelClient;
 
 beforeAll(async () => {
-  [testbed, gate] = await Promise.all([createTestbed(), startUploadGate()]);
-  [main, secondary] = await Promise.all([
-    testbed.addServer('main', { environment: { NODE_API_URL: gate.url } }),
-    testbed.addServer('secondary'),
-  ]);
-  gate.target = main.url;
-  await joinServers(main, secondary);
-  [mainPanel, panel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  gate = await startUploadGate();
+  pair = await makePair({
+    timers: 'long',
+    one: { environment: { NODE_API_URL: gate.url } },
+    beforeJoin: ({ url }) => (gate.target = url),
+  });
+  ({ one: main, other: secondary, onePanel: mainPanel, otherPanel: panel } = pair);
 }, 240_000);
 
 afterAll(async () => {
-  await testbed.dispose();
+  await pair.testbed.dispose();
   await gate[Symbol.asyncDispose]();
 });
 
@@ -187,17 +185,21 @@ test('another PANEL_ENCRYPTION_KEY and uploads that cannot be kept are told on b
   await waitForImage(secondary, 'login_background', background);
 });
 
-test('after main is killed and the secondary promoted, all images are there, and the new main takes others', async () => {
-  await waitForParity(panel, 'uploads', 'same');
-  await main.kill();
+test('an image uploaded right before a switchover is on the new main, and the old one pulls from it', async () => {
+  // With probes so rare, the secondary does not learn of the image by itself. The restart drops the probe that is due.
+  await mainPanel.expectOk(mainPanel.patch('/api/cluster/settings', { probe_interval_ms: 10_000 }));
+  await waitForStatus(panel, 'the setting', ({ cluster }) => cluster?.settings.probe_interval_ms === 10_000);
+  await secondary.bff.restart();
+  await waitUntilSettled(pair);
+  const last = noisePng(700, 700);
+  await putImage(mainPanel, 'logo', last);
+  expect((await waitForOperation(pair, secondary, await askToSwitch(pair, main))).state).toBe('completed');
+  expect(await shownHash(secondary, 'logo')).toBe(sha256Of(last));
   const asked = gate.offsets.length;
-  // The gate still accepts connections. So the secondary cannot see that main is off, and its page asks for a name.
-  await promoteWhenLost(panel);
-  expect(await shownHash(secondary, 'logo')).toBe(sha256Of(logo));
-  expect(await shownHash(secondary, 'login_background')).toBe(sha256Of(background));
-  const next = noisePng(20, 20);
-  await putImage(panel, 'logo', next);
-  expect(await shownHash(secondary, 'logo')).toBe(sha256Of(next));
-  // This server is main now. A main shows the images that it has, and asks no other server for them.
+  const next = noisePng(50, 50);
+  await putImage(panel, 'login_background', next);
+  await waitForImage(main, 'login_background', next);
+  expect(await shownHash(main, 'logo')).toBe(sha256Of(last));
+  // A main asks no other server for images.
   expect(gate.offsets.length).toBe(asked);
 });

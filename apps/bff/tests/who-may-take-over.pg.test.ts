@@ -1,6 +1,8 @@
 /**
  * Tests which servers may take over, and in which cases (docs/safety.md#becoming-main). Some reasons keep a server from
  * taking over by itself, but do not stop an admin.
+ *
+ * @module-tag long
  */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';

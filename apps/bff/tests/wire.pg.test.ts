@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { makePanelCertificate } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { makePair } from '@proxpanel/testbed/pair';
 import { membershipIn } from './support/removed-members.ts';
 import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
@@ -24,24 +24,24 @@ let mainPanel: PanelClient;
 let otherPanel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
   taps = await Promise.all([startWireTap(), startWireTap(), startWireTap(), startWireTap()]);
   const [mainApi, otherApi, postgres, redis] = taps as [WireTap, WireTap, WireTap, WireTap];
   const ports = { NODE_POSTGRES_PORT: String(postgres.port), NODE_REDIS_PORT: String(redis.port) };
-  [main, other] = await Promise.all([
+  const pair = await makePair({
+    timers: 'long',
+    environment: timers,
     // The taps use this address.
-    testbed.addServer('main', {
-      address: '127.0.0.1',
-      environment: { ...timers, ...ports, NODE_API_URL: mainApi.url },
-    }),
-    testbed.addServer('other', { address: '127.0.0.1', environment: { ...timers, NODE_API_URL: otherApi.url } }),
-  ]);
-  mainApi.targetPort = main.ports.bff;
-  otherApi.targetPort = other.ports.bff;
-  postgres.targetPort = main.ports.postgres;
-  redis.targetPort = main.ports.redis;
-  await joinServers(main, other);
-  [mainPanel, otherPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
+    address: '127.0.0.1',
+    one: { environment: { ...ports, NODE_API_URL: mainApi.url } },
+    other: { environment: { NODE_API_URL: otherApi.url } },
+    beforeJoin: (first, second) => {
+      mainApi.targetPort = first.ports.bff;
+      otherApi.targetPort = second.ports.bff;
+      postgres.targetPort = first.ports.postgres;
+      redis.targetPort = first.ports.redis;
+    },
+  });
+  ({ testbed, one: main, other, onePanel: mainPanel, otherPanel } = pair);
 }, 300_000);
 
 afterAll(async () => {

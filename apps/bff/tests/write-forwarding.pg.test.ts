@@ -6,7 +6,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { importByApi } from './support/imports.ts';
 import { expectRefusal, subscribersOf } from './support/panel-status.ts';
-import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
+import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 import { putImage, sha256Of, shownHash } from './support/uploads.ts';
 
 const SETTINGS = '/api/cluster/settings';
@@ -17,9 +17,7 @@ let onMain: PanelClient;
 let onSecondary: PanelClient;
 
 beforeAll(async () => {
-  pair = await makePair({ timers: 'long', writers: true });
-  await setControl(pair, true);
-  await waitUntilSettled(pair);
+  pair = await makePair({ timers: 'long', writers: true, control: true });
   [onMain, onSecondary] = [panelOf(pair, pair.one), panelOf(pair, pair.other)];
   expectRefusal(await onSecondary.post(SUBSCRIBERS, { username: 'early' }), 'READ_ONLY');
   expectRefusal(await onMain.patch(SETTINGS, { forward_writes: true }), 'INVALID_REQUEST', 'needs TLS');

@@ -14,7 +14,7 @@ import {
 } from './restrictions.ts';
 
 const TYPESCRIPT = ['**/*.{ts,tsx}'];
-const TESTS = ['**/*.test.{ts,tsx}', '**/*.e2e.ts', 'e2e/**/*.ts', 'packages/testbed/**/*.ts'];
+const TESTS = ['**/*.{test,suite}.{ts,tsx}', '**/*.e2e.ts', 'e2e/**/*.ts', 'packages/testbed/**/*.ts'];
 
 /** Files that need a default export, because a tool requires it. */
 const DEFAULT_EXPORT_WANTED = ['**/*.config.{js,ts}', 'packages/config/lint/{oxlint,plugin}.ts'];
@@ -113,9 +113,9 @@ export default defineConfig({
       },
     },
     { files: TESTS, rules: untypedInTests },
-    { files: ['**/*.test.{ts,tsx}'], plugins: ['vitest'], rules: { ...vitestBaseline, ...vitestAsWeUseIt } },
+    { files: ['**/*.{test,suite}.{ts,tsx}'], plugins: ['vitest'], rules: { ...vitestBaseline, ...vitestAsWeUseIt } },
     {
-      files: ['**/*.{test,e2e}.{ts,tsx}'],
+      files: ['**/*.{test,suite,e2e}.{ts,tsx}'],
       rules: { 'proxpanel/no-restricted-syntax': ['error', ...restrictedSyntax, ...skippedTests, conditionalTests] },
     },
     {

@@ -91,6 +91,16 @@ export async function joinPair(one: TestServer, other: TestServer, options: Join
   return { one, other, panels, onePanel, otherPanel, joined: { main, secondary } };
 }
 
+/** Creates a further server, and joins it to `one` under its own name. */
+export async function addSecondary(
+  pair: Pair,
+  name: string,
+  options?: AddServerOptions,
+): Promise<JoinedSecondary & { server: TestServer }> {
+  const server = await pair.testbed.addServer(name.toLowerCase(), options);
+  return { ...(await joinSecondary(pair.one, server, pair.joined.main.clusterSecret, name)), server };
+}
+
 async function addWriter(one: TestServer, other: TestServer): Promise<void> {
   const { user, database, table } = PAIR_WRITER;
   for (const { postgres } of [one, other]) {

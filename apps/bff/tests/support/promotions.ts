@@ -1,13 +1,12 @@
 /** Promotes a server as an admin does, and reads the result: the operation, its record, and PostgreSQL's own history. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorReplySchema } from '@proxpanel/contracts/fault';
 import { operationSchema, type Operation } from '@proxpanel/contracts/cluster/operations';
 import { effectiveRole } from '@proxpanel/testbed/join-servers';
 import type { PanelClient, PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { waitForStatus } from './panel-status.ts';
+import { waitForStatus, readStatus } from './panel-status.ts';
 
 interface Accepted {
   operation_id: string;
@@ -24,30 +23,15 @@ export async function promote(panel: PanelClient, body: object = {}): Promise<Op
 }
 
 /**
- * Asks for the promotion, types the name that the panel asks for, and returns the id of the operation. Which name it is can
- * change at any moment: a busy machine may need longer than the probe waits to tell that main's ports are closed, and then main
- * may only be cut off.
+ * Asks once for the promotion, and returns the id of the operation. Types the name that a lost main needs
+ * (docs/api.md#one-button-one-confirmation). Beside a living main, pass `confirm`.
  */
 export async function beginPromotion(panel: PanelClient, body: object = {}): Promise<string> {
-  const ask = async () => {
-    const reply = await askToPromote(panel, body);
-    const asksFor = nameAskedFor(reply);
-    return asksFor === null ? reply : askToPromote(panel, { ...body, confirm: asksFor });
-  };
-  const reply = await waitFor(ask, {
-    describe: 'the panel to ask for no other name',
-    intervalMs: 200,
-    until: (answer) => nameAskedFor(answer) === null,
-  });
+  const { arbiter, nodes, server, cluster } = await readStatus(panel);
+  const named = arbiter?.state === 'ok' ? server : nodes.find(({ id }) => id === cluster?.main_node_id);
+  const reply = await askToPromote(panel, { confirm: named?.display_name, ...body });
   if (reply.status !== 202) throw new Error(`promote: ${String(reply.status)} ${JSON.stringify(reply.body)}`);
   return reply.body.operation_id;
-}
-
-/** Returns the name in the refusal `Type the name of …, "DC1", to confirm …`; null for any other reply. */
-function nameAskedFor({ body }: PanelReply<unknown>): string | null {
-  const refusal = errorReplySchema.safeParse(body).data;
-  if (refusal?.code !== 'CONFIRMATION_NEEDED') return null;
-  return /"(.+)"/.exec(refusal.error)?.[1] ?? null;
 }
 
 export async function readOperation(panel: PanelClient, id: string): Promise<Operation> {

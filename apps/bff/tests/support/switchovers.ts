@@ -14,7 +14,9 @@ import { readOperation } from './promotions.ts';
  * without control it demotes main.
  */
 export async function setControl({ one, other }: Members, control: boolean): Promise<void> {
-  await Promise.all([one, other].map(({ bff }) => bff.restart({ RUN_SCRIPTS: control ? 'true' : undefined })));
+  const wanted = control ? 'true' : undefined;
+  const changing = [one, other].filter(({ bff }) => bff.environment['RUN_SCRIPTS'] !== wanted);
+  await Promise.all(changing.map(({ bff }) => bff.restart({ RUN_SCRIPTS: wanted })));
 }
 
 let started = 0;

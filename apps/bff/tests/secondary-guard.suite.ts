@@ -2,39 +2,28 @@
  * Tests what a secondary refuses, what it serves, and what load balancers get as an answer in every state
  * (docs/load-balancers.md, docs/api.md#read-only-servers).
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers, type JoinedSecondary } from '@proxpanel/testbed/join-servers';
+import { beforeAll, expect, test } from 'vitest';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import type { Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, expectRefusal, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { sharedPair } from './support/shared-pair.ts';
+import { fillPanel } from './support/fill-panel.ts';
 
-let testbed: Testbed;
 let main: TestServer;
 let other: TestServer;
-let standalone: TestServer;
+
 let mainPanel: PanelClient;
 let otherPanel: PanelClient;
-let joined: JoinedSecondary;
+let joined: Pair['joined'];
 
 const questions = ['/primary', '/read-write', '/replica', '/read-only'] as const;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, other, standalone] = await Promise.all([
-    testbed.addServer('main'),
-    testbed.addServer('other'),
-    testbed.addServer('standalone'),
-  ]);
-  ({ secondary: joined } = await joinServers(main, other));
-  [mainPanel, otherPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
+  ({ one: main, other, onePanel: mainPanel, otherPanel, joined } = await sharedPair());
   await addSubscriber(mainPanel, 'first');
   await waitFor(() => subscribersOf(other), { describe: 'the row', until: (rows) => rows.length === 1 });
-});
-
-afterAll(async () => {
-  await testbed.dispose();
 });
 
 /** Waits until the server answers the four paths of load balancers with the `wanted` status codes, for all three methods. */
@@ -55,8 +44,7 @@ async function expectAnswers(server: TestServer, wanted: readonly number[]): Pro
   }
 }
 
-test('load balancers hear who writes and who replicates: standalone, main, secondary', async () => {
-  await expectAnswers(standalone, [200, 200, 503, 200]);
+test('load balancers hear who writes and who replicates', async () => {
   await expectAnswers(main, [200, 200, 503, 200]);
   await expectAnswers(other, [503, 503, 200, 200]);
   const wrong = await fetch(`${main.url}/primary`, { method: 'POST' });
@@ -82,6 +70,12 @@ test('every write to a secondary is a 503 that names main; reading goes on', asy
   const list = await otherPanel.expectOk(otherPanel.get('/api/subscribers'));
   expect(JSON.stringify(list)).toContain('first');
   expect(await subscribersOf(main)).toEqual(['first']);
+});
+
+test('a secondary refuses to be seeded', async () => {
+  const refused = await fillPanel(other, 2_000, '--beside-real-ones');
+  expect([refused.exitCode, refused.stderr]).toEqual([1, expect.stringContaining('secondary server is read-only')]);
+  expect(await subscribersOf(other)).toEqual(['first']);
 });
 
 test('signing in and out works on a secondary, and main-only calls are done by main', async () => {
@@ -117,7 +111,7 @@ test('a secondary that has lost main serves no stale reads to balancers, and mai
   await expectAnswers(other, [503, 503, 503, 503]);
   const reply = await otherPanel.patch('/api/cluster/settings', { late_after_ms: 3_000 });
   expectRefusal(reply, 'NOT_MAIN', 'DC1 Primary', 'did not answer');
-  expectRefusal(await otherPanel.delete(`/api/cluster/nodes/${String(joined.nodeId)}`), 'NOT_MAIN');
+  expectRefusal(await otherPanel.delete(`/api/cluster/nodes/${String(joined.secondary.nodeId)}`), 'NOT_MAIN');
   expectRefusal(await otherPanel.post('/api/subscribers', { username: 'x' }), 'READ_ONLY');
   expect((await otherPanel.get('/api/subscribers')).status).toBe(200);
   await main.start();

@@ -2,28 +2,20 @@
  * Tests `durability = sync` without an arbiter: after the standby is lost, commits wait until an admin lets them go on
  * without it (docs/safety.md#durability).
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { joinServers } from '@proxpanel/testbed/join-servers';
+import { beforeAll, expect, test } from 'vitest';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { addSubscriber, expectRefusal, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
-let testbed: Testbed;
 let main: TestServer;
 let secondary: TestServer;
 let panel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'false' } };
-  [main, secondary] = await Promise.all([testbed.addServer('main', options), testbed.addServer('other', options)]);
-  await joinServers(main, secondary);
-  panel = await main.panel().signIn();
-}, 240_000);
-
-afterAll(() => testbed.dispose());
+  ({ one: main, other: secondary, onePanel: panel } = await sharedPair());
+});
 
 const allowAsync = (confirm: string) => panel.post<{ code?: string }>('/api/cluster/allow-async', { confirm });
 const isIn = (state: string) =>

@@ -1,32 +1,26 @@
 /**
- * Tests that the shown lag is true or unknown, and never 0 by default (issue: "Lag"). One of two real servers streams from
+ * Tests that the shown lag is true or unknown, and never 0 by default . One of two real servers streams from
  * the other.
  */
+import { beforeAll, expect, test } from 'vitest';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { sharedPair } from './support/shared-pair.ts';
 
 const pageBytes = 8_192;
-let testbed: Testbed;
+
 let main: TestServer;
 let secondary: TestServer;
 let mainPanel: PanelClient;
 let secondaryPanel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  [main, secondary] = await Promise.all([testbed.addServer('main'), testbed.addServer('secondary')]);
-  await joinServers(main, secondary);
-  [mainPanel, secondaryPanel] = await Promise.all([main.panel().signIn(), secondary.panel().signIn()]);
+  ({ one: main, other: secondary, onePanel: mainPanel, otherPanel: secondaryPanel } = await sharedPair());
   await main.postgres.query('CREATE TABLE ballast (filler text)');
-}, 180_000);
-
-afterAll(() => testbed.dispose());
+});
 
 async function status(panel: PanelClient): Promise<ClusterStatus> {
   return panel.expectOk(panel.get<ClusterStatus>('/api/cluster/status'));

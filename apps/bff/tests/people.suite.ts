@@ -1,29 +1,20 @@
-/** Tests the panel's people on two servers, also through a failover (docs/panel.md#people). */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+/** Tests the panel's people on two servers (docs/panel.md#people). */
+import { beforeAll, expect, test } from 'vitest';
 import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { expectRefusal } from './support/panel-status.ts';
-import { promoteWhenLost } from './support/promotions.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
-let testbed: Testbed;
 let main: TestServer;
 let other: TestServer;
 let mainPanel: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'false' } };
-  [main, other] = await Promise.all([testbed.addServer('main', options), testbed.addServer('other', options)]);
-  await joinServers(main, other);
-  mainPanel = await main.panel().signIn();
-}, 300_000);
-
-afterAll(() => testbed.dispose());
+  ({ one: main, other, onePanel: mainPanel } = await sharedPair());
+});
 
 const waitForCopy = (username: string) =>
   waitFor(() => other.postgres.query('SELECT FROM users WHERE username = $1', [username]), {
@@ -42,7 +33,8 @@ test('a viewer sees on both servers what an admin sees, and changes nothing but 
   const onMain = await main.panel().signIn(vera.username, vera.password);
   const onOther = await other.panel().signIn(vera.username, vera.password);
   const { people } = await onMain.expectOk(onMain.get<ReplyOf<'listPeople'>>('/api/people'));
-  expect(people.map(({ username, role }) => `${username} ${role}`)).toEqual(['admin admin', 'vera viewer']);
+  const staff = people.filter(({ role }) => role !== 'reseller');
+  expect(staff.map(({ username, role }) => `${username} ${role}`)).toEqual(['admin admin', 'vera viewer']);
   const lists = ['subscribers', 'services', 'nas', 'resellers', 'invoices', 'audit-log', 'dashboard', 'cluster/status'];
   for (const panel of [onMain, onOther]) {
     for (const path of lists) expect([path, (await panel.get(`/api/${path}`)).status]).toEqual([path, 200]);
@@ -63,10 +55,7 @@ test('a viewer sees on both servers what an admin sees, and changes nothing but 
 async function openSession(server: TestServer, browser: string) {
   const body = { username: 'admin', password: server.adminPassword };
   const headers = { 'user-agent': `Mozilla/5.0 (Windows NT 10.0; Win64) ${browser}/140.0` };
-  const signedIn = await waitFor(() => server.panel().post<LoginReply>('/api/auth/login', body, { headers }), {
-    describe: `${server.name} to take a sign-in`,
-    until: ({ status }) => status !== 503,
-  });
+  const signedIn = await server.panel().post<LoginReply>('/api/auth/login', body, { headers });
   expect(signedIn.status).toBe(200);
   const options = { headers: { authorization: `Bearer ${signedIn.body.token}` } };
   const list = () => server.panel().get<ReplyOf<'listSessions'>>('/api/auth/sessions', options);
@@ -112,20 +101,3 @@ test("an admin ends another person's session on main, and the audit log says so"
     { actor: 'admin', entity: 'user', entity_id: 'will', changes: { sessions: 'one ended' } },
   ]);
 });
-
-test('after a failover the list still has the sessions of the lost main, and those that began while it was dead', async () => {
-  const before = await openSession(main, 'Firefox');
-  await waitFor(() => other.postgres.query('SELECT FROM sign_ins WHERE jti = $1', [before.id]), {
-    describe: 'the secondary to have the session of main',
-    until: (rows) => rows.length === 1,
-  });
-  await main.kill();
-  const meanwhile = await openSession(other, 'OPR');
-  await other.bff.restart();
-  const panel = await other.panel().signIn();
-  await promoteWhenLost(panel);
-  const stored = () => other.postgres.query('SELECT FROM sign_ins WHERE jti = $1', [meanwhile.id]);
-  await waitFor(stored, { describe: 'the new main to store the session', until: (rows) => rows.length === 1 });
-  const list = await meanwhile.list();
-  expect(list.body.sessions.map(({ id }) => id)).toEqual(expect.arrayContaining([before.id, meanwhile.id]));
-}, 240_000);

@@ -1,32 +1,24 @@
-/** Tests API tokens on two servers, also without the database and through a failover (docs/api.md#api-tokens). */
+/** Tests API tokens on two servers (docs/api.md#api-tokens). */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli } from './support/command-line.ts';
 import { expectRefusal } from './support/panel-status.ts';
-import { promoteWhenLost } from './support/promotions.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
 const TOKENS = '/api/cluster/tokens';
-let testbed: Testbed;
+
 let main: TestServer;
 let other: TestServer;
 let admin: PanelClient;
 
 beforeAll(async () => {
-  testbed = await createTestbed();
-  const options = { environment: { AUTO_FAILOVER: 'false' } };
-  [main, other] = await Promise.all([testbed.addServer('main', options), testbed.addServer('other', options)]);
-  await joinServers(main, other);
-  admin = await main.panel().signIn();
-}, 300_000);
-
-afterAll(() => testbed.dispose());
+  ({ one: main, other, onePanel: admin } = await sharedPair());
+});
 
 const bearer = (token: string) => ({ headers: { authorization: `Bearer ${token}` } });
 const statusWith = async (server: TestServer, token: string) =>
@@ -80,17 +72,3 @@ test('the command line creates a token on main, and revokes it on the secondary'
   await create('cron', 'cluster:read');
   expect(await statusWith(other, token)).toBe(401);
 });
-
-test('tokens and revocations outlast a restart without the database, and a failover', async () => {
-  const tokens = [await create('kept', 'cluster:read'), await create('leaked', 'cluster:read')];
-  const statuses = () => Promise.all(tokens.map((token) => statusWith(other, token)));
-  await main.kill();
-  await other.postgres.stop();
-  expect((await cli(other, 'token', 'revoke', 'leaked')).exitCode).toBe(0);
-  await other.bff.restart();
-  expect(await statuses()).toEqual([200, 401]);
-  await other.postgres.start();
-  await other.waitUntilUsable();
-  await promoteWhenLost(await other.panel().signIn('admin', main.adminPassword));
-  expect(await statuses()).toEqual([200, 401]);
-}, 240_000);

@@ -2,18 +2,16 @@
  * Tests the panel's records on two servers: the secondary shows what main's API wrote, and only to people who may see it
  * (docs/api.md#read-only-servers, docs/joining.md#what-postgresql-does-not-replicate).
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { isForPeople } from '@proxpanel/contracts/api/endpoint';
 import { type ReplyOf, endpoints } from '@proxpanel/contracts/api/endpoints';
-import { joinServers } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { expectRefusal } from './support/panel-status.ts';
 import { refusedBodies, RESELLER } from './support/refused-bodies.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
-let testbed: Testbed;
 let main: TestServer;
 let other: TestServer;
 let mainPanel: PanelClient;
@@ -29,11 +27,7 @@ const create = async (path: string, body: object): Promise<number> => {
 };
 
 beforeAll(async () => {
-  testbed = await createTestbed({ timers: 'long' });
-  [main, other] = await Promise.all([testbed.addServer('main'), testbed.addServer('other')]);
-  await joinServers(main, other);
-  mainPanel = await main.panel().signIn();
-  otherPanel = await other.panel().signIn();
+  ({ one: main, other, onePanel: mainPanel, otherPanel } = await sharedPair());
   ids.service = await create('/api/services', { name: 'Gold', download_kbps: 50_000, upload_kbps: 10_000 });
   const secret = 'radius-secret-1';
   ids.nas = await create('/api/nas', { name: 'Edge "1"', address: '10.9.0.1', secret });
@@ -54,8 +48,6 @@ beforeAll(async () => {
   );
   robsPanel = await main.panel().signIn(RESELLER.username, RESELLER.password);
 });
-
-afterAll(() => testbed.dispose());
 
 /** Each kind of record that the documentation names as replicated, and what both servers must show of it. */
 const kinds: readonly { what: string; path: () => string; seen: unknown }[] = [

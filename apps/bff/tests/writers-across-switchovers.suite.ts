@@ -2,12 +2,13 @@
  * Tests writes that are under way while main changes (docs/api.md#read-only-servers). After a 201 the new main has the row.
  * After a 503 the row does not exist. The answer is never a 500. `SWITCHOVERS=20` makes twenty changes.
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { startFollowingWriters, type FollowingWriters } from './support/following-writers.ts';
 import { askToSwitch, setControl, waitForOperation } from './support/switchovers.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
 const switchovers = Number(process.env['SWITCHOVERS'] ?? 4);
 const clients = 32;
@@ -15,10 +16,8 @@ const clients = 32;
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ timers: 'long' });
-}, 240_000);
-
-afterAll(() => pair.testbed.dispose());
+  pair = await sharedPair();
+});
 
 async function namesOn(server: TestServer): Promise<Set<string>> {
   const rows = await server.postgres.query<{ username: string }>('SELECT username FROM subscribers', [], {
@@ -67,22 +66,28 @@ async function changeUnderWriters(count: number, prefix: string): Promise<void> 
   expect(writers.refused.size, answers).toBeGreaterThanOrEqual(count);
 }
 
+test(`a demotion under ${String(clients)} writers loses nothing acknowledged and keeps nothing refused`, async () => {
+  await setControl(pair, false);
+  await changeUnderWriters(1, 'once');
+});
+
 const half = Math.ceil(switchovers / 2);
 const limitMs = 60_000 * switchovers + 120_000;
 
 test(
   `${String(half)} demotions of main under ${String(clients)} writers lose nothing acknowledged and keep nothing refused`,
+  { tags: 'long', timeout: limitMs },
   async () => {
+    await setControl(pair, false);
     await changeUnderWriters(half, 'demoted');
   },
-  limitMs,
 );
 
 test(
   `${String(switchovers - half)} stops of main under ${String(clients)} writers lose nothing acknowledged and keep nothing refused`,
+  { tags: 'long', timeout: limitMs },
   async () => {
     await setControl(pair, true);
     await changeUnderWriters(switchovers - half, 'stopped');
   },
-  limitMs,
 );

@@ -2,24 +2,23 @@
  * Tests planned changes that are refused, or that fail before main permits the promotion (the grant): everything stays as it
  * was (docs/failover.md#switchover, docs/safety.md#grant).
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, onTestFinished } from 'vitest';
 import { rehearseReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { addSubscriber, expectRefusal, readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { askToPromote, readOperationFile } from './support/promotions.ts';
 import { sendSigned, type SignedCall } from './support/signed-calls.ts';
 import { askToSwitch, expectNothingLost, startClients, waitForOperation } from './support/switchovers.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ writers: true });
-}, 240_000);
-
-afterAll(() => pair.testbed.dispose());
+  pair = await sharedPair();
+});
 
 const planned = (body: object = {}) => askToPromote(panelOf(pair, pair.one), { mode: 'switchover', ...body });
 
@@ -42,6 +41,7 @@ test('safety.md#preflight: each with its own sentence, and nothing is changed', 
   await waitUntilSettled(pair);
   const { one, other } = pair;
   await one.postgres.query("SELECT pg_create_physical_replication_slot('unused')");
+  onTestFinished(async () => void (await one.postgres.query("SELECT pg_drop_replication_slot('unused')")));
   const before = readNodeFile(one).membership;
   const cases = [
     [

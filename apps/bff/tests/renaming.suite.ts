@@ -2,18 +2,23 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
-import { expectRefusal, readNodeFile, readStatus } from './support/panel-status.ts';
+import { expectRefusal, readNodeFile, readStatus, waitForStatus } from './support/panel-status.ts';
 import { askToSwitch, expectNothingLost, startClients, waitForOperation } from './support/switchovers.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ timers: 'long', writers: true });
-}, 240_000);
+  pair = await sharedPair();
+});
 
-afterAll(() => pair.testbed.dispose());
+afterAll(async () => {
+  const panel = panelOf(pair, (await waitUntilSettled(pair)).main);
+  await panel.expectOk(panel.patch('/api/cluster/settings', { durability: 'async' }));
+  await waitForStatus(panel, 'commits to wait no more', ({ durability }) => (durability?.state ?? 'async') === 'async');
+});
 
 const idOf = (server: TestServer) => readNodeFile(server).membership?.node_id;
 const pathOf = (server: TestServer) => `/api/cluster/nodes/${String(idOf(server))}`;

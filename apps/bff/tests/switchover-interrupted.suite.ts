@@ -13,23 +13,23 @@ import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
 import { readOperationFiles } from './support/promotions.ts';
 import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
 let pair: Pair;
 let writers: Writers;
 
 beforeAll(async () => {
-  pair = await makePair({ writers: true });
+  pair = await sharedPair();
   await setControl(pair, true);
   writers = startClients(pair);
-}, 240_000);
+});
 
 afterAll(async () => {
   await writers.stop();
-  await pair.testbed.dispose();
 });
 
 const phasesOfMain = [
@@ -88,22 +88,33 @@ async function forgetReignBefore(server: TestServer): Promise<void> {
   );
 }
 
-test.each([
+const kills = [
   ...phasesOfMain.map((phase) => ['main', phase] as const),
   ...phasesOfCandidate.map((phase) => ['secondary', phase] as const),
-])('safety.md#grant: the panel of the %s is killed in %s: one main, nothing lost', async (side, phase) => {
-  const before = await waitUntilSettled(pair);
-  const beganMs = monotonicMs();
-  const killed = killAt(before[side], phase);
-  const id = await askToSwitch(pair, before.main);
-  await killed;
-  await panelOf(pair, before[side]).signIn();
-  const operation = await waitForOperation(pair, before.main, id);
-  expect(['completed', 'rolled_back', 'failed']).toContain(operation.state);
-  const after = await waitUntilSettled(pair);
-  expect(after.main === before.secondary, JSON.stringify(operation)).toBe(operation.state === 'completed');
-  await writers.waitForAck(monotonicMs(), { server: after.main.name });
-  const acks = writers.acks.filter(({ heardMs }) => heardMs > beganMs);
-  expect(findOverlap(acks, beganMs)).toEqual({ seconds: 0, overlapMs: 0, rows: 0 });
-  await expectNothingLost(after.main, writers);
-});
+];
+/** One kill before the grant, and one after it. The others run in the long tier. */
+const usualPhases = ['shut_database', 'promote_database'];
+
+for (const [side, phase] of kills) {
+  const tags = usualPhases.includes(phase) ? [] : 'long';
+  test(
+    `safety.md#grant: the panel of the ${side} is killed in ${phase}: one main, nothing lost`,
+    { tags },
+    async () => {
+      const before = await waitUntilSettled(pair);
+      const beganMs = monotonicMs();
+      const killed = killAt(before[side], phase);
+      const id = await askToSwitch(pair, before.main);
+      await killed;
+
+      const operation = await waitForOperation(pair, before.main, id);
+      expect(['completed', 'rolled_back', 'failed']).toContain(operation.state);
+      const after = await waitUntilSettled(pair);
+      expect(after.main === before.secondary, JSON.stringify(operation)).toBe(operation.state === 'completed');
+      await writers.waitForAck(monotonicMs(), { server: after.main.name });
+      const acks = writers.acks.filter(({ heardMs }) => heardMs > beganMs);
+      expect(findOverlap(acks, beganMs)).toEqual({ seconds: 0, overlapMs: 0, rows: 0 });
+      await expectNothingLost(after.main, writers);
+    },
+  );
+}

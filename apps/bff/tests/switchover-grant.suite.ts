@@ -2,23 +2,22 @@
  * Tests planned changes in which main's permission to promote (the grant) comes late or is lost. The candidate may then
  * answer that it did not use the grant (docs/safety.md#grant).
  */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { findOverlap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readNodeFile } from './support/panel-status.ts';
 import { askToSwitch, expectNothingLost, setControl, startClients, waitForOperation } from './support/switchovers.ts';
+import { sharedPair } from './support/shared-pair.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ writers: true });
+  pair = await sharedPair();
   await setControl(pair, true);
-}, 240_000);
-
-afterAll(() => pair.testbed.dispose());
+});
 
 /** Pauses main's panel as soon as the grant is on its disk. The candidate may have got the reply already, or not. */
 async function holdAtGrant(main: TestServer): Promise<void> {
@@ -73,14 +72,18 @@ test('safety.md#grant: a reply that is lost is asked for again, or given back; n
   expect(['completed', 'rolled_back']).toContain(state);
 });
 
-test('safety.md#grant: main that hangs beyond the grant goes back only on a signed "discarded", or follows the new main', async () => {
-  const state = await switchWithHang((candidate) =>
-    waitFor(() => readNodeFile(candidate).membership, {
-      describe: 'the candidate to be main, or to have given it up',
-      deadlineMs: 60_000,
-      until: (membership) =>
-        membership?.handover?.state === 'discarded' || membership?.main_node_id === membership?.node_id,
-    }),
-  );
-  expect(['completed', 'rolled_back']).toContain(state);
-});
+test(
+  'safety.md#grant: main that hangs beyond the grant goes back only on a signed "discarded", or follows the new main',
+  { tags: 'long' },
+  async () => {
+    const state = await switchWithHang((candidate) =>
+      waitFor(() => readNodeFile(candidate).membership, {
+        describe: 'the candidate to be main, or to have given it up',
+        deadlineMs: 60_000,
+        until: (membership) =>
+          membership?.handover?.state === 'discarded' || membership?.main_node_id === membership?.node_id,
+      }),
+    );
+    expect(['completed', 'rolled_back']).toContain(state);
+  },
+);
