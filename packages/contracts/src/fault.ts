@@ -100,7 +100,7 @@ export const errorReplySchema = z.object({
    * call. The server then accepts the call in spite of the clock (docs/safety.md#signatures).
    */
   nonce: z.string().optional(),
-  /** Only with BLOCKED and CONFIRMATION_NEEDED: the reasons, each with one sentence. */
+  /** With BLOCKED, BUSY and CONFIRMATION_NEEDED: the reasons, each with one sentence. */
   reasons: z.array(reasonSchema).optional(),
   /** Only with BUSY: the operation that runs now. */
   operation_id: z.string().optional(),
@@ -116,7 +116,7 @@ export interface FaultDetails {
   readonly operationId?: string | undefined;
   /** Only with CLOCK_SKEW: the caller signs this nonce, so its clock does not matter. */
   readonly nonce?: string | undefined;
-  /** Only with TOO_MANY_REQUESTS and READ_ONLY: when the caller may try again. */
+  /** With BUSY, READ_ONLY and TOO_MANY_REQUESTS: when the caller may try again. */
   readonly retryAfterSeconds?: number | undefined;
   readonly cause?: unknown;
 }

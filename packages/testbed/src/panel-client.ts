@@ -108,8 +108,8 @@ export class PanelClient {
 
   /**
    * Returns the body of a successful reply. If the server is busy with another operation, sends the request again until that
-   * operation has ended, as an admin does. A server can begin an operation by itself at any time, and a new main takes writes
-   * before its promotion has ended. So a test cannot know that the server is free.
+   * operation has ended, as docs/api.md#errors advises. A server can begin an operation by itself at any time, so no caller can
+   * know that it is free.
    *
    * @throws TestbedError `BAD_REPLY` with the reply, if it is not a success; `DEADLINE` if the server stays busy.
    */
@@ -184,8 +184,10 @@ function refreshTokenOf(reply: PanelReply): string | undefined {
  * reports work that has failed, and a test must see that.
  */
 function isBusyWithOperation({ status, body }: PanelReply): boolean {
-  // Older releases say "change of main".
-  return status === 409 && /This server is busy with|began a (role change|change of main)/.test(JSON.stringify(body));
+  if (status !== 409) return false;
+  const { code, reasons } = body as { code?: string; reasons?: { code: string }[] };
+  // Older releases give no reason.
+  return code === 'BUSY' && (reasons?.some((reason) => reason.code === 'operation_running') ?? true);
 }
 
 function describeReply(reply: PanelReply): string {

@@ -68,3 +68,10 @@ test('what PostgreSQL says about its tables is not sent to the caller', () => {
   expect(answer).toMatchObject({ status: 500, unexpected: true });
   expect(answer.reply.error).not.toContain('users');
 });
+
+test('every BUSY reply has a reason and Retry-After', () => {
+  expect(toErrorAnswer(new Fault('BUSY', 'Other imports are running.'), context)).toMatchObject({
+    reply: { reasons: [{ code: 'in_use', sentence: 'Other imports are running.' }] },
+    headers: { 'Retry-After': '1' },
+  });
+});

@@ -1,7 +1,7 @@
 /** Turns every thrown error into an HTTP status, a sentence and a code from a fixed list (CONTRIBUTING.md#style). */
 import { ZodError } from 'zod';
 import { isDefect } from '@proxpanel/contracts/defect';
-import { Fault, type ErrorCode, type ErrorReply } from '@proxpanel/contracts/fault';
+import { Fault, sentenceOf, type ErrorCode, type ErrorReply } from '@proxpanel/contracts/fault';
 import { faultOfZodError } from '@proxpanel/contracts/api/parse-input';
 
 /**
@@ -11,6 +11,7 @@ import { faultOfZodError } from '@proxpanel/contracts/api/parse-input';
 export const READ_ONLY_SENTENCE = 'secondary server is read-only';
 /** In seconds. A switchover takes about this long. */
 export const READ_ONLY_RETRY_AFTER_S = 5;
+const RETRY_AFTER_S: Partial<Record<ErrorCode, number>> = { READ_ONLY: READ_ONLY_RETRY_AFTER_S, BUSY: 1 };
 
 export interface ErrorAnswer {
   readonly status: number;
@@ -40,7 +41,7 @@ export function toErrorAnswer(error: unknown, context: ErrorContext): ErrorAnswe
   const { field, nonce, reasons, operationId, retryAfterSeconds } = fault.details;
   const readOnly = fault.code === 'READ_ONLY';
   const headers: Record<string, string> = {};
-  const retryAfter = retryAfterSeconds ?? (readOnly ? READ_ONLY_RETRY_AFTER_S : undefined);
+  const retryAfter = retryAfterSeconds ?? RETRY_AFTER_S[fault.code];
   if (retryAfter !== undefined) headers['Retry-After'] = String(Math.max(1, Math.ceil(retryAfter)));
   if (readOnly && context.mainApiUrl !== null) headers['X-Main-Server'] = context.mainApiUrl;
   return {
@@ -50,7 +51,7 @@ export function toErrorAnswer(error: unknown, context: ErrorContext): ErrorAnswe
       code: fault.code,
       field,
       nonce,
-      reasons: reasons?.slice(),
+      reasons: reasons?.slice() ?? (fault.code === 'BUSY' ? [{ code: 'in_use', ...sentenceOf(fault) }] : undefined),
       operation_id: operationId,
     },
     headers,

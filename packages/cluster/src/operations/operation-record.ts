@@ -5,7 +5,8 @@
  */
 import type { Operation, Phase, PhaseState, ReplacedMain } from '@proxpanel/contracts/cluster/operations';
 import { inFields, durationInWords, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { messageOf } from '@proxpanel/contracts/fault';
+import { operationRunning } from '../state/operation-lock.ts';
 import type { OperationsContext } from './context.ts';
 
 /**
@@ -18,7 +19,7 @@ export function requireNoOperation({ clock, lock, memory }: OperationsContext): 
   // lock too.
   if (operation?.state !== 'running' || lock.running() === null) return;
   const ago = durationInWords(Math.max(0, clock.nowMs() - Date.parse(operation.started_at)));
-  throw new Fault('BUSY', `${operation.actor} began a role change ${ago} ago.`, { operationId: operation.id });
+  throw operationRunning({ sentence: `${operation.actor} began a role change ${ago} ago.` }, operation.id);
 }
 
 /**

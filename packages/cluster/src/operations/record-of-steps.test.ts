@@ -107,7 +107,9 @@ test('while an operation runs, the next one is told who began it; one whose end 
   requireNoOperation(context);
   const { id } = await start();
   await clock.runFor(2_000);
-  const busy = { code: 'BUSY', message: 'admin began a role change 2 s ago.', details: { operationId: id } };
+  const message = 'admin began a role change 2 s ago.';
+  const reasons = [{ code: 'operation_running', sentence: message }];
+  const busy = { code: 'BUSY', message, details: { reasons, operationId: id } };
   expect(() => requireNoOperation(context)).toThrow(expect.objectContaining(busy) as Error);
   Object.assign(context.operationFiles, { save: () => Promise.reject(new Fault('HOST_FAULT', 'No space.')) });
   await clock.runFor(60_000);

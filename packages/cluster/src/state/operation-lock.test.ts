@@ -10,6 +10,7 @@ test('a second operation is told which one runs', async () => {
   await expect(lock.run(say('a promotion'), () => Promise.resolve())).rejects.toMatchObject({
     code: 'BUSY',
     message: expect.stringContaining('busy with a join') as string,
+    details: { reasons: [{ code: 'operation_running' }] },
   });
   resolve('done');
   expect(await first).toBe('done');

@@ -9,6 +9,11 @@ export interface OperationLock {
   run<T>(name: Sentence, work: () => Promise<T>): Promise<T>;
 }
 
+/** Returns the refusal of a request that has changed nothing, and may be repeated after the running operation. */
+export function operationRunning(why: Sentence, operationId?: string): Fault {
+  return new Fault('BUSY', why, { reasons: [{ code: 'operation_running', ...why }], operationId });
+}
+
 export function createOperationLock(): OperationLock {
   let running: Sentence | null = null;
   return {
@@ -16,7 +21,7 @@ export function createOperationLock(): OperationLock {
     async run(name, work) {
       if (running !== null) {
         const busy = say('This server is busy with {operation}; try again when it has ended.', { operation: running });
-        throw new Fault('BUSY', busy);
+        throw operationRunning(busy);
       }
       running = name;
       try {
