@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { DatabaseDisk } from '../ports/readiness-ports.ts';
 import { ownReadiness } from '../readiness/read-readiness.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
@@ -35,4 +36,17 @@ test('the disk is not blamed for a PostgreSQL that does not answer', async () =>
   answer.reject(new Fault('DATABASE_DOWN', 'The connection is lost.'));
   await probe;
   expect(commitsHang(context)).toBe(false);
+});
+
+test('disks are probed during an operation, until it shuts the gate', async () => {
+  await using pair = await twoServersInMemory();
+  const { context } = pair.main;
+  const disk = vi.fn(() => Promise.resolve());
+  await context.lock.run(say('a switchover'), async () => {
+    await probeDisks(context, { disk }, context.ending);
+    expect(disk).toHaveBeenCalledTimes(2);
+    context.roles.shutGate('handover');
+    await probeDisks(context, { disk }, context.ending);
+    expect(disk).toHaveBeenCalledTimes(2);
+  });
 });

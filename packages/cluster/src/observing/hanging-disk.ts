@@ -17,8 +17,9 @@ export async function probeDisks(
 ): Promise<void> {
   try {
     for (const disk of ['data', 'wal'] as const) {
-      // An operation stops PostgreSQL, and waits for its processes.
-      if (!isWritableMain(context) || context.lock.running() !== null) return;
+      // An operation that has shut the gate stops PostgreSQL, and waits for its processes.
+      const mayStop = context.lock.running() !== null && context.roles.view().gateShutBy !== null;
+      if (!isWritableMain(context) || mayStop) return;
       context.memory.diskWrite = { disk, sinceMs: bootMs(context) };
       await untilAborted(signal, port.disk(disk));
     }
