@@ -1,4 +1,6 @@
 /** Checks each main that goes on without its synchronous standby (docs/safety.md#durability). */
+import { configuredRole } from '@proxpanel/cluster/state/membership';
+import { readDurability } from '@proxpanel/cluster/status/status-failover';
 import { membershipOf, nodeIdOf } from './world/read-membership.ts';
 import { serverOf, undisturbedSinceMs, type Server, type World } from './world/world.ts';
 
@@ -24,4 +26,14 @@ export function checkEndOfSync(world: World, main: Server): void {
     });
   if (standby === undefined) return;
   world.violation ??= `${main.name} goes on without a synchronous standby, although ${standby.name} keeps up.`;
+}
+
+/** While the checkpointer has not read the standbys' names, neither node.json nor main's page may say `sync`. */
+export function checkClaimOfSync(world: World, main: Server): void {
+  const { postgres, panel } = main;
+  if (postgres.checkpointer.commitsWait || postgres.syncNodeIds.length === 0) return;
+  const membership = membershipOf(main);
+  if (membership === null || panel === null || configuredRole(membership) !== 'main') return;
+  if (membership.durability?.state === 'sync' || readDurability(panel.context, membership).state === 'sync')
+    world.violation ??= `${main.name} says "sync", although its commits wait for no standby.`;
 }

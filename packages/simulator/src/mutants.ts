@@ -149,10 +149,15 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
     edits: [
       cluster(
         'replication/change-durability.ts',
-        'if (added.length > 0 && current.nodeIds.length > 0) {',
-        'if (added.length < 0) {',
+        'else if (added.length > 0) await',
+        'else if (added.length < 0) await',
       ),
     ],
+  },
+  sync_unproved: {
+    what: 'safety.md#durability: sync is recorded before a commit was seen to wait',
+    scenario: null,
+    edits: [cluster('replication/change-durability.ts', 'if (!isProved) return null;', '')],
   },
   busy_is_lost: {
     what: 'safety.md#durability: a standby that is a moment behind a busy main counts as lost',

@@ -87,7 +87,7 @@ async function goOnWithout(world: World, places: readonly number[]): Promise<voi
 async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: number) => boolean): Promise<void> {
   const { time, config, arbiter } = world;
   const beganMs = time.nowMs;
-  // The panels cannot make PostgreSQL's own promotion faster.
+  // The panels cannot make PostgreSQL's own promotion or checkpoint faster.
   let promotingMs = 0;
   // Not even an admin can promote a server before its promise has ended (docs/safety.md#durability).
   let promisedMs = 0;
@@ -95,7 +95,8 @@ async function runUntilWell(world: World, otherwise: string, isWell: (sinceMs: n
     await runUntil(world, time.nowMs + LOOK_MS);
     const sinceMs = time.nowMs - beganMs;
     if (isWell(sinceMs)) return;
-    if (world.servers.some(({ postgres }) => postgres.isPromoting)) promotingMs += LOOK_MS;
+    if (world.servers.some(({ postgres }) => postgres.isPromoting || postgres.checkpointer.isBusy))
+      promotingMs += LOOK_MS;
     if (time.nowMs < world.promisesEndMs && mainOf(world) === undefined) promisedMs += LOOK_MS;
     if (
       sinceMs - promisedMs <=

@@ -1,7 +1,9 @@
 /** Implements `ReplicationPort`: everything that the cluster does to the local PostgreSQL as superuser. */
 import type { AdapterClock } from '@proxpanel/cluster/ports/ports';
 import type { ReplicationPort } from '@proxpanel/cluster/ports/postgres-ports';
+import { checkpoint } from './server/checkpoint.ts';
 import { findUnmetNeeds, readCloneNeeds } from './server/clone-needs.ts';
+import { probeCommitWait } from './server/commit-probe.ts';
 import { countRowsSince } from './server/count-rows.ts';
 import { demote } from './fencing/demote.ts';
 import { refusesLogin, upstreamInRecovery } from './server/probe-upstream.ts';
@@ -11,14 +13,7 @@ import { cancelPromotion, fence, type Psql } from './fencing/fence.ts';
 import { writeHbaBlock } from './server/hba-file.ts';
 import { applyMainSettings, listensBeyondLoopback, pendingRestart, readLimits } from './server/main-settings.ts';
 import type { DatabasePool } from './connections/pool.ts';
-import {
-  checkpoint,
-  prepareCandidate,
-  promote,
-  restoreAfterPromotion,
-  restoreDelays,
-  switchWal,
-} from './promotion/promotion.ts';
+import { prepareCandidate, promote, restoreAfterPromotion, restoreDelays, switchWal } from './promotion/promotion.ts';
 import { raiseSettings } from './server/raise-settings.ts';
 import { readReceiverError } from './server/receiver-error.ts';
 import { readRecoverySettings } from './server/recovery-settings.ts';
@@ -101,6 +96,7 @@ export function createReplication(
     checkForShutdown: () => checkForShutdown(pool),
     switchWal: () => switchWal(pool),
     setSynchronousNodes: (nodeIds) => setSynchronousNodes(pool, nodeIds),
+    probeCommitWait: () => probeCommitWait(pool),
     synchronousState: (beyond = null) => readSynchronousState(pool, beyond),
     countRowsSince: (since) => countRowsSince(pool, since),
     upstreamInRecovery,

@@ -85,8 +85,8 @@ async function watchResumption(panel: OpenPanel, terminal: Terminal, limitMs: nu
     limitMs,
     pauseMs: PAUSE_MS,
   });
-  // The server may have begun to promote itself. Then it has every confirmation that it needs. But replay and
-  // checkpoint may take long, so wait longer.
+  // The server may have begun to promote itself. Then it has every confirmation that it needs. But the replay
+  // may take long, so wait longer.
   const isOver = async (): Promise<boolean> => {
     const { operation, database } = await look();
     return takesWrites(last) || (operation?.state !== 'running' && database.state === 'recovery');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { BOOT_MS, mainsPositions, seenByMain } from '../testing/seen-cluster.ts';
 import { unknownReachability } from '@proxpanel/failover/decision/witnesses';
+import { withDurability } from '../state/who-may-write.ts';
 import { createIsolationMemory } from './context.ts';
 import { isolationReport } from './isolation-facts.ts';
 
@@ -24,5 +25,13 @@ test.each([
 ])('safety.md#isolation: does main say that it serves if %s?', (_, memory, isServing) => {
   const { context, membership } = seenByMain();
   Object.assign(context.memory, { isolation, synchronous: waitingFor() }, memory);
-  expect(isolationReport(context, { ...membership, witnesses: ['192.0.2.1'] })?.is_serving).toBe(isServing);
+  expect(
+    isolationReport(context, { ...withDurability(membership, [2], ''), witnesses: ['192.0.2.1'] })?.is_serving,
+  ).toBe(isServing);
+});
+
+test('safety.md#isolation: main serves without its standby while commits may not wait yet', () => {
+  const { context, membership } = seenByMain();
+  Object.assign(context.memory, { isolation, synchronous: waitingFor(2), positions: mainsPositions({ senders: [] }) });
+  expect(isolationReport(context, { ...membership, witnesses: ['192.0.2.1'] })?.is_serving).toBe(true);
 });

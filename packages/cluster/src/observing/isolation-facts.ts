@@ -9,6 +9,7 @@ import type { ObservingContext } from './context.ts';
 import { commitsHang } from './hanging-disk.ts';
 import { receiverStreams, senderOf } from './observe-replication.ts';
 import { hostOf, knownWitnesses } from './witness-addresses.ts';
+import { isSyncRecorded } from '../state/who-may-write.ts';
 
 /** A witness's answer is older only if this panel has hung or slept, and the network may have gone meanwhile. */
 const ANSWER_COUNTS_MS = 10_000;
@@ -100,5 +101,6 @@ function commitsComplete(context: ObservingContext, membership: Membership): boo
   if (configuredRole(membership) !== 'main' || context.database.view().state !== 'writable') return false;
   if (synchronous === null || stalledSinceMs !== null || commitsHang(context)) return false;
   if (heldCommit !== null && (commitsHeldMs ?? -Infinity) > heldCommit.sinceMs) return false;
-  return synchronous.nodeIds.length === 0 || synchronous.nodeIds.some((id) => sharesWal(context, membership, id));
+  if (synchronous.nodeIds.length === 0 || !isSyncRecorded(membership)) return true;
+  return synchronous.nodeIds.some((id) => sharesWal(context, membership, id));
 }

@@ -46,7 +46,7 @@ export function observeForDecision(context: ObservingContext, membership: Member
     nowMs,
     wallMs: context.clock.nowMs(),
     self: selfFacts(context, membership),
-    database: databaseFacts(context),
+    database: databaseFacts(context, membership),
     peers: otherPeers(membership).map((peer) => peerFacts(context, membership, peer)),
     arbiter: context.arbiter.configured ? arbiterFacts(context, membership) : null,
     isolation: isolationFacts(context, membership),
@@ -132,7 +132,7 @@ function ownInstant(context: ObservingContext, instant: { boot_id: string; boot_
   return instant.boot_id === context.clock.bootId() ? instant.boot_ms : null;
 }
 
-function databaseFacts(context: ObservingContext): DatabaseFacts {
+function databaseFacts(context: ObservingContext, membership: Membership): DatabaseFacts {
   const { memory } = context;
   const view = context.database.view();
   const { positions, lastWritable } = memory;
@@ -164,7 +164,7 @@ function databaseFacts(context: ObservingContext): DatabaseFacts {
         ? null
         : {
             nodeIds: memory.synchronous.nodeIds,
-            caughtUpNodeIds: memory.synchronous.caughtUpNodeIds,
+            recordedNodeIds: membership.durability?.node_ids ?? [],
             stalledSinceMs: memory.stalledSinceMs,
           },
   };

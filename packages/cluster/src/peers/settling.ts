@@ -76,7 +76,7 @@ function sendsWal({ sees, gate_open: isGateOpen }: PeerStatusReply, nodeId: numb
   return isGateOpen && (sees?.members.some((member) => member.node_id === nodeId && member.wal === true) ?? true);
 }
 
-/** Redis is promoted after PostgreSQL's checkpoint. Until then its link is up, but in the old direction. */
+/** Redis is promoted after PostgreSQL. Until then its link is up, but in the old direction. */
 function isRedisLinked({ memory, redis }: Context, membership: Membership, nodeId: number): boolean {
   const own = redis.view();
   const other = memory.probes.get(nodeId)?.reply?.sees?.redis;

@@ -213,6 +213,11 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   /** Sets synchronous_standby_names to `ANY 1 (node_…)` and reloads. With no node ids, commits wait for no standby. */
   setSynchronousNodes(nodeIds: readonly number[]): Promise<void>;
   /**
+   * Makes a few commits without rows, and returns true if any commit was seen to wait for a standby. A very short wait can be missed.
+   * PostgreSQL's checkpointer turns the waiting on and off, maybe long after `setSynchronousNodes` (docs/safety.md#durability).
+   */
+  probeCommitWait(): Promise<boolean>;
+  /**
    * Returns the synchronous standbys, and which of them are in the state `sync` or `quorum` and have flushed up to
    * `beyond`. Without `beyond`, compares them with main's present position. A busy main is always a little ahead, so they
    * may all seem late. So pass the LSN that was read after `setSynchronousNodes`.

@@ -13,11 +13,15 @@ const PROMOTION = { term: 2, timeline: 2, fork_lsn: '0/3000000', node_id: 2 };
 
 /** Returns the calls that change something outside this panel. */
 function changesIn(calls: readonly string[]): string[] {
-  return calls.filter((call) => !/operationFiles|positions|\.(read|list|timelineHistory)/.test(call));
+  return calls.filter(
+    (call) => !/operationFiles|positions|\.(read|list|timelineHistory|synchronousState|probe)/.test(call),
+  );
 }
 
 test('safety.md#promotion: a secondary takes over by itself: lease, slots, promotion, record, and then it tells the others', async () => {
   await using server = await afterLossOfMain();
+  // The promotion must end although its checkpoint does not.
+  Object.assign(server.takesMs, { 'replication.probeCommitWait': 1_000, 'replication.checkpoint': 600_000 });
   const { context, clock, calls, tables, operations, told, redisCalls } = server;
   await failOver(context, say('Main is lost.'), 62);
   expect([...operations.values()]).toMatchObject([{ kind: 'automatic_failover', state: 'running', to_node_id: 2 }]);
@@ -34,7 +38,7 @@ test('safety.md#promotion: a secondary takes over by itself: lease, slots, promo
     ...['replication.restoreAfterPromotion', 'replication.clearStandbySource'],
     // node.json keeps the time of the failover.
     ...['node.json', 'replication.writeStandbySignal'],
-    ...['replication.checkpoint', 'announce 1', 'announce 3'],
+    ...['announce 1', 'announce 3', 'replication.checkpoint'],
   ]);
   expect(redisCalls).toEqual(['follow nobody', 'users']);
   expect(tables.promotions).toMatchObject([PROMOTION]);

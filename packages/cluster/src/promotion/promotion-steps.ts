@@ -4,6 +4,7 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
 import type { PromotionContext } from './context.ts';
 import { fenceMain } from './fence-main.ts';
+import { startFirstCheckpoint } from './first-checkpoint.ts';
 import { evaluateOwnPromotion } from './evaluate-promotion.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { makeSlotsOfOthers } from '../replication/ensure-slots.ts';
@@ -91,11 +92,6 @@ const promoteDatabase: RunStep<PromotionContext> = async (context, { kind }) => 
   };
 };
 
-const checkpoint: RunStep<PromotionContext> = async (context) => {
-  await context.replication.checkpoint();
-  return { detail: say('The first checkpoint of the new timeline is done.') };
-};
-
 const promoteRedis: RunStep<PromotionContext> = async (context) => {
   try {
     await context.redis.stopFollowing();
@@ -160,7 +156,7 @@ export const promotionSteps: StepTable<PromotionContext> = {
   prepare_candidate: prepareCandidate,
   promote_database: promoteDatabase,
   record_promotion: recordPromotion,
-  checkpoint,
+  checkpoint: startFirstCheckpoint,
   promote_redis: promoteRedis,
   announce,
 };

@@ -127,7 +127,11 @@ test('safety.md#durability: a main without a lease does not acknowledge alone, b
   const restoreAfterPromotion = (nodeIds: unknown) => void waitsFor.push(nodeIds);
   for (const holdsLease of [false, true]) {
     const synchronousState = () => ({ names: 'node_3', nodeIds: [3] });
-    const { server } = await aCandidate(undefined, { restoreAfterPromotion, synchronousState });
+    const { server } = await aCandidate(undefined, {
+      restoreAfterPromotion,
+      synchronousState,
+      probeCommitWait: () => true,
+    });
     await using _ = server;
     const { context, outside } = server;
     outside.arbiter = arbiterWith({});

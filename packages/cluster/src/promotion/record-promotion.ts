@@ -10,7 +10,7 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { completePromotionList, ownPromotions, haveSamePromotions, idsOf } from '../observing/promotions.ts';
 import { StepObsolete, type RunStep } from '../operations/run-plan.ts';
 import { inDurabilityTurn } from '../replication/durability-turn.ts';
-import { chooseFirstStandbys } from '../replication/first-standbys.ts';
+import { setFirstStandbys } from '../replication/first-standbys.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { withSettings } from '../state/member-list.ts';
 import { configuredRole, otherPeers, requireMembership, slotNameOf } from '../state/membership.ts';
@@ -58,9 +58,7 @@ export async function completePromotion(
   // Clients may write to PostgreSQL already, and the arbiter may not answer for minutes. Until this row has arrived, a secondary
   // that restarts cannot know that the new timeline is main's.
   await writePromotion(context, promotion, cause);
-  await inDurabilityTurn(context, async () => {
-    await context.replication.restoreAfterPromotion(await chooseFirstStandbys(context, cause.actor === 'system'));
-  });
+  await inDurabilityTurn(context, () => setFirstStandbys(context, cause.actor === 'system'));
   // Remove the address of the former main from PostgreSQL's settings. Otherwise this main would follow that server after a
   // crash (docs/safety.md#fail-safe).
   await context.replication.clearStandbySource();

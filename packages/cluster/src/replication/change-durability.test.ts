@@ -5,6 +5,7 @@ import { withMembership } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aMain, hear, namedInFile, senderFor, type Server } from '../testing/main-with-standbys.ts';
+import { withDurability } from '../state/who-may-write.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { degradeDurability, recordAsyncBeforeWrites, restoreDurability } from './change-durability.ts';
 
@@ -67,7 +68,7 @@ test.each([
 ])(
   'safety.md#durability: the arbiter never names a standby that lacks acknowledged rows: %s',
   async (_, names, followers, steps) => {
-    const made = await aMain(names, followers);
+    const made = await aMain(names, followers, names.length > 0 ? 'sync' : 'async');
     await using _main = made.main;
     await restoreDurability(made.context, 1);
     expect(made.steps).toEqual(steps);
@@ -143,7 +144,11 @@ test('safety.md#durability: every named standby gets two seconds to catch up', a
   await using _ = main;
   now.slow = [3];
   // The panel looks every 50 ms.
-  Object.assign(main.takesMs, { 'replication.synchronousState': 0, 'replication.setSynchronousNodes': 0 });
+  Object.assign(main.takesMs, {
+    'replication.synchronousState': 0,
+    'replication.setSynchronousNodes': 0,
+    'replication.probeCommitWait': 0,
+  });
   const beganMs = main.clock.steadyMs();
   await restoreDurability(context, 1);
   expect(steps).toEqual(['names 2,3', 'names ']);
@@ -223,3 +228,25 @@ test.each([
     expect(made.context.nodeFile.get()).toBe(before);
   },
 );
+
+test('safety.md#durability: sync is recorded only once a commit was seen to wait', async () => {
+  const { main, context, now, steps } = await aMain([], [2]);
+  await using _ = main;
+  // Somebody has removed the names by hand.
+  await changeMembership(context, (each) => withDurability(each, [2], '2026-01-01T00:00:00.000Z'));
+  now.hasReloaded = false;
+  await restoreDurability(context, 1);
+  expect([steps, namedInFile(context)]).toEqual([['names 2'], []]);
+  expect(main.calls.filter((call) => call === 'replication.probeCommitWait')).toHaveLength(8);
+  now.hasReloaded = true;
+  await restoreDurability(context, 1);
+  expect([steps, namedInFile(context)]).toEqual([['names 2', 'record sync 2'], [2]]);
+});
+
+test('safety.md#durability: a second standby does not turn an unproved record into sync', async () => {
+  const { main, context, now, steps } = await aMain([2], [2, 3]);
+  await using _ = main;
+  now.hasReloaded = false;
+  await restoreDurability(context, 1);
+  expect([steps, namedInFile(context)]).toEqual([['names 2,3'], undefined]);
+});

@@ -14,7 +14,7 @@ import { recordEvent } from '../state/record-event.ts';
 import { waitBeforeRetry } from '../operations/run-plan.ts';
 import { contactWith, bootMs } from '../state/peer-contact.ts';
 import { changeMembership } from '../state/change-membership.ts';
-import { withDurability } from '../state/who-may-write.ts';
+import { isSyncRecorded, withDurability } from '../state/who-may-write.ts';
 
 /**
  * How long to wait for a standby to catch up. A standby that streams needs one round trip. For a slower standby, the panel
@@ -22,6 +22,9 @@ import { withDurability } from '../state/who-may-write.ts';
  */
 const CATCH_UP_LIMIT_MS = 2_000;
 const CATCH_UP_POLL_MS = 50;
+/** An idle checkpointer reloads within milliseconds. For a busy one, the panel tries again later. */
+const PROOF_ATTEMPTS = 8;
+const PROOF_PAUSE_MS = 100;
 
 /**
  * Lets writes go on after the last synchronous standby is lost. First writes "async since" into the arbiter's record, in a
@@ -53,8 +56,8 @@ export async function degradeDurability(context: ReplicationContext, rule: numbe
 /**
  * Puts the setting `durability` into effect. The arbiter's record must never name a standby that lacks acknowledged writes.
  *
- * * To sync: first sets the names of the standbys in PostgreSQL, then waits until they have flushed everything that main has
- *   written so far. Writes the record last.
+ * * To sync: first sets the names of the standbys in PostgreSQL, and sees a commit wait. Then waits until they have flushed
+ *   everything that main has written so far. Writes the record last.
  * * To async: writes the record first.
  */
 export async function restoreDurability(context: ReplicationContext, rule: number): Promise<void> {
@@ -89,26 +92,60 @@ async function applySetting(context: ReplicationContext, membership: Membership)
   if (nodeIds.length === 0) return null;
   const added = nodeIds.filter((nodeId) => !current.nodeIds.includes(nodeId));
   const removed = current.nodeIds.filter((nodeId) => !nodeIds.includes(nodeId));
-  // An added standby may later be the only standby that holds the last acknowledged write. Every candidate has to know this
-  // standby before that write. So add it to the record first.
-  if (added.length > 0 && current.nodeIds.length > 0) {
-    const all = [...current.nodeIds, ...added];
-    if (context.arbiter.configured) await record(context, membership, { state: 'sync', nodeIds: all, since });
-    await changeMembership(context, (now) => withDurability(now, all, since));
-  }
+  if (current.nodeIds.length === 0) await forgetSync(context);
+  else if (added.length > 0) await widenRecords(context, membership, [...current.nodeIds, ...added], since);
   // A standby that is removed here may hold the only other copy of an acknowledged write. So the record still names it until
   // the remaining standbys have caught up.
   if (added.length > 0 || removed.length > 0) await context.replication.setSynchronousNodes(nodeIds);
+  // The proof comes first, so that the standbys catch up with every commit that has not waited.
+  const isProved = await proveCommitsWait(context);
   if (!(await haveCaughtUp(context, nodeIds))) {
     // Commits waited for no standby before. So remove the new names again: otherwise commits would wait for a standby that
     // does not catch up.
     if (current.nodeIds.length === 0) await context.replication.setSynchronousNodes([]);
     return null;
   }
+  // The names stay, so commits wait as soon as the checkpointer reads them.
+  if (!isProved) return null;
   if (context.arbiter.configured) await record(context, membership, { state: 'sync', nodeIds, since });
   await changeMembership(context, (now) => withDurability(now, nodeIds, since));
   await refresh(context);
   return nodeIds;
+}
+
+/**
+ * An added standby may soon be the only one with the last acknowledged write. So each record that says "sync" must name it before
+ * PostgreSQL does. A record that says "async" promises nothing, and stays.
+ */
+async function widenRecords(
+  context: ReplicationContext,
+  membership: Membership,
+  nodeIds: number[],
+  since: string,
+): Promise<void> {
+  if (context.arbiter.configured && (await arbiterSaysSync(context, membership)))
+    await record(context, membership, { state: 'sync', nodeIds, since });
+  await changeMembership(context, (now) => (isSyncRecorded(now) ? withDurability(now, nodeIds, since) : now));
+}
+
+/** Returns true once a commit was seen to wait for a standby; false after about a second without one. */
+export async function proveCommitsWait(context: ReplicationContext): Promise<boolean> {
+  for (let attempt = 0; attempt < PROOF_ATTEMPTS; attempt += 1) {
+    if (await context.replication.probeCommitWait()) return true;
+    await waitBeforeRetry(context, PROOF_PAUSE_MS);
+  }
+  return false;
+}
+
+async function arbiterSaysSync({ arbiter }: ReplicationContext, membership: Membership): Promise<boolean> {
+  return (await arbiter.read(membership.cluster_id)).durability.record?.state === 'sync';
+}
+
+/** Writes "async" to node.json, if that says "sync". */
+export async function forgetSync(context: ReplicationContext): Promise<void> {
+  if (!isSyncRecorded(requireMembership(context.nodeFile.get()))) return;
+  const since = new Date(context.clock.nowMs()).toISOString();
+  await changeMembership(context, (now) => withDurability(now, [], since));
 }
 
 /** Lets commits end without a standby. Call this only after the arbiter's record says "async", if there is an arbiter. */
@@ -126,16 +163,12 @@ export async function waitForNobody(context: ReplicationContext, since: string):
  */
 export async function recordAsyncBeforeWrites(context: ReplicationContext): Promise<void> {
   const membership = requireMembership(context.nodeFile.get());
-  if (membership.durability?.state === 'sync') {
-    const now = new Date(context.clock.nowMs()).toISOString();
-    await changeMembership(context, (each) => withDurability(each, [], now));
-  }
+  await forgetSync(context);
   const { lease } = context.memory;
   if (!context.arbiter.configured || lease === null || membership.arbiter_override !== null) return;
   // A main without other members has no lease, so it cannot write the record. No other server reads it.
   if (otherPeers(membership).length === 0) return;
-  const { durability } = await context.arbiter.read(membership.cluster_id);
-  if (durability.record?.state !== 'sync') return;
+  if (!(await arbiterSaysSync(context, membership))) return;
   const since = new Date(context.clock.nowMs()).toISOString();
   await record(context, membership, { state: 'async', nodeIds: [], since });
 }

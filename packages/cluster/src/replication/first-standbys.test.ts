@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { peerOf } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { chooseFirstStandbys } from './first-standbys.ts';
+import { chooseFirstStandbys, setFirstStandbys } from './first-standbys.ts';
 
 const since = '2026-01-01T00:00:00.000Z';
 const recordOf = (nodeIds: number[]) => ({ state: nodeIds.length > 0 ? 'sync' : 'async', nodeIds, since }) as const;
@@ -14,14 +14,19 @@ interface Before {
   readonly names: number[] | 'nobody';
   readonly recorded?: number[];
   readonly inNodeFile?: number[];
+  readonly commitsWait?: boolean;
 }
 
 /** Node 1 of three has just been promoted. It believes in its lease, and the arbiter has stopped answering. */
-async function aMainWithoutArbiter({ names, recorded = [], inNodeFile = [] }: Before, read: () => unknown = away) {
+async function aMainWithoutArbiter(
+  { names, recorded = [], inNodeFile = [], commitsWait }: Before,
+  read: () => unknown = away,
+) {
   const durability = { state: recordOf(inNodeFile).state, node_ids: inNodeFile, since };
   const synchronousState = () =>
     names === 'nobody' ? { names, nodeIds: [] } : { names: names.join(), nodeIds: names };
-  const main = await aServerInMemory({ durability }, { arbiter: { read }, replication: { synchronousState } });
+  const replication = { synchronousState, restoreAfterPromotion: () => undefined, probeCommitWait: () => commitsWait };
+  const main = await aServerInMemory({ durability }, { arbiter: { read }, replication });
   const { context, outside } = main;
   outside.arbiter = arbiterWith({}, { durability: { record: recordOf(recorded), modRevision: 3 } });
   context.memory.arbiter.view = outside.arbiter;
@@ -72,4 +77,17 @@ test('safety.md#durability: a main without other members has no lease, and waits
   await using main = await aServerInMemory({ peers: [peerOf(1)], durability }, { replication: { synchronousState } });
   main.outside.arbiter = arbiterWith({});
   expect(await chooseFirstStandbys(main.context)).toEqual([]);
+});
+
+test('safety.md#durability: a new main that cannot end a sync record opens only once commits wait', async () => {
+  await using busy = await aMainWithoutArbiter({
+    names: 'nobody',
+    recorded: [1],
+    inNodeFile: [2, 3],
+    commitsWait: false,
+  });
+  await expect(setFirstStandbys(busy.context, false)).rejects.toMatchObject({ code: 'BLOCKED' });
+  expect(busy.context.nodeFile.get().membership?.durability?.state).toBe('async');
+  await using reloaded = await aMainWithoutArbiter({ names: 'nobody', recorded: [1], commitsWait: true });
+  await expect(setFirstStandbys(reloaded.context, false)).resolves.toBeUndefined();
 });

@@ -1,10 +1,24 @@
 /** Chooses the standbys for which commits wait directly after a promotion (docs/safety.md#durability). */
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import { changeMembership, isArbiterOverridden } from '../state/change-membership.ts';
 import { otherPeers, requireMembership } from '../state/membership.ts';
 import { withDurability } from '../state/who-may-write.ts';
-import { recordAsyncBeforeWrites } from './change-durability.ts';
+import { forgetSync, proveCommitsWait, recordAsyncBeforeWrites } from './change-durability.ts';
 import type { ReplicationContext } from './context.ts';
+
+/**
+ * Ends the settings of the promotion, and names the first standbys.
+ *
+ * @throws Fault BLOCKED while the arbiter's record may say "sync" and commits do not wait; the faults of `chooseFirstStandbys`.
+ */
+export async function setFirstStandbys(context: ReplicationContext, isUnattended: boolean): Promise<void> {
+  const nodeIds = await chooseFirstStandbys(context, isUnattended);
+  await context.replication.restoreAfterPromotion(nodeIds);
+  if (nodeIds.length === 0 || !context.arbiter.configured || (await proveCommitsWait(context))) return;
+  await forgetSync(context);
+  throw new Fault('BLOCKED', say('Commits do not wait for a standby yet, and the arbiter cannot record that.'));
+}
 
 /**
  * Usually returns no standby, and has written "async" into the arbiter's record. If main cannot tell the arbiter, commits go on to wait.

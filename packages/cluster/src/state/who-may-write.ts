@@ -119,3 +119,8 @@ export function withFailoverAcknowledged(membership: Membership, at: string): Me
   const { last_failover: last } = membership;
   return last?.at === at ? { ...membership, last_failover: { ...last, acknowledged: true } } : membership;
 }
+
+/** On main: returns whether commits were seen to wait. The names in PostgreSQL do not prove that (docs/safety.md#durability). */
+export function isSyncRecorded({ durability }: Membership): boolean {
+  return durability?.state === 'sync';
+}

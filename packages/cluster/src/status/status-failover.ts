@@ -16,6 +16,7 @@ import { policyOf } from '../observing/observe-for-decision.ts';
 import { senderOf } from '../observing/observe-replication.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
+import { isSyncRecorded } from '../state/who-may-write.ts';
 
 type Shown = Pick<ClusterStatus, 'failover' | 'arbiter' | 'durability' | 'divergence'>;
 
@@ -132,7 +133,10 @@ function durabilityNow(context: StatusContext, membership: Membership): Pick<Dur
     return { state: 'stalled', since };
   }
   const since = record?.since ?? written;
-  if (synchronous.nodeIds.length === 0) return { state: wantsSync ? 'degraded' : 'async', since };
+  // A server that was promoted while the arbiter is away has no record of its own. It opens its gate only once commits wait.
+  const keepsOldRecord = arbiter.silent && record?.state === 'sync' && context.roles.view().gateShutBy === null;
+  const isProved = isSyncRecorded(membership) || keepsOldRecord;
+  if (synchronous.nodeIds.length === 0 || !isProved) return { state: wantsSync ? 'degraded' : 'async', since };
   const streams = synchronous.nodeIds.some((id) => isStreaming(context, id));
   return { state: streams ? 'sync' : 'stalled', since };
 }

@@ -69,8 +69,15 @@ test.each([
 ] as const)('with %s and a third member that only an admin may promote, the verdict is %s', (durability, code) => {
   const placement = { ...defaultPlacement, manual_only_node_ids: [3] };
   const settings = { ...seenByMain().membership.settings, durability };
-  const { context } = seenByMain([{}, { placement }], { placement, settings });
   const nodeIds = durability === 'sync' ? [2, 3] : [];
+  const recorded = { state: durability, node_ids: nodeIds, since: '2026-01-01T00:00:00.000Z' };
+  const { context } = seenByMain([{}, { placement }], { placement, settings, durability: recorded });
   Object.assign(context.memory.synchronous ?? {}, { nodeIds, caughtUpNodeIds: nodeIds });
   expect(readVerdict(context).code).toBe(code);
+});
+
+test('the names in PostgreSQL alone do not count as sync', () => {
+  const { context } = seenByMain([{}], { settings: { ...seenByMain().membership.settings, durability: 'sync' } });
+  Object.assign(context.memory.synchronous ?? {}, { nodeIds: [2], caughtUpNodeIds: [2] });
+  expect(readVerdict(context).code).toBe('sync_degraded');
 });

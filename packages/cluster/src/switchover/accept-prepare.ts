@@ -16,7 +16,7 @@ import { isOpenHandover } from '../state/handover.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import { handleTerm } from '../peers/meet-term.ts';
 import { beginOperationWithoutWaiting, startOperation } from '../operations/operation-record.ts';
-import { PREPARED_FOR_MS, prepareForPromotion, undoPreparation } from './prepare-for-promotion.ts';
+import { PREPARED_FOR_MS, prepareForPromotion, runsOnMain, undoPreparation } from './prepare-for-promotion.ts';
 import { probePeer, mainTakesWrites } from '../peers/probe-peers.ts';
 import { pullBeforeTakingOver } from '../parity/pull-uploads.ts';
 import { describeReplacedMain } from '../promotion/evaluate-promotion.ts';
@@ -88,8 +88,11 @@ async function evaluate(context: SwitchoverContext, body: PrepareBody): Promise<
 }
 
 async function undoUnused(context: SwitchoverContext, operationId: string): Promise<void> {
-  if (context.memory.handover.preparedId !== operationId || context.lock.running() !== null) return;
-  await undoPreparation(context, operationId);
+  if (context.memory.handover.preparedId !== operationId) return;
+  // Main may wait longer for its checkpoint.
+  if ((await runsOnMain(context, operationId, context.ending)) === true)
+    context.clock.startTimer(PREPARED_FOR_MS, () => void undoUnused(context, operationId));
+  else if (context.lock.running() === null) await undoPreparation(context, operationId);
 }
 
 /**

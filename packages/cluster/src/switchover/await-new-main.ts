@@ -56,8 +56,8 @@ export const awaitNewMain: RunStep<SwitchoverContext> = async (context, operatio
     if (givenUp !== undefined && !needsLease) await goBack(context, operation, givenUp);
     if (givenUp !== undefined || remainingGrantMs(context, handover) <= 0) await settle(context, operation, handover);
     signal.throwIfAborted();
-    // Probe the candidate, because its reply names the new main early. The candidate sends its announcement only after its
-    // first checkpoint. Directly after the grant it cannot be main yet, and a probe would only delay it.
+    // Probe the candidate, because its reply names the new main early. The candidate sends its announcement only after it has
+    // promoted Redis. Directly after the grant it cannot be main yet, and a probe would only delay it.
     if (!isFirst) await probePeer(context, membership, candidatePeer(context, handover.candidate_node_id), signal);
     if (context.nodeFile.get().membership?.main_node_id === membership.node_id) {
       await waitForHandoverChange(context, POLL_MS, signal);

@@ -46,6 +46,19 @@ test('a candidate that is never told to take over lets queries delay its replay 
   expect(second.context.memory.handover.preparedId).toBeNull();
 });
 
+test('a candidate stays prepared while main still runs the switchover', async () => {
+  await using two = await twoServersInMemory();
+  const { second } = two;
+  const operation = { state: 'running' };
+  await ask(two, 'check');
+  Object.assign(second.context.peers, { call: () => Promise.resolve({ body: { operation } }) });
+  await second.clock.runFor(500_000);
+  expect(undone(two)).toBe(false);
+  operation.state = 'failed';
+  await second.clock.runFor(121_000);
+  expect(undone(two)).toBe(true);
+});
+
 test('the end of an old preparation disturbs neither a newer one nor a promotion that runs', async () => {
   await using newer = await twoServersInMemory();
   await ask(newer, 'check');

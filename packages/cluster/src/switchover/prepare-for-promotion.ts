@@ -16,8 +16,8 @@ import type { FailedRun } from '../operations/run-plan.ts';
 import { recordEvent } from '../state/record-event.ts';
 
 /**
- * How long a preparation is valid. If the candidate has not begun to take over by then, clients that read from it may delay
- * its replay again.
+ * How long a preparation is valid. If the candidate has not begun to take over by then, and main does not say that it still
+ * runs the switchover, clients that read from the candidate may delay its replay again.
  */
 export const PREPARED_FOR_MS = 120_000;
 
@@ -56,6 +56,22 @@ export async function undoPreparation(context: SwitchoverContext, operationId: s
 }
 
 const TELL_TIMEOUT_MS = 3_000;
+
+/** Asks main whether its operation still runs. null: main does not answer. */
+export async function runsOnMain(context: SwitchoverContext, id: string, signal: AbortSignal): Promise<boolean | null> {
+  const { membership } = context.nodeFile.get();
+  const main = membership === null ? null : mainPeer(membership);
+  if (membership === null || main === null) return false;
+  try {
+    const options = { timeoutMs: TELL_TIMEOUT_MS, signal, params: { id } };
+    const { body } = await context.peers.call('operationPart', targetOf(membership, main), undefined, options);
+    return body.operation?.state === 'running';
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    context.log.info({ reason: error.message }, 'main did not say whether its operation still runs');
+    return null;
+  }
+}
 
 /**
  * Called on the candidate if its operation fails before the promotion. The candidate writes to disk that it gives up, and

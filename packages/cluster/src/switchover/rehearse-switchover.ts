@@ -7,7 +7,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import { makeEvent } from '../state/record-event.ts';
-import { checkSwitchover, wayToShut } from './switch-over.ts';
+import { wayToShut } from './check-for-shutdown.ts';
+import { checkSwitchover } from './switch-over.ts';
 
 type Check = RehearseReply['checks'][number];
 

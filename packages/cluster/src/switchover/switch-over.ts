@@ -12,7 +12,7 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { askToPrepare } from './ask-candidate.ts';
 import { evaluateSwitchover, type SwitchoverEvaluation } from './choose-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
-import { evaluateStop } from '../promotion/shut-database.ts';
+import { checkForShutdown, wayToShut } from './check-for-shutdown.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { beginOperation, requireNoOperation, startOperation } from '../operations/operation-record.ts';
 import type { ShutdownChecks } from '../ports/postgres-ports.ts';
@@ -86,29 +86,6 @@ function askToRehearse(
     if (!(error instanceof Fault)) throw error;
     return [`The candidate does not answer: ${messageOf(error)}`];
   });
-}
-
-/**
- * Checks whether main's PostgreSQL can go into recovery. If the planned change would stop PostgreSQL for this, also checks
- * what a stop would wait for. A demotion (recovery without a stop) waits for none of this.
- */
-export async function checkForShutdown(context: SwitchoverContext): Promise<ShutdownChecks> {
-  const checks = await context.replication.checkForShutdown();
-  if (wayToShut(context) === 'demote') return checks;
-  const ofStop = evaluateStop(checks.hindrances);
-  return {
-    ...checks,
-    refusals: [...checks.refusals, ...ofStop.refusals],
-    warnings: [...checks.warnings, ...ofStop.warnings],
-  };
-}
-
-/**
- * Returns how a planned change would end this main's writes (docs/safety.md#control): `stop` if the panel can stop and start
- * PostgreSQL, otherwise `demote`.
- */
-export function wayToShut(context: SwitchoverContext): 'stop' | 'demote' {
-  return context.postgresControl.kind === null ? 'demote' : 'stop';
 }
 
 /**

@@ -154,10 +154,3 @@ test('safety.md#terms: a main that a third server has replaced does not say that
   await changeMembership(shut.main.context, (now) => ({ ...now, main_node_id: 3, fence: supersededFence }));
   await expect(shut.run('await_grant')).rejects.toMatchObject({ code: 'BLOCKED' });
 });
-
-test('main shuts nothing after a checkpoint that took so long that the candidate is no longer prepared', async () => {
-  await using two = await twoServersInMemory();
-  const { context, clock, takesMs } = two.main;
-  takesMs['replication.checkpoint'] = 121_000;
-  await expect(steps.check?.(context, operation, clock.timeout(120_000))).rejects.toThrow('time limit');
-});

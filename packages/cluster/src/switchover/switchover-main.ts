@@ -9,6 +9,7 @@ import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { askToPrepare, candidatePeer } from './ask-candidate.ts';
 import { awaitNewMain, followNewMain } from './await-new-main.ts';
+import { checkForShutdown } from './check-for-shutdown.ts';
 import type { SwitchoverContext } from './context.ts';
 import {
   beginHandover,
@@ -19,6 +20,7 @@ import {
 } from '../state/handover.ts';
 import { requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
+import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { FailedRun, PlanRun, RunStep, StepResult } from '../operations/run-plan.ts';
@@ -84,14 +86,30 @@ const check =
   async (context, operation, signal) => {
     const order = { stage: 'check', kind: 'switchover', last_lsn: null, last_is_checkpoint: false } as const;
     const options = { timeoutMs: CHECK_TIMEOUT_MS, signal };
-    const [reasons] = await Promise.all([
-      askToPrepare(context, operation, candidateNodeId, order, options),
-      context.replication.checkpoint(),
-    ]);
+    const prepare = async (): Promise<void> => {
+      const reasons = await askToPrepare(context, operation, candidateNodeId, order, options);
+      if (reasons.length > 0) throw new Fault('BLOCKED', reasons.join(' '));
+    };
+    const askedMs = bootMs(context);
+    await Promise.all([prepare(), checkpointWithin(context, signal)]);
+    // During a long checkpoint the candidate may have failed or fallen behind, and a backup may have begun on main.
+    if (bootMs(context) - askedMs > CHECK_TIMEOUT_MS) {
+      const [refusal] = (await checkForShutdown(context)).refusals;
+      if (refusal !== undefined) throw new Fault('BLOCKED', refusal);
+      await prepare();
+    }
     signal.throwIfAborted();
-    if (reasons.length > 0) throw new Fault('BLOCKED', reasons.join(' '));
     return { detail: say('"{name}" is ready.', { name: candidatePeer(context, candidateNodeId).display_name }) };
   };
+
+async function checkpointWithin({ replication }: SwitchoverContext, signal: AbortSignal): Promise<void> {
+  try {
+    await untilAborted(signal, replication.checkpoint());
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    throw new Fault('BLOCKED', say('PostgreSQL did not finish its checkpoint in time. Check the load on its disk.'));
+  }
+}
 
 export const shutGate =
   ({ candidateNodeId, way }: SwitchoverPlan): RunStep<SwitchoverContext> =>

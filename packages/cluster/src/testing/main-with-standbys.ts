@@ -20,7 +20,7 @@ export async function aMain(
   durability: DurabilityRecord['state'] = 'sync',
 ) {
   const steps: string[] = [];
-  const now = { names, slow: [] as number[], isLeaseLost: false, namedInFileBefore: [] as unknown };
+  const now = { names, slow: [] as number[], isLeaseLost: false, hasReloaded: true, namedInFileBefore: [] as unknown };
   const settings = { ...defaultClusterSettings, durability };
   const main = await aServerInMemory(
     { settings, peers: [peerOf(1), peerOf(3), peerOf(2)] },
@@ -38,6 +38,7 @@ export async function aMain(
           now.namedInFileBefore = namedInFile(main.context);
           now.names = nodeIds;
         },
+        probeCommitWait: () => now.hasReloaded && now.names.length > 0,
         synchronousState: () => {
           const caughtUpNodeIds = now.names.filter((nodeId) => !now.slow.includes(nodeId));
           return { nodeIds: now.names, caughtUpNodeIds, waitingBackends: 0, currentLsn: 1n };

@@ -49,6 +49,8 @@ export async function aServerWithRows(changes: Partial<Membership>, replication:
   };
   const usual = {
     promote,
+    probeCommitWait: () => false,
+    synchronousState: () => ({ names: '', nodeIds: [] }),
     timelineHistory: () => ({ timeline: 2, forks: [{ timeline: 1, left_at_lsn: '0/3000000' }] }),
     ...nothings('createSlot', 'writeHbaBlock', 'prepareCandidate', 'clearStandbySource'),
     ...nothings('restoreAfterPromotion', 'checkpoint'),

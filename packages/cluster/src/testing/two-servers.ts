@@ -165,6 +165,8 @@ function portsOf(copied: CopiedRows, self: () => Server, other: Answers = {}): O
   const nothing = () => undefined;
   const replication = {
     checkpoint: nothing,
+    probeCommitWait: () => false,
+    synchronousState: () => ({ names: '', nodeIds: [] }),
     createSlot: nothing,
     writeHbaBlock: nothing,
     prepareCandidate: nothing,

@@ -274,7 +274,7 @@ describe('safety.md#database-down', () => {
 });
 
 describe('safety.md#durability', () => {
-  const synchronous = { nodeIds: [2], caughtUpNodeIds: [2], stalledSinceMs: NOW_MS - 2_500 };
+  const synchronous = { nodeIds: [2], recordedNodeIds: [2], stalledSinceMs: NOW_MS - 2_500 };
   const stalled = (changes: Changes = {}): Changes => ({
     policy: { durability: 'sync' },
     ...changes,
@@ -294,7 +294,7 @@ describe('safety.md#durability', () => {
   });
 
   test('Back to sync: when a standby follows again', () => {
-    const alone = { nodeIds: [], caughtUpNodeIds: [], stalledSinceMs: null };
+    const alone = { nodeIds: [], recordedNodeIds: [], stalledSinceMs: null };
     const back = stalled({
       database: { synchronous: alone },
       arbiter: { durability: { state: 'async', nodeIds: [] } },
@@ -346,7 +346,7 @@ test.each<[string, Changes, string[]]>([
   ['a lease', { self: { lease: leaseOf(3_000) } }, ['end_protection']],
   [
     'a synchronous standby',
-    { database: { synchronous: { nodeIds: [2], caughtUpNodeIds: [], stalledSinceMs: null } } },
+    { database: { synchronous: { nodeIds: [2], recordedNodeIds: [], stalledSinceMs: null } } },
     ['end_protection'],
   ],
   ['the lease for a join that runs', { self: { lease: leaseOf(3_000), operation: 'a join' } }, ['renew_lease']],

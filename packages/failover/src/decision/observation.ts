@@ -163,7 +163,8 @@ export interface LowerSetting {
 export interface SynchronousFacts {
   /** The nodes in `synchronous_standby_names`. */
   readonly nodeIds: readonly number[];
-  readonly caughtUpNodeIds: readonly number[];
+  /** The nodes in node.json. It names them only once commits were seen to wait. */
+  readonly recordedNodeIds: readonly number[];
   /** Since this time, commits have waited, and no standby in `nodeIds` has confirmed more WAL. null: no commit waits. */
   readonly stalledSinceMs: number | null;
 }

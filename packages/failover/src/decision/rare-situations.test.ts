@@ -80,7 +80,7 @@ test.each([
 );
 
 const waitsFor = (...nodeIds: number[]) => ({
-  synchronous: { nodeIds, caughtUpNodeIds: nodeIds, stalledSinceMs: null },
+  synchronous: { nodeIds, recordedNodeIds: nodeIds, stalledSinceMs: null },
 });
 
 test.each<[string, Changes, boolean]>([

@@ -87,7 +87,7 @@ describe('safety.md#durability', () => {
   const waitsFor = (nodeIds: readonly number[], stalledForMs: number | null = null) => ({
     synchronous: {
       nodeIds,
-      caughtUpNodeIds: nodeIds,
+      recordedNodeIds: nodeIds,
       stalledSinceMs: stalledForMs === null ? null : NOW_MS - stalledForMs,
     },
   });
@@ -121,8 +121,23 @@ describe('safety.md#durability', () => {
       [],
     ],
     [
-      'commits wait, and the record allows it already',
-      sync({ database: stalled, arbiter: recorded('async', [2]) }),
+      'the standby is lost before sync is recorded',
+      sync({ database: stalled, arbiter: recorded('async', []), peer: { walFlows: false } }),
+      degrade,
+    ],
+    [
+      'commits wait only for the checkpointer to reload',
+      sync({ database: waitsFor([], 2_500), arbiter: recorded('async', []), peer: { walFlows: false } }),
+      [],
+    ],
+    [
+      'commits wait for a name that is no member’s',
+      sync({ database: waitsFor([], 2_500), peer: { walFlows: false } }),
+      [...degrade, ...restore],
+    ],
+    [
+      'node.json does not say sync yet',
+      sync({ database: { synchronous: { ...waitsFor([2]).synchronous, recordedNodeIds: [] } } }),
       restore,
     ],
     ['commits wait, and the setting has changed', { database: stalled, arbiter: recorded('sync', [2]) }, restore],

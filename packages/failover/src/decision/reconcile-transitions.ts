@@ -120,8 +120,9 @@ export const UPKEEP_TRANSITIONS: readonly Transition[] = [
       view.policy.durability === 'sync' &&
       arbiterHears(view) &&
       view.self.lease?.lost === false &&
-      view.arbiter?.durability?.state === 'sync' &&
       view.database.synchronous !== null &&
+      // Commits begin to wait before the record says so.
+      (view.arbiter?.durability?.state === 'sync' || view.database.synchronous.nodeIds.length > 0) &&
       view.database.synchronous.stalledSinceMs !== null &&
       view.nowMs - view.database.synchronous.stalledSinceMs >= STALL_LIMIT_MS,
     actions: () => [{ kind: 'degrade_durability' }],
@@ -179,9 +180,7 @@ function wantsOtherDurability(view: View): boolean {
   const following = peers.filter(({ following, walFlows }) => following && walFlows).map(({ nodeId }) => nodeId);
   if (following.length === 0 || database.synchronous === null) return false;
   if (arbiter !== null && (!arbiterHears(view) || view.self.lease?.lost !== false)) return false;
-  const wanted = [...following].sort((left, right) => left - right).join();
-  const inForce = [...names].sort((left, right) => left - right).join();
-  const recorded = arbiter === null ? inForce : [...(arbiter.durability?.nodeIds ?? [])].sort((a, b) => a - b).join();
-  const isRecordedSync = arbiter === null || arbiter.durability?.state === 'sync';
-  return wanted !== inForce || wanted !== recorded || !isRecordedSync;
+  if (arbiter !== null && arbiter.durability?.state !== 'sync') return true;
+  const lists = [names, database.synchronous.recordedNodeIds, arbiter?.durability?.nodeIds ?? names];
+  return lists.some((nodeIds) => new Set(nodeIds).symmetricDifference(new Set(following)).size > 0);
 }

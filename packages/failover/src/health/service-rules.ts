@@ -111,7 +111,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
     when: ({ durability, main }) => (durability === 'degraded' ? { main } : null),
     words: (params) => [
       say('Writes do not wait for a second server now. If {main} is lost, the newest ones may be lost.', params),
-      say('They wait again as soon as a secondary has caught up.'),
+      say('They wait again as soon as a secondary has caught up and PostgreSQL has finished any running checkpoint.'),
     ],
   }),
 ];

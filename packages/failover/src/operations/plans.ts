@@ -97,20 +97,24 @@ export const GRANT_VALID_MS = 10_000;
 /** Main waits this much longer than the candidate, because the clocks of two machines run at slightly different speeds. */
 export const GRANT_MARGIN_MS = 2_000;
 
+/** Only starts the checkpoint. Stored operations and older members know the step by this name. */
+const startCheckpoint: PlanStep = { name: 'checkpoint', limitMs: 5_000, onFailure: 'note' };
+
 /**
  * After `pg_promote` nothing is undone. If a step were undone, a server would take writes although no server regards it as
  * main.
  */
 const afterPromotion: readonly PlanStep[] = [
   { name: 'record_promotion', limitMs: 60_000, onFailure: 'repeat' },
-  { name: 'checkpoint', limitMs: 600_000, onFailure: 'note' },
+  startCheckpoint,
   { name: 'promote_redis', limitMs: 15_000, onFailure: 'note' },
   { name: 'announce', limitMs: 10_000, onFailure: 'note' },
 ];
 
 const shutMain: readonly PlanStep[] = [
-  // Includes a CHECKPOINT, which is slow on a large, busy database. Writes still go on during this step.
-  { name: 'check', limitMs: 120_000, onFailure: 'give_up' },
+  // Includes a CHECKPOINT, which is slow on a large, busy database, and may have to wait for that of the last promotion. Writes
+  // still go on during this step.
+  { name: 'check', limitMs: 600_000, onFailure: 'give_up' },
   { name: 'shut_gate', limitMs: 5_000, onFailure: 'roll_back' },
   // Stopping or demoting PostgreSQL has its own, shorter limit. This limit is longer, because a supervised PostgreSQL
   // (for example, one that systemd restarts) must also be up again.
@@ -217,7 +221,7 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
       { name: 'confirm_main', limitMs: 5_000, onFailure: 'give_up' },
       { name: 'promote_database', limitMs: PROMOTE_LIMIT_MS, onFailure: 'repeat', onDiskFirst: true },
       { name: 'record_promotion', limitMs: 60_000, onFailure: 'repeat' },
-      { name: 'checkpoint', limitMs: 600_000, onFailure: 'note' },
+      startCheckpoint,
       { name: 'announce', limitMs: 10_000, onFailure: 'note' },
     ],
     rollBack: [],

@@ -80,7 +80,7 @@ const database: DatabaseFacts = {
   guardAlive: true,
   startTried: false,
   canStart: false,
-  synchronous: { nodeIds: [], caughtUpNodeIds: [], stalledSinceMs: null },
+  synchronous: { nodeIds: [], recordedNodeIds: [], stalledSinceMs: null },
 };
 
 export const follower: PeerFacts = {

@@ -75,6 +75,7 @@ export function createReplicationPort(
     timelineHistory: history,
     receivedHistory: history,
     ...createShuttingPort(postgres, ask, clock),
+    ...createCheckpointerPort(world, postgres, process, ask),
     raiseSettings: () => ask(() => void (postgres.connectionLimit = 'raised')),
     checkForShutdown: () => ask(() => checkForShutdown(world, postgres)),
     standbySignal: () => ask(() => postgres.standbySignal),
@@ -94,6 +95,28 @@ export function createReplicationPort(
 
 type Ask = <Answer>(answer: () => Answer) => Promise<Answer>;
 
+function createCheckpointerPort(
+  { config }: World,
+  postgres: Postgres,
+  process: PanelProcess,
+  ask: Ask,
+): Pick<ReplicationPort, 'checkpoint' | 'probeCommitWait'> {
+  const { checkpointer } = postgres;
+  return {
+    async checkpoint() {
+      const { promise, resolve } = Promise.withResolvers<boolean>();
+      const answer = (isWritten: boolean): void => void process.after(0, () => resolve(isWritten));
+      await ask(() => checkpointer.force(config.checkpointMs ?? 0, answer));
+      if (!(await promise)) throw new Fault('DATABASE_DOWN', 'PostgreSQL ended during the checkpoint.');
+    },
+    probeCommitWait: () =>
+      ask(() => {
+        if (postgres.isInRecovery) throw new Fault('READ_ONLY', 'PostgreSQL is in recovery.');
+        return checkpointer.commitsWait;
+      }),
+  };
+}
+
 /** Makes a main read-only, and reads where its WAL ends then. */
 function createShuttingPort(
   postgres: Postgres,
@@ -109,6 +132,7 @@ function createShuttingPort(
   const untilInRecovery = (signal: AbortSignal): Promise<void> => until(() => postgres.state === 'recovery', signal);
   return {
     async demote(signal) {
+      await until(() => !postgres.checkpointer.isBusy, signal);
       await ask(() => postgres.state === 'writable' && postgres.fence());
       await untilInRecovery(signal);
     },
@@ -172,7 +196,6 @@ const harmless = {
   keepTls: nothing,
   membersByTls: () => Promise.resolve([]),
   restoreDelays: nothing,
-  checkpoint: nothing,
   switchWal: nothing,
   refusesLogin: () => Promise.resolve(false),
   countRowsSince: () => Promise.resolve([]),
@@ -252,7 +275,7 @@ function synchronousStateOf(postgres: Postgres, beyond: bigint | null) {
   const nodeIds = syncNodeIds.filter((nodeId) => nodeId !== NOBODY);
   const wanted = Number(beyond ?? BigInt(end.lsn));
   const flushedBy = (nodeId: number): number => standbys.get(nodeId)?.flushLsn ?? 0;
-  const waits = syncNodeIds.length > 0 && syncNodeIds.every((nodeId) => flushedBy(nodeId) < end.lsn);
+  const waits = postgres.checkpointer.commitsWait && syncNodeIds.every((nodeId) => flushedBy(nodeId) < end.lsn);
   return {
     names: syncNodeIds.map((nodeId) => `node_${String(nodeId)}`).join(', '),
     nodeIds,

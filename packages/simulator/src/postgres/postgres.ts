@@ -7,6 +7,7 @@ import type { DatabaseState } from '@proxpanel/contracts/roles';
 import type { Random } from '../schedule/random.ts';
 import type { Machine } from '../world/machine.ts';
 import type { WorldTime } from '../world/world-time.ts';
+import { Checkpointer } from './checkpointer.ts';
 import type { ClusterTables } from './cluster-tables.ts';
 import { WalDisk } from './wal-disk.ts';
 import { recordAt, type Timeline, type WalRecord } from './wal.ts';
@@ -75,6 +76,7 @@ export class Postgres {
   incarnation = 1;
   /** Counts the starts of the postmaster, which survives the crash of a backend. */
   postmaster = 1;
+  readonly checkpointer: Checkpointer;
 
   // On disk.
   /** The last stop was in order, so the last record tells of it. */
@@ -103,6 +105,7 @@ export class Postgres {
 
   constructor(parts: PostgresParts, first: WalRecord, isInRecovery: boolean) {
     this.#parts = parts;
+    this.checkpointer = new Checkpointer(parts.machine, () => this.syncNodeIds.length > 0);
     this.end = first;
     this.isInRecovery = isInRecovery;
   }
@@ -266,6 +269,7 @@ export class Postgres {
     this.receiver = null;
     this.inFlight = null;
     this.standbys.clear();
+    this.checkpointer.kill();
     for (const tell of this.onDisconnect) tell();
   }
 }

@@ -1,6 +1,7 @@
 /** What clients write, what WAL flows between the servers, and which writes are acknowledged. */
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership';
+import { checkClaimOfSync } from '../check-durability.ts';
 import { watchGrounds } from '../check-fence.ts';
 import { watchWalDisk } from '../check-slots.ts';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
@@ -28,6 +29,7 @@ export function startTraffic(world: World): void {
       forgetSilentStandbys(world, server);
       if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, writeBytesOf(world));
       if (isInPlannedRestart(world, server)) world.restartWrites.add(server.postgres.end);
+      checkClaimOfSync(world, server);
       acknowledge(world, server);
     }
     world.time.after(ROUND_MS, next);
@@ -135,7 +137,7 @@ function acknowledge(world: World, server: Server): void {
   const { postgres } = server;
   const { syncNodeIds, standbys, end } = postgres;
   const flushed = syncNodeIds.map((nodeId) => standbys.get(nodeId)?.flushLsn ?? 0);
-  const lsn = syncNodeIds.length === 0 ? end.lsn : Math.max(...flushed);
+  const lsn = postgres.checkpointer.commitsWait ? Math.max(0, ...flushed) : end.lsn;
   // The cluster need not keep the writes of a server that has left it.
   const membership = membershipOf(server);
   if (world.isLossAllowed || membership?.is_active !== true || membership.awaits_copy) return;

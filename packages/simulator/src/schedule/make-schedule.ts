@@ -36,7 +36,13 @@ export function makeSchedule(seed: number, scenario: ScenarioName | null): Sched
   }));
   const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
   const config = { ...schedule.config, exchangesState: random.chance(0.5) };
-  return withIsolation(random, { ...schedule, config, faults, brokenPlaces });
+  return withCheckpoints(random, withIsolation(random, { ...schedule, config, faults, brokenPlaces }));
+}
+
+/** Most checkpoints are short, so that most switchovers pass their first step before the faults end. */
+function withCheckpoints(random: Random, schedule: Schedule): Schedule {
+  const checkpointMs = random.between(0, random.pick([0, 0, 50, 50, 500, 5_000, 60_000]));
+  return { ...schedule, config: { checkpointMs, ...schedule.config } };
 }
 
 /** Most servers without an arbiter make the isolation checks, and some of them lose their network. */

@@ -39,6 +39,8 @@ export interface WorldConfig {
   readonly isolation?: { readonly hasOtherPath: boolean } | undefined;
   /** The panels also run the loops `exchange`, `verdict` and `figures` (start-panel.ts). */
   readonly exchangesState?: boolean;
+  /** How long each CHECKPOINT takes. Missing: no time. */
+  readonly checkpointMs?: number;
   /** What clients write (panel-rows.ts). Missing: business rows. */
   readonly traffic?: Traffic;
   /** For examples that people read: nothing is lost or late by chance. */

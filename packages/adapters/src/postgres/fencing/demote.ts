@@ -3,7 +3,7 @@ import { untilAborted } from '@proxpanel/cluster/ports/shared/until-aborted';
 import { Fault } from '@proxpanel/contracts/fault';
 import { isAlreadyInRecovery, killOneBackend, untilInRecovery, type Psql } from './fence.ts';
 import type { DatabasePool } from '../connections/pool.ts';
-import { checkpoint } from '../promotion/promotion.ts';
+import { checkpoint } from '../server/checkpoint.ts';
 import { reloadConfiguration } from '../connections/reload.ts';
 import { endClients, runWithoutClients } from './shutdown-clients.ts';
 import { writeStandbySignal } from '../server/standby-signal.ts';

@@ -14,7 +14,6 @@ import { writeSynchronousNodes } from '../server/synchronous.ts';
 import { readTimelineHistory } from '../server/timeline-history.ts';
 import { IS_OTHER_BACKEND } from '../fencing/shutdown-clients.ts';
 
-const CHECKPOINT_TIMEOUT_MS = 600_000;
 const TERMINATE_LIMIT_MS = 10_000;
 const POLL_MS = 20;
 const PROMOTED_POLL_MS = 10;
@@ -140,11 +139,6 @@ async function readFork(pool: DatabasePool): Promise<{ timeline: number; forkLsn
     throw new Fault('NOT_SECONDARY', 'This PostgreSQL is not in recovery and was never promoted.');
   }
   return { timeline, forkLsn };
-}
-
-/** Runs a CHECKPOINT. This may take up to 10 minutes on a large, busy server. */
-export async function checkpoint(pool: DatabasePool): Promise<void> {
-  await pool.query('CHECKPOINT', [], { timeoutMs: CHECKPOINT_TIMEOUT_MS });
 }
 
 /** Ends the present WAL segment, for a follower whose WAL ends in a partial record (docs/safety.md#half-a-record). */

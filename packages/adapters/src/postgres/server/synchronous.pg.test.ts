@@ -1,5 +1,6 @@
 import pg from 'pg';
 import { expect, test } from 'vitest';
+import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { migrate } from '../migrations/migrations.ts';
 import { nodeOf, startPair } from '../testing/standby.ts';
@@ -44,6 +45,25 @@ test('safety.md#durability: names are set and cleared, and who has caught up is 
   await commit;
   await client.end();
   expect(await replication.synchronousState()).toMatchObject({ nodeIds: [], waitingBackends: 0 });
+});
+
+test('safety.md#durability: commits begin and cease to wait only when the checkpointer has reloaded', async () => {
+  await using pair = await startPair();
+  const { server, replication } = pair.main;
+  using beforeNames = await pauseBackend(server, 'checkpointer');
+  await replication.setSynchronousNodes([2]);
+  await expect.poll(async () => (await replication.synchronousState(1n)).caughtUpNodeIds).toEqual([2]);
+  expect(await replication.probeCommitWait()).toBe(false);
+  beforeNames.resume();
+  await expect.poll(() => replication.probeCommitWait()).toBe(true);
+
+  using beforeRemoval = await pauseBackend(server, 'checkpointer');
+  await replication.setSynchronousNodes([]);
+  expect(await replication.probeCommitWait()).toBe(true);
+  // The probe's own commit does not wait for ever.
+  await expect.poll(async () => (await replication.synchronousState()).waitingBackends).toBe(0);
+  beforeRemoval.resume();
+  await expect.poll(() => replication.probeCommitWait()).toBe(false);
 });
 
 test('safety.md#standings: rows since an instant are counted for each panel table, also in recovery', async () => {

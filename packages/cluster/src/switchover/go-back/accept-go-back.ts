@@ -14,12 +14,12 @@ import type { PlanRun, RunStep } from '../../operations/run-plan.ts';
 import { pullBeforeTakingOver } from '../../parity/pull-uploads.ts';
 import { sayWhyOutdated, whyListIsOutdated } from '../../replication/lost-rows/outdated-list.ts';
 import { swapLists } from '../../replication/lost-rows/swap-lists.ts';
-import { mainPeer, requireMembership, targetOf } from '../../state/membership.ts';
+import { requireMembership } from '../../state/membership.ts';
 import { bootMs } from '../../state/peer-contact.ts';
 import { isScriptUnderway, leavesDataIncomplete } from '../../state/script-progress.ts';
 import { evaluateCandidate, requireOwnMain, takeOver } from '../accept-prepare.ts';
 import type { SwitchoverContext } from '../context.ts';
-import { prepareForPromotion, undoPreparation } from '../prepare-for-promotion.ts';
+import { prepareForPromotion, runsOnMain, undoPreparation } from '../prepare-for-promotion.ts';
 import { askGrant, candidateRun, type MainsWalEnd } from '../switchover-candidate.ts';
 import { refuse } from './check-go-back.ts';
 
@@ -67,18 +67,8 @@ export async function endStaleReservation(context: SwitchoverContext, signal: Ab
   if (live.reserved === null || bootMs(context) - live.reserved.askedMs < ASK_EVERY_MS) return;
   const { operationId: id } = live.reserved;
   live.reserved = { operationId: id, askedMs: bootMs(context) };
-  const { membership } = context.nodeFile.get();
-  const main = membership === null ? null : mainPeer(membership);
-  try {
-    const options = { timeoutMs: ASK_EVERY_MS, signal, params: { id } };
-    const target = membership === null || main === null ? null : targetOf(membership, main);
-    const reply = target === null ? null : await context.peers.call('operationPart', target, undefined, options);
-    if (reply?.body.operation?.state !== 'running' && context.lock.running() === null)
-      await undoPreparation(context, id);
-  } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-    context.log.info({ reason: error.message }, 'main did not say whether it still goes back');
-  }
+  if ((await runsOnMain(context, id, signal)) === false && context.lock.running() === null)
+    await undoPreparation(context, id);
 }
 
 /** Returns why this server's data may not be the ones that were compared with main. */

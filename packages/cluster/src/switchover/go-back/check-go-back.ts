@@ -11,7 +11,7 @@ import { configuredRole, otherPeers, requireMembership } from '../../state/membe
 import { askToGoBack } from '../ask-candidate.ts';
 import { ownReasons, panelReasons, sayVersions } from '../choose-candidate.ts';
 import type { SwitchoverContext } from '../context.ts';
-import { checkForShutdown } from '../switch-over.ts';
+import { checkForShutdown } from '../check-for-shutdown.ts';
 
 /** A little longer than one probe may take. */
 export const PROBE_LIMIT_MS = 4_000;

@@ -12,7 +12,7 @@ import { requireMembership } from '../../state/membership.ts';
 import { recordEvent } from '../../state/record-event.ts';
 import { candidatePeer } from '../ask-candidate.ts';
 import type { SwitchoverContext } from '../context.ts';
-import { wayToShut } from '../switch-over.ts';
+import { wayToShut } from '../check-for-shutdown.ts';
 import { checkGoBack, refuse } from './check-go-back.ts';
 import { goBackRun } from './go-back-main.ts';
 

@@ -109,7 +109,7 @@ export function stepWords(name: ChangeStepName, { kind, change }: ShownOperation
     case 'record':
       return { title: t`Record the promotion`, doing: t`recording the promotion`, to: t`Record` };
     case 'checkpoint':
-      return { title: t`Write the first checkpoint`, doing: t`writing the first checkpoint`, to: t`Save` };
+      return { title: t`Start the first checkpoint`, doing: t`starting the first checkpoint`, to: t`Save` };
     case 'redis':
       return { title: t`Turn Redis round`, doing: t`turning Redis round`, to: t`Redis` };
     case 'announce':
