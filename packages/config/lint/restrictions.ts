@@ -3,6 +3,11 @@ import type { DummyRuleMap } from 'oxlint';
 
 export const restrictedSyntax = [
   {
+    selector:
+      "CallExpression[callee.property.name=/^(info|warn|error)$/] > ObjectExpression > Property:last-child[value.callee.name='messageOf']",
+    message: 'Log errorFields(error): the message alone hides a defect.',
+  },
+  {
     selector: 'ExportDefaultDeclaration',
     message: 'Export by name: a default export has a different name in every file that imports it.',
   },

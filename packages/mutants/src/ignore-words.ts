@@ -7,7 +7,7 @@ import { declareValuePlugin, PluginKind } from '@stryker-mutator/api/plugin';
 /** The name by which Stryker's settings choose this plugin. */
 export const IGNORE_WORDS = 'words';
 
-const WORDS = /^(context\.log\.\w+|log\.\w+|say|inTurn|messageOf)$/;
+const WORDS = /^(context\.log\.\w+|log\.\w+|logIfDefect|say|inTurn|messageOf)$/;
 
 export const strykerPlugins = [
   declareValuePlugin(PluginKind.Ignore, IGNORE_WORDS, {

@@ -102,9 +102,12 @@ export async function watchArbiter(context: ClusterContext, signal: AbortSignal)
         context.log.error({ err: error }, 'a look at the arbiter failed');
       });
     };
-    await context.arbiter.watchMain(membership.cluster_id, look, inner.signal);
-    unlisten();
-    signal.removeEventListener('abort', stop);
+    try {
+      await context.arbiter.watchMain(membership.cluster_id, look, inner.signal);
+    } finally {
+      unlisten();
+      signal.removeEventListener('abort', stop);
+    }
   }
 }
 

@@ -6,7 +6,8 @@ import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import type { JoinGrant, MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
 import type { JoinBody } from '@proxpanel/contracts/cluster/peer';
 import { settingsForPeers } from '@proxpanel/contracts/cluster/settings';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { majorVersionOf } from '@proxpanel/failover/versions/postgres-versions';
 import { say } from '@proxpanel/contracts/messages/say';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
@@ -75,7 +76,7 @@ export async function acceptJoin(
 async function openRedis(context: MembershipContext): Promise<void> {
   await copyMemberRows(context);
   await context.redis.ensureReplicationUsers().catch((error: unknown) => {
-    context.log.warn({ reason: messageOf(error) }, "the joining server's login of Redis could not be made yet");
+    context.log.warn(errorFields(error), "the joining server's login of Redis could not be made yet");
   });
 }
 

@@ -4,7 +4,8 @@
  */
 import { joinGrantSchema, type JoinGrant } from '@proxpanel/contracts/cluster/member-keys';
 import type { SetupSecondaryBody, SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { makeServerKeys, type ServerKeys } from '../ports/server-keys.ts';
 import type { MembershipContext } from './context.ts';
@@ -41,7 +42,7 @@ export async function joinCluster(context: MembershipContext, body: SetupSeconda
     const reply = await makeSetupScript(context, grant.database_bytes);
     // If Redis does not answer, the panel tries again regularly. The page shows the fault until Redis follows main.
     await followMainRedis(context).catch((error: unknown) => {
-      context.log.warn({ reason: messageOf(error) }, 'Redis does not follow main yet');
+      context.log.warn(errorFields(error), 'Redis does not follow main yet');
     });
     if (context.own.runScripts && body.run_script !== false) startScript(context, reply.script_path);
     return context.arbiter.configured ? reply : { ...reply, missing_arbiter_host: test.preflight.arbiter_host };

@@ -2,7 +2,8 @@
  * A secondary leaves: it tells main, ends replication and forgets the cluster. It loses no data. If a step fails, the admin
  * may repeat the request (docs/joining.md#leaving).
  */
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
@@ -91,7 +92,7 @@ async function tellMain(context: MembershipContext, membership: Membership): Pro
   } catch (error) {
     // Main has removed this server already, so this server need not tell main.
     if (error instanceof Fault && error.code === 'NODE_REMOVED') return true;
-    context.log.warn({ reason: messageOf(error) }, 'main could not be told that this server leaves');
+    context.log.warn(errorFields(error), 'main could not be told that this server leaves');
     return false;
   }
 }

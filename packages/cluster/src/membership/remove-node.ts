@@ -3,6 +3,7 @@
  * server knows it (docs/joining.md#leaving, docs/safety.md#leavers). An admin may repeat a removal.
  */
 import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
+import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf, sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import { requireWritableMain } from './answer-preflight.ts';
@@ -118,7 +119,7 @@ async function takeOut(context: MembershipContext, row: ClusterNodeRow, event: L
   // In older versions all members shared one login. If the removed server was the last one that used this login, main can
   // lock it now.
   await ensureOwnLogins(context).catch((error: unknown) => {
-    context.log.warn({ reason: messageOf(error) }, 'the logins that all shared are locked later');
+    context.log.warn(errorFields(error), 'the logins that all shared are locked later');
   });
   context.memory.heartbeats.delete(row.id);
   context.memory.probes.delete(row.id);
@@ -154,6 +155,7 @@ async function closeAccess(context: MembershipContext, row: ClusterNodeRow): Pro
   const { membership } = context.nodeFile.get();
   if (membership !== null) await context.replication.writeHbaBlock(hbaLinesFor(membership, context.own.databaseName));
   await context.redis.ensureReplicationUsers().catch((error: unknown) => {
+    logIfDefect(context.log, error, 'a login of Redis could not be locked');
     // The panel tries again regularly (`assertCluster`), and the page shows the fault until the login is locked.
     context.memory.standingFaults.set(
       'redis_replication',

@@ -3,7 +3,8 @@ import { randomBytes } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { SetupMainBody, SetupMainReply } from '@proxpanel/contracts/cluster/membership';
 import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
 import { dropSlotsOfFormerMembers, formerMembersAsRemoved } from './end-copies.ts';
@@ -59,7 +60,7 @@ export async function setupMain(
     await copyMemberRows(context);
     // If Redis does not answer, the panel tries again regularly. The page shows the fault until the login works.
     await context.redis.ensureReplicationUsers().catch((error: unknown) => {
-      context.log.warn({ reason: messageOf(error) }, 'the login of Redis replication could not be made yet');
+      context.log.warn(errorFields(error), 'the login of Redis replication could not be made yet');
     });
     context.log.info({ line: HBA_LINE }, 'each secondary needs this line in pg_hba.conf; its join adds it');
     return {

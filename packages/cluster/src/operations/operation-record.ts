@@ -5,6 +5,7 @@
  */
 import type { Operation, Phase, PhaseState, ReplacedMain } from '@proxpanel/contracts/cluster/operations';
 import { inFields, durationInWords, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { operationRunning } from '../state/operation-lock.ts';
 import type { OperationsContext } from './context.ts';
@@ -46,7 +47,7 @@ export function startOperation<Begun = Operation>(
         // If `begin` has failed, the caller gets this error. If `run` has failed, the caller already has its result, and
         // `reject` does nothing. The operation's file then says what happened.
         context.memory.hasStoppedOperation = true;
-        context.log.error({ operation: name.sentence, reason: messageOf(error) }, 'an operation ended with a fault');
+        context.log.error({ operation: name.sentence, ...errorFields(error) }, 'an operation ended with a fault');
         reject(error instanceof Error ? error : new Error(messageOf(error)));
       });
   });

@@ -1,5 +1,6 @@
 /** Starts a member's PostgreSQL that has ended (docs/safety.md#database-down). */
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { PeersContext } from './context.ts';
@@ -52,7 +53,7 @@ export async function startAfterCrash(context: PeersContext): Promise<void> {
   try {
     await startDatabase(context);
   } catch (error) {
-    context.log.warn({ reason: messageOf(error) }, 'PostgreSQL could not be started');
+    context.log.warn(errorFields(error), 'PostgreSQL could not be started');
   }
   await context.database.look();
 }

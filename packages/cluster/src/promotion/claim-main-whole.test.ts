@@ -1,7 +1,7 @@
 /** Tests what happens after an admin has said "I am the only main" (docs/safety.md#only-main). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
 import { probePeers } from '../peers/probe-peers.ts';
 import { peerOf } from '../testing/node-file.ts';
@@ -238,4 +238,15 @@ test('safety.md#lease: a claim that cannot begin does not wait for an arbiter th
   main.context.memory.lease = { leaseId: '7', term: 1, ttlMs: 10_000, renewedMs: 0, lost: false };
   await expect(main.claim()).rejects.toMatchObject({ code: 'HOST_FAULT' });
   expect(main.calls).not.toContain('arbiter.releaseLease');
+});
+
+test('logs a defect in the release of the lease, and throws why the claim failed', async () => {
+  const err = new ReferenceError('planted is not defined');
+  const save = () => Promise.reject(new Fault('HOST_FAULT', 'No space.'));
+  const arbiter = { releaseLease: () => Promise.reject(err) };
+  await using main = await aWaitingMain({}, { other: { operationFiles: { save }, arbiter } });
+  main.outside.arbiter = arbiterWith({}, { main: null });
+  const warn = vi.spyOn(main.context.log, 'warn');
+  await expect(main.claim()).rejects.toThrow('No space.');
+  expect(warn).toHaveBeenCalledWith(expect.objectContaining({ err }), expect.any(String));
 });

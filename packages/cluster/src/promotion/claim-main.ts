@@ -5,6 +5,7 @@
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import type { Reason } from '@proxpanel/contracts/primitives';
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, bytesInWords } from '@proxpanel/contracts/messages/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
@@ -141,7 +142,10 @@ export async function claimMain(
     )
       return running;
     // The operation did not begin, so this server must not keep the lease.
-    if (tookLease) await releaseLease(context).catch(() => undefined);
+    if (tookLease)
+      await releaseLease(context).catch((cause: unknown) =>
+        logIfDefect(context.log, cause, 'the lease could not be given back'),
+      );
     throw error;
   }
 }

@@ -2,6 +2,7 @@
  * An admin makes this main read-only, and no other server is promoted. No committed write is lost (docs/safety.md#demote).
  * The server stays read-only after every restart, until an admin promotes this server or another one.
  */
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
@@ -66,6 +67,7 @@ async function shut(context: PromotionContext, reason: Phrase): Promise<void> {
   try {
     await context.replication.demote(context.clock.timeout(LIMIT_MS));
   } catch (error) {
+    logIfDefect(context.log, error, 'a demotion failed');
     // The database may be in recovery although the call failed, so look at its state.
     if ((await context.database.look()).state === 'recovery') return;
     if (wasOpen) context.roles.openGate('fence');

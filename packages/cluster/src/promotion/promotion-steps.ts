@@ -1,4 +1,5 @@
 /** The steps that all promotions share (docs/safety.md#promotion). The plan of each operation says which of them run. */
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
@@ -99,6 +100,7 @@ const promoteRedis: RunStep<PromotionContext> = async (context) => {
     await context.redis.ensureReplicationUsers();
     return { detail: say('Redis follows nobody and accepts writes.') };
   } catch (error) {
+    logIfDefect(context.log, error, 'Redis could not be promoted');
     // Continue without Redis, so that the database takes writes at once. The panel's regular loop tries Redis again each
     // time it runs.
     context.memory.standingFaults.set(
@@ -140,6 +142,7 @@ const announce: RunStep<PromotionContext> = async (context) => {
         await context.peers.call('announce', targetOf(membership, peer), body, { timeoutMs: ANNOUNCE_TIMEOUT_MS });
         return say('"{name}" knows.', { name: peer.display_name });
       } catch (error) {
+        logIfDefect(context.log, error, 'an announcement failed');
         // Do not try again: every probe carries the term, so a server that comes back learns the new main from its first
         // probe.
         return say('"{name}" was not reached ({fault})', { name: peer.display_name, fault: messageOf(error) });

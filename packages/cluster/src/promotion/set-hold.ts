@@ -5,7 +5,8 @@
  * Also records that an admin has seen an automatic failover.
  */
 import type { Hold } from '@proxpanel/contracts/cluster/role-change';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { PromotionContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf, withMembership } from '../state/membership.ts';
@@ -91,7 +92,7 @@ async function spreadHold(context: PromotionContext, said: Omit<Hold, 'set_at'>)
       try {
         await context.peers.call('noteHold', targetOf(membership, peer), { hold }, { timeoutMs: PUSH_TIMEOUT_MS });
       } catch (error) {
-        context.log.warn({ node_id: peer.node_id, reason: messageOf(error) }, 'was not told of the pause at once');
+        context.log.warn({ node_id: peer.node_id, ...errorFields(error) }, 'was not told of the pause at once');
       }
     }),
   );

@@ -5,7 +5,8 @@
  * limit is over.
  */
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
@@ -149,7 +150,7 @@ async function evaluateLongStop(context: PromotionContext, operationId: string, 
   const record = await context.postgresControl
     .shutdownRecord(context.clock.timeout(READ_LIMIT_MS))
     .catch((error: unknown) => {
-      context.log.warn({ reason: messageOf(error) }, 'the control file of a PostgreSQL that stops could not be read');
+      context.log.warn(errorFields(error), 'the control file of a PostgreSQL that stops could not be read');
       return null;
     });
   if (record !== null && shut?.operationId === operationId && isOfThisStop(record, shut)) {

@@ -1,4 +1,5 @@
 /** Checks this server, and collects the results of the other members. Main checks itself too, so a switchover leaves no gap. */
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import {
   debounceChecks,
@@ -80,10 +81,13 @@ async function measure(
 ): Promise<ReadinessProbes> {
   const limit = context.clock.timeout(PROBE_LIMIT_MS);
   const settle = <Result>(probe: Promise<Result>): Promise<Result | ProbeFailure> =>
-    untilAborted(limit, probe).catch((error: unknown) => ({
-      error: limit.aborted ? say('The check did not end in time.') : sentenceOf(error),
-      isTimeout: false,
-    }));
+    untilAborted(limit, probe).catch((error: unknown) => {
+      logIfDefect(context.log, error, 'a readiness check failed');
+      return {
+        error: limit.aborted ? say('The check did not end in time.') : sentenceOf(error),
+        isTimeout: false,
+      };
+    });
   const slotNames = otherPeers(membership).map((peer) => slotNameOf(peer.node_id));
   const [postgres, redis, stateDirectory, arbiter] = await Promise.all([
     canCheckPostgres(context) ? settle(port.postgres(slotNames)) : null,

@@ -3,6 +3,7 @@
  * (docs/settings.md#environment).
  */
 import { basename } from 'node:path';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { OwnServer } from '../ports/own-server.ts';
 import type { ScriptsContext } from './context.ts';
@@ -45,7 +46,7 @@ export function startScript(context: ScriptsContext, path: string): void {
     })
     .catch((error: unknown) => {
       context.memory.standingFaults.set('setup_script', `${name} could not be run: ${messageOf(error)}`);
-      context.log.error({ reason: messageOf(error) }, `${name} could not be run`);
+      context.log.error(errorFields(error), `${name} could not be run`);
     })
     .finally(() => {
       context.memory.isScriptRunning = false;

@@ -2,7 +2,8 @@
 import type { PrepareBody } from '@proxpanel/contracts/cluster/role-change';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Membership } from '../ports/node-file.ts';
@@ -94,7 +95,7 @@ export async function askToDiscard(
     if (body.discarded) return { kind: 'discarded', term: body.term, reason: body.reason ?? null };
     return { kind: body.promoted ? 'promoted' : 'unsettled' };
   } catch (error) {
-    context.log.warn({ operation_id: operationId, reason: messageOf(error) }, 'the candidate did not say what it did');
+    context.log.warn({ operation_id: operationId, ...errorFields(error) }, 'the candidate did not say what it did');
     return { kind: 'silent' };
   }
 }

@@ -5,7 +5,8 @@
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { absenceWaitMs } from '@proxpanel/failover/decision/lease';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { askToDiscard, candidatePeer, candidateGaveUpSentence } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
 import { gateCodesOfTick } from '../state/gate.ts';
@@ -169,7 +170,7 @@ async function regainLease(
     return true;
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.info({ reason: messageOf(error) }, 'the lease is not back yet');
+    context.log.info(errorFields(error), 'the lease is not back yet');
     return false;
   }
 }
@@ -243,7 +244,7 @@ async function startAgain(context: SwitchoverContext, signal: AbortSignal): Prom
     await control.endStop(signal);
     await control.start(signal);
   } catch (error) {
-    context.log.warn({ reason: messageOf(error) }, 'PostgreSQL was not started again yet');
+    context.log.warn(errorFields(error), 'PostgreSQL was not started again yet');
   }
 }
 
@@ -264,7 +265,7 @@ async function follows(context: SwitchoverContext, signal: AbortSignal): Promise
     return false;
   } catch (error) {
     if (!(error instanceof Fault) || error.code === 'BLOCKED') throw error;
-    context.log.info({ reason: messageOf(error) }, 'following the new main is tried again');
+    context.log.info(errorFields(error), 'following the new main is tried again');
     return false;
   }
 }

@@ -2,7 +2,8 @@
  * Prepares a candidate while main still takes writes, so that the pause for writes is short. Also undoes this preparation,
  * when the candidate gives up.
  */
-import { messageOf, Fault } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
@@ -51,7 +52,7 @@ export async function undoPreparation(context: SwitchoverContext, operationId: s
   } catch (error) {
     // Continue: the end of the next promotion restores these settings, too. Until then PostgreSQL ends each query that
     // delays the replay.
-    context.log.warn({ reason: messageOf(error) }, 'the preparation of a promotion could not be undone');
+    context.log.warn(errorFields(error), 'the preparation of a promotion could not be undone');
   }
 }
 
@@ -87,7 +88,7 @@ export async function giveUpCandidacy(
   await undoPreparation(context, operation.id);
   await releaseLease(context).catch((error: unknown) => {
     // Continue: main can take the lease over from this server, or the lease runs out.
-    context.log.warn({ reason: messageOf(error) }, 'the lease could not be given back');
+    context.log.warn(errorFields(error), 'the lease could not be given back');
   });
   await recordEvent(context, {
     type: 'switchover_failed',
@@ -116,6 +117,6 @@ async function tellMain(context: SwitchoverContext, operationId: string, reason:
       return context.peers.call('discard', target, { operation_id: operationId }, options);
     });
   } catch (error) {
-    context.log.info({ reason: messageOf(error) }, 'main was not told that its candidate gave up');
+    context.log.info(errorFields(error), 'main was not told that its candidate gave up');
   }
 }

@@ -7,6 +7,7 @@ import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { ReplayFacts } from '@proxpanel/failover/decision/observation';
 import { GRANT_VALID_MS, PLANS } from '@proxpanel/failover/operations/plans';
 import { whyReplayStopped } from '@proxpanel/failover/replication/replay';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
@@ -206,7 +207,7 @@ async function askUntilAnswered(
       throw new Fault('GRANT_REFUSED', inTurn(say('Main refuses:'), reply.reason ?? say('It does not say why.')));
     } catch (error) {
       if (!isReplyLost(error) || signal.aborted) throw error;
-      context.log.warn({ operation_id: operation.id, reason: messageOf(error) }, 'the grant is asked for again');
+      context.log.warn({ operation_id: operation.id, ...errorFields(error) }, 'the grant is asked for again');
       await context.clock.sleep(REPLAY_POLL_MS, signal);
     }
   }

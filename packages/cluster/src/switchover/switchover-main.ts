@@ -5,6 +5,7 @@
  */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { PLANS } from '@proxpanel/failover/operations/plans';
+import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, isReplyLost, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { askToPrepare, candidatePeer } from './ask-candidate.ts';
@@ -165,6 +166,7 @@ export const handOverStep: RunStep<SwitchoverContext> = async (context, operatio
       if (reasons.length > 0) throw new Fault('BLOCKED', reasons.join(' '));
       return { detail: say('The candidate has begun.') };
     } catch (error) {
+      logIfDefect(context.log, error, 'a call to the candidate failed');
       // After a lost reply ask again: the candidate may have begun. A refusal or the time limit ends the step.
       const isLost = isReplyLost(error) && !signal.aborted;
       if (isLost) await context.clock.sleep(PAUSE_MS, signal);

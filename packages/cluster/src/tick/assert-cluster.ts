@@ -3,6 +3,7 @@
  * docs/safety.md#access). A loop of the panel calls this regularly. Examples: pg_hba lines and passwords, the password file
  * that primary_conninfo names, Redis replication, and the read-only state of a fenced server.
  */
+import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import {
@@ -221,8 +222,7 @@ async function attempt(
     await attempted();
     context.memory.standingFaults.delete(notice);
   } catch (error) {
-    if (!(error instanceof Fault))
-      context.log.error({ assertion: notice, reason: messageOf(error) }, otherwise.sentence);
+    if (!(error instanceof Fault)) context.log.error({ assertion: notice, ...errorFields(error) }, otherwise.sentence);
     if (isOutage(context, error)) context.memory.standingFaults.delete(notice);
     else context.memory.standingFaults.set(notice, inTurn(otherwise, messageOf(error)));
   }

@@ -3,7 +3,8 @@
  * If an action fails, the loop soon decides again.
  */
 import type { Action, ActionKind, Decision, FenceCause } from '@proxpanel/failover/decision/decision';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
@@ -33,7 +34,7 @@ export function performDecision(context: TickContext, decision: Decision): void 
     const work = perform(context, action, decision)
       .catch((error: unknown) => {
         const level = error instanceof Fault ? 'warn' : 'error';
-        context.log[level]({ action: action.kind, rules: decision.rules, reason: messageOf(error) }, 'put off');
+        context.log[level]({ action: action.kind, rules: decision.rules, ...errorFields(error) }, 'put off');
       })
       .finally(() => runningActions.delete(action.kind));
     runningActions.set(action.kind, work);

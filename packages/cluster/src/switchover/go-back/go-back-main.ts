@@ -4,7 +4,8 @@
  */
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { PLANS } from '@proxpanel/failover/operations/plans';
@@ -140,7 +141,7 @@ async function isCompared(context: SwitchoverContext, signal: AbortSignal): Prom
     await askMain(context, requireMembership(context.nodeFile.get()), signal);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.info({ reason: messageOf(error) }, 'the comparison with the new main is tried again');
+    context.log.info(errorFields(error), 'the comparison with the new main is tried again');
   }
   return false;
 }
