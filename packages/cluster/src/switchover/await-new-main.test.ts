@@ -187,3 +187,19 @@ test('a main that was replaced opens what it had shut itself: it takes no writes
   expect(context.roles.view().gateShutBy).toBeNull();
   expect(main.calls).toEqual(['node.json', 'node.json']);
 });
+
+test.each([
+  ['its own lease', leaseOf(1, 1), 1],
+  ['no lease', null, 2],
+])('main takes no lease if it hears of the new main while the arbiter reports %s', async (_, holder, term) => {
+  const { main, wait } = await aMainThatWaits(null, holder, term);
+  await using _main = main;
+  const { context, outside, calls } = main;
+  const read = async () => {
+    await changeMembership(context, (now) => ({ ...now, term: 2, main_node_id: 2 }));
+    return outside.arbiter;
+  };
+  Object.assign(context.arbiter, { read });
+  expect(await wait()).toMatchObject({ goesBack: false, membership: { term: 2, main_node_id: 2 } });
+  expect(calls).not.toContain('arbiter.takeLease');
+});

@@ -48,7 +48,7 @@ export const foundRow: FoundRow = {
   place: null,
   may_be_new: false,
 };
-const nothingMissing: MissingRows = {
+export const nothingMissing: MissingRows = {
   vanished: 0,
   removedTables: 0,
   structure: 0,
