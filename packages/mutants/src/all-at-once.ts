@@ -13,19 +13,17 @@ import {
   type TestRunner,
 } from '@stryker-mutator/api/test-runner';
 import { strykerPlugins as vitestPlugins } from '@stryker-mutator/vitest-runner';
+import { inRounds } from './rounds.ts';
 import type { Reach } from './run-with-mutants.ts';
 import { CONFIG_FILE, tryAll } from './try-all.ts';
 
 /** The name by which Stryker's settings choose this plugin. */
 export const ALL_AT_ONCE = 'all-at-once';
 
-/** Tests that take longer come last, because they need not try what a quick test has noticed. */
-const SLOW_MS = 100;
-
 class AllAtOnce implements TestRunner {
   readonly #vitest: TestRunner;
   #reach: Reach = {};
-  #slowTests: ReadonlySet<string> = new Set();
+  #rounds: readonly (readonly string[])[] = [];
   #noticed: ReturnType<typeof tryAll> | undefined;
 
   constructor(vitest: TestRunner) {
@@ -48,13 +46,13 @@ class AllAtOnce implements TestRunner {
     const result = await this.#vitest.dryRun(options);
     if (result.status === DryRunStatus.Complete) {
       this.#reach = result.mutantCoverage?.perTest ?? {};
-      this.#slowTests = new Set(result.tests.filter(({ timeSpentMs }) => timeSpentMs > SLOW_MS).map(({ id }) => id));
+      this.#rounds = inRounds(this.#reach, options.files ?? []);
     }
     return result;
   }
 
   async mutantRun({ activeMutant, testFilter = [] }: MutantRunOptions): Promise<MutantRunResult> {
-    this.#noticed ??= tryAll(process.cwd(), this.#reach, { config: CONFIG_FILE, slowTests: this.#slowTests });
+    this.#noticed ??= tryAll(process.cwd(), this.#reach, { config: CONFIG_FILE, rounds: this.#rounds });
     const nrOfTests = testFilter.length;
     const by = (await this.#noticed).get(activeMutant.id);
     if (by === null) return { status: MutantRunStatus.Timeout };

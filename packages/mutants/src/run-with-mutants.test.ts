@@ -36,7 +36,8 @@ test('a mutant is noticed by a test that fails, does not end, or hangs the worke
     'code.test.ts#doubles': { same: 2 },
     'code.test.ts#works only once': { unnoticed: 1 },
   };
-  expect(await tryAll(directory, reach, { config: false, slowTests: new Set(['code.test.ts#adds nothing']) })).toEqual(
+  const rounds = [Object.keys(reach).slice(1), ['code.test.ts#adds nothing']];
+  expect(await tryAll(directory, reach, { config: false, rounds })).toEqual(
     new Map([
       ['minus', 'code.test.ts#adds'],
       ['loop', null],
@@ -44,4 +45,4 @@ test('a mutant is noticed by a test that fails, does not end, or hangs the worke
       ['same', 'code.test.ts#doubles'],
     ]),
   );
-});
+}, 300_000);

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { inject, type RunnerTestCase, TestRunner, type TestTryOptions } from 'vitest';
 import { afterTicks } from './after-ticks.ts';
-import { noticedMutants, readJournal, record } from './journal.ts';
+import { type Finding, noticedMutants, readJournal, record } from './journal.ts';
 import { startWatchdog } from './watchdog.ts';
 
 declare module 'vitest' {
@@ -41,6 +41,8 @@ Object.assign(globalThis, { __stryker__: mutantSwitch });
 // eslint-disable-next-line proxpanel/no-restricted-syntax -- Vitest takes the default export of this file.
 export default class RunWithMutants extends TestRunner {
   readonly #journalFile = inject('journalFile');
+  /** A copy of the journal, which is too long to read for each test. */
+  readonly #findings = [...readJournal(this.#journalFile)];
   readonly #reach = JSON.parse(readFileSync(inject('reachFile'), 'utf8')) as Reach;
   readonly #watchdog = startWatchdog();
   /** How many tests with this id have begun. The rows of a table may have one name, and so one id. */
@@ -52,7 +54,7 @@ export default class RunWithMutants extends TestRunner {
   override async onBeforeRunTask(test: RunnerTestCase): Promise<void> {
     await super.onBeforeRunTask(test);
     const id = this.#idOf(test);
-    const findings = readJournal(this.#journalFile);
+    const findings = id in this.#reach ? this.#findings : [];
     this.#begun.set(id, (this.#begun.get(id) ?? 0) + 1);
     const isDone = findings.some((finding) => 'done' in finding && finding.done === this.#rowOf(id));
     const noticed = noticedMutants(findings);
@@ -90,6 +92,10 @@ export default class RunWithMutants extends TestRunner {
     });
     try {
       await Promise.race([run(), tooLong]);
+    } catch (error) {
+      // Without the compared values, because Vitest's diff of them takes longer than most tests.
+      // eslint-disable-next-line preserve-caught-error -- Vitest would make a diff of the cause too.
+      throw new Error(String(error));
     } finally {
       cancel();
     }
@@ -103,17 +109,21 @@ export default class RunWithMutants extends TestRunner {
     await super.onAfterRetryTask(test, options);
     const mutant = mutantSwitch.activeMutant;
     mutantSwitch.activeMutant = undefined;
-    this.#watchdog.tell(null);
     const id = this.#idOf(test);
     const hasFailed = test.result?.state === 'fail';
     if (options.repeats === 0) this.#usualMs = performance.now() - this.#startedMs;
-    if (mutant !== undefined && hasFailed) record(this.#journalFile, { killed: mutant, by: id });
+    if (mutant !== undefined && hasFailed) this.#record({ killed: mutant, by: id });
     if (mutant === undefined && hasFailed) {
-      record(this.#journalFile, { doubtful: id, why: test.result?.errors?.[0]?.message ?? '' });
+      this.#record({ doubtful: id, why: test.result?.errors?.[0]?.message ?? '' });
     }
-    if (mutant === undefined && options.repeats > 0) record(this.#journalFile, { done: this.#rowOf(id) });
+    if (mutant === undefined && options.repeats > 0) this.#record({ done: this.#rowOf(id) });
     // Otherwise the errors of all mutants are kept and sent to the main process.
     if (test.result) Object.assign(test.result, { state: 'pass', errors: undefined, attempts: [] });
+  }
+
+  #record(finding: Finding): void {
+    record(this.#journalFile, finding);
+    this.#findings.push(finding);
   }
 
   /** Tells the test that runs now from others with the same id. */

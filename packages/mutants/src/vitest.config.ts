@@ -11,7 +11,9 @@ export default defineConfig({
   resolve: { alias: [{ find: /^@proxpanel\/([^/]+)\/(.+)$/, replacement: `${packages}/$1/src/$2.ts` }] },
   test: {
     ...unitTests.test,
-    setupFiles: [join(import.meta.dirname, 'forget-coverage.ts')],
+    // A time-out would count as a kill, and the mutated code is many times slower. The runner has its own limit.
+    testTimeout: 1_800_000,
+    setupFiles: [join(import.meta.dirname, 'forget-coverage.ts'), 'packages/failover/src/testing/fixed-seed.ts'],
     include: [
       'packages/{cluster,failover}/src/**/*.test.ts',
       'packages/adapters/src/{etcd,peer,postgres}/**/*.test.ts',
