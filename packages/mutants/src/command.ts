@@ -10,14 +10,16 @@ import { parseArgs } from 'node:util';
 import type { LogLevel } from '@stryker-mutator/api/core';
 import { Stryker } from '@stryker-mutator/core';
 import { ALL_AT_ONCE } from './all-at-once.ts';
+import { ceilingOf, countByFile, describeChanges, readCeilings, withMeasured, writeCeilings } from './ceilings.ts';
 import { IGNORE_WORDS } from './ignore-words.ts';
-import { describeScore, describeSurvivors, evaluateMutants } from './evaluate-mutants.ts';
-import { MODULES } from './modules.ts';
+import { describeScore, describeSurvivors, evaluateMutants, findFailures } from './evaluate-mutants.ts';
+import { MODULES, patternsOf } from './modules.ts';
 import { CONFIG_FILE } from './try-all.ts';
 
-const USAGE = `pnpm mutants [MODULE | FILE | FILE:FIRST-LAST]… [--changed] [--all] [--check]
+const USAGE = `pnpm mutants [MODULE | FILE | FILE:FIRST-LAST]… [--changed] [--all] [--check | --record]
 --changed: the files that differ from the last commit. FIRST-LAST: only these lines.
---all: every module. --check: exit with 1 if a mutant survives or a mark is stale.`;
+--all: every module. --check: exit with 1 if more mutants survive than the ceiling allows, or a mark is stale.
+--record: save the survivors of the measured files as their ceilings.`;
 
 const ROOT = join(import.meta.dirname, '../../..');
 /** The compiler refuses nearly all of these: an empty text in place of a name, or an object without its fields. */
@@ -30,6 +32,7 @@ async function main(): Promise<number> {
       changed: { type: 'boolean', default: false },
       all: { type: 'boolean', default: false },
       check: { type: 'boolean', default: false },
+      record: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
@@ -40,23 +43,27 @@ async function main(): Promise<number> {
     process.stdout.write(`${USAGE}\nmodules: ${[...MODULES.keys()].join(', ')}\n`);
     return values.help ? 0 : 2;
   }
-  const groups = modules.map((module) => ({
-    name: module,
-    mutate: (MODULES.get(module) ?? []).map((path) => `${path}**/*.ts`),
-  }));
-  if (files.length > 0) groups.push({ name: 'these files', mutate: files });
+  const groups = modules.map((module) => ({ name: module, mutate: patternsOf(module) }));
+  for (const [isPure, mutate] of Map.groupBy(files, isOfFailover)) {
+    groups.push({ name: isPure ? 'these files of failover' : 'these files', mutate });
+  }
   const scores: string[] = [];
-  let findings = 0;
+  const failures: string[] = [];
   const directory = makeDirectory();
   for (const { name, mutate } of groups) {
     const startedMs = performance.now();
     const evaluated = evaluateMutants(await runStryker(mutate, directory), mutate);
-    findings += evaluated.survivors.length + evaluated.staleMarks.length;
-    process.stdout.write(describeSurvivors(evaluated));
+    const recorded = readCeilings();
+    const measured = withMeasured(recorded, countByFile(evaluated.survivors), mutate);
+    if (values.record) writeCeilings(measured);
+    failures.push(...findFailures(name, evaluated, ceilingOf(recorded, mutate)));
+    process.stdout.write(describeSurvivors(evaluated) + describeChanges(recorded, measured));
     scores.push(describeScore(name, evaluated, (performance.now() - startedMs) / 60_000));
   }
   process.stdout.write(scores.length === 0 ? 'Nothing has changed in the modules.\n' : `\n${scores.join('\n')}\n`);
-  return values.check && findings > 0 ? 1 : 0;
+  if (!values.check || failures.length === 0) return 0;
+  process.stderr.write(`\n${failures.join('\n')}\n`);
+  return 1;
 }
 
 /** Returns the files in the modules that differ from the last commit. */
@@ -81,7 +88,16 @@ function makeDirectory(): string {
   return directory;
 }
 
+/**
+ * Only its own tests judge `failover`. Most tests of the other packages run its rules too, and trying each survivor with each of
+ * them takes over an hour.
+ */
+function isOfFailover(path: string): boolean {
+  return path.includes('packages/failover/');
+}
+
 function runStryker(mutate: readonly string[], directory: string) {
+  const otherTests = mutate.every(isOfFailover) ? ['packages/{cluster,adapters}/**/*.test.ts'] : [];
   return new Stryker({
     mutate: [...mutate, '!**/*.test.ts', '!**/testing/**'],
     concurrency: 1,
@@ -96,7 +112,7 @@ function runStryker(mutate: readonly string[], directory: string) {
     ignorers: [IGNORE_WORDS],
     mutator: { excludedMutations: REFUSED_BY_TYPES },
     // Without the root's tsconfig.json, because it names directories that are not copied.
-    ignorePatterns: ['apps/web', 'e2e', '**/dist', '.tools', '/tsconfig.json'],
+    ignorePatterns: ['apps/web', 'e2e', '**/dist', '.tools', '/tsconfig.json', ...otherTests],
     tempDirName: directory,
     reporters: ['progress'],
     logLevel: 'warn' as LogLevel,

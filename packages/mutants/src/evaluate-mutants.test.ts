@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { describeScore, describeSurvivors, evaluateMutants } from './evaluate-mutants.ts';
+import { describeScore, describeSurvivors, evaluateMutants, findFailures } from './evaluate-mutants.ts';
 
 const MARK = '// Equivalent mutant (ConditionalExpression 2): It is an example.';
 
@@ -62,4 +62,16 @@ test('of code that no test runs, only the lines are named', () => {
   const [place, original, ...others] = describeSurvivors({ survivors, staleMarks: [] }).trim().split('\n');
   expect([place, ...others]).toEqual(['a.ts:7 (BlockStatement 1)', '  + {}', 'a.ts: no test runs line 8, 9']);
   expect(original?.length).toBeLessThan(200);
+});
+
+test('the check passes up to the ceiling, and fails above it', () => {
+  const evaluated = evaluateMutants(mutantsOf('red || green', { red: 'Survived', green: 'Survived' }));
+  expect(findFailures('peers', evaluated, 3)).toEqual([]);
+  expect(findFailures('peers', evaluated, 2)).toEqual([]);
+  expect(findFailures('peers', evaluated, 1)).toEqual(['peers: 2 survived, but the ceiling is 1']);
+});
+
+test('a stale mark fails the check below the ceiling', () => {
+  const evaluated = evaluateMutants(mutantsOf(`${MARK}\nred || green`, { red: 'Killed', green: 'Killed' }));
+  expect(findFailures('peers', evaluated, 9)).toEqual([expect.stringMatching(/stale mark in .*code.ts:1$/)]);
 });

@@ -107,3 +107,11 @@ export function describeScore(name: string, { killed, equivalent, survivors }: E
   const counts = `${String(killed)} killed, ${String(survivors.length)} survived, ${String(equivalent)} equivalent`;
   return `${name}: ${percent.toFixed(1)} % (${counts}), ${minutes.toFixed(1)} min`;
 }
+
+/** Returns why `--check` fails. Empty: it passes. */
+export function findFailures(name: string, { survivors, staleMarks }: Evaluated, ceiling: number): string[] {
+  return [
+    ...(survivors.length > ceiling ? [`${name}: ${survivors.length} survived, but the ceiling is ${ceiling}`] : []),
+    ...staleMarks.map(({ file, lineNumber }) => `${name}: stale mark in ${file}:${lineNumber}`),
+  ];
+}

@@ -8,3 +8,7 @@ export const MODULES: ReadonlyMap<string, readonly string[]> = new Map<string, r
   ['arbiter', ['packages/adapters/src/etcd/']],
   ['failover', ['packages/failover/src/']],
 ]);
+
+export function patternsOf(module: string): string[] {
+  return (MODULES.get(module) ?? []).map((directory) => `${directory}**/*.ts`);
+}
