@@ -12,9 +12,9 @@ source "${BASH_SOURCE[0]%/*}/former-settings.sh"
 require_account() { [[ $EUID -eq 0 ]] || fail 'Run this as root.'; }
 
 # With setsid, a program has no terminal. Otherwise another process of its user could type commands into root's terminal.
-as_panel() { (cd / && setsid --wait setpriv --reuid=proxpanel --regid=proxpanel --clear-groups -- "$@"); }
-as_postgres() { (cd / && setsid --wait setpriv --reuid=postgres --regid=postgres --init-groups -- "$@"); }
-as_redis() { (cd / && setsid --wait setpriv --reuid=redis --regid=redis --init-groups -- "$@"); }
+as_panel() { (cd / && HOME=~proxpanel setsid --wait setpriv --reuid=proxpanel --regid=proxpanel --clear-groups -- "$@"); }
+as_postgres() { (cd / && HOME=~postgres setsid --wait setpriv --reuid=postgres --regid=postgres --init-groups -- "$@"); }
+as_redis() { (cd / && HOME=~redis setsid --wait setpriv --reuid=redis --regid=redis --init-groups -- "$@"); }
 
 # Runs SQL from standard input as PostgreSQL's superuser. Passwords are never arguments, and never in PostgreSQL's log.
 sql() { # database

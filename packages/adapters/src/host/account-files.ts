@@ -22,10 +22,18 @@ const DIRECTORY_MODE = 0o750;
  * @throws Fault HOST_FAULT.
  */
 export async function findAccount(name: string): Promise<Account | null> {
-  const entries = await attempt('/etc/passwd', 'read', () => readFile('/etc/passwd', 'utf8'));
-  const fields = entries.split('\n').map((line) => line.split(':'));
-  const [, , uid, gid] = fields.find(([user]) => user === name) ?? [];
+  const [, , uid, gid] = (await readAccounts()).find(([user]) => user === name) ?? [];
   return uid === undefined || gid === undefined ? null : { uid: Number(uid), gid: Number(gid) };
+}
+
+/** Returns the home directory of a local account, or else `/`. Faults: HOST_FAULT. */
+export async function homeOf({ uid }: Account): Promise<string> {
+  return (await readAccounts()).find((fields) => fields[2] === String(uid))?.[5] ?? '/';
+}
+
+async function readAccounts(): Promise<string[][]> {
+  const entries = await attempt('/etc/passwd', 'read', () => readFile('/etc/passwd', 'utf8'));
+  return entries.split('\n').map((line) => line.split(':'));
 }
 
 /**

@@ -1,11 +1,11 @@
-import { chown, writeFile } from 'node:fs/promises';
+import { chown, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { postgresAccount } from '@proxpanel/testbed/placement';
 import type { PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { authoritiesOf, makeServerCertificate } from '../ports/shared/certificates/cluster-certificates.ts';
 import { TLS_AUTHORITIES_FILE, TLS_OWN_FILE } from '../ports/shared/tls-files.ts';
-import { subscribersOf } from './testing/join-fixture.ts';
+import { subscribersOf, type JoinFixture } from './testing/join-fixture.ts';
 import { test } from './testing/rejoin-fixture.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -30,13 +30,23 @@ async function offerTls(server: PostgresServer, nodeId: number, madeMs: number):
   await server.query('SELECT pg_reload_conf()');
 }
 
+/** Like root's: PostgreSQL's user cannot enter it. Its .curlrc would make every call to the panel fail. */
+async function privateHome({ workspace }: JoinFixture): Promise<{ HOME: string }> {
+  const home = join(workspace.directory, 'private');
+  await mkdir(home, { mode: 0o700 });
+  await writeFile(join(home, '.curlrc'), 'proto = "=https"\n');
+  return { HOME: home };
+}
+
 test('safety.md#access: an old main whose certificate ended while it was off is rewound, and follows main by TLS', async ({
   parted,
 }) => {
   const { fixture, own } = parted;
   await offerTls(fixture.main, 1, Date.now());
   await offerTls(own, 2, Date.now() - 100 * 24 * 3_600_000);
-  const result = await fixture.run(await parted.write({ authorities: await authoritiesOf([secret]) }));
+  const result = await fixture.run(await parted.write({ authorities: await authoritiesOf([secret]) }), {
+    environment: await privateHome(fixture),
+  });
   expect(result.output).toContain('rewinding from last common checkpoint');
   expect(result.exitCode, result.output).toBe(0);
   expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);

@@ -67,7 +67,7 @@ test('a signal before docker has created the container of the clone: docker ends
 test('the disk is flushed while the clone runs, and no longer; the exit code is that of the clone', () => {
   const result = runStep(`
     source "$0/control-local.sh"
-    OWNER_UID=$EUID OWNER_GID=$(id -g) DATA_DIR=$WORK
+    OWNER_UID=$EUID OWNER_GID=$(id -g) OWNER_HOME=/ DATA_DIR=$WORK
     run_as_owner() { "$@" && echo "$1 $2" >>"$WORK/flushed"; }
     sync() { [[ $2 == "$DATA_DIR" ]]; }
     control_clone /dev/null sh -c 'until [ -s "$0" ]; do sleep 0.02; done; exit 7' "$WORK/flushed" || echo "code $?"

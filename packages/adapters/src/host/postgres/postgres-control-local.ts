@@ -14,6 +14,7 @@ import {
   ownerOf,
   readLastStart,
 } from './postgres-processes.ts';
+import { homeOf } from '../account-files.ts';
 import { endOf, runChecked, runProgram } from '../run-program.ts';
 import { isFileError } from '../state/state-directory.ts';
 
@@ -156,8 +157,10 @@ export async function asOwner(dataDirectory: string, [program = '', ...args]: re
 async function ownerPrefix(dataDirectory: string): Promise<string[]> {
   const owner = await ownerOf(dataDirectory);
   if (owner === null) throw new Fault('HOST_FAULT', `There is no data directory ${dataDirectory} that can be seen.`);
-  if (process.getuid?.() !== 0) return [];
-  return ['setpriv', `--reuid=${owner.uid}`, `--regid=${owner.gid}`, '--init-groups', '--'];
+  // The WAL receiver looks for certificates in HOME, and fails if it may not.
+  const withHome = ['env', `HOME=${await homeOf(owner)}`];
+  if (process.getuid?.() !== 0) return withHome;
+  return ['setpriv', `--reuid=${owner.uid}`, `--regid=${owner.gid}`, '--init-groups', '--', ...withHome];
 }
 
 async function binDirectoryOf(dataDirectory: string): Promise<string> {

@@ -1,13 +1,16 @@
 # For a PostgreSQL that runs directly on this machine, without a container (pg_ctl and pg_ctlcluster).
 
-control_tools() { need_tools setpriv setsid; }
+control_tools() { need_tools setpriv setsid getent; }
 
 # Finds out who owns the data. While an interrupted run has moved the data, the record beside them has the same
 # owner.
 find_owner() {
   local place
   for place in "$DATA_DIR" "$DATA_DIR.join-state"; do
-    read -r OWNER_UID OWNER_GID OWNER < <(stat -c '%u %g %U' -- "$place" 2>/dev/null) && return 0
+    read -r OWNER_UID OWNER_GID OWNER < <(stat -c '%u %g %U' -- "$place" 2>/dev/null) || continue
+    # libpq looks for certificates in HOME, and gives up if it may not. So the owner's programs never get the caller's.
+    IFS=: read -r _ _ _ _ _ OWNER_HOME _ < <(getent passwd "$OWNER_UID") || OWNER_HOME=/
+    return 0
   done
   OWNER_UID=''
 }
@@ -34,9 +37,9 @@ control_has_lock() { [[ $LOCK_FILE -ef /dev/fd/9 ]]; }
 # the lock.
 run_as_owner() {
   if [[ $EUID -eq 0 ]]; then
-    setpriv --reuid="$OWNER_UID" --regid="$OWNER_GID" --init-groups -- "$@" 9<&-
+    HOME=$OWNER_HOME setpriv --reuid="$OWNER_UID" --regid="$OWNER_GID" --init-groups -- "$@" 9<&-
   else
-    "$@" 9<&-
+    HOME=$OWNER_HOME "$@" 9<&-
   fi
 }
 
@@ -129,7 +132,8 @@ control_clone() { # file for its messages, program, its arguments
   local parent=$BASHPID
   local -a as=(setsid setpriv --pdeathsig TERM)
   if [[ $EUID -eq 0 ]]; then as+=("--reuid=$OWNER_UID" "--regid=$OWNER_GID" --init-groups); fi
-  PGPASSFILE=$PASSFILE PGSSLROOTCERT=$WORK/authorities.pem "${as[@]}" -- sh -c "$WITH_PARENT" "$parent" "${@:2}" </dev/null 2>"$1" 9<&- &
+  HOME=$OWNER_HOME PGPASSFILE=$PASSFILE PGSSLROOTCERT=$WORK/authorities.pem \
+    "${as[@]}" -- sh -c "$WITH_PARENT" "$parent" "${@:2}" </dev/null 2>"$1" 9<&- &
   local clone=$!
   flush_during "$clone" </dev/null &>/dev/null 9<&- &
   wait "$clone"

@@ -143,7 +143,7 @@ fetch_credential() {
   status=$({
     curl_basics
     curl_authorization "$CREDENTIAL_TOKEN"
-  } | curl --config - --max-time 20 --data '' --output "$answer" \
+  } | curl --disable --config - --max-time 20 --data '' --output "$answer" \
     --write-out '%{http_code}' "$LOCAL_API/api/cluster/script/credential" 2>"$WORK/curl.log") ||
     fail 2 "The panel of this server did not answer at $LOCAL_API: $(tail -n 1 "$WORK/curl.log")"
   if [[ $status != 200 ]]; then

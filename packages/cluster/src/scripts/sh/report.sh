@@ -53,10 +53,10 @@ report_lines() { # phase, state, detail
   printf 'fail\nmax-time = 5\n'
 }
 
-# Sends what report_lines has printed. Only the first failure is worth a message.
+# Sends what report_lines has printed. Only the first failure is worth a message. --disable ignores the caller's .curlrc.
 send_reports() {
   local problem
-  if problem=$(curl --config - 2>&1); then return 0; fi
+  if problem=$(curl --disable --config - 2>&1); then return 0; fi
   if [[ $REPORTING == yes ]]; then
     warn "(The panel at $LOCAL_API could not be told about the progress: ${problem:-no answer}. Going on.)"
   fi
