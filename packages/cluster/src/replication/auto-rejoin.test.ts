@@ -78,6 +78,7 @@ test('a repair that fails is tried again after a minute, and three times at most
     await autoRejoin(context, noLimit);
     expect(world.scripts).toHaveLength(count);
     expect(attempt(old)).toBe(count);
+    expect(isAutoRejoining(context)).toBe(true);
     const at = new Date(context.clock.nowMs()).toISOString();
     await context.nodeFile.update((file) => ({
       ...file,
@@ -90,6 +91,7 @@ test('a repair that fails is tried again after a minute, and three times at most
     await Promise.resolve();
     await autoRejoin(context, noLimit);
     expect(world.scripts).toHaveLength(count);
+    expect(isAutoRejoining(context)).toBe(false);
     await server.clock.runFor(61_000);
   }
   await autoRejoin(context, noLimit);

@@ -19,6 +19,7 @@ import {
   isRejoinScript,
   isScriptUnderway,
   leavesDataIncomplete,
+  rejoinFailureOf,
   withoutUnfinishedScript,
 } from '../state/script-progress.ts';
 import type { ReplicationContext } from './context.ts';
@@ -115,10 +116,11 @@ async function compareAgain(context: ReplicationContext): Promise<void> {
   );
 }
 
-/** Returns whether this server has diverged, and repairs itself now. */
+/** Returns whether this server has diverged, and repairs itself now. False in the pause after a failed attempt. */
 export function isAutoRejoining({ memory, nodeFile }: Pick<ReplicationContext, 'memory' | 'nodeFile'>): boolean {
-  const isDiverged = nodeFile.get().membership?.divergence != null;
-  return isDiverged && memory.autoRejoin !== null && memory.autoRejoin.state !== 'waits';
+  const { membership, join_script: script } = nodeFile.get();
+  if (membership?.divergence == null || rejoinFailureOf(script) !== null) return false;
+  return memory.autoRejoin !== null && memory.autoRejoin.state !== 'waits';
 }
 
 async function keepRows(context: ReplicationContext, signal: AbortSignal): Promise<LostRowList | null> {

@@ -23,6 +23,13 @@ export function isScriptUnderway({ finished, phases }: JoinScript): boolean {
   return !finished && last !== undefined && last !== 'rolled_back' && last !== 'failed';
 }
 
+/** Returns why the last run of `rejoin.sh` has failed, in the script's words. null: it has not. */
+export function rejoinFailureOf(script: JoinScript | null): string | null {
+  if (script === null || script.finished || !isRejoinScript(script) || isScriptUnderway(script)) return null;
+  // The last report has the cause, and says whether the old data are back.
+  return script.phases.at(-1)?.detail ?? null;
+}
+
 /**
  * Returns whether this server's data may be incomplete because of this script. A repair that has not stopped PostgreSQL yet, or that
  * has put the old data back, leaves them whole. An admin may need them if main is lost.

@@ -13,7 +13,7 @@ import { isAttaching } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 import { scriptCommand } from '../scripts/join-script.ts';
-import { isScriptUnderway } from '../state/script-progress.ts';
+import { isScriptUnderway, rejoinFailureOf } from '../state/script-progress.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, otherPeers, peerById, slotNameOf } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
@@ -127,6 +127,7 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
     hasWitnesses: (isolationReport(context, membership)?.witnesses.length ?? 0) > 0,
     standing: 'following',
     isRejoining: isAutoRejoining(context),
+    failedRejoin: ownFailedRejoin(context),
     streams: memory.positions === null ? null : receiverStreams(memory.positions),
     isCatchingUp: false,
     lagSeconds: lag.seconds,
@@ -141,6 +142,13 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
     scriptCommand: waits ? scriptCommand(own, script.script_path) : null,
     diskFullInMs: null,
   };
+}
+
+function ownFailedRejoin({ nodeFile, memory, database }: StatusContext): CopyFacts['failedRejoin'] {
+  const reason = rejoinFailureOf(nodeFile.get().join_script);
+  if (reason === null) return undefined;
+  const isAllowed = memory.autoRejoin !== null && memory.autoRejoin.state !== 'waits';
+  return { reason, isRetried: isAllowed && database.view().state === 'recovery' };
 }
 
 /** One minute, with one point every 10 s. */

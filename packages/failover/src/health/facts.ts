@@ -178,6 +178,8 @@ export interface CopyFacts {
   readonly standing: 'following' | 'fenced' | 'diverged';
   /** It has diverged, and repairs itself now. */
   readonly isRejoining: boolean;
+  /** Only of this server: the others show its headline. `reason` is the script's last report. */
+  readonly failedRejoin?: { readonly reason: string; readonly isRetried: boolean } | undefined;
   /** On main: its rows that wait for an admin. Missing: no complete list waits. */
   readonly missing?: MissingRows | undefined;
   /** It was main when it was last heard, so it does not take over. */

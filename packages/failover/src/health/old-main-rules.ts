@@ -1,6 +1,7 @@
 /** Rows of the verdict about a server that another main has left behind. `main-rules.ts` says where they stand in the table. */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { StandingFacts } from './facts.ts';
+import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
 import { sayDivergence, sayRepair, totalOf } from './missing-rows.ts';
 import { row } from './rule.ts';
 
@@ -28,16 +29,18 @@ export const ROW_OF_DIVERGENCE = row({
       finding: sayDivergence(divergence.missing, { other: self, main }),
       command: copies[0]?.scriptCommand ?? null,
       waits: inTurn(divergence.waits),
+      failure: explainFailedRejoin(copies[0]),
       main_removed: Number(isMainRemoved),
     };
   },
   isUrgent: ({ rows_differ: rowsDiffer, main_removed: mainRemoved }) => rowsDiffer === 1 || mainRemoved === 1,
   since: ({ standing: { divergence } }) => divergence?.at ?? null,
-  words: ({ self, main, finding, missing_rows: count, waits, main_removed: mainRemoved }) => {
+  words: ({ self, main, finding, missing_rows: count, waits, failure, main_removed: mainRemoved }) => {
     if (mainRemoved === 1) {
       const [what, remedy] = sayOfRemovedMain(self);
       return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), remedy)];
     }
+    if (failure !== null) return [inTurn(sayRejoinFailed(self), count === 0 ? null : finding), failure];
     const kept = say('{other} is read-only, and nothing is thrown away.', { other: self });
     if (count === null) return [finding, inTurn(kept, waits)];
     // If rows are missing, that is why it waits.

@@ -7,6 +7,7 @@ import { nextToUpdate } from '../versions/next-update.ts';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { sayStart } from './start-database.ts';
 import type { CopyFacts, VerdictFacts } from './facts.ts';
+import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
 import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
 import { sayDivergence, sayRepair, sayRows, totalOf } from './missing-rows.ts';
 import { row, type VerdictRow } from './rule.ts';
@@ -328,9 +329,18 @@ export const ROWS_OF_JOINING: readonly VerdictRow[] = [
     act: ({ copies }) => (copies.some(({ scriptCommand }) => scriptCommand !== null) ? 'copy_command' : null),
     when: ({ copies }) => {
       const copy = copies.find(({ joining }) => joining === 'script');
-      return copy === undefined ? null : { other: copy.name, node_id: copy.nodeId, command: copy.scriptCommand };
+      if (copy === undefined) return null;
+      return {
+        other: copy.name,
+        node_id: copy.nodeId,
+        command: copy.scriptCommand,
+        failure: explainFailedRejoin(copy),
+      };
     },
-    words: (params) => [say('One step left: run the script on {other}.', params), say("It copies main's database.")],
+    words: ({ other, failure }) =>
+      failure === null
+        ? [say('One step left: run the script on {other}.', { other }), say("It copies main's database.")]
+        : [sayRejoinFailed(other), failure],
   }),
   row({
     code: 'catching_up',
