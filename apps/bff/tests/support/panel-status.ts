@@ -27,7 +27,7 @@ export function waitForStatus(
 
 /**
  * Waits until the server takes writes and its promotion has ended. PostgreSQL leaves recovery first, then the panel takes
- * writes. Until the last step, seconds later on a slow disk, every other operation is refused with BUSY.
+ * writes. For a main whose secondary is lost or stuck: a whole pair has `waitUntilSettled`.
  */
 export function waitForIdleMain(panel: PanelClient): Promise<ClusterStatus> {
   return waitForStatus(
