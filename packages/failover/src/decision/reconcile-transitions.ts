@@ -182,5 +182,5 @@ function wantsOtherDurability(view: View): boolean {
   if (arbiter !== null && (!arbiterHears(view) || view.self.lease?.lost !== false)) return false;
   if (arbiter !== null && arbiter.durability?.state !== 'sync') return true;
   const lists = [names, database.synchronous.recordedNodeIds, arbiter?.durability?.nodeIds ?? names];
-  return lists.some((nodeIds) => new Set(nodeIds).symmetricDifference(new Set(following)).size > 0);
+  return lists.some((nodeIds) => nodeIds.length !== following.length || nodeIds.some((id) => !following.includes(id)));
 }
