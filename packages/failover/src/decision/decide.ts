@@ -1,4 +1,3 @@
-import { Defect } from '@proxpanel/contracts/defect';
 import type { Action, Decision } from './decision.ts';
 import { writeDeadlineMs } from './lease.ts';
 import { MAIN_TRANSITIONS } from './main-transitions.ts';
@@ -116,7 +115,7 @@ function firstTrue(table: readonly Transition[], view: View): Transition {
   const row = table.find((candidate) => candidate.when(view));
   // Equivalent mutant (CallExpression 1): The last row of the table is always true.
   // Equivalent mutant (ConditionalExpression 2): The last transition of each table holds always.
-  if (row === undefined) throw new Defect('The last transition of each table holds always.');
+  if (row === undefined) throw new RangeError('The last transition of each table holds always.');
   return row;
 }
 

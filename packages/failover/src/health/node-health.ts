@@ -1,4 +1,3 @@
-import { Defect } from '@proxpanel/contracts/defect';
 import type { NodeStatus } from '@proxpanel/contracts/roles';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
@@ -172,5 +171,5 @@ export function evaluateNodeHealth(facts: NodeHealthFacts): NodeHealth {
     if (when(facts)) return { status, rule, reason: reason(facts) };
   }
   // Equivalent mutant (CallExpression 1): The last row of the table is always true.
-  throw new Defect('The last row of node health holds always.');
+  throw new RangeError('The last row of node health holds always.');
 }

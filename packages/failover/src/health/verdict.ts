@@ -1,5 +1,4 @@
 /** The verdict: the conditions that count now, with the most urgent one as the headline (docs/verdict.md). */
-import { Defect } from '@proxpanel/contracts/defect';
 import type { Finding, Verdict } from '@proxpanel/contracts/health/verdict';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { evaluateConditions } from './conditions.ts';
@@ -25,7 +24,7 @@ export function verdictOf(conditions: readonly Condition[]): Verdict {
       },
     ];
   });
-  if (headline === undefined) throw new Defect('The conditions always have a headline.');
+  if (headline === undefined) throw new RangeError('The conditions always have a headline.');
   return { ...headline, also };
 }
 
