@@ -57,6 +57,14 @@ test(
   },
 );
 
+async function controlByPgCtl(): Promise<void> {
+  await Promise.all(
+    [pair.one, pair.other].map(({ bff, postgres }) => {
+      return bff.restart({ POSTGRES_CONTROL: `pg_ctl:${postgres.dataDirectory}`, RUN_SCRIPTS: 'true' });
+    }),
+  );
+}
+
 /** Expects that main rolled the change back, and that the operation says why and for how long nobody could write. */
 async function expectRolledBack(main: TestServer, operation: Operation, reason: RegExp): Promise<void> {
   const { id } = operation;
@@ -71,11 +79,7 @@ async function expectRolledBack(main: TestServer, operation: Operation, reason: 
 }
 
 test('safety.md#limits: a stop that does not get as far as its checkpoint is ended, and main writes again', async () => {
-  await Promise.all(
-    [pair.one, pair.other].map(({ bff, postgres }) => {
-      return bff.restart({ POSTGRES_CONTROL: `pg_ctl:${postgres.dataDirectory}`, RUN_SCRIPTS: 'true' });
-    }),
-  );
+  await controlByPgCtl();
   const { main } = await waitUntilSettled(pair);
   // A paused autovacuum launcher ignores the stop, like a process that waits for a dead disk.
   await pauseBackend(main.postgres, 'autovacuum launcher');
@@ -87,6 +91,7 @@ test(
   'safety.md#limits: a candidate that never gets the last record says so, and main writes again',
   { tags: 'long' },
   async () => {
+    await controlByPgCtl();
     const { main, secondary } = await waitUntilSettled(pair);
     using receiver = await pauseBackend(secondary.postgres, 'walreceiver');
     const operation = await waitForOperation(pair, main, await askToSwitch(pair, main), 120_000);
