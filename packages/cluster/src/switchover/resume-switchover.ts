@@ -84,7 +84,7 @@ export async function resumeMainsHalf(context: SwitchoverContext, operation: Ope
 export async function resumeCandidatesHalf(context: SwitchoverContext, operation: Operation): Promise<void> {
   const handover = handoverOf(context, 'candidate', operation.id);
   const { state } = await context.database.look();
-  // Equivalent mutant (BooleanLiteral 1): Without a last LSN, nobody reads this field.
+  // Equivalent mutant (BooleanLiteral 2): Without a last LSN, nobody reads this field.
   const run = (operation.goes_back === true ? oldMainsRun : candidateRun)({ lastLsn: null, lastIsCheckpoint: false });
   const isMain = configuredRole(context.nodeFile.get().membership) === 'main';
   if (isMain || (state === 'writable' && handover?.state === 'granted')) {
