@@ -159,6 +159,11 @@ describe('safety.md#durability', () => {
       sync({ peers: [three, two], arbiter: recorded('sync', [2, 3]), database: waitsFor([2, 3]) }),
       [],
     ],
+    [
+      'the arbiter has one of two names wrong',
+      sync({ peers: [two, three], arbiter: recorded('sync', [2, 4]), database: waitsFor([2, 3]) }),
+      restore,
+    ],
     ['PostgreSQL waits for nobody', sync({ database: waitsFor([]) }), restore],
     ['the arbiter has another name', sync({ arbiter: recorded('sync', [3]) }), restore],
     ['the arbiter has the name, and not that commits wait', sync({ arbiter: recorded('async', [2]) }), restore],
