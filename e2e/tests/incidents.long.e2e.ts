@@ -97,6 +97,8 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
         .poll(() => openKeys(inbox.notifications), { timeout: 60_000 })
         .toEqual([]);
     }
+    // Delivery is at least once: after the next cut, a member repeats what it has not copied from the sender yet.
+    await expect.poll(() => haveSameOutbox(sides), { timeout: 60_000 }).toBe(true);
     [first, told] = [inbox.notifications.length, []];
     for (const side of sides) await side.page.goto('/settings/cluster');
   }
@@ -204,6 +206,17 @@ function openKeys(notifications: readonly Notification[]): (string | undefined)[
   return [...last.values()]
     .filter(({ event, text }) => event?.type === 'condition.began' && !text.includes('This comes and goes.'))
     .map(({ event }) => event?.key);
+}
+
+async function haveSameOutbox(members: readonly Member[]): Promise<boolean> {
+  const path = '/api/cluster/notifications/deliveries';
+  const logs = await Promise.all(
+    members.map(({ panel }) => panel.expectOk(panel.get<{ deliveries: { state: string }[] }>(path))),
+  );
+  return logs.every(
+    ({ deliveries }) =>
+      deliveries.length === logs[0]?.deliveries.length && deliveries.every(({ state }) => state !== 'pending'),
+  );
 }
 
 async function sell({ panel }: Member, names: readonly string[]): Promise<void> {
