@@ -59,6 +59,15 @@ test('a candidate stays prepared while main still runs the switchover', async ()
   expect(undone(two)).toBe(true);
 });
 
+test('a candidate ends its preparation if the question to main is aborted', async () => {
+  await using two = await twoServersInMemory();
+  const { second } = two;
+  await ask(two, 'check');
+  Object.assign(second.context.peers, { call: () => Promise.reject(new DOMException('Aborted.', 'AbortError')) });
+  await second.clock.runFor(121_000);
+  expect(undone(two)).toBe(true);
+});
+
 test('the end of an old preparation disturbs neither a newer one nor a promotion that runs', async () => {
   await using newer = await twoServersInMemory();
   await ask(newer, 'check');

@@ -58,7 +58,7 @@ export async function undoPreparation(context: SwitchoverContext, operationId: s
 
 const TELL_TIMEOUT_MS = 3_000;
 
-/** Asks main whether its operation still runs. null: main does not answer. */
+/** Asks main whether its operation still runs. null: main does not answer. Never throws, because a timer calls it. */
 export async function runsOnMain(context: SwitchoverContext, id: string, signal: AbortSignal): Promise<boolean | null> {
   const { membership } = context.nodeFile.get();
   const main = membership === null ? null : mainPeer(membership);
@@ -68,8 +68,7 @@ export async function runsOnMain(context: SwitchoverContext, id: string, signal:
     const { body } = await context.peers.call('operationPart', targetOf(membership, main), undefined, options);
     return body.operation?.state === 'running';
   } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-    context.log.info({ reason: error.message }, 'main did not say whether its operation still runs');
+    context.log.info(errorFields(error), 'main did not say whether its operation still runs');
     return null;
   }
 }
