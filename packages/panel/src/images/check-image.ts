@@ -2,7 +2,7 @@
 import pLimit from 'p-limit';
 import { Fault } from '@proxpanel/contracts/fault';
 import { IMAGE_TYPES, type Upload } from '@proxpanel/contracts/panel/uploads';
-import { startThread, type Thread, type ThreadLimits } from '../threads/start-thread.ts';
+import { fileOverLimit, startThread, type Thread, type ThreadLimits } from '../threads/start-thread.ts';
 import type { ImageReader } from './image-worker.ts';
 
 /** In pixels. Most photos are smaller. A browser needs at most 256 MB to show such an image. */
@@ -21,7 +21,11 @@ const oneAtATime = pLimit(1);
 export function checkImage(bytes: Uint8Array, declaredType: string | null): Promise<Upload['media_type']> {
   return oneAtATime(() => {
     const entry = new URL('image-worker', import.meta.url);
-    const thread = startThread<ImageReader>({ entry, limits: LIMITS, remedy: 'Save the image again.' });
+    const thread = startThread<ImageReader>({
+      entry,
+      limits: LIMITS,
+      overLimit: fileOverLimit('Save the image again.'),
+    });
     return check(thread, bytes, declaredType).finally(() => thread.close());
   });
 }

@@ -1,6 +1,6 @@
 /** The main thread's end of the parser. */
 import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
-import { startThread, type ThreadLimits } from '../threads/start-thread.ts';
+import { fileOverLimit, startThread, type ThreadLimits } from '../threads/start-thread.ts';
 import type { ReadBytes } from './encoding.ts';
 import type { FileParser, FileSource } from './file-parser.ts';
 
@@ -16,7 +16,13 @@ export function startParserThread(read: ReadBytes, options: ImportOptions, limit
   // Of a view, the whole buffer would be copied.
   const offered: FileSource = { read: async (offset, length) => new Uint8Array(await read(offset, length)) };
   const entry = new URL('import-worker', import.meta.url);
-  const thread = startThread<FileParser>({ entry, data: options, offered, limits, remedy: 'Split the file.' });
+  const thread = startThread<FileParser>({
+    entry,
+    data: options,
+    offered,
+    limits,
+    overLimit: fileOverLimit('Split the file.'),
+  });
   return {
     readHeader: () => thread.call((parser) => parser.readHeader()),
     scan: (catalog) => thread.call((parser) => parser.scan(catalog)),

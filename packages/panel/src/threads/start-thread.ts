@@ -13,6 +13,8 @@ export interface ThreadLimits {
   /** For the work of all calls together. The thread's idle time between them does not count. */
   readonly timeMs: number;
   readonly heapMb: number;
+  /** For work that makes much short-lived garbage. */
+  readonly youngHeapMb?: number;
 }
 
 interface ThreadOrder {
@@ -22,24 +24,31 @@ interface ThreadOrder {
   /** The functions that the thread may call. */
   readonly offered?: object;
   readonly limits: ThreadLimits;
-  /** A sentence for the error at a limit. */
-  readonly remedy: string;
+  /** Returns the error at a limit, such as "30 s". */
+  readonly overLimit: (limit: string) => Fault;
 }
 
 export interface Thread<Remote extends object> {
-  /** @throws Fault BODY_TOO_LARGE at a limit, and what the called function throws. */
+  /** @throws the fault of `overLimit`, and what the called function throws. */
   call<Result>(work: (remote: BirpcReturn<Remote>) => Promise<Result>): Promise<Result>;
   /** Ends the thread, even in the middle of a call. Call it in any case. */
   close(): Promise<void>;
 }
 
-export function startThread<Remote extends object>(order: ThreadOrder): Thread<Remote> {
-  const { entry, limits, remedy } = order;
-  const overLimit = (limit: string): Fault =>
+/** The `overLimit` for a file that somebody has uploaded. */
+export function fileOverLimit(remedy: string): ThreadOrder['overLimit'] {
+  return (limit) =>
     new Fault('BODY_TOO_LARGE', `Reading the file needs more than ${limit}. Nothing was saved. ${remedy}`);
+}
+
+export function startThread<Remote extends object>(order: ThreadOrder): Thread<Remote> {
+  const { entry, limits, overLimit } = order;
   const worker = new Worker(new URL(entry.href + extname(import.meta.url)), {
     workerData: order.data,
-    resourceLimits: { maxOldGenerationSizeMb: limits.heapMb, maxYoungGenerationSizeMb: YOUNG_HEAP_MB },
+    resourceLimits: {
+      maxOldGenerationSizeMb: limits.heapMb,
+      maxYoungGenerationSizeMb: limits.youngHeapMb ?? YOUNG_HEAP_MB,
+    },
   });
   const remote = openChannel<Remote>(worker, order.offered ?? {});
   let failure: Error | undefined;
