@@ -54,6 +54,9 @@ export const createTransactionBodySchema = z
   .strict();
 export type CreateTransactionBody = z.infer<typeof createTransactionBodySchema>;
 
+/** Returns the number of the invoice with this id, such as `INV-000042`. Some numbers may be missing, but none is used twice. */
+export const invoiceNumberOf = (id: number | string): string => `INV-${String(id).padStart(6, '0')}`;
+
 export const invoiceStatusSchema = z.enum(['open', 'paid', 'cancelled']);
 export const invoiceSchema = z.object({
   id: z.int(),

@@ -1,6 +1,5 @@
 /** Reads and writes transactions, invoices and the audit log. These lists only grow, and the newest rows are read first. */
-import { sql } from 'kysely';
-import type { PageQuery } from '@proxpanel/contracts/panel/records';
+import { invoiceNumberOf, type PageQuery } from '@proxpanel/contracts/panel/records';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RecordStore } from '@proxpanel/panel/ports';
 import { withAuditRow, differences, requireRow, requireSameVersion, type Changing } from './audit.ts';
@@ -41,9 +40,10 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
         );
       }),
     listInvoices: (query) =>
-      page(panel, 'invoices', query, (before, limit) =>
-        invoices(db).where('id', '<', before).orderBy('id', 'desc').limit(limit).execute(),
-      ),
+      page(panel, 'invoices', query, async (before, limit) => {
+        const older = db.selectFrom('invoices').selectAll().where('id', '<', before);
+        return (await older.orderBy('id', 'desc').limit(limit).execute()).map(withNumber);
+      }),
     findInvoice: (id) => panel.guard(() => invoiceWith(db, id)),
     insertInvoice: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
@@ -105,19 +105,11 @@ function transactions(db: Db) {
     ]);
 }
 
-/**
- * Selects invoices, each with its number, for example `INV-000042`. The number comes from the row's id. Some numbers may be
- * missing, but none is used twice.
- */
-function invoices(db: Db) {
-  return db
-    .selectFrom('invoices')
-    .selectAll()
-    .select(sql<string>`'INV-' || CASE WHEN id < 1000000 THEN lpad(id::text, 6, '0') ELSE id::text END`.as('number'));
-}
+const withNumber = <Row extends { readonly id: number }>(row: Row) => ({ ...row, number: invoiceNumberOf(row.id) });
 
 async function invoiceWith(db: Db, id: number) {
-  return requireRow(await invoices(db).where('id', '=', id).executeTakeFirst(), 'invoice');
+  const row = await db.selectFrom('invoices').selectAll().where('id', '=', id).executeTakeFirst();
+  return withNumber(requireRow(row, 'invoice'));
 }
 
 async function nameOfSubscriber(db: Changing, id: number): Promise<string> {
