@@ -17,6 +17,7 @@ const entryPoints = {
   'env-file': '../../packages/cli/src/env-file-main.ts',
   'image-worker': '../../packages/panel/src/images/image-worker.ts',
   'import-worker': '../../packages/panel/src/import/import-worker.ts',
+  'wal-worker': '../../packages/adapters/src/postgres/lost-rows/wal-worker.ts',
 };
 
 // Some libraries call require() for Node's own modules. An ES module has no require(), so the bundle makes one.

@@ -40,17 +40,17 @@ test('both pages lead through the repair of a split brain: compare, add all, rej
   const main = await openClusterTab(browser, testbed().server('tripoli'));
   for (const page of [old, main]) {
     await page.getByRole('link', { name: 'Recovery' }).click({ timeout: 60_000 });
-    await expect(card(page, 'What differs')).toContainText('4 subscribers, 4 payments', { timeout: 60_000 });
-    await expect(card(page, 'What differs')).toContainText('2 subscribers, 2 payments');
+    await expect(card(page, 'What differs')).toContainText('4 subscribers, 4 invoices', { timeout: 60_000 });
+    await expect(card(page, 'What differs')).toContainText('2 subscribers, 2 invoices');
   }
 
   await expect(old.getByText('karim (Subscribers): Main has another subscriber with this name.')).toBeVisible();
   await old.getByRole('button', { name: 'Add all' }).click();
-  await expect(old.getByText('Added: 3 subscribers, 3 payments')).toBeVisible();
-  await expect(card(old, 'What differs')).toContainText('1 subscriber, 1 payment');
+  await expect(old.getByText('Added: 3 subscribers, 3 invoices')).toBeVisible();
+  await expect(card(old, 'What differs')).toContainText('1 subscriber, 1 invoice');
 
   const rejoin = card(main, '4. Rejoin Beirut');
-  await rejoin.getByRole('checkbox', { name: 'Rejoin although Tripoli lacks rows: 1 subscriber, 1 payment' }).check();
+  await rejoin.getByRole('checkbox', { name: 'Rejoin although Tripoli lacks rows: 1 subscriber, 1 invoice' }).check();
   await rejoin.getByRole('button', { name: 'Rejoin' }).click();
   const end = await runInShell(testbed().server('beirut'), await rejoin.locator('code').innerText());
   expect(end.exitCode, end.stderr).toBe(0);

@@ -145,7 +145,7 @@ const adapterRules = [
   importsOnly(
     'adapters-know-their-ports',
     ADAPTER,
-    [`${ADAPTERS}$1/`, ...PORTS, CONTRACTS, FORMATS, POSTGRES_VALUES, ...SHARED],
+    [`${ADAPTERS}$1/`, ...PORTS, CONTRACTS, FORMATS, POSTGRES_VALUES, `${PANEL}threads/`, ...SHARED],
     'An adapter translates one outside service into a port. It knows no operation and no other adapter.',
     [`${ADAPTERS}(etcd|radius)/`, FORMATS],
   ),

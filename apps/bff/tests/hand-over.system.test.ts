@@ -110,6 +110,9 @@ test('rows of a table that the panel does not know lead the verdict, until an ad
   const tookOver = verdict.also.find(({ code }) => code === 'took_over');
   const checklist = `/api/cluster/checklists/${String(tookOver?.params['promotion_id'])}`;
   await panel.expectOk(panel.patch(checklist, { keys: ['kept_rows'], state: 'waived', reason: 'Only test rows' }));
+  const { lists } = await panel.expectOk(panel.get<{ lists: { id: string }[] }>('/api/cluster/lost-rows'));
+  for (const { id } of lists)
+    await panel.expectOk(panel.post(`/api/cluster/lost-rows/${id}/given-up`, { number: 'all' }));
   await waitForStatus(panel, 'the rows to be given up', (now) => now.verdict.code !== 'rows_missing');
 });
 

@@ -9,14 +9,14 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createRetentionPort } from '@proxpanel/adapters/postgres/retention/delete-batches';
 import { createSessionIndex } from '@proxpanel/adapters/postgres/retention/session-index';
 import { connect } from '@proxpanel/adapters/postgres/testing/test-database';
-import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
-import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { AddAllResult } from '@proxpanel/contracts/cluster/lost-rows';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
-import { readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
-import { eventTypesOf, promoteWhenLost } from './support/promotions.ts';
+import { linesOf, listAfterReturn, loseWrites, record } from './support/lost-writes.ts';
+import { readNodeFile, waitForStatus } from './support/panel-status.ts';
+import { eventTypesOf } from './support/promotions.ts';
 
 let pair: Pair;
 
@@ -29,48 +29,6 @@ beforeAll(async () => {
 }, 180_000);
 
 afterAll(() => pair.testbed.dispose());
-
-/** A record of the session `id`, which began at noon. */
-const record = (id: string, user: string, seconds: number, bytes: number, cause: string | null = null): string => `
-  INSERT INTO radacct AS known (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime, acctupdatetime, acctsessiontime,
-                                acctoutputoctets, acctstoptime, acctterminatecause)
-  SELECT '${id}', '${id}', '${user}', '10.0.0.1', noon, at, ${String(seconds)}, ${String(bytes)},
-         ${cause === null ? 'NULL, NULL' : `at, '${cause}'`}
-    FROM (SELECT '2026-01-01 12:00Z'::timestamptz AS noon) AS began, LATERAL (SELECT noon + interval '${String(seconds)} s' AS at) AS heard
-  ON CONFLICT (acctuniqueid) DO UPDATE SET acctupdatetime = excluded.acctupdatetime, acctsessiontime = excluded.acctsessiontime,
-    acctoutputoctets = excluded.acctoutputoctets, acctstoptime = excluded.acctstoptime, acctterminatecause = excluded.acctterminatecause;`;
-
-const linesOf = async (server: TestServer, sql: string): Promise<string[]> =>
-  (await server.postgres.query<Record<string, unknown>>(sql)).map((row) => Object.values(row).map(String).join(' '));
-
-/** Makes `next` main without what `write` has done on `old`. `old` stays off. */
-async function loseWrites(old: TestServer, next: TestServer, write: () => Promise<unknown>): Promise<void> {
-  await old.postgres.query(`INSERT INTO subscribers (username) VALUES ('last of ${old.name}')`);
-  await waitFor(() => subscribersOf(next), {
-    describe: 'the rows',
-    until: (names) => names.includes(`last of ${old.name}`),
-  });
-  await next.postgres.stop();
-  await write();
-  await old.kill();
-  await next.postgres.start();
-  await promoteWhenLost(panelOf(pair, next));
-}
-
-/** Starts the old main, and returns its list as main has it. */
-async function listAfterReturn(old: TestServer, main: TestServer): Promise<LostRowList> {
-  const panel = panelOf(pair, main);
-  const lists = async () => (await panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows'))).lists;
-  const before = (await lists()).length;
-  await old.start();
-  const [list] = await waitFor(lists, {
-    describe: 'the list',
-    deadlineMs: 60_000,
-    until: ({ length }) => length > before,
-  });
-  if (list === undefined) throw new Error('There is no list.');
-  return list;
-}
 
 async function waitForRejoins(main: TestServer, count: number): Promise<void> {
   await waitFor(() => eventTypesOf(main), {
@@ -131,7 +89,7 @@ test('an idle main dies and returns: it rejoins by itself, during the pause afte
   await rm(join(old.postgres.dataDirectory, 'standby.signal'), { force: true });
   await old.postgres.start();
   await old.postgres.query('UPDATE cluster_nodes SET last_heartbeat_at = now(); ANALYZE');
-  expect(await listAfterReturn(old, main)).toMatchObject({ tables: [], gaps: [] });
+  expect(await listAfterReturn(pair, old, main)).toMatchObject({ tables: [], gaps: [] });
   await waitForRejoins(main, 1);
   expect(readNodeFile(old).membership?.last_failover).toMatchObject({ acknowledged: false });
 }, 240_000);
@@ -143,7 +101,7 @@ test('RADIUS rows are merged before the rejoin: no counter falls, no session reo
     ${['ahead', 'behind', 'stopped', 'stale', 'purged'].map((id) => record(id, 'anna', 10, 100)).join('')}
     INSERT INTO nasreload VALUES ('10.0.0.2', '2026-01-01Z'), ('10.0.0.3', '2026-01-01Z');
     INSERT INTO radpostauth (username, authdate) VALUES ('expired', now() - interval '91 days')`);
-  await loseWrites(old, main, async () => {
+  await loseWrites(pair, old, main, async () => {
     await old.postgres.query(`
       ${record('ahead', 'anna', 30, 300)} ${record('behind', 'anna', 20, 200)} ${record('stopped', 'anna', 20, 200, 'User-Request')}
       ${record('new', 'omar', 5, 50)} ${record('on both', 'lina', 5, 50)}
@@ -159,7 +117,7 @@ test('RADIUS rows are merged before the rejoin: no counter falls, no session reo
     UPDATE nasreload SET reloadtime = '2026-01-05Z' WHERE nasipaddress = '10.0.0.3';
     UPDATE subscribers SET note = 'renewed on main' WHERE username = 'omar';
     INSERT INTO radpostauth (username) VALUES ('lina')`);
-  const list = await listAfterReturn(old, main);
+  const list = await listAfterReturn(pair, old, main);
   expect(summarizeList(list)).toMatchObject({ isHarmless: true, counts: { sign_in: 1 } });
   expect(list.tables.find(({ name }) => name === 'radacct')).toMatchObject({ created: 2, deleted: 1 });
   await waitForRejoins(main, 2);
@@ -189,7 +147,7 @@ test('with a business row it waits, and Add all repeats only the changes that ma
   const { one: old, other: main } = pair;
   const panel = panelOf(pair, main);
   await panelOf(pair, old).expectOk(panelOf(pair, old).patch('/api/cluster/settings', { auto_rejoin: 'always' }));
-  await loseWrites(old, main, () =>
+  await loseWrites(pair, old, main, () =>
     old.postgres.query(`
       UPDATE subscribers SET expires_at = '2040-01-01Z' WHERE username IN ('anna', 'omar', 'lina', 'sami', 'nour');
       DELETE FROM subscribers WHERE username = 'gone'`),
@@ -198,7 +156,7 @@ test('with a business row it waits, and Add all repeats only the changes that ma
     ${record('online', 'omar', 1, 1)}
     UPDATE subscribers SET is_active = false WHERE username = 'lina';
     SET session_replication_role = replica; UPDATE subscribers SET is_active = false WHERE username = 'nour'; RESET session_replication_role`);
-  const path = `/api/cluster/lost-rows/${(await listAfterReturn(old, main)).id}`;
+  const path = `/api/cluster/lost-rows/${(await listAfterReturn(pair, old, main)).id}`;
   expect(await panel.expectOk(panel.get(`${path}/added`))).toMatchObject({ added: [], offers_changes: true });
   const addAll = (body: object) => panel.expectOk(panel.post<AddAllResult>(`${path}/add-all`, body));
   const skippedIn = ({ skipped }: AddAllResult) =>

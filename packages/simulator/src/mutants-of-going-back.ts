@@ -8,7 +8,10 @@ export const MUTANTS_OF_GOING_BACK: Readonly<Record<string, Mutant>> = {
   back_with_gap: {
     what: 'safety.md#going-back: main gives the grant although its list lacks rows',
     scenario: 'goesBack',
-    edits: [cluster(MAIN, '    requireComplete(list.gaps);\n', ''), cluster(OLD_MAIN, ' || list.gaps.length > 0', '')],
+    edits: [
+      cluster(MAIN, '    requireComplete(list.gaps);\n', ''),
+      cluster(OLD_MAIN, 'gapsAgainstGoingBack(list.gaps).length > 0', 'false'),
+    ],
   },
   back_list_ends_early: {
     what: "safety.md#going-back: main's last list ends where its WAL ended before it was shut",

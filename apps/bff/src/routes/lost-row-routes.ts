@@ -5,8 +5,15 @@ import { addAllRows } from '@proxpanel/cluster/replication/lost-rows/add-all-row
 import { addLostRow } from '@proxpanel/cluster/replication/lost-rows/add-lost-row';
 import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-sides';
 import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
+import { giveUpRows } from '@proxpanel/cluster/replication/lost-rows/give-up-rows';
 import { readAddedRows } from '@proxpanel/cluster/replication/lost-rows/read-added-rows';
-import { pageOfRows, readerOf, requireList, rowsOf } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
+import {
+  pageOfRows,
+  readerOf,
+  requireList,
+  rowsOf,
+  storedRowsOf,
+} from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
 import { asSql } from '@proxpanel/cluster/replication/lost-rows/write-sql';
 import { rejoinMember } from '@proxpanel/cluster/replication/rejoin-member';
 import type { LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
@@ -35,6 +42,7 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
   register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
   register('addAllRows', ({ params, body, user }) => addAllRows(context, params.id, body, user.username));
+  register('giveUpRows', ({ params, body, user }) => giveUpRows(context, params.id, body, user.username));
   register('rejoinMember', ({ params }) => rejoinMember(context, params.id));
   register('takeRejoin', (call) => memberAnswers.takeRejoin(context, call));
   register('addedRows', async ({ params }) => addedRowsReply(await readAddedRows(context, params.id)));
@@ -48,7 +56,7 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   register('lostRowsAsSql', ({ params, query }) => {
     const list = requireList(context, params.id);
     const tables = list.tables.filter(({ name }) => query.table === undefined || query.table === name);
-    const sql = asSql(list, tables, ({ name }) => rowsOf(context, list, name));
+    const sql = asSql(list, tables, ({ name }) => storedRowsOf(context, list, name));
     return Promise.resolve(fileOf(list, 'sql', sql));
   });
 }

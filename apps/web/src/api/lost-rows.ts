@@ -1,8 +1,8 @@
 /** Rows that only an old main had. They are read only when a page shows them. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { countMissingRows, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
+import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import { queryOptions, useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { addressOf, call, ON_MAIN_MS } from './client.ts';
 import { sentenceOf } from './errors.ts';
@@ -66,16 +66,39 @@ export function useIsKept(list: LostRowList | null): boolean {
 /** Main reads the whole list for each answer. */
 const MAX_POLLED_ROWS = 2_000;
 
-/** Returns the rows of a list that the other server still lacks. */
-export function useMissingRows(list: LostRowList | null): RowCounts {
+interface RowOutcomes {
+  /** The rows that the other server still lacks. */
+  readonly missing: RowCounts;
+  /** Those of them that are not given up. */
+  readonly open: RowCounts;
+  /** undefined: main has not answered, or has an older panel. */
+  readonly givenUp: RowCounts | undefined;
+}
+
+export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
   const size = list?.tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0) ?? 0;
-  const isInRepair = useParting()?.lists.some(({ id }) => id === list?.id) === true;
+  const outcomesOf = (reply: ReplyOf<'addedRows'> | undefined): RowOutcomes => ({
+    missing: list === null ? {} : countMissingRows(list, reply?.counts),
+    open: list === null ? {} : countMissingRows(list, reply?.counts, reply?.given_up_counts),
+    givenUp: reply?.given_up_counts,
+  });
   const { data } = useQuery({
     ...addedRowsQuery(list?.id ?? ''),
     enabled: useIsKept(list),
-    refetchInterval: isInRepair && size <= MAX_POLLED_ROWS ? REFETCH_MS : false,
+    // Main settles rows by itself too.
+    refetchInterval: ({ state }) =>
+      size <= MAX_POLLED_ROWS && totalOf(outcomesOf(state.data).open) > 0 ? REFETCH_MS : false,
   });
-  return list === null ? {} : countMissingRows(list, data?.counts);
+  return outcomesOf(data);
+}
+
+export function useGiveUpRows(id: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (body: BodyInputOf<'giveUpRows'>) =>
+      call('giveUpRows', { params: { id }, body, timeout_ms: ON_MAIN_MS }),
+    onSettled: () => client.invalidateQueries({ queryKey: queryKeys.addedRows(id) }),
+  });
 }
 
 export function useAddLostRow(id: string) {
@@ -130,6 +153,8 @@ function sumOf(before: AddAllResult, more: AddAllResult): AddAllResult {
   return {
     added: countsOf(before.added, more.added),
     changed: countsOf(before.changed, more.changed),
+    already_there: countsOf(before.already_there, more.already_there),
+    new_numbers: [...(before.new_numbers ?? []), ...(more.new_numbers ?? [])],
     renumbered: before.renumbered + more.renumbered,
     without_secret: before.without_secret + more.without_secret,
     skipped_count: before.skipped_count + more.skipped_count,

@@ -142,7 +142,7 @@ test('Resume acknowledges the failover', async () => {
 
 test.each([
   [{}, 'LostNothing'],
-  [{ subscribers: 3, invoices: 1 }, 'Lost3 subscribers, 1 payment'],
+  [{ subscribers: 3, invoices: 1 }, 'Lost3 subscribers, 1 invoice'],
 ])('the loss is told in rows once they are known: %j', async (rows, text) => {
   listIs(checklist({ takeover: { ...checklist().takeover, proved_lost_bytes: 56, missing_rows: rows } }));
   openPanel(address);

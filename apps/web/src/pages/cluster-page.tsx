@@ -4,7 +4,7 @@ import { Suspense } from 'react';
 import { NavLink, Outlet, useLocation } from 'react-router';
 import { usePolledStatus, useStatus } from '../api/cluster-status.ts';
 import { notLoaded } from '../api/not-loaded.ts';
-import { isRepairNeeded } from '../features/cluster/divergence/sides.ts';
+import { areRowsMissing, isRepairNeeded } from '../features/cluster/divergence/sides.ts';
 import { Freshness } from '../features/cluster/verdict/freshness.tsx';
 import { ShownSecretDialog } from '../features/cluster/secret/shown-secret.tsx';
 import { openListIn } from '../features/cluster/shown-findings.ts';
@@ -62,11 +62,11 @@ const pages = () => [
   { address: `${CLUSTER_TAB}/configure`, name: t`Configure` },
 ];
 
-/** "Recovery" appears only while two servers hold different rows, or a failover has open tasks. */
+/** "Recovery" appears only while two servers hold different rows, main lacks saved rows, or a failover has open tasks. */
 function recovery(status: ClusterStatus, pathname: string) {
   const repair = `${CLUSTER_TAB}/repair`;
   const isOpen = pathname === repair || pathname.startsWith(`${CLUSTER_TAB}/after/`);
-  if (!isOpen && !isRepairNeeded(status) && openListIn(status) === null) return [];
+  if (!isOpen && !isRepairNeeded(status) && !areRowsMissing(status) && openListIn(status) === null) return [];
   return [{ address: isOpen ? pathname : repair, name: t`Recovery` }];
 }
 

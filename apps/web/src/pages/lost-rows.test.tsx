@@ -294,3 +294,54 @@ test('one Resume ends both the pause after the failover and the one of going bac
   await user.click(await screen.findByRole('button', { name: 'Resume' }));
   await expect.poll(() => calls.toSorted()).toEqual(['acknowledge', 'end']);
 });
+
+test('a suspected duplicate is added only on the admin’s word, and a changed invoice number is named', async () => {
+  statusIs(() => mainStatus());
+  const bodies: unknown[] = [];
+  const [row] = lostRows();
+  const reason = { code: 'SUSPECTED_DUPLICATE', sentence: 'This may be a duplicate.' };
+  const skipped = [{ number: row?.number, table: 'subscribers', name: 'rania', reason }];
+  const numbers = { added: { invoices: 1 }, renumbered: 1, new_numbers: [{ from: 'INV-000034', to: 'INV-000038' }] };
+  server.use(
+    listsAre(lostRowList()),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: [row], next: null })),
+    http.post('/api/cluster/lost-rows/:id/add-all', () =>
+      HttpResponse.json({ ...nothingAdded, ...numbers, skipped, skipped_count: 1 }),
+    ),
+    http.post('/api/cluster/lost-rows/:id/added', async ({ request }) => {
+      bodies.push(await request.json());
+      return refusal(409, 'BUSY', 'This server is busy.');
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
+  await screen.findByText('INV-000034 is now INV-000038.');
+  await user.click(screen.getByRole('button', { name: 'Decide… rania' }));
+  const dialog = within(await screen.findByRole('dialog'));
+  expect(dialog.getByRole('status').textContent).toBe(reason.sentence);
+  await user.click(dialog.getByRole('button', { name: 'It is already there' }));
+  await dialog.findByText('This server is busy.');
+  await user.click(dialog.getByRole('button', { name: 'Add it anyway' }));
+  await expect.poll(() => bodies).toMatchObject([{ if_duplicate: 'already_there' }, { if_duplicate: 'add' }]);
+});
+
+test('Recovery has a tab while rows are missing, and the rest can be given up', async () => {
+  const { verdict } = mainStatus();
+  statusIs(() => mainStatus({ verdict: { ...verdict, code: 'rows_missing' } }));
+  const bodies: unknown[] = [];
+  server.use(
+    listsAre(lostRowList()),
+    http.get('/api/cluster/lost-rows/:id/added', () =>
+      HttpResponse.json({ added: [], given_up: [], given_up_counts: bodies.length === 0 ? {} : { subscribers: 2 } }),
+    ),
+    http.post('/api/cluster/lost-rows/:id/given-up', async ({ request }) =>
+      HttpResponse.json({ given_up: { subscribers: bodies.push(await request.json()) } }),
+    ),
+  );
+  const user = openPanel('/settings/cluster');
+  await user.click(await screen.findByRole('link', { name: 'Recovery' }));
+  await user.click(await screen.findByRole('button', { name: 'Give up the rest…' }));
+  await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Give up the rest' }));
+  await screen.findByText('Given up: 2 subscribers');
+  expect([bodies, screen.queryByText('Nothing is missing')]).toEqual([[{ number: 'all' }], null]);
+});

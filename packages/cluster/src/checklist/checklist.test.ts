@@ -6,7 +6,6 @@ import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { describe, expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import type { RouterRow } from '../ports/checklist-ports.ts';
-import { updateMissingRows } from '../status/missing-rows.ts';
 import { readVerdict } from '../status/status-verdict.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { NOW_MS, seenByMain, senderOfNode, mainsPositions } from '../testing/seen-cluster.ts';
@@ -263,7 +262,7 @@ function receiveRows(context: ClusterContext) {
       list: () => [rows],
       rows: () => Readable.from([[{ table: 'subscribers' }, { table: 'audit_log' }]]),
     },
-    addedRows: { list: () => Readable.from(added) },
+    addedRows: { list: () => Readable.from(added), givenUp: () => Promise.resolve(new Set()) },
   });
   return added;
 }
@@ -281,30 +280,12 @@ test('the old main’s rows are a task only while main lacks them, and logs neve
 });
 
 describe('rows of an old main that rejoins between two checks of the list', () => {
-  const countedForHeadline = async (context: ClusterContext) => {
-    await updateMissingRows(context);
-    return context.memory.sharedVerdict.missing_rows?.map(({ subscribers }) => subscribers);
-  };
-
-  test('stay in the headline until they are added', async () => {
-    const { context } = aNewMain();
-    await updateChecklist(context);
-    const added = receiveRows(context);
-    expect(await countedForHeadline(context)).toEqual([1]);
-    await updateChecklist(context);
-    expect(await countedForHeadline(context)).toEqual([1]);
-    added.push({ number: 0 });
-    await updateChecklist(context);
-    expect(await countedForHeadline(context)).toBeUndefined();
-  });
-
-  test('can be given up at once', async () => {
+  test('have a task that can be skipped at once', async () => {
     const { context, lines } = aNewMain();
     await updateChecklist(context);
     receiveRows(context);
     await settleLines(context, PROMOTION, { keys: ['kept_rows'], state: 'waived', reason: 'Test rows' }, 'rania');
     expect(lines()['kept_rows']).toBe('waived, listed');
-    expect(await countedForHeadline(context)).toBeUndefined();
   });
 
   test('keep the list open when an admin ends all other tasks', async () => {

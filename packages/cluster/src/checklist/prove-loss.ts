@@ -7,7 +7,7 @@ import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
-import { readAddedRows } from '../replication/lost-rows/read-added-rows.ts';
+import { countByTable, readOutcomes } from '../replication/lost-rows/read-added-rows.ts';
 import type { ChecklistContext } from './context.ts';
 
 /**
@@ -54,13 +54,17 @@ export function hasUncountedRows(
 }
 
 /**
- * Returns the rows of this list that main still lacks.
+ * Returns the rows of this list that main lacks, and how many of them are not given up.
  *
  * @throws Fault of the database or the disk.
  */
-export async function readMissingRows(context: ChecklistContext, rows: LostRowList): Promise<RowCounts> {
-  if (totalOf(countMissingRows(rows)) === 0) return {};
-  return countMissingRows(rows, (await readAddedRows(context, rows.id)).counts);
+export async function readMissingRows(
+  context: ChecklistContext,
+  rows: LostRowList | undefined,
+): Promise<{ readonly missing: RowCounts; readonly openCount: number }> {
+  if (rows === undefined || totalOf(countMissingRows(rows)) === 0) return { missing: {}, openCount: 0 };
+  const { open, givenUp } = await readOutcomes(context, rows);
+  return { missing: countByTable([...open, ...givenUp]), openCount: open.length };
 }
 
 function provedBy({ type, details }: ClusterEvent): number | null {

@@ -8,7 +8,6 @@ import type { Checklist, Takeover, ChecklistLine } from '@proxpanel/contracts/cl
 import { evaluateAfterFailover } from '@proxpanel/failover/operations/checklist';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { uuidSchema } from '@proxpanel/contracts/primitives';
 import type { Membership } from '../ports/node-file.ts';
 import { countOf } from '../replication/lost-rows/lost-row.ts';
@@ -64,9 +63,9 @@ export async function lookAfterFailover(
   list: Checklist,
 ): Promise<Checklist> {
   const rows = findOldMainsRows(context, list.takeover);
-  const missing = rows === undefined ? {} : await readMissingRows(context, rows);
+  const { missing, openCount } = await readMissingRows(context, rows);
   const missingRows = rows?.gaps.length === 0 ? missing : null;
-  const found = evaluateAfterFailover(await findFacts(context, membership, list, totalOf(missing)));
+  const found = evaluateAfterFailover(await findFacts(context, membership, list, openCount));
   const lostBytes = await readProvedLoss(context, list);
   const now = { at: new Date(context.clock.nowMs()).toISOString(), nodeId: membership.node_id };
   const updated = (current: Checklist): Checklist =>

@@ -30,6 +30,7 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.isolation,
     [status.headline?.code, status.headline?.level, status.headline?.node_id, status.headline?.subject],
     status.missing_rows,
+    status.followed_lists ?? [],
     // A removed server notices only that main refuses its probes. The heartbeat that follows tells it why.
     status.sees?.members.map(({ node_id: id, wal }) => [wal, memory.probes.get(id)?.lastFailedAtMs === null]),
     status.receiver_error !== undefined,

@@ -9,6 +9,7 @@ import type {
   LostRowList,
   LostTable,
   MainsVersion,
+  RequestKey,
   RowValues,
   StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
@@ -28,6 +29,9 @@ export interface MissingRows {
   readonly elsewhere: number;
   /** Changes beyond the limit of one list. */
   readonly leftOut: number;
+  /** These two count RADIUS' rows and sign-ins, which `vanished` and `leftOut` do not. */
+  readonly accountingVanished: number;
+  readonly accountingLeftOut: number;
   /** Values that are too long for the list. */
   readonly shortened: number;
   /** A transaction may have begun in WAL that PostgreSQL has removed already. */
@@ -40,14 +44,16 @@ export interface MissingRows {
 
 export interface FoundRows {
   readonly tables: readonly RowTable[];
+  /** The time of the last commit that both servers have. null: not known. */
+  readonly forkedAt: string | null;
   readonly missing: MissingRows;
 }
 
 export interface ReadRowsOptions {
   readonly fork: bigint;
   readonly end: bigint;
-  /** The most changes that are read. Missing: as many as the memory of a small server allows. */
-  readonly maxChanges?: number;
+  /** The most rows of each class. Missing: as many as the memory of a small server allows. */
+  readonly maxRows?: { readonly accounting?: number; readonly other?: number };
   /** Turns a secret into a code. The code changes with the secret, and nobody can compute the secret from it. */
   readonly hide: (secret: string) => string;
   /**
@@ -80,8 +86,12 @@ export interface LostRowFilesPort {
   /** Begins the rows of a list anew. */
   begin(id: string): Promise<void>;
   append(id: string, rows: readonly StoredRow[]): Promise<void>;
-  /** Makes the list valid. From now on it is complete, and survives a power cut. */
-  finish(list: LostRowList): Promise<void>;
+  /**
+   * Makes the list valid, or replaces its head. From now on it is complete, and survives a power cut.
+   *
+   * @param openIds these lists stay, even if there are too many.
+   */
+  finish(list: LostRowList, openIds?: ReadonlySet<string>): Promise<void>;
   /** Reads the rows of a complete list, newest first. Throws NOT_FOUND. */
   rows(id: string): AsyncIterable<readonly StoredRow[]>;
   /** Does nothing if there is no such list. */
@@ -102,6 +112,15 @@ interface Reference {
   readonly columns: readonly (readonly [own: string, theirs: string])[];
 }
 
+/** Either mark is enough: a program may backdate a row, and a later change gives it a newer transaction. */
+export interface Since {
+  /** The column with the time at which a row was created. */
+  readonly column: string;
+  readonly at: string;
+  /** Main's first transaction after the fork. */
+  readonly xid: number | undefined;
+}
+
 /**
  * One table as main's own catalog describes it. Another server has sent the list, so no name of a list goes into a statement. Each
  * method throws a Fault with one sentence if a constraint refuses the row. The transaction can go on after that.
@@ -111,6 +130,8 @@ export interface MainsTable {
   readonly references: readonly Reference[];
   /** Returns the row with this key, with codes in place of its secrets. Nobody else can change it until the transaction ends. */
   lock(key: RowValues, hide?: ReadRowsOptions['hide']): Promise<RowValues | null>;
+  /** Returns the ids of the rows with these values that main has created since the fork, oldest first. Only reads. */
+  createdSince(values: RowValues, since: Since): Promise<string[]>;
   /** Throws as `insert` would if a unique or foreign key refuses these values. Only reads. */
   check(values: RowValues): Promise<void>;
   /** Returns the next number that the database counts for this column. */
@@ -123,7 +144,7 @@ export interface MainsTable {
 
 /** What the audit log says about an added row. */
 export interface AddedDeed {
-  readonly act: LostRow['act'];
+  readonly act: LostRow['act'] | 'already_there';
   /** The table and the key, such as `subscribers 13`. */
   readonly row: string;
   /** Each column with its value, or with [before, after]. Never a secret. */
@@ -138,11 +159,25 @@ export interface Adding {
   added(number: number): Promise<AddedRow | null>;
   /** Notes that the row was added, also in the audit log. */
   record(added: AddedRow, deed: AddedDeed): Promise<void>;
+  /** Notes that an admin does without these rows, with one row in the audit log. */
+  giveUp(numbers: readonly number[], actor: string, deed: Omit<AddedDeed, 'act'>): Promise<void>;
+  /** As `findKeys`, but waits for running requests with these keys, and holds back new ones. */
+  lockKeys(ids: readonly string[]): Promise<RequestKey[]>;
+  /** Replaces a key with the same id. */
+  storeKey(key: RequestKey): Promise<void>;
+  /** Counts the sessions that began at or after `since`, and were stored while main had no subscriber of this name. */
+  countSessions(username: string, since: string): Promise<void>;
 }
 
 export interface AddedRowsPort {
   /** Reads in pages, so that the caller's work on 200 000 rows is spread over turns of the event loop. */
   list(listId: string): AsyncIterable<AddedRow>;
+  /** Returns the numbers of the rows that were given up. A row that was added later is among them. */
+  givenUp(listId: string): Promise<ReadonlySet<number>>;
+  /** Returns a number that grows with each row of these lists that is added or given up. */
+  countSettled(listIds: readonly string[]): Promise<number>;
+  /** Returns those of the idempotency keys that main has. */
+  findKeys(ids: readonly string[]): Promise<RequestKey[]>;
   /** Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does. */
   change<Result>(listId: string, work: (adding: Adding) => Promise<Result>): Promise<Result>;
 }

@@ -24,7 +24,7 @@ import {
 } from '../state/script-progress.ts';
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
-import { countOf, spanMsOf } from './lost-rows/lost-row.ts';
+import { spanMsOf } from './lost-rows/lost-row.ts';
 import { requestMerge } from './lost-rows/merge-list.ts';
 import { whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { beginRejoin } from './rejoin-node.ts';
@@ -167,7 +167,7 @@ function factsOfList({ memory }: ReplicationContext, { term }: Membership, list:
   // A later main may lack what an earlier one has merged.
   const outcome = memory.merged?.listId === list.id && memory.merged.term === term ? memory.merged.outcome : 'due';
   return {
-    rows: countOf(list),
+    rows: counts.business + counts.other,
     spanMs: spanMsOf(list),
     isComplete: list.gaps.length === 0,
     isHarmless,

@@ -34,6 +34,8 @@ export interface ReplicationMemory {
   autoRejoinLogged: string | null;
   /** On an old main: what main of this term has answered when it was asked to merge the rows of this list. */
   merged: { readonly listId: string; readonly term: number; readonly outcome: 'done' | 'refused' } | null;
+  /** The lists with rows that are neither on main nor given up. No newer list displaces them. */
+  openListIds: ReadonlySet<string>;
 }
 
 export function createReplicationMemory(): ReplicationMemory {
@@ -49,6 +51,7 @@ export function createReplicationMemory(): ReplicationMemory {
     autoRejoin: null,
     autoRejoinLogged: null,
     merged: null,
+    openListIds: new Set(),
   };
 }
 

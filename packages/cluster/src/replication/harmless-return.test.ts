@@ -36,6 +36,21 @@ test('with an empty list it rejoins', async () => {
   expect(await old.rounds()).toEqual(['repairs', 1]);
 });
 
+test('the number of its sessions does not keep it waiting', async () => {
+  await using old = await withoutArbiter(Array.from({ length: 10_001 }, () => 'radacct'));
+  old.answers['mergeLostRows'] = () => merged;
+  expect(await old.rounds()).toEqual(['repairs', 1]);
+});
+
+test.each([{ accountingLeftOut: 1 }, { isStartRemoved: true }, { unreadable: 'no segment' }])(
+  'with the gap %o it waits',
+  async (gap) => {
+    await using old = await withoutArbiter();
+    old.world.missing = { ...old.world.missing, ...gap };
+    expect(await old.rounds()).toEqual(['list_incomplete', 0]);
+  },
+);
+
 test.each([
   ['has shut its writes', { gate_open: false }, 'main_unsure'],
   ['is in recovery', { database_state: 'recovery' }, 'main_unsure'],

@@ -1,5 +1,7 @@
 import type { ChecklistContext } from '../checklist/context.ts';
 import type { Backup, NightlyBackup } from '@proxpanel/contracts/cluster/backup';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
 import type { Rehearsal } from '@proxpanel/contracts/cluster/role-change';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
@@ -23,6 +25,20 @@ interface HeardPart {
   readonly isSilent: boolean;
   /** When the other server was last asked (boot clock, ms). */
   readonly askedMs: BootMs;
+}
+
+/** The missing rows of a list, as they were last counted. */
+export interface ListCount {
+  readonly list: LostRowList;
+  readonly missing: MissingRows;
+  /** One of them has an idempotency key, so a client may still repeat its request. */
+  readonly hasKeys: boolean;
+  readonly term: number;
+  /** The result of `countSettled` just before. */
+  readonly settled: number;
+  /** When they were counted, and when main last searched for repeated requests (boot clock, ms). */
+  readonly countedMs: BootMs;
+  readonly searchedMs: BootMs;
 }
 
 /** What the code in `status/` keeps in memory. */
@@ -62,8 +78,8 @@ export interface StatusMemory {
     troubledMs: WallMs;
     /** On main: when WAL last flowed to each node id (boot clock, ms). */
     readonly streamedMs: Map<number, BootMs>;
-    /** On main: when the missing rows of a long list were last counted (boot clock, ms). */
-    countedMs: BootMs;
+    /** Key: the id of a list of an old main's rows. */
+    readonly listCounts: Map<string, ListCount>;
   };
   /** The figures of the last hour (docs/api.md#metrics). */
   readonly figures: {
@@ -92,7 +108,7 @@ export function createStatusMemory(): StatusMemory {
       calmMs: 0,
       troubledMs: 0,
       streamedMs: new Map(),
-      countedMs: -Infinity,
+      listCounts: new Map(),
     },
     figures: { points: [], end: null },
   };

@@ -35,7 +35,7 @@ import { takeOverOutlook } from './take-over-outlook.ts';
 import { readCutLink } from './status-isolation.ts';
 import { takesWrites } from './status-nodes.ts';
 import { inFuture, nameOf, readCopies } from './verdict-copies.ts';
-import { ownMissingRows } from './missing-rows.ts';
+import { openListFacts, ownMissingRows } from './missing-rows.ts';
 import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 
 /** @param restart set if changed settings wait for a restart of PostgreSQL. Contains the command for this restart. */
@@ -80,6 +80,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     loss: role === 'main' || mainPeer(membership) === null ? null : lossFacts(context, membership),
     cutLink: readCutLink(context, membership),
     copies,
+    openLists: openListFacts(context, membership),
     readiness: readinessFacts(context, membership.main_node_id),
     takeOver: takeOverFacts(context, membership),
     arbiter: arbiterFacts(context, membership),

@@ -90,7 +90,7 @@ function listPorts(
       async read({ take, signal }: ReadRowsOptions) {
         const missing = { ...nothingMissing, ...(await onRead(signal)) };
         await take([foundRow], 7);
-        return { tables: [{ name: foundRow.table, sql_name: foundRow.table, columns: [] }], missing };
+        return { tables: [{ name: foundRow.table, sql_name: foundRow.table, columns: [] }], forkedAt: null, missing };
       },
     },
   };

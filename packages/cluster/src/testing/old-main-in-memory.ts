@@ -54,6 +54,8 @@ export const nothingMissing: MissingRows = {
   structure: 0,
   elsewhere: 0,
   leftOut: 0,
+  accountingVanished: 0,
+  accountingLeftOut: 0,
   shortened: 0,
   mayBeginEarlier: false,
   isStartRemoved: false,
@@ -129,7 +131,8 @@ function portsOf(world: ReturnType<typeof createWorld>) {
         if (world.fault !== null) throw world.fault;
         await take(world.found, 7);
         const names = ['nas', ...new Set(world.found.map(({ table }) => table))];
-        return { tables: names.map((name) => ({ name, sql_name: name, columns: [] })), missing: world.missing };
+        const tables = names.map((name) => ({ name, sql_name: name, columns: [] }));
+        return { tables, forkedAt: null, missing: world.missing };
       },
     },
     host: {

@@ -31,11 +31,22 @@ export const lostRowSchema = z.object({
 });
 export type LostRow = z.infer<typeof lostRowSchema>;
 
-/**
- * A row as the servers keep it. `sealed` has the values that are encrypted with PANEL_ENCRYPTION_KEY, by column. No reply to a person
- * has them, and an older panel ignores them.
- */
-export const storedRowSchema = lostRowSchema.extend({ sealed: z.record(z.string(), z.string()).optional() });
+/** A row of `idempotency_keys`. `reply` is JSON. */
+const requestKeySchema = z.object({
+  id: z.string(),
+  fingerprint: z.string(),
+  reply: z.string(),
+  expires_at: timestampSchema,
+});
+export type RequestKey = z.infer<typeof requestKeySchema>;
+
+/** A row as the servers keep it. No reply to a person has these fields, and an older panel ignores them. */
+export const storedRowSchema = lostRowSchema.extend({
+  /** The values that are encrypted with PANEL_ENCRYPTION_KEY, by column. */
+  sealed: z.record(z.string(), z.string()).optional(),
+  /** The idempotency key of each transaction that wrote the row, oldest first. null: it had none. Missing: none had one. */
+  requests: z.array(requestKeySchema.nullable()).optional(),
+});
 export type StoredRow = z.infer<typeof storedRowSchema>;
 
 /** Returns what a person calls this row. null: it has no name. */
@@ -98,12 +109,22 @@ export const lostRowListSchema = z.object({
   /** The WAL between these two. Missing: a list of an older panel. */
   bytes: z.number().nonnegative().optional(),
   made_at: timestampSchema,
+  /** The last commit that both servers have, and main's first transaction after it. Missing: not known. */
+  forked_at: timestampSchema.optional(),
+  next_xid: z.int().positive().optional(),
+  /** The verdict of this cluster names the rows until each is added or given up. Missing: it was closed under an older panel. */
+  cluster_id: uuidSchema.optional(),
   /** Each table comes after the ones to which its rows refer. */
   tables: z.array(lostTableSchema),
   /** What is not in the list. Empty: every row is. */
   gaps: z.array(reasonSchema),
 });
 export type LostRowList = z.infer<typeof lostRowListSchema>;
+
+/** Returns when the two histories parted. For a list of an older panel, that is the time of its oldest row. */
+export function forkTimeOf({ forked_at: forkedAt, tables, made_at: madeAt }: LostRowList): string {
+  return forkedAt ?? tables.flatMap((table) => table.oldest_at ?? table.newest_at ?? []).sort()[0] ?? madeAt;
+}
 
 /** Returns whether this list has the rows with which the history of an old main has parted from main's. */
 export function isListOf(
@@ -157,6 +178,11 @@ export const addLostRowBodySchema = z
     number: z.int().nonnegative(),
     /** If main has given the key of a created row to another row, the database counts a new key. */
     with_new_key: z.boolean().default(false),
+    /**
+     * For a suspected duplicate: `add` it anyway, or note that main's row is the same one. It has no default, because an older main
+     * refuses it. Send it only after a refusal that names this field.
+     */
+    if_duplicate: z.enum(['add', 'already_there']).optional(),
   })
   .strict();
 
@@ -169,6 +195,8 @@ export const addedRowSchema = z.object({
   new_key: valuesSchema.nullable(),
   /** Its secrets that are not on main, because the list does not have them. A person must set them again. */
   missing_secrets: z.array(z.string()),
+  /** Main had a row of its own for the same request, so nothing was written. */
+  was_there: z.literal(true).optional(),
 });
 export type AddedRow = z.infer<typeof addedRowSchema>;
 export const addedRowsReplySchema = z.object({
@@ -177,6 +205,20 @@ export const addedRowsReplySchema = z.object({
   counts: z.record(z.string(), z.int().positive()).optional(),
   /** "Add all" takes `with_changes`. Missing: main has an older panel, which refuses that field. */
   offers_changes: z.literal(true).optional(),
+  /** The numbers of the rows that an admin has given up, and how many they are, by table. Missing: main has an older panel. */
+  given_up: z.array(z.int().nonnegative()).optional(),
+  given_up_counts: z.record(z.string(), z.int().positive()).optional(),
+});
+
+export const giveUpRowsBodySchema = z
+  .object({
+    /** A row's `number` in the list, or `all` that main still lacks. */
+    number: z.union([z.int().nonnegative(), z.literal('all')]),
+  })
+  .strict();
+export const giveUpRowsReplySchema = z.object({
+  /** How many rows this call has given up, by table. */
+  given_up: z.record(z.string(), z.int().positive()),
 });
 
 export const addAllRowsBodySchema = z
@@ -193,11 +235,18 @@ export const addAllRowsBodySchema = z
   })
   .strict();
 
+/** The code of the reason with which "Add all" skips a row that main may have already. */
+export const SUSPECTED_DUPLICATE = 'SUSPECTED_DUPLICATE';
+
 export const addAllRowsReplySchema = z.object({
   /** How many new rows this call has added, by table. */
   added: z.record(z.string(), z.int().positive()),
   /** How many changes it has repeated, by table. Only with `with_changes`. */
   changed: z.record(z.string(), z.int().positive()).optional(),
+  /** How many rows main had already, because a client repeated their request there. By table. Missing: none. */
+  already_there: z.record(z.string(), z.int().positive()).optional(),
+  /** The first of the invoices whose number has changed. In a preview, `to` is null. Missing: none. */
+  new_numbers: z.array(z.object({ from: z.string(), to: z.string().nullable() })).optional(),
   /** How many of them have a new key, and how many lack a password or secret. */
   renumbered: z.int().nonnegative(),
   without_secret: z.int().nonnegative(),

@@ -13,15 +13,20 @@ export type SharedHeadline = z.infer<typeof sharedHeadlineSchema>;
 
 const countSchema = z.int().nonnegative();
 
-/** The rows of an old main's list that need an admin, and are not on main yet. */
+/** The rows of an old main's list that need an admin: neither on main yet, nor given up. */
 const missingRowsSchema = z.object({
   node_id: nodeIdSchema,
   fork_lsn: lsnSchema,
   subscribers: countSchema,
+  /** Reseller transactions. An older main counts invoices here. */
   payments: countSchema,
   /** Changed and deleted rows, such as renewals. */
   changes: countSchema,
   others: countSchema,
+  /** These two are parts of `others`, so that an older panel finds the same total. */
+  invoices: countSchema.optional(),
+  sessions: countSchema.optional(),
+  given_up: countSchema.optional(),
 });
 export type MissingRows = z.infer<typeof missingRowsSchema>;
 
@@ -31,5 +36,7 @@ export const sharedVerdictSchema = z.object({
   headline: sharedHeadlineSchema.optional().catch(undefined),
   /** From main, which alone knows what was added. */
   missing_rows: z.array(missingRowsSchema).optional().catch(undefined),
+  /** The ids of this server's lists that have a `cluster_id`. Missing: an older panel, or one that is starting. */
+  followed_lists: z.array(z.string()).optional().catch(undefined),
 });
 export type SharedVerdict = z.infer<typeof sharedVerdictSchema>;

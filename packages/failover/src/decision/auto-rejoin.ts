@@ -31,6 +31,7 @@ export interface AutoRejoinFacts {
   readonly waitedForNewMain: boolean;
   /** The rows that only this server has, as both servers keep them. null: there is no such list yet. */
   readonly list: {
+    /** Without RADIUS' rows and sign-ins, which main merges by itself. */
     readonly rows: number;
     /** From its first commit to its last one. */
     readonly spanMs: number;

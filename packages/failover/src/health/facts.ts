@@ -48,6 +48,8 @@ export interface VerdictFacts {
   readonly cutLink?: CutLinkFacts | null;
   /** On main: every secondary. On a secondary: only itself. */
   readonly copies: readonly CopyFacts[];
+  /** The lists of old mains with rows that are neither on main nor given up. */
+  readonly openLists?: readonly OpenListFacts[];
   readonly takeOver: TakeOverFacts;
   /** null: this cluster has no arbiter. */
   readonly arbiter: ArbiterVerdictFacts | null;
@@ -252,4 +254,10 @@ interface NightlyBackupFacts {
   readonly reason: string;
   /** null: no test restore has succeeded yet. */
   readonly verifiedAgoMs: number | null;
+}
+
+export interface OpenListFacts {
+  /** The old main. It may have left the cluster. */
+  readonly name: string;
+  readonly missing: MissingRows;
 }

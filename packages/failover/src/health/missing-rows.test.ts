@@ -16,6 +16,8 @@ test.each<[Partial<MissingRows>, string, string]>([
     'act_now',
     '1 subscriber, 2 changes and 1 other row exist only on Tripoli DC2.',
   ],
+  [{ others: 5, invoices: 2, sessions: 3 }, 'act_now', '2 invoices and 3 sessions exist only on Tripoli DC2.'],
+  [{ given_up: 1 }, 'at_risk', 'Tripoli DC2 must rejoin Beirut DC1. Its missing rows were given up.'],
   [{}, 'at_risk', 'Tripoli DC2 must rejoin Beirut DC1. Nothing was lost.'],
 ])('both servers say the same of %o, before the pause and the open tasks', (counts, level, sentence) => {
   const missing = { ...NONE, ...counts };
@@ -26,11 +28,20 @@ test.each<[Partial<MissingRows>, string, string]>([
   }
 });
 
-test('rows that were not added before the rejoin do not hide behind the pause, unless nobody was told that they are saved', () => {
-  const facts = mainFacts({ ...paused, copies: [copyFacts({ missing: { ...NONE, subscribers: 2 } })] });
-  expect(evaluateVerdict(facts, () => null)).toMatchObject({
-    sentence: 'Missing on Beirut DC1 since the failover: 2 subscribers.',
-    act: { code: 'compare' },
-  });
-  expect(evaluateVerdict({ ...facts, durability: 'sync' }, () => null).code).toBe('failover_unseen');
+test.each(['async', 'sync'] as const)(
+  'with %s, the rows of all lists of a server do not hide behind the pause',
+  (durability) => {
+    const openLists = [1, 2].map((subscribers) => ({ name: 'Tripoli DC2', missing: { ...NONE, subscribers } }));
+    expect(evaluateVerdict(mainFacts({ ...paused, openLists, durability }), () => null)).toMatchObject({
+      sentence: 'Missing on Beirut DC1 since the failover: 3 subscribers.',
+      consequence: 'They were saved from Tripoli DC2. Add them, or give them up.',
+      params: { node_id: 2, missing_rows: 3 },
+      act: { code: 'compare' },
+    });
+  },
+);
+
+test('a secondary says so if only it has the list', () => {
+  const openLists = [{ name: 'Old', missing: { ...NONE, node_id: 9, payments: 1 } }];
+  expect(evaluateVerdict(secondaryFacts({ openLists }), () => null).consequence).toMatch(/Switch over to Tripoli DC2/);
 });

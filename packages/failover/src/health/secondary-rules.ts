@@ -103,18 +103,27 @@ const away: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'rest',
     act: 'compare',
-    when: ({ copies, main, durability }) => {
-      // With `sync`, no client was told that these rows are saved.
-      const copy = copies.find(
-        ({ missing, standing }) => standing === 'following' && missing !== undefined && totalOf(missing) > 0,
-      );
-      if (copy?.missing === undefined || durability === 'sync') return null;
-      const finding = say('Missing on {main} since the failover: {rows}.', { main, rows: sayRows(copy.missing) });
-      return { main, other: copy.name, node_id: copy.nodeId, missing_rows: totalOf(copy.missing), finding };
-    },
-    words: (params) => [
-      params.finding,
-      say("{other}'s rows were saved before it rejoined. Add them, or give them up.", params),
+    when: ({ openLists = [], main, self, role }) =>
+      [...new Set(openLists.map(({ missing }) => missing.node_id))].map((nodeId) => {
+        const lists = openLists.filter(({ missing }) => missing.node_id === nodeId);
+        const rows = lists.map(({ missing }) => missing);
+        return {
+          main,
+          other: lists[0]?.name ?? '',
+          node_id: nodeId,
+          missing_rows: rows.reduce((sum, each) => sum + totalOf(each), 0),
+          kept_on: role === 'main' ? null : self,
+          finding: say('Missing on {main} since the failover: {rows}.', { main, rows: sayRows(...rows) }),
+        };
+      }),
+    words: ({ finding, main, other, kept_on: keptOn }) => [
+      finding,
+      keptOn === null
+        ? say('They were saved from {other}. Add them, or give them up.', { other })
+        : say('{main} does not have their list. Switch over to {name}, and then add them or give them up.', {
+            main,
+            name: keptOn,
+          }),
     ],
   }),
   row({

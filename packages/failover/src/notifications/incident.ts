@@ -2,7 +2,7 @@
 import type { Incident, Situation } from '@proxpanel/contracts/cluster/notification-ledger';
 import { compareRanks } from '../health/harm.ts';
 import { FLAP_WINDOW_MS, flapsAfter, isFlapping } from './flapping.ts';
-import { STAGE_AFTER_FAILOVER } from './situation.ts';
+import { STAGE_AFTER_FAILOVER, STAGE_OF_SPLIT } from './situation.ts';
 
 export interface IncidentFacts {
   readonly nowMs: number;
@@ -90,7 +90,8 @@ export function afterSwitchover(
   term: number,
 ): { incident: Incident | undefined; tells: boolean } {
   if (before?.told == null) return { incident: before, tells: true };
-  if (before.told.rank === 'missing_data' || before.told.term >= term) return { incident: before, tells: false };
+  if (before.told.stage.startsWith(STAGE_OF_SPLIT) || before.told.term >= term)
+    return { incident: before, tells: false };
   if (!isOpen(before)) return { incident: before, tells: true };
   return { incident: { ...before, version: before.version + 1, told: { ...before.told, term } }, tells: true };
 }

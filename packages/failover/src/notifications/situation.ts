@@ -9,6 +9,19 @@ import { reportCondition } from './report-conditions.ts';
 /** What the notification about a failover has told. */
 export const STAGE_AFTER_FAILOVER = stageOf('no_spare', 'spare_away', null);
 
+/** Begins the stage in which a diverged server has rows that main lacks. */
+export const STAGE_OF_SPLIT = stageOf('missing_data', 'rows_differ', null);
+
+type Urgent = Parameters<typeof compareHarm>[0] & { readonly code: string };
+
+const isSavedRows = ({ code }: Urgent): boolean => code === 'rows_missing';
+
+/** Saved rows may wait for an admin for weeks. Meanwhile people must still hear that the spare is lost. */
+function compareUrgency(one: Urgent, other: Urgent): number {
+  const lowered = (each: Urgent): Urgent => (isSavedRows(each) ? { ...each, rank: 'paused' } : each);
+  return compareHarm(lowered(one), lowered(other)) || Number(isSavedRows(other)) - Number(isSavedRows(one));
+}
+
 function stageOf(rank: Situation['rank'], name: string, resumesAt: string | null): string {
   return [rank, name, resumesAt].join(' ');
 }
@@ -32,7 +45,8 @@ export function situationOf(
     (each) => traitsOf(each.code).incident === 'availability' && each.suppressed_by === null && each.level !== null,
   );
   // A note on an old failover is not the present.
-  const first = relevant.find((each) => each.level !== 'protected' || pairOf(each) !== null);
+  const present = relevant.filter((each) => each.level !== 'protected' || pairOf(each) !== null);
+  const first = present.find((each) => !isSavedRows(each) || !present.some((other) => compareUrgency(other, each) < 0));
   const state = first === undefined ? null : stateOf(first);
   if (first?.level == null || state === null) return null;
   // Without a spare, a pause changes nothing.
@@ -84,7 +98,7 @@ export function commonSituation<Of extends View & { readonly nodeId: number }>(
   const [worst] = known
     .filter((each) => each.term === term)
     .toSorted(
-      (one, other) => compareHarm(one, other) || hearsay(one) - hearsay(other) || one.by.nodeId - other.by.nodeId,
+      (one, other) => compareUrgency(one, other) || hearsay(one) - hearsay(other) || one.by.nodeId - other.by.nodeId,
     );
   if (worst === undefined || worst.state === 'trouble' || worst.state === 'changing') return worst ?? null;
   const isUnanimous = views.every(

@@ -16,6 +16,9 @@ const FIRST_NEW_ID = 1_000_000;
 /** How often a rule of the database refuses a session. */
 const REFUSAL_RATE = 0.01;
 
+const notSimulated = (): Promise<never> =>
+  Promise.reject(new Error('The simulator has no subscribers, payments or keys.'));
+
 /** @param ask asks this server's PostgreSQL. */
 export function createAddedRowsPort(world: World, server: Server, ask: Ask): AddedRowsPort {
   const { postgres } = server;
@@ -25,11 +28,19 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
     async *list(listId) {
       yield* await ask(() => addedFrom(postgres.replayed, listId));
     },
+    // The simulated admin gives nothing up, and the simulated clients send no idempotency keys.
+    givenUp: () => Promise.resolve(new Set()),
+    findKeys: () => Promise.resolve([]),
+    countSettled: (ids) => ask(() => ids.flatMap((id) => addedFrom(postgres.replayed, id)).length),
     async change(listId, work) {
       const { begun, incarnation } = await ask(() => ({ begun: postgres.end, incarnation: postgres.incarnation }));
       const changes: RowChange[] = [];
       const additions: Addition[] = [];
       const result = await work({
+        giveUp: notSimulated,
+        lockKeys: notSimulated,
+        storeKey: notSimulated,
+        countSessions: notSimulated,
         table: (name) => ask(() => tableOf(world, name, begun, ask, changes)),
         added: (number) => ask(() => addedFrom(begun, listId).find((row) => row.number === number) ?? null),
         record: (added) => ask(() => void additions.push({ listId, added, change: changes.pop() ?? null })),
@@ -80,6 +91,7 @@ function tableOf(
     references: table === 'writes' ? [{ table, columns: [['parent_id', 'id']] }] : [],
     lock: (key) => ask(() => find(key)),
     check: () => Promise.reject(new Error('The simulator adds rows without a preview.')),
+    createdSince: notSimulated,
     nextNumber: () => ask(() => String(FIRST_NEW_ID + begun.number + numbered++)),
     insert: (values) =>
       table === 'radacct' && find(values) !== null

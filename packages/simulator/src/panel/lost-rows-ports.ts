@@ -17,6 +17,8 @@ const NOTHING_MISSING: MissingRows = {
   structure: 0,
   elsewhere: 0,
   leftOut: 0,
+  accountingVanished: 0,
+  accountingLeftOut: 0,
   shortened: 0,
   mayBeginEarlier: false,
   isStartRemoved: false,
@@ -79,7 +81,7 @@ export function createLostRowsPorts(
         const gap = !config.isCalm && random.chance(GAP_RATE) ? random.pick(GAPS) : null;
         // Here the number of a transaction is its LSN.
         await take((gap === null ? rows : rows.slice(0, -1)).map(asFound), Number(fork));
-        return { tables: TABLES, missing: { ...NOTHING_MISSING, ...gap } };
+        return { tables: TABLES, forkedAt: null, missing: { ...NOTHING_MISSING, ...gap } };
       },
       compare: (rows, { nextXid }) =>
         ask(() => {

@@ -33,13 +33,10 @@ export function thingsIn(table: string): string {
 /** The most important table comes first. */
 const counted: ReadonlyMap<string, (count: number) => string> = new Map([
   ['subscribers', (count: number) => plural(count, { one: '# subscriber', other: '# subscribers' })],
-  ['invoices', (count: number) => plural(count, { one: '# payment', other: '# payments' })],
+  ['invoices', (count: number) => plural(count, { one: '# invoice', other: '# invoices' })],
+  ['reseller_transactions', (count: number) => plural(count, { one: '# payment', other: '# payments' })],
   ['services', (count: number) => plural(count, { one: '# service', other: '# services' })],
   ['nas_devices', (count: number) => plural(count, { one: '# router', other: '# routers' })],
-  [
-    'reseller_transactions',
-    (count: number) => plural(count, { one: '# reseller transaction', other: '# reseller transactions' }),
-  ],
   ['radacct', (count: number) => plural(count, { one: '# session', other: '# sessions' })],
 ]);
 

@@ -112,3 +112,13 @@ test('long rows are read in short batches', async () => {
   for await (const rows of files.rows(idOf(1))) sizes.push(rows.length);
   expect(sizes).toEqual([2, 2, 1]);
 });
+
+test('a list with open rows outlasts newer ones, and a new head keeps its place', async () => {
+  const files = await openLostRowFiles({ stateDir, log, kept: 2 });
+  for (const number of [1, 2]) await keep(files, number);
+  const [second, first] = files.list() as [LostRowList, LostRowList];
+  await files.finish({ ...first, node_name: 'adopted' });
+  await files.begin(idOf(3));
+  await files.finish({ ...second, id: idOf(3) }, new Set([first.id]));
+  expect(files.list()).toMatchObject([{ id: idOf(3) }, second, { node_name: 'adopted' }]);
+});

@@ -68,7 +68,7 @@ export async function openLostRowFiles(parts: {
         if (size + Buffer.byteLength(text) > longestBytes) throw new Error('there are too many rows for one list');
         await appendFile(pathOf(id, 'rows'), text, { mode: 0o600 });
       }),
-    finish: (list) =>
+    finish: (list, openIds) =>
       change(list.id, async () => {
         const file = await open(pathOf(list.id, 'rows'), 'r+');
         await file.sync().finally(() => file.close());
@@ -77,11 +77,12 @@ export async function openLostRowFiles(parts: {
           `${JSON.stringify({ format: HEAD.format, ...list })}\n`,
           0o600,
         );
-        const all = [list, ...lists.filter(({ id }) => id !== list.id)];
+        const isKnown = lists.some(({ id }) => id === list.id);
+        const all = isKnown ? lists.map((each) => (each.id === list.id ? list : each)) : [list, ...lists];
         // Another list may be finished while this call waits for the disk. It must find this one.
         lists = all;
         const sizes = await Promise.all(all.map(({ id }) => sizeOf(pathOf(id, 'rows'))));
-        const leaving = all.slice(howManyFit(sizes, kept, keptBytes));
+        const leaving = all.slice(howManyFit(sizes, kept, keptBytes)).filter(({ id }) => openIds?.has(id) !== true);
         lists = lists.filter((each) => !leaving.includes(each));
         for (const { id } of leaving) await remove(id);
       }),
@@ -155,7 +156,11 @@ async function* readRows(path: string): AsyncGenerator<readonly StoredRow[]> {
     }
   } catch (error) {
     if (isFileError(error, 'ENOENT')) throw new Fault('NOT_FOUND', 'There is no such list of rows.', { cause: error });
-    throw error;
+    throw new Fault(
+      'HOST_FAULT',
+      `The list of rows cannot be read: ${error instanceof SyntaxError ? 'it is damaged' : messageOf(error)}.`,
+      { cause: error },
+    );
   }
   yield rows;
 }

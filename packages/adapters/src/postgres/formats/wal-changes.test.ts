@@ -1,9 +1,10 @@
 /** Tests which changes are found in the lines that pg_waldump of each supported version has printed. */
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { expect, test } from 'vitest';
-import { createWalChangeReader, type WalChanges } from './wal-changes.ts';
+import { createWalChangeReader, type WalChangeOptions, type WalChanges } from './wal-changes.ts';
 
 const FORK = '0/1000';
+const SESSIONS = 16400;
 
 interface Act {
   readonly tx: number;
@@ -25,12 +26,16 @@ const running = (lsn: string, next: number): string =>
     desc: `RUNNING_XACTS nextXid ${String(next)} latestCompletedXid 1 oldestRunningXid 1`,
   });
 
-function read(lines: readonly string[], limit = 100): WalChanges {
+function read(lines: readonly string[], limit = 100, more: Partial<WalChangeOptions> = {}): WalChanges {
   const reader = createWalChangeReader({
     fork: parseLsn(FORK),
     database: 5,
-    isWanted: (file) => file === 16385,
-    limit,
+    files: new Map([
+      [16385, 'other'],
+      [SESSIONS, 'accounting'],
+    ]),
+    limits: { accounting: limit, subscribers: limit, other: limit },
+    ...more,
   });
   for (const line of lines) reader.take(line);
   return reader.result();
@@ -63,7 +68,7 @@ test.each([
     [1, 10],
     [undefined, 4],
   ]);
-  expect(changes.changes[0]?.commit).toEqual({ xid: 9, at: new Date('2026-12-24T01:26:08.876Z') });
+  expect(changes.changes[0]?.commit).toEqual({ xid: 9, atMs: Date.parse('2026-12-24T01:26:08.876Z') });
 });
 
 test('an old version on another page is found there', () => {
@@ -141,7 +146,7 @@ test('after a COPY without places, no row counts twice, and a changed one may be
     commit(10, '0/1060'),
   ];
   expect(read(lines).changes).toMatchObject([
-    { place: { item: 7 }, except: [] },
+    { place: { item: 7 } },
     { place: { item: 6 }, mayBeNew: true },
     { place: { item: null }, except: [3, 6] },
     { place: { item: 3 }, mayBeNew: false },
@@ -156,7 +161,11 @@ test('it says what is not in the list', () => {
     heap(9, '0/1030', 'INSERT off 2 flags 0x00'),
     commit(9, '0/1040', '; rels: base/5/16389 base/5/t3_16390 base/5/16391; inval msgs: catcache 55'),
   ];
-  expect(read(lines, 1)).toMatchObject({ elsewhere: 1, leftOut: 1, removedFiles: [{ file: 16389 }, { file: 16391 }] });
+  expect(read(lines, 1)).toMatchObject({
+    elsewhere: 1,
+    leftOut: { other: 1 },
+    removedFiles: [{ file: 16389 }, { file: 16391 }],
+  });
 });
 
 test('a transaction is settled only if it and all older ones have ended before the fork', () => {
@@ -164,4 +173,74 @@ test('a transaction is settled only if it and all older ones have ended before t
   expect(read([running('0/F00', 4), ...ends]).settledXid).toBe(2);
   expect(read([running('0/F00', 4), commit(2, '0/F08'), ...ends.slice(0, 2)]).settledXid).toBe(4);
   expect(read([...ends, running('0/1200', 4)]).settledXid).toBeNull();
+});
+
+const update = (from: number, to: number): string =>
+  `HOT_UPDATE off ${String(from)} xmax 9 flags 0x20 ; new off ${String(to)} xmax 0`;
+const inFile = (file: number, line: string): string => line.replace('16385', String(file));
+
+test.each([
+  ['its own transaction', (round: number) => 100 + round],
+  ['one transaction', () => 100],
+])('a thousand interims of a session, each in %s, are one row and displace no other', (_, xidOf) => {
+  const interims = Array.from({ length: 1_000 }, (__, round) => [
+    inFile(SESSIONS, heap(xidOf(round), '0/1010', update(round + 1, round + 2))),
+    ...(xidOf(round) === xidOf(round + 1) && round < 999 ? [] : [commit(xidOf(round), '0/1010')]),
+  ]);
+  const changes = read(
+    [...interims.flat(), heap(5000, '0/1020', 'INSERT off 7 flags 0x00'), commit(5000, '0/1030')],
+    1,
+  );
+  expect(found(changes)).toEqual([
+    [undefined, 7],
+    [1, 1001],
+  ]);
+  expect(changes.leftOut).toMatchObject({ accounting: 0, other: 0 });
+});
+
+test('too many sessions displace no other row, and a row that was left out never comes back with a wrong past', () => {
+  const session = (xid: number, desc: string) => [inFile(SESSIONS, heap(xid, '0/1010', desc)), commit(xid, '0/1010')];
+  const lines = [
+    ...session(5, 'INSERT off 1 flags 0x00'),
+    ...session(6, 'INSERT off 2 flags 0x00'),
+    ...session(7, 'DELETE off 1 flags 0x00'),
+    ...session(8, update(2, 3)),
+    ...[heap(9, '0/1020', 'INSERT off 7 flags 0x00'), commit(9, '0/1030')],
+  ];
+  expect(read(lines, 1)).toMatchObject({ changes: [{ file: 16385 }], leftOut: { accounting: 2, other: 0 } });
+});
+
+test('a row is followed between an outer and an inner transaction', () => {
+  const lines = [heap(4, '0/1010', update(1, 2)), heap(5, '0/1020', update(2, 3)), heap(4, '0/1030', update(3, 4))];
+  expect(read([...lines, commit(4, '0/1040', '; subxacts: 5')]).changes).toMatchObject([
+    { before: { item: 1 }, place: { item: 4 }, writers: [4] },
+  ]);
+});
+
+test('a row knows the transactions that edited it: the first one and the newest, but no session count', () => {
+  const edit = (xid: number) => [
+    heap(xid, '0/1010', update(xid, xid + 1)),
+    ...(xid % 2 === 0 ? [] : [inFile(16500, heap(xid, '0/1010', 'INSERT off 1 flags 0x00'))]),
+    commit(xid, '0/1010'),
+  ];
+  const writersOf = (count: number) => {
+    const lines = Array.from({ length: count }, (_, index) => edit(index + 3)).flat();
+    return read(lines, 100, { files: new Map([[16385, 'subscribers']]), editsFile: 16500 }).changes[0]?.writers;
+  };
+  expect(writersOf(4)).toEqual([3, 5]);
+  expect(writersOf(24)).toEqual([3, 0, 11, 13, 15, 17, 19, 21, 23, 25]);
+});
+
+test('transaction ids begin again at 3', () => {
+  const last = 2 ** 32 - 1;
+  const start = lineOf('Standby', {
+    tx: 0,
+    lsn: '0/F00',
+    desc: `RUNNING_XACTS nextXid ${String(last)} latestCompletedXid 1 oldestRunningXid ${String(last)}`,
+  });
+  expect(read([start, heap(last, '0/F10', 'INSERT off 1 flags 0x00'), commit(last, '0/F20')])).toMatchObject({
+    nextXidAtFork: 3,
+    settledXid: 3,
+    forkedAtMs: Date.parse('2026-12-24T01:26:08.876Z'),
+  });
 });

@@ -1,31 +1,21 @@
-/**
- * Finds what committed transactions have changed in the end: a row that was changed ten times is one change, and a row that was
- * created and deleted again is none. Reads the records of pg_waldump in their order.
- */
+/** Finds what committed transactions have changed since a fork. Reads the records of pg_waldump in their order. */
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
-import { parseWalRecord, type RowPlace, type WalRecord } from './wal-records.ts';
+import {
+  NetChanges,
+  NO_WRITERS,
+  noRows,
+  ROW_CLASSES,
+  type Commit,
+  type NetChange,
+  type RowClass,
+} from './net-changes.ts';
+import { parseWalRecord, type WalRecord } from './wal-records.ts';
+import { isOlderXid, xidAfter } from './xids.ts';
 
-/** The end of the transaction that made a change. */
-export interface Commit {
-  readonly xid: number;
-  readonly at: Date | null;
-}
-
-/** A row as it was left, or a row that is gone. */
-export interface RowChange {
-  readonly file: number;
-  /** Where the row's last version is. null: the row is deleted. */
-  readonly place: RowPlace | null;
+export interface RowChange extends NetChange {
+  commit: Commit;
   /** If `place` names only a page: the places there that belong to other changes of this transaction. */
-  readonly except: readonly number[];
-  /** Where the row was before the first change. null: it is new. */
-  readonly before: RowPlace | null;
-  /** The row may be new in spite of `before`: a COPY wrote to its page, and the WAL does not say to which places. */
-  readonly mayBeNew: boolean;
-  /** The transaction that wrote the last version. It may be an inner one; `commit` then has the outer one's number. */
-  readonly xid: number;
-  readonly commit: Commit;
-  readonly lsn: bigint;
+  readonly except?: readonly number[];
 }
 
 interface RemovedFile {
@@ -38,11 +28,13 @@ export interface WalChanges {
   readonly changes: readonly RowChange[];
   /**
    * Main's next transaction after the fork has this number. So a row there that an earlier transaction wrote is as it was at the
-   * fork.
+   * fork. 0: not known.
    */
   readonly nextXidAtFork: number;
   /** Each older transaction had ended at the fork, so both servers have its changes, or neither. null: not known. */
   readonly settledXid: number | null;
+  /** The time of the last commit that both servers have. null: none was read. */
+  readonly forkedAtMs: number | null;
   /** A transaction that committed after the fork may have begun before the first record that was read. */
   readonly mayBeginEarlier: boolean;
   /** Changes in other databases of the same PostgreSQL, without statistics. */
@@ -51,21 +43,23 @@ export interface WalChanges {
   readonly removedFiles: readonly RemovedFile[];
   /** The transactions after the fork that wrote to `markFile`. */
   readonly markedXids: ReadonlySet<number>;
-  /** Changes that were left out, because there were more than `limit`. */
-  readonly leftOut: number;
+  /** Changes that were left out, because there were more rows than `limits` allows. */
+  readonly leftOut: Readonly<Record<RowClass, number>>;
 }
 
-interface Options {
+export interface WalChangeOptions {
   /** WAL from here on is only on this server. */
   readonly fork: bigint;
   /** The oid of the database whose rows are wanted. */
   readonly database: number;
   /** Which files are read. The others are, for example, those of the cluster's own tables. */
-  readonly isWanted: (file: number) => boolean;
+  readonly files: ReadonlyMap<number, RowClass>;
   /** A transaction marks itself by a write to this file. */
   readonly markFile?: number | null;
-  /** The most changes that are kept in memory. */
-  readonly limit: number;
+  /** A transaction counts among the `writers` of a subscriber only if it also wrote to this file. Without one, each counts. */
+  readonly editsFile?: number | null;
+  /** The most rows that are kept in memory: of committed transactions, and as many again of open ones. */
+  readonly limits: Readonly<Record<RowClass, number>>;
 }
 
 /**
@@ -75,15 +69,7 @@ interface Options {
 const STATISTICS: ReadonlySet<number> = new Set([2619, 2840, 3429, 3430]);
 
 type RowRecord = Extract<WalRecord, { kind: 'row' }>;
-
-interface CommittedRecord {
-  readonly record: RowRecord;
-  readonly commit: Commit;
-  readonly lsn: bigint;
-}
-
-/** Returns whether transaction `left` is older than `right`. Numbers begin again after 2^32. */
-export const isOlderXid = (left: number, right: number): boolean => ((left - right) | 0) < 0;
+type EndRecord = Extract<WalRecord, { kind: 'end' }>;
 
 export interface WalChangeReader {
   /** Takes the next line of pg_waldump. */
@@ -91,81 +77,127 @@ export interface WalChangeReader {
   result(): WalChanges;
 }
 
-export function createWalChangeReader(options: Options): WalChangeReader {
-  /** Changes of transactions that have not ended yet, by their number. */
-  const open = new Map<number, RowRecord[]>();
-  const done: CommittedRecord[] = [];
+export function createWalChangeReader(options: WalChangeOptions): WalChangeReader {
+  const transactions = new Transactions(options);
   const removedFiles: RemovedFile[] = [];
   const markedXids = new Set<number>();
+  const settled = createSettledXid();
+  let isAfterFork = false;
   let oldestCommitted: number | null = null;
   let firstNextXid: number | null = null;
+  let forkedAtMs: number | null = null;
   let nextXidAtFork = 0;
   let elsewhere = 0;
-  let kept = 0;
-  let leftOut = 0;
-  const settled = createSettledXid();
 
   const meetXid = (next: number): void => {
-    if (nextXidAtFork === 0 || isOlderXid(nextXidAtFork, next)) nextXidAtFork = next;
+    if (!isAfterFork && (nextXidAtFork === 0 || isOlderXid(nextXidAtFork, next))) nextXidAtFork = next;
   };
-  const end = (record: Extract<WalRecord, { kind: 'end' }>, isAfterFork: boolean): void => {
+  const end = (record: EndRecord): void => {
     const [outer = 0] = record.xids;
-    for (const xid of record.xids) {
-      const records = open.get(xid) ?? [];
-      open.delete(xid);
-      // What was committed before the fork is on both servers.
-      if (!record.committed || !isAfterFork) {
-        kept -= records.length;
-        continue;
-      }
-      if (oldestCommitted === null || isOlderXid(xid, oldestCommitted)) oldestCommitted = xid;
-      const commit = { xid: outer, at: record.at };
-      for (const each of records) done.push({ record: each, commit, lsn: parseLsn(each.lsn) });
-    }
-    if (!record.committed || !isAfterFork) markedXids.delete(outer);
-    else removedFiles.push(...record.removedFiles.map((file) => ({ file, xid: outer })));
-  };
-  const keep = (record: RowRecord): void => {
-    if (kept >= options.limit) {
-      leftOut += 1;
+    // What was committed before the fork is on both servers.
+    const isOwn = record.committed && isAfterFork;
+    transactions.end(record.xids, isOwn ? { xid: outer, atMs: record.atMs } : null);
+    if (record.committed && !isAfterFork) forkedAtMs = record.atMs;
+    if (!isOwn) {
+      markedXids.delete(outer);
       return;
     }
-    kept += 1;
-    const records = open.get(record.xid);
-    if (records === undefined) open.set(record.xid, [record]);
-    else records.push(record);
+    if (oldestCommitted === null || isOlderXid(outer, oldestCommitted)) oldestCommitted = outer;
+    for (const file of record.removedFiles) removedFiles.push({ file, xid: outer });
   };
   return {
     take(line) {
       const record = parseWalRecord(line);
       if (record === null) return;
-      const isAfterFork = parseLsn(record.lsn) >= options.fork;
+      isAfterFork ||= parseLsn(record.lsn) >= options.fork;
       if (!isAfterFork) settled.take(record);
       if (record.kind === 'running') {
         firstNextXid ??= record.nextXid;
-        if (!isAfterFork) meetXid(record.nextXid);
-      } else if (record.kind === 'end') end(record, isAfterFork);
+        meetXid(record.nextXid);
+      } else if (record.kind === 'end') end(record);
       else {
-        if (!isAfterFork) meetXid(record.xid + 1);
+        meetXid(xidAfter(record.xid));
         if (record.database !== options.database) elsewhere += isAfterFork && !STATISTICS.has(record.file) ? 1 : 0;
         else if (record.file === options.markFile) markedXids.add(record.xid);
-        else if (options.isWanted(record.file)) keep(record);
+        else transactions.write(record);
       }
     },
-    result() {
-      return {
-        changes: netChanges(done.toSorted(byLsn)).toSorted((one, other) => byLsn(other, one)),
-        nextXidAtFork,
-        settledXid: settled.xid(),
-        mayBeginEarlier:
-          oldestCommitted !== null && (firstNextXid === null || isOlderXid(oldestCommitted, firstNextXid)),
-        elsewhere,
-        removedFiles,
-        markedXids,
-        leftOut,
-      };
-    },
+    result: () => ({
+      changes: withExceptions(transactions.committed.values() as RowChange[]).sort(
+        (one, other) => other.last - one.last,
+      ),
+      nextXidAtFork,
+      settledXid: settled.xid(),
+      forkedAtMs,
+      mayBeginEarlier: oldestCommitted !== null && (firstNextXid === null || isOlderXid(oldestCommitted, firstNextXid)),
+      elsewhere,
+      removedFiles,
+      markedXids,
+      leftOut: transactions.committed.leftOut,
+    }),
   };
+}
+
+/** Nets each open transaction by itself, and adds it to the rest at its commit. Row locks keep the commits of one row in order. */
+class Transactions {
+  readonly committed = new NetChanges();
+  readonly #options: WalChangeOptions;
+  readonly #open = new Map<number, NetChanges>();
+  readonly #openCounts = noRows();
+  readonly #editing = new Set<number>();
+  #position = 0;
+
+  constructor(options: WalChangeOptions) {
+    this.#options = options;
+  }
+
+  write({ file, xid, from: before, to }: RowRecord): void {
+    if (file === this.#options.editsFile) this.#editing.add(xid);
+    const rowClass = this.#options.files.get(file);
+    if (rowClass === undefined) return;
+    const changes = this.#open.get(xid) ?? new NetChanges();
+    this.#open.set(xid, changes);
+    const at = (this.#position += 1);
+    for (const place of to.length === 0 ? [null] : to) {
+      const count = changes.counts[rowClass];
+      changes.apply(
+        { file, rowClass, place, before, mayBeNew: false, xid, commit: null, writers: NO_WRITERS, first: at, last: at },
+        this.#openCounts[rowClass] < this.#options.limits[rowClass],
+      );
+      this.#openCounts[rowClass] += changes.counts[rowClass] - count;
+    }
+  }
+
+  /** @param commit null: the changes do not count. */
+  end(xids: readonly number[], commit: Commit | null): void {
+    const parts: NetChanges[] = [];
+    let isEdit = this.#options.editsFile == null;
+    for (const xid of xids) {
+      isEdit = this.#editing.delete(xid) || isEdit;
+      const part = this.#open.get(xid);
+      if (part === undefined) continue;
+      this.#open.delete(xid);
+      parts.push(part);
+      for (const each of ROW_CLASSES) this.#openCounts[each] -= part.counts[each];
+    }
+    if (commit !== null) this.#commit(parts, commit, isEdit);
+  }
+
+  #commit(parts: readonly NetChanges[], commit: Commit, isEdit: boolean): void {
+    const { committed } = this;
+    const { limits } = this.#options;
+    const own = [commit.xid];
+    const changes = parts.length === 1 ? (parts[0]?.values() ?? []) : parts.flatMap((part) => part.values());
+    // An inner transaction may go on with a row of the outer one, and the other way round.
+    if (changes.length > 1) changes.sort((one, other) => one.first - other.first);
+    for (const change of changes) {
+      const { rowClass } = change;
+      change.commit = commit;
+      change.writers = rowClass === 'other' || (rowClass === 'subscribers' && isEdit) ? own : NO_WRITERS;
+      committed.apply(change, committed.counts[rowClass] < limits[rowClass]);
+    }
+    for (const part of parts) for (const each of ROW_CLASSES) committed.leftOut[each] += part.leftOut[each];
+  }
 }
 
 /** Follows the oldest transaction that has not ended. */
@@ -179,37 +211,14 @@ function createSettledXid() {
         oldest = record.oldestXid;
         for (const xid of ended) if (isOlderXid(xid, oldest)) ended.delete(xid);
       }
-      while (oldest !== null && ended.has(oldest)) oldest += 1;
+      while (oldest !== null && ended.has(oldest)) oldest = xidAfter(oldest);
     },
     xid: () => oldest,
   };
 }
 
-const byLsn = (one: { readonly lsn: bigint }, other: { readonly lsn: bigint }): number =>
-  one.lsn === other.lsn ? 0 : one.lsn < other.lsn ? -1 : 1;
-
-function netChanges(records: readonly CommittedRecord[]): RowChange[] {
-  const present = new Map<string, RowChange>();
-  const copiedPages = new Set<string>();
-  const deleted: RowChange[] = [];
-  for (const { record, commit, lsn } of records) {
-    const { file, xid, from, to } = record;
-    const earlier = from === null ? undefined : present.get(keyOf(file, from, xid));
-    if (from !== null) present.delete(keyOf(file, from, xid));
-    const before = earlier === undefined ? from : earlier.before;
-    const mayBeNew = earlier?.mayBeNew ?? (from !== null && copiedPages.has(`${String(file)} ${String(from.page)}`));
-    const change = { file, xid, commit, lsn, before, mayBeNew, except: [] };
-    for (const place of to) {
-      if (place.item === null) copiedPages.add(`${String(file)} ${String(place.page)}`);
-      present.set(keyOf(file, place, xid), { ...change, place });
-    }
-    if (to.length === 0 && before !== null) deleted.push({ ...change, place: null });
-  }
-  return [...withExceptions([...present.values()]), ...deleted];
-}
-
 /** A transaction may write to a page by a COPY and also in other ways. Each of these rows must be in the list only once. */
-function withExceptions(changes: readonly RowChange[]): readonly RowChange[] {
+function withExceptions(changes: RowChange[]): RowChange[] {
   const writeOf = ({ file, place, xid }: RowChange): string => [file, place?.page, xid].join(' ');
   const copies = new Map(
     changes.filter(({ place }) => place?.item === null).map((copy) => [writeOf(copy), [] as number[]]),
@@ -220,7 +229,3 @@ function withExceptions(changes: readonly RowChange[]): readonly RowChange[] {
     change.place?.item === null ? { ...change, except: copies.get(writeOf(change)) ?? [] } : change,
   );
 }
-
-/** Several transactions may write to a page without naming the places. */
-const keyOf = (file: number, { page, item }: RowPlace, xid: number): string =>
-  [file, page, item ?? `of ${String(xid)}`].join(' ');

@@ -28,59 +28,61 @@ export type WalRecord =
       readonly committed: boolean;
       /** The transaction itself, and then its subtransactions. */
       readonly xids: readonly number[];
-      readonly at: Date | null;
+      readonly atMs: number | null;
       /** The files of tables and indexes that the transaction has removed: it dropped, emptied or rewrote them. */
       readonly removedFiles: readonly number[];
     }
   | { readonly kind: 'running'; readonly lsn: string; readonly nextXid: number; readonly oldestXid: number };
 
-const LINE = /^rmgr: (\w+) .*?, tx: +(\d+), lsn: ([0-9A-F]+\/[0-9A-F]+), prev \S+, desc: ([A-Z_]+)(\+INIT)? ?(.*)$/;
-const PAGE = /blkref #(\d): rel \d+\/(\d+)\/(\d+) blk (\d+)/g;
+// An hour of accounting has 400 000 lines that count. So each is matched once, and no record is copied.
+const LINE = /^rmgr: (\w+) [^,]*, tx: +(\d+), lsn: ([0-9A-F]+\/[0-9A-F]+), prev \S+ desc: ([A-Z_]+)(\+INIT)? ?(.*)$/;
+const PAGES = /blkref #\d: rel \d+\/(\d+)\/(\d+) blk (\d+)(?:.*?blkref #\d: rel \S+ blk (\d+))?/;
 
 /** Returns null for all other lines. */
 export function parseWalRecord(line: string): WalRecord | null {
-  const [, manager, tx, lsn, act, init, rest] = LINE.exec(line) ?? [];
-  if (tx === undefined || lsn === undefined || act === undefined || rest === undefined) return null;
+  const found = LINE.exec(line);
+  if (found === null) return null;
+  const [, manager, tx, lsn = '', act = '', init, rest = ''] = found;
   if (manager === 'Transaction') return endOf(act, Number(tx), lsn, rest);
   if (manager === 'Standby') {
     const [, next, oldest] = /^nextXid (\d+) .*?oldestRunningXid (\d+)/.exec(rest) ?? [];
     if (act !== 'RUNNING_XACTS' || next === undefined) return null;
     return { kind: 'running', lsn, nextXid: Number(next), oldestXid: Number(oldest) };
   }
-  return rowOf(act, rest, init !== undefined, { kind: 'row', xid: Number(tx), lsn });
+  const pages = PAGES.exec(rest);
+  if (pages === null) return null;
+  // The first page has the new version. A second one is named only if the old version is on another page.
+  const places = placesIn(act, rest, init !== undefined, Number(pages[3]), Number(pages[4] ?? pages[3]));
+  if (places === null) return null;
+  const { from, to } = places;
+  return { kind: 'row', xid: Number(tx), lsn, database: Number(pages[1]), file: Number(pages[2]), from, to };
 }
 
-function rowOf(
+function placeIn(rest: string, page: number, pattern: RegExp): RowPlace {
+  const item = pattern.exec(rest)?.[1];
+  return { page, item: item === undefined ? null : Number(item) };
+}
+
+function placesIn(
   act: string,
   rest: string,
   isFirstOnPage: boolean,
-  record: { readonly kind: 'row'; readonly xid: number; readonly lsn: string },
-): WalRecord | null {
-  const pages = [...rest.matchAll(PAGE)].map(([, , database, file, page]) => ({
-    database: Number(database),
-    file: Number(file),
-    page: Number(page),
-  }));
-  const [first, second = first] = pages;
-  if (first === undefined || second === undefined) return null;
-  const { page, ...table } = first;
-  const numbered = (pattern: RegExp): number | null => {
-    const found = pattern.exec(rest)?.[1];
-    return found === undefined ? null : Number(found);
-  };
+  page: number,
+  oldPage: number,
+): { readonly from: RowPlace | null; readonly to: readonly RowPlace[] } | null {
   switch (act) {
     case 'INSERT':
-      return { ...record, ...table, from: null, to: [{ page, item: numbered(/^off:? (\d+)/) }] };
+      return { from: null, to: [placeIn(rest, page, /^off:? (\d+)/)] };
     case 'MULTI_INSERT':
-      return { ...record, ...table, from: null, to: placesOf(rest, isFirstOnPage, page) };
+      return { from: null, to: placesOf(rest, isFirstOnPage, page) };
     case 'DELETE':
-      return { ...record, ...table, from: { page, item: numbered(/\boff:? (\d+)/) }, to: [] };
+      return { from: placeIn(rest, page, /\boff:? (\d+)/), to: [] };
     case 'UPDATE':
-    case 'HOT_UPDATE': {
-      // The first page has the new version. The second one is named only if the old version is on another page.
-      const from = { page: second.page, item: numbered(/(?:^off|\bold_off:) (\d+)/) };
-      return { ...record, ...table, from, to: [{ page, item: numbered(/\bnew[ _]off:? (\d+)/) }] };
-    }
+    case 'HOT_UPDATE':
+      return {
+        from: placeIn(rest, oldPage, /(?:^off|\bold_off:) (\d+)/),
+        to: [placeIn(rest, page, /\bnew[ _]off:? (\d+)/)],
+      };
     default:
       return null;
   }
@@ -95,22 +97,22 @@ function placesOf(rest: string, isFirstOnPage: boolean, page: number): RowPlace[
   return [{ page, item: null }];
 }
 
+const ENDS: ReadonlySet<string> = new Set(['COMMIT', 'ABORT', 'COMMIT_PREPARED', 'ABORT_PREPARED']);
+
 function endOf(act: string, tx: number, lsn: string, rest: string): WalRecord | null {
-  const [, kind, prepared] = /^(COMMIT|ABORT)(_PREPARED)?$/.exec(act) ?? [];
-  if (kind === undefined) return null;
+  if (!ENDS.has(act)) return null;
   // A prepared transaction is ended by another one, so its own number stands in the text.
-  const xid = prepared === undefined ? tx : Number(/^\d+/.exec(rest)?.[0] ?? tx);
-  const inner = /; subxacts:([\d ]+)/.exec(rest)?.[1]?.trim().split(' ').map(Number) ?? [];
+  const xid = act.endsWith('_PREPARED') ? Number(/^\d+/.exec(rest)?.[0] ?? tx) : tx;
+  const inner = /; subxacts:([\d ]+)/.exec(rest)?.[1];
   const time = /(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d\.\d{3})\d* UTC/.exec(rest);
+  const files = /; rels:([^;]*)/.exec(rest)?.[1];
   return {
     kind: 'end',
     lsn,
-    committed: kind === 'COMMIT',
-    xids: [xid, ...inner],
-    at: time === null ? null : new Date(`${time[1] ?? ''}T${time[2] ?? ''}Z`),
+    committed: act.startsWith('COMMIT'),
+    xids: inner === undefined ? [xid] : [xid, ...inner.trim().split(' ').map(Number)],
+    atMs: time === null ? null : Date.parse(`${time[1] ?? ''}T${time[2] ?? ''}Z`),
     // Files of temporary tables have other names, such as base/5/t3_16400.
-    removedFiles: [...(/; rels:([^;]*)/.exec(rest)?.[1] ?? '').matchAll(/\/(\d+)(?= |$)/g)].map(([, file]) =>
-      Number(file),
-    ),
+    removedFiles: files === undefined ? [] : [...files.matchAll(/\/(\d+)(?= |$)/g)].map(([, file]) => Number(file)),
   };
 }

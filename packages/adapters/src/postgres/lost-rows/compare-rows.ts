@@ -4,6 +4,7 @@ import { HIDDEN, type FoundRow, type MainsVersion, type RowValues } from '@proxp
 import type { CompareOptions } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
+import { writtenSinceSql } from '../formats/xids.ts';
 import { inRowSession, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
 import { findUnedited } from './unedited-subscribers.ts';
 
@@ -16,8 +17,9 @@ export async function compareRows(
 ): Promise<MainsVersion[]> {
   const versions = new Map<FoundRow, MainsVersion>();
   await inRowSession(pool, STATEMENT_LIMIT_MS, async (session) => {
-    const tables = new Map((await readTables(session)).map((table) => [table.name, table]));
-    for (const [name, ofTable] of Map.groupBy(rows, (row) => row.table)) {
+    const byTable = Map.groupBy(rows, (row) => row.table);
+    const tables = new Map((await readTables(session, [...byTable.keys()])).map((table) => [table.name, table]));
+    for (const [name, ofTable] of byTable) {
       const table = tables.get(name);
       if (table === undefined) continue;
       const unchanged = await findByPlace(session, table, ofTable, options);
@@ -60,7 +62,7 @@ async function findByPlace(
   if (wanted.size === 0) return new Map();
   const found = await session.query<{ place: string; values: (string | null)[] }>(
     `SELECT ctid::text AS place, ${valuesSql(table, 'mains')} AS values FROM ${table.sql_name} AS mains
-      WHERE ctid = ANY ($1::tid[]) AND age(xmin) > age($2::text::xid)`,
+      WHERE ctid = ANY ($1::tid[]) AND NOT ${writtenSinceSql('xmin', '$2')}`,
     [[...wanted.keys()], String(nextXid)],
   );
   return new Map(
@@ -91,7 +93,7 @@ async function findByKey(
   const names = keys.map((_, index) => `k${String(index)}`);
   const equal = keys.map((name, index) => `mains.${pg.escapeIdentifier(name)} = wanted.${names[index] ?? ''}`);
   const found = await session.query<{ place: number; is_from_before: boolean; values: (string | null)[] }>(
-    `SELECT wanted.place::int AS place, age(mains.xmin) > age($${String(keys.length + 1)}::text::xid) AS is_from_before,
+    `SELECT wanted.place::int AS place, NOT ${writtenSinceSql('mains.xmin', `$${String(keys.length + 1)}`)} AS is_from_before,
             ${valuesSql(table, 'mains')} AS values
        FROM unnest(${lists.join(', ')}) WITH ORDINALITY AS wanted (${names.join(', ')}, place)
        JOIN ${table.sql_name} AS mains ON ${equal.join(' AND ')}`,

@@ -1,36 +1,39 @@
 /**
- * Runs pg_waldump beside PostgreSQL, and reads what it prints. PostgreSQL may be in another container, so the output goes through a
+ * Runs pg_waldump beside PostgreSQL, and fetches what it prints. PostgreSQL may be in another container, so the output goes through a
  * file in its data directory. PostgreSQL removes files with this name at its next start, and pg_basebackup leaves them out.
  */
-import { pipeline } from 'node:stream/promises';
-import { createGunzip } from 'node:zlib';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import type { DatabasePool } from '../connections/pool.ts';
-import { onlyRow } from '../connections/session.ts';
+import { onlyRow, type Session } from '../connections/session.ts';
 import { runOnServer, shellWord } from '../server/server-files.ts';
+import type { DumpSource } from './wal-worker.ts';
 
 /** A part of the WAL that lies on one timeline. */
 export interface WalPart {
   readonly timeline: number;
   readonly from: bigint;
   readonly to: bigint;
+  /** Files with many records that nobody needs. */
+  readonly skipped: readonly { readonly database: number; readonly file: number }[];
 }
 
-/** Reads some 100 MB of WAL per second. */
 const DUMP_LIMIT_S = 600;
 const PIECE_BYTES = 1_000_000;
+const POLL_MS = 50;
 const MANAGERS = ['Heap', 'Heap2', 'Transaction', 'Standby'] as const;
+/** Without this last line, a part of the WAL was not read, whichever program has failed. */
+const COMPLETE = 'pg_waldump has ended in order';
 
 /**
- * Passes each line to `take`. Returns the error of pg_waldump if it could not read to the end.
+ * Returns the error of pg_waldump if it could not read to the end.
  *
+ * @param read takes the output while it is written, and returns the last lines that are no records.
  * @throws Fault HOST_FAULT if it cannot be run, or if its output cannot be stored.
  */
 export async function dumpWal(
   pool: DatabasePool,
   part: WalPart,
-  take: (line: string) => void,
-  signal: AbortSignal,
+  read: (source: DumpSource) => Promise<readonly string[]>,
 ): Promise<string | null> {
   const { directory, id } = onlyRow(
     await pool.query<{ directory: string; id: string }>(
@@ -38,61 +41,72 @@ export async function dumpWal(
     ),
   );
   const file = `base/pgsql_tmp/pgsql_tmp_panel_${id}`;
+  const dump = startDump(pool, commandFor(`${directory}/pg_waldump`, part, file));
   try {
-    const command = commandFor(`${directory}/pg_waldump`, part, file);
-    await pool.session((session) => runOnServer(session, command), { timeoutMs: (DUMP_LIMIT_S + 10) * 1_000 });
-    let problem: string | null = null;
-    await pipeline(
-      piecesOf(pool, file),
-      createGunzip(),
-      async (text: AsyncIterable<Buffer>) => {
-        for await (const line of linesOf(text)) {
-          if (line.startsWith('rmgr: ')) take(line);
-          else
-            problem =
-              /^pg_waldump: (?:error|fatal): (.+)$/.exec(line)?.[1] ?? (line === FAILED ? (problem ?? line) : problem);
-        }
-      },
-      { signal },
-    );
-    return problem;
+    const lines = await read(sourceOf(pool, file, dump));
+    if (lines.at(-1) === COMPLETE) return null;
+    const errors = lines.flatMap((line) => /^pg_waldump: (?:error|fatal): (.+)$/.exec(line)?.[1] ?? []);
+    return errors.at(-1) ?? 'pg_waldump did not end in order';
   } finally {
+    await dump.stop();
     await pool.session((session) => runOnServer(session, `rm -f ${file}`));
   }
 }
 
-const FAILED = 'pg_waldump did not end in order';
-
-function commandFor(program: string, { timeline, from, to }: WalPart, file: string): string {
+function commandFor(program: string, { timeline, from, to, skipped }: WalPart, file: string): string {
   const words = [
     ...['timeout', String(DUMP_LIMIT_S), shellWord(program), '--path=pg_wal'],
     ...[`--timeline=${String(timeline)}`, `--start=${formatLsn(from)}`, `--end=${formatLsn(to)}`],
     ...MANAGERS.map((manager) => `--rmgr=${manager}`),
   ];
-  const dump = `{ TZ=UTC LC_ALL=C ${words.join(' ')} 2>&1 || echo ${shellWord(FAILED)}; }`;
-  return `umask 077 && mkdir -p base/pgsql_tmp && ${dump} | gzip -1 > ${file}`;
+  // Row locks and usage counters are three quarters of the lines that accounting writes.
+  const noise = ['desc: LOCK ', ...skipped.map((each) => `/${String(each.database)}/${String(each.file)} blk `)];
+  const filter = `grep -v -F ${noise.map((text) => `-e ${shellWord(text)}`).join(' ')}`;
+  const dump = `{ TZ=UTC ${words.join(' ')} 2>&1 && echo ${shellWord(COMPLETE)}; }`;
+  return `export LC_ALL=C; umask 077 && mkdir -p base/pgsql_tmp && ${dump} | ${filter} | gzip -1 > ${file}`;
 }
 
-async function* piecesOf(pool: DatabasePool, file: string): AsyncGenerator<Buffer> {
-  for (let offset = 0; ; offset += PIECE_BYTES) {
-    const { piece } = onlyRow(
-      await pool.query<{ piece: Buffer }>('SELECT pg_read_binary_file($1, $2, $3) AS piece', [
-        file,
-        offset,
-        PIECE_BYTES,
-      ]),
-    );
-    if (piece.length > 0) yield piece;
-    if (piece.length < PIECE_BYTES) return;
-  }
+function startDump(pool: DatabasePool, command: string) {
+  let running: number | null = null;
+  let isWanted = true;
+  let end: { readonly fault: Error | null } | null = null;
+  const run = async (session: Session): Promise<void> => {
+    if (!isWanted) return;
+    running = session.processId;
+    await runOnServer(session, command).finally(() => (running = null));
+  };
+  // A cancel that comes late must not hit the connection's next user.
+  const ended = pool.session(run, { timeoutMs: (DUMP_LIMIT_S + 10) * 1_000, discard: true }).then(
+    () => (end = { fault: null }),
+    (fault: unknown) => (end = { fault: fault as Error }),
+  );
+  return {
+    /** @throws the fault of the command. */
+    hasEnded(): boolean {
+      if (end?.fault != null) throw end.fault;
+      return end !== null;
+    },
+    /** PostgreSQL passes a cancel on to the command. */
+    async stop(): Promise<void> {
+      isWanted = false;
+      if (running !== null) await pool.query('SELECT pg_cancel_backend($1)', [running]);
+      await ended;
+    },
+  };
 }
 
-async function* linesOf(text: AsyncIterable<Buffer>): AsyncGenerator<string> {
-  let rest = '';
-  for await (const piece of text) {
-    const lines = (rest + piece.toString('latin1')).split('\n');
-    rest = lines.pop() ?? '';
-    yield* lines;
-  }
-  if (rest !== '') yield rest;
+function sourceOf(pool: DatabasePool, file: string, dump: ReturnType<typeof startDump>): DumpSource {
+  const sql = "SELECT coalesce(pg_read_binary_file($1, $2, $3, true), '') AS piece";
+  let offset = 0;
+  return {
+    async nextPiece() {
+      for (;;) {
+        const isLast = dump.hasEnded();
+        const { piece } = onlyRow(await pool.query<{ piece: Buffer }>(sql, [file, offset, PIECE_BYTES]));
+        offset += piece.length;
+        if (piece.length > 0 || isLast) return piece;
+        await pool.clock.sleep(POLL_MS);
+      }
+    },
+  };
 }

@@ -250,10 +250,10 @@ const added = { number: 0, at: new Date().toISOString(), by: 'admin', new_key: n
 
 test('main lists its own rows while it takes writes, also up to a limit in the middle of a record', async () => {
   const { secondary } = pair;
-  const readTo = async (end: bigint, maxChanges = 100) => {
+  const readTo = async (end: bigint, other = 100) => {
     const ids: unknown[] = [];
     const take = (more: readonly FoundRow[]) => Promise.resolve(void ids.push(...more.map(({ old }) => old?.['id'])));
-    const options = { fork: forkLsn, end, maxChanges, hide, take, signal: noLimit };
+    const options = { fork: forkLsn, end, maxRows: { other }, hide, take, signal: noLimit };
     return { ids, ...(await createLostRows(secondary.connections.cluster).read(options)).missing };
   };
   await secondary.server.query(`INSERT INTO things VALUES (3001, 'after the limit')`);

@@ -9,6 +9,7 @@ import type { MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
+import { writtenSinceSql } from '../formats/xids.ts';
 import { mayBeSecret, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
 
 type Transaction = Pick<Session, 'query'>;
@@ -46,7 +47,7 @@ export async function openMainsTable(
   superuser: DatabasePool,
   name: string,
 ): Promise<MainsTable | null> {
-  const table = (await readTables(superuser)).find((each) => each.name === name);
+  const table = (await readTables(superuser, [name]))[0];
   if (table === undefined) return null;
   const { oid } = onlyRow(
     await superuser.query<{ oid: string }>('SELECT $1::regclass::oid::text AS oid', [table.sql_name]),
@@ -104,6 +105,17 @@ function statementsOf(
         valuesIn(key),
       );
       return found === undefined ? null : namedValues(table, found.values, hide).row;
+    },
+    async createdSince(row, { column, at, xid }) {
+      const after = (more: number): string => `$${String(columnsIn(row).length + more)}`;
+      const isUnchanged = "coalesce(to_jsonb(mains) ->> 'row_version', '0') = '0'";
+      const found = await transaction.query<{ id: string }>(
+        `SELECT id::text FROM ONLY ${table.sql_name} AS mains ${where(row)}
+            AND (${pg.escapeIdentifier(column)} > ${after(1)} OR ${writtenSinceSql('xmin', after(2))} AND ${isUnchanged})
+          ORDER BY mains.id`,
+        [...valuesIn(row), at, xid ?? null],
+      );
+      return found.map(({ id }) => id);
     },
     async nextNumber(column) {
       const sql = 'SELECT nextval(pg_get_serial_sequence($1, $2))::text AS number';

@@ -3,7 +3,8 @@ import pg from 'pg';
 import { HIDDEN, type RowValues, type StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { RowTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { DatabasePool } from '../connections/pool.ts';
-import type { Session } from '../connections/session.ts';
+import { CLIENT_GRACE_MS, onlyRow, type Session } from '../connections/session.ts';
+import type { RowPlace } from '../formats/wal-records.ts';
 
 export interface TableOnDisk extends RowTable {
   readonly file: number;
@@ -27,9 +28,9 @@ const SEALED_COLUMNS: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Every table that keeps rows on disk. Left out are the cluster's own tables, which describe servers, `reseller_counts` and
- * `newest_sessions`, which the database fills by itself, `added_rows`, which describes these lists, and `idempotency_keys`,
- * because a lost write must stay repeatable.
+ * Every table that keeps rows on disk. Left out are the cluster's own tables, which describe servers, `fup_counters`, `reseller_counts`
+ * and `newest_sessions`, which the database fills by itself, `added_rows`, which describes these lists, and `idempotency_keys`,
+ * because a key goes to main only together with its write.
  */
 const TABLES_SQL = `
   SELECT pg_relation_filenode(class.oid)::bigint AS file,
@@ -62,10 +63,13 @@ const TABLES_SQL = `
    WHERE class.relkind = 'r' AND class.relpersistence = 'p'
      AND space.nspname NOT IN ('pg_catalog', 'information_schema')
      AND NOT (space.nspname = 'public' AND (class.relname LIKE 'cluster\\_%' OR class.relname IN (
-       'reseller_counts', 'newest_sessions', 'added_rows', 'idempotency_keys')))`;
+       'fup_counters', 'reseller_counts', 'newest_sessions', 'added_rows', 'idempotency_keys')))`;
 
-export const readTables = (session: Pick<Session, 'query'>): Promise<TableOnDisk[]> =>
-  session.query<TableOnDisk>(TABLES_SQL);
+/** @param names only these, which is much quicker. */
+export const readTables = (session: Pick<Session, 'query'>, names?: readonly string[]): Promise<TableOnDisk[]> =>
+  names === undefined
+    ? session.query<TableOnDisk>(TABLES_SQL)
+    : session.query<TableOnDisk>(`SELECT * FROM (${TABLES_SQL}) AS found WHERE name = ANY ($1)`, [names]);
 
 /**
  * The tables in which PostgreSQL describes tables, functions and rights, and keeps large objects. Left out are its statistics,
@@ -97,23 +101,38 @@ export function parentsFirst(tables: readonly TableOnDisk[]): TableOnDisk[] {
   return [...ordered];
 }
 
-/**
- * Runs `work` in a session that writes all values as every other server does, and that never reads a whole table if there is
- * another way.
- */
+/** Writes all values as every other server does, and never reads a whole table if there is another way. */
+const BEGIN_SQL = `
+  BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
+  SET LOCAL timezone = 'UTC'; SET LOCAL enable_seqscan = off; SET LOCAL jit = off`;
+const SNAPSHOT_STATEMENT_MS = 30_000;
+
+/** Runs `work` in a short transaction that only reads. */
 export function inRowSession<T>(
   pool: DatabasePool,
   timeoutMs: number,
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
-  return pool.session(
-    async (session) => {
-      await session.query("SET timezone = 'UTC'; SET enable_seqscan = off");
-      return work(session);
-    },
-    { timeoutMs, discard: true },
-  );
+  return pool.session((session) => inTransaction(session, work), { timeoutMs });
 }
+
+/** As `inRowSession`, but it may take minutes. So it has a connection of its own, and leaves the pool to the lease and the probes. */
+export async function inSnapshot<T>(pool: DatabasePool, work: (session: Session) => Promise<T>): Promise<T> {
+  const { name } = onlyRow(await pool.query<{ name: string }>('SELECT current_database() AS name'));
+  const limits = { statement_timeout: SNAPSHOT_STATEMENT_MS, query_timeout: SNAPSHOT_STATEMENT_MS + CLIENT_GRACE_MS };
+  return pool.elsewhere(name, (session) => inTransaction(session, work), limits);
+}
+
+/** After an error, the caller closes the connection. */
+async function inTransaction<T>(session: Session, work: (session: Session) => Promise<T>): Promise<T> {
+  await session.query(BEGIN_SQL);
+  const result = await work(session);
+  await session.query('COMMIT');
+  return result;
+}
+
+export const placeText = (place: RowPlace | null): string =>
+  place === null ? '' : `(${String(place.page)},${String(place.item)})`;
 
 /** SQL for all columns of a row as one array of texts. `alias`: the table's name in the statement. */
 export function valuesSql({ columns }: RowTable, alias: string): string {

@@ -341,4 +341,17 @@ export const migrations: Readonly<Record<string, Migration>> = {
   '0026_coa': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...COA),
   },
+  '0027_settled_rows': {
+    up: (db) =>
+      runStatements(
+        db,
+        LIMIT_LOCK_WAIT,
+        'ALTER TABLE added_rows ADD COLUMN IF NOT EXISTS was_there boolean NOT NULL DEFAULT false',
+        // Not in `added_rows`: an older panel would attach the dependants of such a row to whoever has its id on main.
+        `CREATE TABLE IF NOT EXISTS cluster_given_up_rows (
+           list_id uuid NOT NULL,
+           number integer NOT NULL,
+           PRIMARY KEY (list_id, number))`,
+      ),
+  },
 };

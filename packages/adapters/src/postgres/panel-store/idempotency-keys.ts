@@ -47,7 +47,7 @@ export async function withPendingKey<Result>(
 }
 
 /** Waits for a running write with this key. That includes its commit's wait for a synchronous standby. */
-async function lockKey(db: Db, id: string): Promise<void> {
+export async function lockKey(db: Db, id: string): Promise<void> {
   try {
     await sql`SELECT pg_advisory_xact_lock(hashtextextended(${id}, 0))`.execute(db);
   } catch (error) {

@@ -46,6 +46,7 @@ const PANEL_TABLES = [
   'cluster_coa_changes',
   'cluster_coa_queue',
   'cluster_coa_targets',
+  'cluster_given_up_rows',
 ] as const;
 
 /** The views of the panel's tables that FreeRADIUS reads for authentication (`panel-migration.ts`). */

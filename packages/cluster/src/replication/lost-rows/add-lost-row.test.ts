@@ -73,6 +73,7 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     return {
       ...found,
       lock: (key) => Promise.resolve(stored[name]?.find(fits(key)) ?? null),
+      createdSince: () => Promise.resolve([]),
       check: () => Promise.resolve(),
       nextNumber: (counted) => Promise.resolve(`next ${counted}`),
       insert: (values) => write('insert', values),
@@ -84,6 +85,10 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     table: (name) => Promise.resolve(tableOf(name)),
     added: (number) => Promise.resolve(added.get(number) ?? null),
     record: (row, deed) => Promise.resolve(void [added.set(row.number, row), deeds.push(deed)]),
+    giveUp: () => write('give up'),
+    lockKeys: () => Promise.resolve([]),
+    storeKey: (key) => write('key', key),
+    countSessions: (name) => write('count', name),
   };
   const gate = { writesAllowed: true };
   const context = {
@@ -91,7 +96,11 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     clock: { nowMs: () => Date.parse(AT), timeout: () => new AbortController().signal },
     random: { uuid: () => 'a3f0c1de-0000-4000-8000-000000000009' },
     lostRowFiles: { list: () => [{ id: 'list', tables: [], ...head }], rows: () => listed.map((row) => [row]) },
-    addedRows: { change: (_: string, work: (adding: Adding) => unknown) => work(adding) },
+    addedRows: {
+      change: (_: string, work: (adding: Adding) => unknown) => work(adding),
+      list: () => Readable.from([]),
+      givenUp: () => Promise.resolve(new Set()),
+    },
   } as unknown as ReplicationContext;
   const add = (number = 0, withNewKey = false) =>
     addLostRow(context, 'list', { number, with_new_key: withNewKey }, 'rania');

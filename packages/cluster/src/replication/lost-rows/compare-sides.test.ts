@@ -68,19 +68,17 @@ test.each([null, divergence])(
 );
 
 test.each([
-  [128_000_000n, 0, []],
-  [128_000_001n, 0, ['too_long']],
-  [1n, 1, ['changed_again']],
-])('a list of %i bytes with %i rows that have moved says what it lacks', async (bytes, vanished, codes) => {
+  [{}, []],
+  [{ accountingVanished: 1 }, []],
+  [{ vanished: 1 }, ['changed_again']],
+])('a list covers all WAL since the fork, and with %o it names the gaps %o', async (missing, codes) => {
   await using side = await aSide(asMain);
-  side.wal.currentLsn = 0x300_0000n + bytes;
-  side.world.missing = { ...side.world.missing, vanished, structure: 1 };
+  side.wal.currentLsn = 0x300_0000n + 5_000_000_000n;
+  side.world.missing = { ...side.world.missing, ...missing, structure: 1 };
   await answerListOwnRows(side.context, FORK, caller);
-  expect(side.read).toMatchObject([
-    { fork: 0x300_0000n, end: 0x300_0000n + (bytes > 1n ? 128_000_000n : 1n), maxChanges: 20_000 },
-  ]);
+  expect(side.read).toMatchObject([{ fork: 0x300_0000n, end: side.wal.currentLsn }]);
   expect(side.compared[0]?.gaps.map(({ code }) => code)).toEqual([...codes, 'structure']);
-  expect(side.compared[0]?.bytes).toBe(Number(bytes));
+  expect(side.compared[0]?.bytes).toBe(5_000_000_000);
 });
 
 test('two admins get one list, another fork has to wait, and each later call gets a new list', async () => {
@@ -112,7 +110,7 @@ test('only a member with the present secret gets rows, and each member takes the
   side.context.lostRows.compare = (rows) => Promise.resolve(rows.flatMap((row) => side.world.versionOf(row) ?? []));
   const list = { id: 'a', node_id: 1 } as LostRowList;
   await takeComparedRows(side.context, { list_id: 'a', is_first: true, next_xid: 1, rows: [foundRow], list }, caller);
-  expect([side.compared, side.world.lists]).toEqual([[list], []]);
+  expect([side.compared, side.world.lists]).toMatchObject([[list], []]);
 });
 
 test.each([

@@ -16,9 +16,6 @@ import { findFork, replyOf } from './find-parting.ts';
 import { gapsOf } from './lost-row.ts';
 import { makeList } from './make-list.ts';
 
-/** Main goes on writing, and must stay fast for its users. So its list has limits. */
-const MAX_BYTES = 128_000_000;
-const MAX_CHANGES = 20_000;
 const LIMIT_MS = 120_000;
 
 /**
@@ -93,15 +90,13 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
   const signal = AbortSignal.any([context.ending, timeout]);
   try {
     const last = (await replication.positions()).currentLsn ?? (await replication.endOfWal(signal));
-    const fork = parseLsn(forkLsn);
-    const isCut = last - fork > MAX_BYTES;
     await makeList(context, membership, {
       other,
       route: 'takeComparedRows',
       files: context.comparedRowFiles,
-      read: { fork, end: isCut ? fork + BigInt(MAX_BYTES) : last, maxChanges: MAX_CHANGES, signal },
+      read: { fork: parseLsn(forkLsn), end: last, signal },
       head: { fork_lsn: forkLsn, last_lsn: formatLsn(last) },
-      gapsOf: (missing, unknownRows) => gapsWhileWriting(missing, unknownRows, isCut),
+      gapsOf: gapsWhileWriting,
     });
   } catch (error) {
     if (!timeout.aborted) throw error;
@@ -111,16 +106,15 @@ async function listOnce(context: ReplicationContext, membership: Membership, oth
   }
 }
 
-/** A row is found at the place that the WAL names. It is not there any more if this server has changed it after the list's end. */
-export function gapsWhileWriting(missing: MissingRows, unknownRows: number, isCut = false): Reason[] {
+/**
+ * A row is found at the place that the WAL names. It is not there any more if this server has changed it after the list's end. On a busy
+ * server, that happens to some session at any moment, and is not worth a word.
+ */
+export function gapsWhileWriting(missing: MissingRows, unknownRows: number): Reason[] {
   const count = missing.vanished;
-  const cut = say('This list covers only the first {bytes} that this server wrote after the histories parted.', {
-    bytes: MAX_BYTES,
-  });
   const again = say('{count} rows are missing, because they were changed again after the end of this list.', { count });
   return [
-    ...(isCut ? [{ code: 'too_long', ...cut }] : []),
     ...(count > 0 ? [{ code: 'changed_again', ...again }] : []),
-    ...gapsOf({ ...missing, vanished: 0 }, unknownRows),
+    ...gapsOf({ ...missing, vanished: 0, accountingVanished: 0 }, unknownRows),
   ];
 }

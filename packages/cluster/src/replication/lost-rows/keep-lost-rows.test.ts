@@ -58,9 +58,9 @@ test.each([
 test('rows go to main in parts that it can read', async () => {
   await using old = await anOldMain();
   const { context, world } = old;
-  world.found = Array.from({ length: 201 }, (_, index) => rowWith(String(index)));
+  world.found = Array.from({ length: 401 }, (_, index) => rowWith(String(index)));
   await keepLostRows(context, noLimit);
-  expect(world.sent.map(({ rows }) => rows.length)).toEqual([100, 100, 1, 0]);
+  expect(world.sent.map(({ rows }) => rows.length)).toEqual([200, 200, 1, 0]);
   expect(world.sent.map((part) => part.is_first)).toEqual([true, false, false, false]);
   expect(world.rows.map((row) => row.old?.['username'])).toEqual(world.found.map((row) => row.old?.['username']));
 
@@ -171,4 +171,14 @@ test('a part may have exactly 200 000 bytes', async () => {
   old.world.found = [half, half];
   await keepLostRows(old.context, noLimit);
   expect(old.world.sent.map(({ rows }) => rows.length)).toEqual([2, 0]);
+});
+
+test('sessions leave room in the file for the other rows', async () => {
+  await using old = await anOldMain();
+  const session = rowWith('x'.repeat(1_000_000), { table: 'radacct' });
+  old.world.found = [...Array.from({ length: 180 }, () => session), rowWith('anna')];
+  expect(await keepLostRows(old.context, noLimit)).toMatchObject({
+    tables: [{ name: 'radacct', created: 174 }, { name: 'subscribers' }],
+    gaps: [{ code: 'too_much_accounting', sentence: expect.stringMatching(/^6 records/) }],
+  });
 });

@@ -14,10 +14,11 @@ import type { MissingRows, RowTable } from '../../ports/lost-row-ports.ts';
 
 /** Returns null if there is nothing to tell: the row is the same on both servers, or main does not know it any more. */
 export function asLostRow(found: FoundRow, { act, main, is_changed_on_main }: MainsVersion): StoredRow | null {
-  const { table, at, by, old, sealed } = found;
+  const { table, at, by, old, sealed, requests } = found;
   if (old === null && main === null) return null;
   if (old !== null && main !== null && Object.keys(old).every((name) => old[name] === main[name])) return null;
-  return { table, act, at, by, old, main, is_changed_on_main, ...(sealed === undefined ? {} : { sealed }) };
+  const hidden = { ...(sealed === undefined ? {} : { sealed }), ...(requests === undefined ? {} : { requests }) };
+  return { table, act, at, by, old, main, is_changed_on_main, ...hidden };
 }
 
 export interface RowCounter {
@@ -64,10 +65,17 @@ export function countOf({ tables }: Pick<LostRowList, 'tables'>): number {
   return tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0);
 }
 
+const TOO_MUCH_ACCOUNTING = 'too_much_accounting';
+
+/** Returns the gaps that forbid going back. Too much accounting does not: the former main keeps its data until an admin rejoins it. */
+export function gapsAgainstGoingBack(gaps: readonly Reason[]): Reason[] {
+  return gaps.filter(({ code }) => code !== TOO_MUCH_ACCOUNTING);
+}
+
 /** Says what is not in the list. */
 export function gapsOf(missing: MissingRows, unknownRows: number): Reason[] {
   const { vanished, removedTables, structure, elsewhere, leftOut, shortened, mayBeginEarlier, unreadable } = missing;
-  const count = vanished + unknownRows;
+  const count = vanished + missing.accountingVanished + unknownRows;
   return [
     unreadable === null
       ? null
@@ -93,6 +101,14 @@ export function gapsOf(missing: MissingRows, unknownRows: number): Reason[] {
       ? {
           code: 'too_many',
           ...say('{count} newer changes are missing, because there were too many for one list.', { count: leftOut }),
+        }
+      : null,
+    missing.accountingLeftOut > 0
+      ? {
+          code: TOO_MUCH_ACCOUNTING,
+          ...say('{count} records of RADIUS are missing, because there were too many for one list.', {
+            count: missing.accountingLeftOut,
+          }),
         }
       : null,
     count > 0

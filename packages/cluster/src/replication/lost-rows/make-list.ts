@@ -1,5 +1,6 @@
 /** Lists the rows that this server has written since a fork. Another server adds its own versions, and keeps the list too. */
 import { Fault } from '@proxpanel/contracts/fault';
+import { MERGED_TABLES } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { FoundRow, LostRowList, MainsVersion, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
@@ -13,7 +14,9 @@ import { asLostRow, createRowCounter } from './lost-row.ts';
 const PART_TIMEOUT_MS = 30_000;
 /** Another server reads at most 256 kB. */
 const PART_BYTES = 200_000;
-const PART_ROWS = 100;
+const PART_ROWS = 200;
+/** A list's file may have 500 MB. RADIUS' rows leave a part of that to the others. */
+const MAX_ACCOUNTING_BYTES = 350_000_000;
 
 interface ListOrder {
   readonly other: Peer;
@@ -37,15 +40,18 @@ export async function makeList(
   const id = order.operationId ?? context.random.uuid();
   const counter = createRowCounter();
   const send = createSender(context, membership, id, order);
+  const accounting = createAccountingBudget();
+  const fork = { nextXid: 0 };
   await files.begin(id);
-  const { tables, missing } = await context.lostRows.read({
+  const { tables, missing, forkedAt } = await context.lostRows.read({
     ...order.read,
     hide: (secret) => codeOfSecret(context, membership, secret),
     async take(found, nextXid) {
-      // Nobody adds the rows of a comparison, so they need no passwords.
+      fork.nextXid = nextXid;
+      // Nobody adds the rows of a comparison, so they need no passwords and no keys.
       const mayBeAdded = order.route === 'takeLostRows' || order.operationId !== undefined;
-      const needed = mayBeAdded ? found : found.map(({ sealed: _sealed, ...row }) => row);
-      for (const part of partsOf(needed)) {
+      const needed = mayBeAdded ? found : found.map(({ sealed: _sealed, requests: _requests, ...row }) => row);
+      for (const part of partsOf(needed.filter(accounting.admits))) {
         const versions = await send({ rows: part, next_xid: nextXid, list: null });
         const rows = part.map((row, index) => lostRowOf(row, versions[index]));
         for (const [index, row] of part.entries()) counter.add(row, rows[index] ?? null);
@@ -56,6 +62,7 @@ export async function makeList(
       }
     },
   });
+  const accountingLeftOut = missing.accountingLeftOut + accounting.leftOut();
   const list: LostRowList = {
     id,
     node_id: membership.node_id,
@@ -63,13 +70,30 @@ export async function makeList(
     ...order.head,
     bytes: lsnDistanceBytes(parseLsn(order.head.last_lsn), order.read.fork),
     made_at: new Date(context.clock.nowMs()).toISOString(),
+    ...(forkedAt === null ? {} : { forked_at: forkedAt }),
+    ...(fork.nextXid === 0 ? {} : { next_xid: fork.nextXid }),
+    cluster_id: membership.cluster_id,
     tables: counter.tables(tables),
-    gaps: order.gapsOf(missing, counter.unknownRows()),
+    gaps: order.gapsOf({ ...missing, accountingLeftOut }, counter.unknownRows()),
   };
   // The other server has the list first. If this server stops before it has written its own, it makes a new one.
   await send({ rows: [], next_xid: 0, list });
-  await files.finish(list);
+  await files.finish(list, context.memory.openListIds);
   return list;
+}
+
+function createAccountingBudget() {
+  let [bytes, leftOut] = [0, 0];
+  return {
+    admits: (row: FoundRow): boolean => {
+      if (!MERGED_TABLES.includes(row.table)) return true;
+      // The other server's version will be about as long.
+      bytes += 2 * JSON.stringify(row).length;
+      leftOut += Number(bytes > MAX_ACCOUNTING_BYTES);
+      return leftOut === 0;
+    },
+    leftOut: () => leftOut,
+  };
 }
 
 /** Returns what a list shows in place of a secret. */

@@ -1,7 +1,7 @@
 /** The sessions that a merge must refuse. `harmless-return.pg.test.ts` has the others, with PostgreSQL's triggers. */
 import type { LostRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
-import type { Work } from './add-lost-row.ts';
+import type { Work } from './row-work.ts';
 import { mergeRow } from './merge-row.ts';
 import { mergeSession } from './merge-session.ts';
 
@@ -68,4 +68,22 @@ test('counters are compared as whole numbers, and only empty columns are filled'
     framedipaddress: '10.0.0.1',
   });
   expect(mergeSession(open, { ...open, acctinputoctets: '10' })).toEqual({});
+});
+
+test('the later record counts, also if the router’s counter has begun again', () => {
+  const [earlier, later] = [
+    { ...open, acctsessiontime: '300', acctinputoctets: '4000000000' },
+    { ...open, acctsessiontime: '600', acctinputoctets: '5' },
+  ];
+  expect(mergeSession(earlier, later)).toEqual({});
+  expect(mergeSession(later, earlier)).toEqual({ acctsessiontime: '600', acctinputoctets: '5' });
+  expect(mergeSession(earlier, { ...later, acctinputoctets: null })).toEqual({ acctinputoctets: '4000000000' });
+  expect(mergeSession(earlier, { ...earlier, acctinputoctets: '5' })).toEqual({ acctinputoctets: '4000000000' });
+});
+
+test('a router’s restart makes no record the later one', () => {
+  const reported = { ...open, acctsessiontime: '3600', acctinputoctets: '5000' };
+  const rebooted = { ...ended('NAS-Reboot'), acctsessiontime: '3700', acctinputoctets: '4000' };
+  expect(mergeSession(rebooted, reported)).toEqual({ acctsessiontime: '3700' });
+  expect(mergeSession(reported, rebooted)).toEqual({ acctinputoctets: '5000' });
 });

@@ -2,9 +2,9 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
-import { NOTHING, withMainsKeys, type Done, type Work } from './add-lost-row.ts';
 import { isLater, isSameSession, mergeSession } from './merge-session.ts';
 import { pick, requireWholeRow, writableIn } from './row-values.ts';
+import { NOTHING, withMainsKeys, type Done, type Work } from './row-work.ts';
 
 type Merge = (work: Work, old: RowValues) => Promise<Done>;
 

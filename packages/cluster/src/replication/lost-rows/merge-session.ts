@@ -1,7 +1,8 @@
 /** Merges two versions of a row of `radacct`. Pure functions (docs/safety.md#merging-radius-rows). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 
-const COUNTERS = ['acctsessiontime', 'acctinputoctets', 'acctoutputoctets'];
+const TIME = 'acctsessiontime';
+const COUNTERS = [TIME, 'acctinputoctets', 'acctoutputoctets'];
 /** Each server has its own value. */
 const OWN_COLUMNS: ReadonlySet<string> = new Set(['radacctid', 'received_at']);
 const END_COLUMNS = ['acctstoptime', 'acctterminatecause', 'connectinfo_stop'];
@@ -34,16 +35,25 @@ export function isSameSession(old: RowValues, main: RowValues): boolean {
   return old['username'] === main['username'] && !endsBefore(old, main) && !endsBefore(main, old);
 }
 
-/** Returns the columns that main takes from the old main's version. They never lower a counter, and never reopen the session. */
+/** Returns the columns that main takes from the old main's version. They never reopen the session. */
 export function mergeSession(old: RowValues, main: RowValues): RowValues {
   const isTaken = (name: string): boolean => {
     if (OWN_COLUMNS.has(name) || old[name] === null || old[name] === main[name]) return false;
     if (END_COLUMNS.includes(name)) return takesEnd(old, main);
-    if (COUNTERS.includes(name)) return countOf(old, name) > countOf(main, name);
+    if (COUNTERS.includes(name)) return takesCounter(old, main, name);
     if (main[name] === null) return true;
     return name === 'acctupdatetime' ? isLater(old, main, name) : name === 'acctstarttime' && isLater(main, old, name);
   };
   return Object.fromEntries(Object.entries(old).filter(([name]) => isTaken(name)));
+}
+
+/** As in `panel_merge_record`, the later record counts: a router's counter may begin again at 0. The session's time only grows. */
+function takesCounter(old: RowValues, main: RowValues, name: string): boolean {
+  const later = countOf(old, TIME) > countOf(main, TIME) ? old : main;
+  const areOrdered = old[TIME] != null && main[TIME] != null && old[TIME] !== main[TIME];
+  // At a router's restart, FreeRADIUS' own statements raise the time and leave the counters as they were.
+  if (areOrdered && later['acctterminatecause'] !== 'NAS-Reboot' && main[name] !== null) return later === old;
+  return countOf(old, name) > countOf(main, name);
 }
 
 /** Only a router's own Stop counts. A server that was cut off infers the end of sessions that went on at the new main. */

@@ -11,12 +11,19 @@ const withoutPending = (values: RowValues): RowValues =>
 /** @param added the rows that the preview has passed so far, by number. */
 export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding {
   let pendingKey: RowValues | null = null;
+  const nothing = (): Promise<void> => Promise.resolve();
   return {
+    lockKeys: (ids) => adding.lockKeys(ids),
+    storeKey: nothing,
+    countSessions: nothing,
+    giveUp: nothing,
     async table(name) {
       const table = await adding.table(name);
       if (table === null) return null;
       return {
         ...table,
+        createdSince: async (values, since) =>
+          Object.values(values).includes(PENDING) ? [] : table.createdSince(values, since),
         nextNumber: () => Promise.resolve(PENDING),
         async insert(values) {
           await table.check(withoutPending(values));
@@ -25,12 +32,12 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
           );
         },
         update: (_, values) => table.check(withoutPending(values)),
-        remove: () => Promise.resolve(),
+        remove: nothing,
       };
     },
     added: async (number) => added.get(number) ?? (await adding.added(number)),
     record(row) {
-      added.set(row.number, { ...row, new_key: pendingKey });
+      added.set(row.number, { ...row, new_key: pendingKey ?? row.new_key });
       pendingKey = null;
       return Promise.resolve();
     },

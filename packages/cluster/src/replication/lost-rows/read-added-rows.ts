@@ -1,22 +1,52 @@
+/** Reads what has become of the rows of a list. */
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { AddedRow, LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { isMissed } from '@proxpanel/contracts/cluster/missing-rows';
 import type { ReplicationContext } from '../context.ts';
-import { addedElsewhere } from './added-elsewhere.ts';
-import { requireList, rowsOf } from './read-lost-rows.ts';
-import { createRowIndex } from './row-index.ts';
+import { readAdded, readGivenUp } from './added-elsewhere.ts';
+import { requireList, storedRowsOf } from './read-lost-rows.ts';
 
-/**
- * Returns the rows of a list that were added to main, also from another list of the same divergence.
- *
- * @throws Fault NOT_FOUND.
- */
-export async function readAddedRows(context: ReplicationContext, listId: string): Promise<ReplyOf<'addedRows'>> {
-  const list = requireList(context, listId);
-  const added = await addedElsewhere(context, list, createRowIndex(context, list));
-  for await (const row of context.addedRows.list(list.id)) added.set(row.number, row);
-  const counts = new Map<string, number>();
-  for await (const rows of rowsOf(context, list, undefined)) {
-    for (const { table } of rows.filter(({ number }) => added.has(number)))
-      counts.set(table, (counts.get(table) ?? 0) + 1);
+export type CountedRow = Pick<LostRow, 'table' | 'act'> & { readonly number: number; readonly hasKeys: boolean };
+
+export interface Outcomes {
+  /** Also those that were already there, or were added from another list of the same divergence. */
+  readonly added: readonly AddedRow[];
+  readonly addedCounts: Readonly<Record<string, number>>;
+  readonly givenUp: readonly CountedRow[];
+  /** The rows that still need an admin. */
+  readonly open: readonly CountedRow[];
+}
+
+/** @throws Fault of the database or of the disk. */
+export async function readOutcomes(context: ReplicationContext, list: LostRowList): Promise<Outcomes> {
+  const added = await readAdded(context, list);
+  const givenUpNumbers = await readGivenUp(context, list);
+  const addedCounts = new Map<string, number>();
+  const [givenUp, open]: [CountedRow[], CountedRow[]] = [[], []];
+  for await (const rows of storedRowsOf(context, list, undefined)) {
+    for (const { number, table, act, requests } of rows) {
+      const row = { number, table, act, hasKeys: requests !== undefined };
+      if (added.has(number)) addedCounts.set(table, (addedCounts.get(table) ?? 0) + 1);
+      else if (isMissed(row)) (givenUpNumbers.has(number) ? givenUp : open).push(row);
+    }
   }
-  return { added: [...added.values()], counts: Object.fromEntries(counts), offers_changes: true };
+  return { added: [...added.values()], addedCounts: Object.fromEntries(addedCounts), givenUp, open };
+}
+
+export function countByTable(rows: readonly CountedRow[]): Record<string, number> {
+  const counts = new Map<string, number>();
+  for (const { table } of rows) counts.set(table, (counts.get(table) ?? 0) + 1);
+  return Object.fromEntries(counts);
+}
+
+/** @throws Fault NOT_FOUND. */
+export async function readAddedRows(context: ReplicationContext, listId: string): Promise<ReplyOf<'addedRows'>> {
+  const { added, addedCounts, givenUp } = await readOutcomes(context, requireList(context, listId));
+  return {
+    added: [...added],
+    counts: addedCounts,
+    offers_changes: true,
+    given_up: givenUp.map(({ number }) => number),
+    given_up_counts: countByTable(givenUp),
+  };
 }

@@ -28,12 +28,13 @@ export async function* rowsOf(
   list: LostRowList,
   table: string | undefined,
 ): AsyncGenerator<readonly NumberedRow[]> {
-  for await (const rows of storedRowsOf(reader, list, table)) yield rows.map(({ sealed: _sealed, ...row }) => row);
+  for await (const rows of storedRowsOf(reader, list, table))
+    yield rows.map(({ sealed: _sealed, requests: _requests, ...row }) => row);
 }
 
 export type ListedRow = NumberedRow & StoredRow;
 
-/** As `rowsOf`, with the sealed passwords. */
+/** As `rowsOf`, with the sealed passwords and the idempotency keys. */
 export async function* storedRowsOf(
   { lostRowFiles }: Reader,
   list: LostRowList,

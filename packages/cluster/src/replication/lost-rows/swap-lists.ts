@@ -21,14 +21,15 @@ export function swapLists(context: ReplicationContext): Promise<void> {
   return live.swapping;
 }
 
-async function swapOnce({ nodeFile, lostRowFiles: lost, comparedRowFiles: compared, random }: ReplicationContext) {
+async function swapOnce(context: ReplicationContext) {
+  const { nodeFile, lostRowFiles: lost, comparedRowFiles: compared, random, memory } = context;
   const { membership } = nodeFile.get();
   if (membership === null) return;
   const { promotions, divergence, node_id: ownId } = membership;
   const promotionIds = [...idsOf(promotions), ...(divergence?.main_promotion_ids ?? [])];
   const list = compared.list().find(({ id }) => promotionIds.includes(id));
   if (list === undefined) return;
-  if (!lost.list().some(({ id }) => id === list.id)) await copy(list, compared, lost, list.id);
+  if (!lost.list().some(({ id }) => id === list.id)) await copy(list, compared, lost, list.id, memory.openListIds);
   const newMainId = list.node_id === ownId ? divergence?.main_node_id : ownId;
   for (const old of lost.list().toReversed()) {
     if (old.node_id !== newMainId || old.fork_lsn !== list.fork_lsn) continue;
@@ -40,8 +41,14 @@ async function swapOnce({ nodeFile, lostRowFiles: lost, comparedRowFiles: compar
   await compared.remove(list.id);
 }
 
-async function copy(list: LostRowList, from: LostRowFilesPort, to: LostRowFilesPort, id: string): Promise<void> {
+async function copy(
+  list: LostRowList,
+  from: LostRowFilesPort,
+  to: LostRowFilesPort,
+  id: string,
+  openIds?: ReadonlySet<string>,
+): Promise<void> {
   await to.begin(id);
   for await (const rows of from.rows(list.id)) await to.append(id, rows);
-  await to.finish({ ...list, id });
+  await to.finish({ ...list, id }, openIds);
 }

@@ -55,7 +55,7 @@ test('a list that begins anew after an interruption holds each row once', async 
   await main.take({ is_first: true });
   await main.take({ is_first: true });
   await main.take({ rows: [], list });
-  expect([main.kept.rows.length, main.kept.lists]).toEqual([1, [list]]);
+  expect([main.kept.rows.length, main.kept.lists]).toMatchObject([1, [{ ...list, cluster_id: expect.any(String) }]]);
 });
 
 test('a complete list cannot be written over', async () => {

@@ -57,6 +57,7 @@ async function takePart(
     return both === null ? [] : [both];
   });
   await files.append(id, lost);
-  if (list !== null) await files.finish(list);
+  // An older panel does not send this field.
+  if (list !== null) await files.finish({ ...list, cluster_id: membership.cluster_id }, context.memory.openListIds);
   return { versions: [...versions] };
 }

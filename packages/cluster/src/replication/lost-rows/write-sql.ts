@@ -3,14 +3,16 @@
  * is only a comment.
  */
 import {
+  forkTimeOf,
   HIDDEN,
-  type LostRow,
   type LostRowList,
   type LostTable,
   type RowValues,
+  type StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
+import { paymentOf } from './own-payments.ts';
 
-/** The database counts these rows from `radacct`, so they would count twice. */
+/** Only a list of an older panel has these rows. The database counts them from `radacct`, so they would count twice. */
 export const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);
 
 /** For a list of an older panel, which does not say which columns are required. */
@@ -18,9 +20,11 @@ const REQUIRED_SECRETS: readonly string[] = ['password_hash', 'secret_sealed'];
 /** These tell a row from another one to which main has given the same key. */
 const IDENTIFYING: ReadonlySet<string> = new Set(['username', 'name', 'created_at']);
 
-type RowsIn = (table: LostTable) => AsyncIterable<readonly LostRow[]>;
+type RowsIn = (table: LostTable) => AsyncIterable<readonly StoredRow[]>;
 /** Returns the SQL conditions under which main has the rows to which these columns of a row refer. */
 type ParentChecks = (row: RowValues, names: readonly string[]) => string[];
+/** Returns all SQL conditions under which these columns of a row are written. */
+type Checks = (row: StoredRow, names: readonly string[]) => string[];
 
 /**
  * Yields the file in pieces, one table after the other: a row can only be inserted after the rows to which it refers.
@@ -32,12 +36,17 @@ export async function* asSql(list: LostRowList, tables: readonly LostTable[], ro
     `-- Rows that only ${inComment(list.node_name)} had. Read this file before you run it on main.`,
     '-- Lines that begin with -- do nothing: main has changed these rows too, or a person has to decide.',
     '-- Passwords and other secrets are not in this file. "Add all" on the page Recovery brings those of subscribers and routers.',
+    '-- A statement does nothing if main may have its row already. The page Recovery asks about such rows.',
     ...list.gaps.map(({ sentence }) => `-- ${inComment(sentence)}`),
     `SET timezone = 'UTC';`,
     ...['SET standard_conforming_strings = on;', 'BEGIN;', ''],
   ].join('\n');
   for (const table of tables) {
-    const checks = await parentChecksOf(list, table, rowsIn);
+    const parentChecks = await parentChecksOf(list, table, rowsIn);
+    const checks: Checks = (row, names) => [
+      ...parentChecks(row.old ?? {}, names),
+      ...duplicateChecks(list, table, row),
+    ];
     for await (const rows of rowsIn(table)) {
       if (rows.length > 0) yield `${rows.map((row) => statementFor(table, row, checks)).join('\n')}\n`;
     }
@@ -71,6 +80,19 @@ async function parentChecksOf(
   return (row, names) => checks.flatMap((check) => check(row, names));
 }
 
+/** As `settleDuplicate`, but nobody can be asked. The rows of this very transaction are no duplicates of each other. */
+function duplicateChecks(list: LostRowList, table: LostTable, { act, old, requests = [] }: StoredRow): string[] {
+  const ids = requests.flatMap((key) => (key === null ? [] : [literal(key.id)]));
+  const checks = ids.length === 0 ? [] : [`public.idempotency_keys WHERE id IN (${ids.join(', ')})`];
+  const payment = act === 'created' && old !== null ? paymentOf(table.name, old) : null;
+  if (payment !== null) {
+    const equal = Object.entries(payment.values).map(([name, value]) => `${identifier(name)} = ${literal(value)}`);
+    const isNew = `${identifier(payment.timeColumn)} > ${literal(forkTimeOf(list))} AND xmin <> pg_current_xact_id()::xid`;
+    checks.push(`${table.sql_name} WHERE ${[...equal, isNew].join(' AND ')}`);
+  }
+  return checks.map((check) => `NOT EXISTS (SELECT FROM ${check})`);
+}
+
 function identityOf(row: RowValues): string[] {
   const known = Object.entries(row).filter(([, value]) => value !== null && !isHidden(value));
   const identifying = known.filter(([name]) => IDENTIFYING.has(name));
@@ -79,15 +101,16 @@ function identityOf(row: RowValues): string[] {
   );
 }
 
-function statementFor(table: LostTable, row: LostRow, checks: ParentChecks): string {
+function statementFor(table: LostTable, row: StoredRow, checks: Checks): string {
   const statement = sqlOf(table, row, checks);
   const isComment = row.is_changed_on_main || row.act === 'deleted' || COUNTED_TABLES.has(table.name);
   // Equivalent mutant (Regex 1): It may match nothing, so it always matches at the beginning.
   return isComment || statement.startsWith('--') ? inComment(statement.replace(/^(-- )?/, '-- ')) : statement;
 }
 
-function sqlOf(table: LostTable, { act, old, main }: LostRow, checks: ParentChecks): string {
-  if (act === 'created' && old !== null) return insertOf(table, old, checks(old, Object.keys(old)));
+function sqlOf(table: LostTable, row: StoredRow, checks: Checks): string {
+  const { act, old, main } = row;
+  if (act === 'created' && old !== null) return insertOf(table, old, checks(row, Object.keys(old)));
   const where = whereOf(table, main ?? old ?? {});
   if (where === null) return `-- ${table.sql_name} has no key. Change this row by hand: ${JSON.stringify(old ?? main)}`;
   if (old === null) return `DELETE FROM ${table.sql_name} WHERE ${where};`;
@@ -97,7 +120,7 @@ function sqlOf(table: LostTable, { act, old, main }: LostRow, checks: ParentChec
   const conditions = [
     where,
     ...checks(
-      old,
+      row,
       changes.map(([name]) => name),
     ),
   ];

@@ -12,6 +12,7 @@ import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { observeReplication } from '../../observing/observe-replication.ts';
 import type { PlanRun, RunStep } from '../../operations/run-plan.ts';
 import { pullBeforeTakingOver } from '../../parity/pull-uploads.ts';
+import { gapsAgainstGoingBack } from '../../replication/lost-rows/lost-row.ts';
 import { sayWhyOutdated, whyListIsOutdated } from '../../replication/lost-rows/outdated-list.ts';
 import { swapLists } from '../../replication/lost-rows/swap-lists.ts';
 import { requireMembership } from '../../state/membership.ts';
@@ -129,7 +130,11 @@ const requireMainsList =
     // A script may have replaced the data while this panel did not run.
     if (divergence === null || ownEnd !== parseLsn(divergence.own_last_lsn)) refuse([rejoinBegun]);
     const list = context.comparedRowFiles.list().find((each) => each.id === id && each.node_id === mainNodeId);
-    if (list?.last_lsn !== lastLsn || list.fork_lsn !== divergence?.fork_lsn || list.gaps.length > 0) {
+    if (
+      list?.last_lsn !== lastLsn ||
+      list.fork_lsn !== divergence?.fork_lsn ||
+      gapsAgainstGoingBack(list.gaps).length > 0
+    ) {
       throw new Fault('BLOCKED', say("The list of main's own rows is not complete."));
     }
     return { detail: say("The list of main's own rows is here.") };

@@ -80,7 +80,8 @@ export async function findAddedRows(
   { fork_lsn: fork }: Pick<LostRowList, 'fork_lsn'>,
 ): Promise<Reason[]> {
   for (const { id, node_name: name } of lostRowFiles.list().filter((list) => list.fork_lsn === fork)) {
-    for await (const _ of addedRows.list(id)) {
+    for await (const row of addedRows.list(id)) {
+      if (row.was_there === true) continue;
       const why = say('Rows of "{name}" were added to main already. Add the others too, and rejoin it.', { name });
       return [{ code: 'rows_added', ...why }];
     }

@@ -14,7 +14,7 @@ import type { PlanRun, RunStep } from '../../operations/run-plan.ts';
 import { askMain, attachToMain } from '../../replication/attach-to-main.ts';
 import { gapsWhileWriting } from '../../replication/lost-rows/compare-sides.ts';
 import { keepLostRows } from '../../replication/lost-rows/keep-lost-rows.ts';
-import { countOf, gapsOf } from '../../replication/lost-rows/lost-row.ts';
+import { countOf, gapsAgainstGoingBack, gapsOf } from '../../replication/lost-rows/lost-row.ts';
 import { makeList } from '../../replication/lost-rows/make-list.ts';
 import { swapLists } from '../../replication/lost-rows/swap-lists.ts';
 import { changeMembership } from '../../state/change-membership.ts';
@@ -116,7 +116,8 @@ async function listOwnRows(
   }
 }
 
-function requireComplete(gaps: readonly Reason[]): void {
+function requireComplete(all: readonly Reason[]): void {
+  const gaps = gapsAgainstGoingBack(all);
   if (gaps.length > 0) throw new Fault('BLOCKED', inTurn(say("The list of main's own rows is not complete."), ...gaps));
 }
 

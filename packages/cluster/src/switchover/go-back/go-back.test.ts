@@ -62,6 +62,8 @@ test("needs the old main's name as confirmation", async () => {
 test.each([
   ['trial', { structure: 1 }, 'failed', unchanged],
   ['trial', { vanished: 1 }, 'completed', wentBack],
+  ['trial', { accountingLeftOut: 1 }, 'completed', wentBack],
+  ['last', { accountingLeftOut: 1 }, 'completed', wentBack],
   ['last', { vanished: 1 }, 'rolled_back', unchanged],
 ])('the %s list has the gap %j: %s', async (which, gap, state, expected) => {
   await using pair = await aDivergedPair();

@@ -47,6 +47,14 @@ export const lostRowEndpoints = {
     body: lostRows.addAllRowsBodySchema,
     reply: lostRows.addAllRowsReplySchema,
   },
+  giveUpRows: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/given-up',
+    summary: 'Do without one of these rows, or all that main still lacks. They stay in the list',
+    body: lostRows.giveUpRowsBodySchema,
+    reply: lostRows.giveUpRowsReplySchema,
+  },
   rejoinMember: {
     ...onMain,
     method: 'POST',
@@ -59,7 +67,7 @@ export const lostRowEndpoints = {
     ...onMain,
     method: 'GET',
     path: '/api/cluster/lost-rows/:id/added',
-    summary: 'Which of these rows were added to main',
+    summary: 'Which of these rows were added to main, and which were given up',
     reply: lostRows.addedRowsReplySchema,
   },
   lostRowsAsCsv: {

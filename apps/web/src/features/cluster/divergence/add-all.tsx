@@ -3,13 +3,13 @@ import { BUSINESS_TABLES, type AddAllResult, type LostRowList } from '@proxpanel
 import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
-import { useAddAllPreview, useAddAllRows, useMissingRows } from '../../../api/lost-rows.ts';
+import { useAddAllPreview, useAddAllRows, useRowOutcomes } from '../../../api/lost-rows.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { countText } from '../../../ui/format.ts';
-import { Said } from '../said.tsx';
-import { changesText, thingsIn } from '../table-words.ts';
+import { changesText, countsText } from '../table-words.ts';
+import { SkippedRows } from './skipped-rows.tsx';
 
 /**
  * Adds the business rows of a list to main, below a preview.
@@ -18,19 +18,21 @@ import { changesText, thingsIn } from '../table-words.ts';
  */
 export function AddAll({ list, isStep, isNext }: { list: LostRowList; isStep: boolean; isNext: boolean }) {
   const [isAsked, setAsked] = useState(isStep);
-  const missing = useMissingRows(list);
+  const missing = useRowOutcomes(list).open;
   const isNeeded = Object.keys(missing).some((table) => BUSINESS_TABLES.includes(table));
   const preview = useAddAllPreview(list.id, totalOf(missing), isAsked && isNeeded);
   const add = useAddAllRows(list.id);
   const plan = isNeeded ? preview.data : undefined;
   const rows = plan === undefined ? null : changesText(plan.added, plan.changed);
   const isDone = plan?.next === null && rows === null;
+  // A preview that has run out of time has not seen the last rows.
+  const refused = plan?.next == null ? plan : (add.data ?? plan);
   return (
     <>
       {add.data === undefined ? null : (
         <Banner role="status" tone={add.data.without_secret > 0 ? 'warn' : 'good'}>
           <p className="font-medium">{t`Added: ${{ rows: changesText(add.data.added, add.data.changed) ?? t`No rows` }}`}</p>
-          <Remarks {...add.data} skipped_count={plan?.next == null ? 0 : add.data.skipped_count} />
+          <Remarks {...add.data} />
         </Banner>
       )}
       {!isNeeded || isDone ? null : (
@@ -50,33 +52,30 @@ export function AddAll({ list, isStep, isNext }: { list: LostRowList; isStep: bo
         </div>
       )}
       {plan === undefined ? null : <Remarks {...plan} />}
+      <SkippedRows list={list} skipped={refused?.skipped ?? []} count={refused?.skipped_count ?? 0} />
       <FormFault fault={shownFault(add.error ?? preview.error)} />
     </>
   );
 }
 
-function Remarks({ renumbered, without_secret: withoutSecret, skipped, skipped_count: count }: AddAllResult) {
+function Remarks({ renumbered, new_numbers: numbers = [], without_secret: withoutSecret, ...rest }: AddAllResult) {
+  const there = countsText(rest.already_there ?? {});
+  const others = renumbered - numbers.length;
   return (
     <>
-      {renumbered === 0 ? null : (
-        <p>{t`Renumbered, because main uses their ID: ${{ count: countText(renumbered) }}`}</p>
+      {there === null ? null : <p>{t`Already on main, because the request was repeated: ${{ rows: there }}`}</p>}
+      {numbers.length === 0 ? null : (
+        <ul tabIndex={0} className="max-h-60 overflow-y-auto">
+          {numbers.map(({ from, to }) => (
+            <li key={from}>
+              {to === null ? t`${from} gets a new number, because main has issued it too.` : t`${from} is now ${to}.`}
+            </li>
+          ))}
+        </ul>
       )}
+      {others === 0 ? null : <p>{t`Renumbered, because main uses their ID: ${{ count: countText(others) }}`}</p>}
       {withoutSecret === 0 ? null : (
         <p>{t`Without a password, which you must set again: ${{ count: countText(withoutSecret) }}`}</p>
-      )}
-      {count === 0 ? null : (
-        <div>
-          <p className="font-medium">{t`Skipped: ${{ count: countText(count) }}`}</p>
-          <ul tabIndex={0} className="max-h-60 overflow-y-auto text-sm">
-            {skipped.map(({ number, table, name, reason }) => (
-              <li key={number} className="py-0.5 wrap-anywhere">
-                <bdi className="font-medium">{name}</bdi> ({thingsIn(table)}): <Said of={reason} />
-              </li>
-            ))}
-            {count > skipped.length ? <li>…</li> : null}
-          </ul>
-          <p className="text-sm">{t`Skipped rows stay in this list. Enter them on main by hand if you need them.`}</p>
-        </div>
       )}
     </>
   );

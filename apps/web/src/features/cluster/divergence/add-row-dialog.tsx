@@ -6,10 +6,12 @@ import {
   type LostTable,
   type NumberedRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
+import { isMissed } from '@proxpanel/contracts/cluster/missing-rows';
 import { useState } from 'react';
-import { ApiError } from '../../../api/errors.ts';
+import { ApiError, sentenceOf } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { useAddLostRow } from '../../../api/lost-rows.ts';
+import { useAddedRows, useAddLostRow, useGiveUpRows } from '../../../api/lost-rows.ts';
+import { Button } from '../../../ui/button.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { valuesOf } from './row-words.ts';
 
@@ -17,6 +19,10 @@ interface AddRowDialogProps {
   list: LostRowList;
   table: LostTable;
   row: NumberedRow;
+  /** For a row without a name of its own, such as a payment. */
+  name?: string | null;
+  /** Why main may have the row already, if it has said that. */
+  suspicion?: string | null;
   onClose: () => void;
 }
 
@@ -27,35 +33,44 @@ const effectOf = (act: LostRow['act']): string =>
     deleted: t`Main deletes this row, unless main has changed it too. Rows that belong to it may leave with it.`,
   })[act];
 
-const needsNewKey = (error: Error | null): boolean => error instanceof ApiError && error.field === 'with_new_key';
+const askedIn = (error: Error | null): string | null =>
+  error instanceof ApiError && error.code === 'CONFIRMATION_NEEDED' ? (error.field ?? null) : null;
 
-/** Shows the whole row before it goes to main. If main has given its number to another row, asks a second time. */
-export function AddRowDialog({ list, table, row, onClose }: AddRowDialogProps) {
-  const add = useAddLostRow(list.id);
+/** Shows the whole row before it goes to main. Asks again if it may be a duplicate, or if main has given its number to another row. */
+export function AddRowDialog({ list, table, row, name, suspicion: known = null, onClose }: AddRowDialogProps) {
+  const [add, giveUp] = [useAddLostRow(list.id), useGiveUpRows(list.id)];
+  const givenUp = useAddedRows(list.id, true).data?.given_up;
   const [withNewKey, setWithNewKey] = useState(false);
+  const [suspicion, setSuspicion] = useState(known);
   const isDeletion = row.act === 'deleted';
+  const send = (choice: 'add' | 'already_there'): void => {
+    add.mutate(
+      // Only a main that has asked knows the field.
+      { number: row.number, with_new_key: withNewKey, ...(suspicion === null ? {} : { if_duplicate: choice }) },
+      {
+        onSuccess: onClose,
+        onError: (error) => {
+          if (askedIn(error) === 'with_new_key') setWithNewKey(true);
+          if (askedIn(error) === 'if_duplicate') setSuspicion(sentenceOf(error));
+        },
+      },
+    );
+  };
+  const usualAction = isDeletion ? t`Delete on main` : suspicion === null ? t`Add to main` : t`Add it anyway`;
   return (
     <ConfirmDialog
       title={t`Add to main`}
-      description={effectOf(row.act)}
-      action={withNewKey ? t`Add with a new number` : isDeletion ? t`Delete on main` : t`Add to main`}
-      kind={isDeletion ? 'danger' : 'primary'}
+      description={suspicion === null ? effectOf(row.act) : t`Compare this row with main’s before you decide.`}
+      action={withNewKey ? t`Add with a new number` : usualAction}
+      kind={isDeletion || suspicion !== null ? 'danger' : 'primary'}
       busy={add.isPending}
-      fault={needsNewKey(add.error) ? null : shownFault(add.error)}
+      fault={shownFault(giveUp.error ?? (askedIn(add.error) === null ? add.error : null))}
       onConfirm={() => {
-        add.mutate(
-          { number: row.number, with_new_key: withNewKey },
-          {
-            onSuccess: onClose,
-            onError: (error) => {
-              if (needsNewKey(error)) setWithNewKey(true);
-            },
-          },
-        );
+        send('add');
       }}
       onClose={onClose}
     >
-      <p className="font-medium wrap-anywhere empty:hidden">{nameOfRow(row.old ?? row.main)}</p>
+      <p className="font-medium wrap-anywhere empty:hidden">{name ?? nameOfRow(row.old ?? row.main)}</p>
       <ul className="text-sm">
         {valuesOf(table, row).map((value) => (
           <li key={value} className="wrap-anywhere">
@@ -64,8 +79,29 @@ export function AddRowDialog({ list, table, row, onClose }: AddRowDialogProps) {
         ))}
       </ul>
       <p role="status" className="font-medium empty:hidden">
-        {withNewKey ? t`Main has given this number to another row, so this row needs a new number.` : null}
+        {withNewKey ? t`Main has given this number to another row, so this row needs a new number.` : suspicion}
       </p>
+      <div className="flex flex-wrap gap-2 empty:hidden">
+        {suspicion === null ? null : (
+          <Button
+            onClick={() => {
+              send('already_there');
+            }}
+          >
+            {t`It is already there`}
+          </Button>
+        )}
+        {givenUp === undefined || givenUp.includes(row.number) || !isMissed(row) ? null : (
+          <Button
+            busy={giveUp.isPending}
+            onClick={() => {
+              giveUp.mutate({ number: row.number }, { onSuccess: onClose });
+            }}
+          >
+            {t`Give it up`}
+          </Button>
+        )}
+      </div>
     </ConfirmDialog>
   );
 }

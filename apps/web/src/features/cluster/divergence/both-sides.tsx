@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { shownFault } from '../../../api/faults.ts';
-import { useComparison, useMissingRows } from '../../../api/lost-rows.ts';
+import { useComparison, useRowOutcomes } from '../../../api/lost-rows.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
@@ -68,7 +68,7 @@ function Since({ sides }: Pick<BothSidesProps, 'sides'>) {
 }
 
 function OneSide({ node, list, tookOverAt, lastWrite }: Side) {
-  const missing = useMissingRows(list);
+  const { missing } = useRowOutcomes(list);
   const { display_name: name, takes_writes: takesWrites } = node;
   return (
     <section aria-label={name} className="min-w-0 rounded-md border border-line p-3.5">

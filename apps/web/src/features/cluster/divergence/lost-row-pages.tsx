@@ -7,6 +7,7 @@ import {
   type LostTable,
   type NumberedRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
+import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { Check } from 'lucide-react';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
@@ -43,6 +44,10 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
   const [adding, setAdding] = useState<NumberedRow | null>(null);
   if (rows.data === undefined) return <NotLoaded {...notLoaded(rows)} skeleton={null} />;
   const addedAs = ({ number }: NumberedRow) => added.data?.added.find((each) => each.number === number);
+  const remarkOf = (row: NumberedRow): string | null => {
+    if (added.data?.given_up?.includes(row.number) === true) return t`Given up.`;
+    return row.is_changed_on_main ? (canAdd ? mainsPart : othersPart)(row) : null;
+  };
   const add: Column<NumberedRow> = {
     key: 'add',
     title: t`Add to main`,
@@ -66,7 +71,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
       {added.isError ? <p className="text-sm text-muted">{t`Main does not say now which rows were added.`}</p> : null}
       <Table
         label={`${t`Rows of ${{ table: thingsIn(table.name) }}`} (${list.node_name}, ${dateTimeText(list.made_at)})`}
-        columns={[...columnsFor(table, addedAs, canAdd ? mainsPart : othersPart), ...(canAdd ? [add] : [])]}
+        columns={[...columnsFor(table, addedAs, remarkOf), ...(canAdd ? [add] : [])]}
         rows={rows.data.rows}
         rowKey={({ number }) => number}
       />
@@ -88,7 +93,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
 function columnsFor(
   table: LostTable,
   addedAs: (row: NumberedRow) => AddedRow | undefined,
-  partOf: (row: LostRow) => string,
+  remarkOf: (row: NumberedRow) => string | null,
 ): Column<NumberedRow>[] {
   const timeOf = ({ at }: LostRow): string => (at === null ? '–' : dateTimeText(at));
   return [
@@ -106,7 +111,7 @@ function columnsFor(
             <bdi>{nameOfRow(row.old ?? row.main)}</bdi>
           </span>
           <bdi className="text-sm wrap-anywhere">{valuesOf(table, row).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
-          <Remark conflict={row.is_changed_on_main ? partOf(row) : null} added={addedAs(row)} />
+          <Remark row={row} remark={remarkOf(row)} added={addedAs(row)} />
         </>
       ),
     },
@@ -114,23 +119,28 @@ function columnsFor(
   ];
 }
 
-function Remark({ conflict, added }: { conflict: string | null; added: AddedRow | undefined }) {
-  if (added === undefined) {
-    return conflict === null ? null : <span className="block text-sm text-muted">{conflict}</span>;
-  }
+function Remark({ row, remark, added }: { row: LostRow; remark: string | null; added: AddedRow | undefined }) {
+  if (added === undefined) return remark === null ? null : <span className="block text-sm text-muted">{remark}</span>;
   const { at, by, new_key: newKey, missing_secrets: secrets } = added;
   return (
     <span className="block text-sm">
       <span className="text-good">
         <Check aria-hidden="true" className="me-1 inline size-3.5" />
-        {t`Added to main ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`}
+        {added.was_there === true
+          ? t`Already on main.`
+          : t`Added to main ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`}
       </span>{' '}
-      {newKey === null ? null : t`Its new number is ${{ number: Object.values(newKey).join(' ') }}.`}{' '}
+      {newKey === null ? null : newKeyText(row, Object.values(newKey).join(' '))}{' '}
       {secrets.length === 0
         ? null
         : t`Set this again: ${{ secrets: listText(secrets.map((column) => fieldWord(secretField(column)))) }}.`}
     </span>
   );
+}
+
+function newKeyText({ table, old }: LostRow, number: string): string {
+  if (table !== 'invoices') return t`Its new number is ${number}.`;
+  return t`${{ from: invoiceNumberOf(old?.['id'] ?? '') }} is now ${{ to: invoiceNumberOf(number) }}.`;
 }
 
 function mainsPart({ act, main }: LostRow): string {

@@ -1,7 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
-import { lostRowsAddress, useIsKept, useLostRowLists, useMissingRows } from '../../../api/lost-rows.ts';
+import { lostRowsAddress, useIsKept, useLostRowLists, useRowOutcomes } from '../../../api/lost-rows.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Button, buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -9,6 +9,7 @@ import { countText, dateTimeText } from '../../../ui/format.ts';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { Said } from '../said.tsx';
 import { AddAll } from './add-all.tsx';
+import { GiveUpAll } from './give-up-all.tsx';
 import { LostRowPages } from './lost-row-pages.tsx';
 import { actText } from './row-words.ts';
 import { lacksNothing } from './sides.ts';
@@ -26,7 +27,7 @@ export function LostRows({ except }: { except: string | undefined }) {
 /** The rows of a kept list may be added to main. The list of a comparison is only for reading. `title`: it is a step. */
 export function ListCard({ list, title, isNext = false }: { list: LostRowList; title?: string; isNext?: boolean }) {
   const isKept = useIsKept(list);
-  const isSettled = lacksNothing(list, useMissingRows(list));
+  const isSettled = lacksNothing(list, useRowOutcomes(list).missing);
   const [shown, setShown] = useState<string | null>(null);
   const table = list.tables.find(({ name }) => name === shown);
   return (
@@ -42,6 +43,7 @@ export function ListCard({ list, title, isNext = false }: { list: LostRowList; t
     >
       <div className="flex flex-col gap-3">
         {isKept ? <AddAll list={list} isStep={title !== undefined} isNext={isNext} /> : null}
+        {isKept ? <GiveUpAll list={list} /> : null}
         {list.gaps.length === 0 ? null : (
           <ul className="list-disc ps-5">
             {list.gaps.map((gap) => (

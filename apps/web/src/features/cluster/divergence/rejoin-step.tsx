@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
-import { useMissingRows } from '../../../api/lost-rows.ts';
+import { useRowOutcomes } from '../../../api/lost-rows.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { ReasonedButton } from '../../../ui/button.tsx';
@@ -25,7 +25,7 @@ export function RejoinStep({ title, status, old: { node, list }, main }: RejoinS
   const { display_name: name, is_self: isSelf } = node;
   const [isTicked, tick] = useState(false);
   const [here, there] = [useApiAction('rejoin'), useApiAction('rejoinMember')];
-  const missing = useMissingRows(list);
+  const missing = useRowOutcomes(list).open;
   const isSafe = list !== null && lacksNothing(list, missing);
   const link = <a href={repairPageOf(node)} className="text-accent underline">{t`Open ${name}`}</a>;
   if (there.data !== undefined) {

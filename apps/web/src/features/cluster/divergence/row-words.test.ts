@@ -20,7 +20,7 @@ test('a renewal reads as in the audit log, without the columns that the database
 test('an invoice has its number and amount, and a table that the panel does not know keeps its values', () => {
   const invoice = { id: '12', subscriber_name: 'omar', amount_minor: '2500', status: 'paid' };
   expect(wordsOf('invoices', invoice)).toEqual([
-    'Number: 12',
+    'Number: “INV-000012”',
     expect.stringMatching(/^Amount: 25\.00/),
     'Status: paid',
   ]);

@@ -1,6 +1,7 @@
 /** Says in words what a listed row is, and what has happened to it. */
 import { t } from '@lingui/core/macro';
 import { HIDDEN, nameOfRow, type LostRow, type LostTable } from '@proxpanel/contracts/cluster/lost-rows';
+import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { changeTexts } from '../../change-text.ts';
 
 export const actText = (act: LostRow['act']): string =>
@@ -30,8 +31,9 @@ function fieldOf(table: string, column: string): string | undefined {
 /** Converts PostgreSQL's text into the value that the audit log would have. */
 function valueOf(field: string, text: string | null = null): unknown {
   if (text === null) return null;
+  if (field === 'number') return invoiceNumberOf(text);
   if (field.startsWith('is_')) return text === 't' || text === 'true';
-  if (/(^|_)(id|number|kbps|bytes|minor)$/.test(field) && /^-?\d{1,15}$/.test(text)) return Number(text);
+  if (/(^|_)(id|kbps|bytes|minor)$/.test(field) && /^-?\d{1,15}$/.test(text)) return Number(text);
   return field.endsWith('_at') ? text.replace(/^([\d-]+) ([\d:.]+)\+00$/, '$1T$2Z') : text;
 }
 

@@ -37,6 +37,11 @@ export function isRepairNeeded(status: ClusterStatus): boolean {
   return differenceOf(status) !== null || status.nodes.some((node) => node.status === 'diverged');
 }
 
+/** Returns whether main lacks rows of an old main that has rejoined. */
+export function areRowsMissing({ verdict }: ClusterStatus): boolean {
+  return [verdict, ...verdict.also].some(({ code }) => code === 'rows_missing');
+}
+
 /**
  * Returns this server and the server with different rows. The server that joined the cluster first comes first, whatever its
  * role is.

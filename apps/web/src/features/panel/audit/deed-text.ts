@@ -14,6 +14,9 @@ const actions = (): Readonly<Record<string, string>> => ({
   disconnect: t`Disconnect`,
   send: t`Send`,
   discard: t`Discard`,
+  give_up: t`Give up`,
+  match: t`Match`,
+  skip: t`Skip`,
 });
 
 const things = (): Readonly<Record<string, string>> => ({
@@ -30,6 +33,7 @@ const things = (): Readonly<Record<string, string>> => ({
   settings: t`settings`,
   picture: t`image`,
   held_disconnects: t`waiting disconnects`,
+  invoice_numbers: t`invoice numbers`,
   lost_row: t`row of an old main`,
 });
 

@@ -1,0 +1,51 @@
+/** Knows which payments and invoices on main stand for rows of a list. Two equal payments of the old main are two payments. */
+import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ReplicationContext } from '../context.ts';
+import { readAdded } from './added-elsewhere.ts';
+import { rowsOf } from './read-lost-rows.ts';
+import { pick } from './row-values.ts';
+
+/** The column with the time of creation, by table. */
+const TIME_COLUMNS: ReadonlyMap<string, string> = new Map([
+  ['invoices', 'issued_at'],
+  ['reseller_transactions', 'at'],
+]);
+
+/** Returns the party and the amount of a payment or invoice. null: the row is neither. */
+export function paymentOf(table: string, row: RowValues): { values: RowValues; timeColumn: string } | null {
+  const timeColumn = TIME_COLUMNS.get(table);
+  // The invoice of a deleted subscriber has only the name.
+  const party = ['reseller_id', 'subscriber_id', 'subscriber_name'].find((name) => row[name] != null);
+  if (timeColumn === undefined || party === undefined) return null;
+  return { values: pick(row, [party, 'amount_minor']), timeColumn };
+}
+
+export interface OwnPayments {
+  /** Reads the list once, if this table has payments. Call it before the transaction, whose locks must not wait for that. */
+  load(table: string): Promise<void>;
+  add(row: LostRow, added: AddedRow): void;
+  /** Returns the first of main's ids that stands for no row of the list. */
+  firstOther(table: string, ids: readonly string[]): string | undefined;
+}
+
+export function createOwnPayments(context: ReplicationContext, list: LostRowList): OwnPayments {
+  const own = new Set<string>();
+  let earlier: Promise<void> | undefined;
+  const add: OwnPayments['add'] = ({ table, act, old }, { new_key: newKey }) => {
+    if (act === 'created' && TIME_COLUMNS.has(table)) own.add(`${table} ${String((newKey ?? old)?.['id'])}`);
+  };
+  const addEarlier = async (): Promise<void> => {
+    const added = await readAdded(context, list);
+    for await (const rows of rowsOf(context, list, undefined)) {
+      for (const row of rows) {
+        const found = added.get(row.number);
+        if (found !== undefined) add(row, found);
+      }
+    }
+  };
+  return {
+    add,
+    load: async (table) => (TIME_COLUMNS.has(table) ? (earlier ??= addEarlier()) : undefined),
+    firstOther: (table, ids) => ids.find((id) => !own.has(`${table} ${id}`)),
+  };
+}

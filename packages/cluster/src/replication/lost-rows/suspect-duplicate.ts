@@ -1,0 +1,51 @@
+/** Finds out whether main may have a row already, although no idempotency key proves it (docs/safety.md#duplicates). */
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import { forkTimeOf, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { Fault } from '@proxpanel/contracts/fault';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import { paymentOf } from './own-payments.ts';
+import type { KeyMatch } from './request-keys.ts';
+import { alreadyThere, type Done, type Work } from './row-work.ts';
+
+interface Terms extends Pick<BodyOf<'addLostRow'>, 'if_duplicate'> {
+  readonly keys: KeyMatch;
+}
+
+/**
+ * Returns null if the row may be written, and otherwise the admin's word that it is already there.
+ *
+ * @param values those of a new row, with main's ids. null: the row was changed or deleted.
+ * @throws Fault CONFIRMATION_NEEDED if an admin has to decide; NOT_AVAILABLE if no row of main can stand for this one.
+ */
+export async function settleDuplicate(work: Work, values: RowValues | null, terms: Terms): Promise<Done | null> {
+  const { keys, if_duplicate: choice } = terms;
+  if (choice === 'add') return null;
+  const similarId = values === null ? undefined : await findSimilar(work, values);
+  if (choice === undefined) {
+    if (similarId === undefined && keys.verdict === 'none') return null;
+    const wasChanged = values !== null && (values['row_version'] ?? '0') !== '0';
+    const warning = wasChanged ? say('The old main has changed it afterwards, so compare the two.') : null;
+    throw new Fault('CONFIRMATION_NEEDED', inTurn(saySuspicion(work, similarId), warning), { field: 'if_duplicate' });
+  }
+  const mainsId = similarId ?? keys.mainsId;
+  // The dependants of a new row need main's id.
+  if (values === null ? keys.verdict !== 'none' : mainsId !== null) return alreadyThere(work, mainsId);
+  throw new Fault('NOT_AVAILABLE', say('No row of main is known to be this one. Add it, or give it up.'));
+}
+
+async function findSimilar({ list, table, row, ownPayments }: Work, values: RowValues): Promise<string | undefined> {
+  const payment = paymentOf(row.table, values);
+  if (payment === null) return undefined;
+  const since = { column: payment.timeColumn, at: forkTimeOf(list), xid: list.next_xid };
+  return ownPayments.firstOther(row.table, await table.createdSince(payment.values, since));
+}
+
+function saySuspicion({ row }: Work, id: string | undefined): Sentence {
+  if (id === undefined) return say('This may be a duplicate: main has saved a request with the same idempotency key.');
+  if (row.table !== 'invoices')
+    return say('This may be a duplicate: main has a new payment by the same reseller, of the same amount.');
+  return say('This may be a duplicate: main has issued {number} to the same subscriber, for the same amount.', {
+    number: invoiceNumberOf(id),
+  });
+}

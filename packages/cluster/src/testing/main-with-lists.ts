@@ -1,0 +1,128 @@
+/** A main in memory that has invoices, payments and idempotency keys, and lists of node 1's rows. */
+import type { AddedRow, LostRowList, RequestKey, RowValues, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
+import type { AddedRowsPort, Adding, LostRowFilesPort, MainsTable } from '../ports/lost-row-ports.ts';
+import type { Membership } from '../ports/node-file.ts';
+import { requireMembership } from '../state/membership.ts';
+import { aServerInMemory } from './server-in-memory.ts';
+
+export const FORK_LSN = '0/3000000';
+
+const COLUMNS: Readonly<Record<string, readonly string[]>> = {
+  subscribers: ['id', 'username', 'created_at', 'row_version'],
+  invoices: ['id', 'subscriber_id', 'subscriber_name', 'amount_minor'],
+  reseller_transactions: ['id', 'reseller_id', 'amount_minor'],
+  users: ['id', 'username'],
+};
+
+const columnsOf = (table: string) =>
+  (COLUMNS[table] ?? []).map((name) => ({
+    name,
+    is_key: name === 'id',
+    is_counted: name === 'id',
+    is_generated: false,
+    may_be_secret: false,
+    is_required: false,
+  }));
+
+export function created(table: string, old: RowValues, more: Partial<StoredRow> = {}): StoredRow {
+  return { table, act: 'created', at: null, by: null, old, main: null, is_changed_on_main: false, ...more };
+}
+
+function createWorld() {
+  return {
+    /** Main's rows, by table. All were created since the fork. */
+    tables: {} as Record<string, RowValues[]>,
+    keys: new Map<string, RequestKey>(),
+    lists: [] as LostRowList[],
+    listed: new Map<string, readonly StoredRow[]>(),
+    added: [] as (AddedRow & { readonly listId: string })[],
+    givenUp: new Map<string, Set<number>>(),
+    audit: [] as object[],
+    countedSessions: [] as string[],
+  };
+}
+type World = ReturnType<typeof createWorld>;
+
+/** Creates node 2, which is main unless `changes` say otherwise. */
+export async function aMainWithLists(changes: Partial<Membership> = {}) {
+  const server = await aServerInMemory({ node_id: 2, main_node_id: 2, term: 2, ...changes });
+  const { context } = server;
+  const world = createWorld();
+  const gate = { writesAllowed: changes.main_node_id === undefined };
+  Object.assign(context, { lostRowFiles: filesOf(world), addedRows: addedRowsOf(world), roles: { view: () => gate } });
+  server.outside.seeDatabase(gate.writesAllowed ? 'writable' : 'recovery');
+  const forkedAt = new Date(context.clock.nowMs()).toISOString();
+  /** Gives this server a list, and returns its id. @param rows oldest first. */
+  const receive = (rows: readonly StoredRow[], head: Partial<LostRowList> = {}): string => {
+    const id = `list ${String(world.lists.length)}`;
+    const count = (name: string, act: string): number =>
+      rows.filter((row) => row.table === name && row.act === act).length;
+    const tables = [...new Set(rows.map(({ table }) => table))].map((name) => ({
+      ...{ name, sql_name: name, columns: columnsOf(name), newest_at: null },
+      ...{ created: count(name, 'created'), changed: count(name, 'changed'), deleted: count(name, 'deleted') },
+    }));
+    const { cluster_id: clusterId } = requireMembership(context.nodeFile.get());
+    world.listed.set(id, rows.toReversed());
+    world.lists.unshift({
+      ...{ id, node_id: 1, node_name: 'Node 1', fork_lsn: FORK_LSN, last_lsn: '0/3001000', tables, gaps: [] },
+      ...{ made_at: forkedAt, forked_at: forkedAt, cluster_id: clusterId, ...head },
+    });
+    return id;
+  };
+  return { server, context, world, gate, receive, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() };
+}
+
+function filesOf(world: World): Pick<LostRowFilesPort, 'list' | 'rows' | 'finish'> {
+  return {
+    list: () => world.lists,
+    async *rows(id) {
+      yield world.listed.get(id) ?? [];
+    },
+    finish: async (list) => void (world.lists = world.lists.map((each) => (each.id === list.id ? list : each))),
+  };
+}
+
+function addedRowsOf(world: World): AddedRowsPort {
+  const findKeys = async (ids: readonly string[]) => ids.flatMap((id) => world.keys.get(id) ?? []);
+  const addedFrom = (id: string) => world.added.filter(({ listId }) => listId === id);
+  const addingOf = (listId: string): Adding => ({
+    table: async (name) => tableOf(world, name),
+    added: async (number) => addedFrom(listId).find((row) => row.number === number) ?? null,
+    record: async (row, deed) => void [world.added.push({ ...row, listId }), world.audit.push({ by: row.by, ...deed })],
+    async giveUp(numbers, by, deed) {
+      world.givenUp.set(listId, new Set([...(world.givenUp.get(listId) ?? []), ...numbers]));
+      world.audit.push({ by, act: 'give_up', ...deed });
+    },
+    lockKeys: findKeys,
+    storeKey: async (key) => void world.keys.set(key.id, key),
+    countSessions: async (name, since) => void world.countedSessions.push(`${name} ${since}`),
+  });
+  return {
+    async *list(id) {
+      yield* addedFrom(id);
+    },
+    givenUp: async (id) => world.givenUp.get(id) ?? new Set(),
+    countSettled: async (ids) =>
+      ids.reduce((sum, id) => sum + addedFrom(id).length + (world.givenUp.get(id)?.size ?? 0), 0),
+    findKeys,
+    change: (id, work) => work(addingOf(id)),
+  };
+}
+
+function tableOf(world: World, name: string): MainsTable {
+  const rows = (world.tables[name] ??= []);
+  const fitting = (values: RowValues) =>
+    rows.filter((row) => Object.keys(values).every((each) => row[each] === values[each]));
+  return {
+    columns: columnsOf(name),
+    references: name === 'invoices' ? [{ table: 'subscribers', columns: [['subscriber_id', 'id']] }] : [],
+    lock: async (key) => fitting(key)[0] ?? null,
+    createdSince: async (values) => fitting(values).map(({ id }) => id ?? ''),
+    check: async () => undefined,
+    nextNumber: async () => String(900 + rows.length),
+    insert: async (values) => void rows.push(values),
+    update: async (key, values) =>
+      void rows.splice(rows.indexOf(fitting(key)[0] ?? {}), 1, { ...fitting(key)[0], ...values }),
+    remove: () => Promise.reject(new Error('No test deletes a row.')),
+  };
+}
