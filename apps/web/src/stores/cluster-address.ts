@@ -25,6 +25,8 @@ export const settingChoices = [
   'return_by_hand',
   'keep_data',
   'keep_wal',
+  'numbers_skip',
+  'numbers_continue',
   'tls_on',
   'tls_off',
   'forward_on',

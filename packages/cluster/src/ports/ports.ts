@@ -195,6 +195,8 @@ export interface ClusterRowsPort extends ClusterRows {
    */
   transaction<T>(work: (rows: ClusterRows) => Promise<T>): Promise<T>;
   listEvents(query: ListEventsQuery): Promise<Omit<EventListReply, 'complete'>>;
+  /** Skips so many invoice numbers, once for each promotion, and notes that in the audit log. Waits for no standby, and at most 2 s. */
+  skipInvoiceNumbers(promotionId: string, count: number): Promise<void>;
 }
 
 export interface RedisView extends Sentence {

@@ -3,7 +3,7 @@
  * facts, and `evaluatePromotion` in packages/failover decides (docs/api.md#one-button-one-confirmation, docs/failover.md).
  */
 import type { CandidateView } from '@proxpanel/failover/blockers/rule';
-import { hasEveryCommit, whyMainMayHaveMore } from '@proxpanel/failover/blockers/data-blockers';
+import { hasEveryCommit, isSyncInForce, whyMainMayHaveMore } from '@proxpanel/failover/blockers/data-blockers';
 import { secondariesAhead } from '@proxpanel/failover/blockers/peer-blockers';
 import {
   forecastLoss,
@@ -81,7 +81,11 @@ export function describeReplacedMain(context: PromotionContext): ReplacedMain {
   // An answer is no sign of writes: after a reboot, main answers and sends WAL while it is read-only.
   const { writableMs } = contactWith(context, membership.main_node_id);
   const heardAt = writableMs === undefined ? null : instant(context.clock.nowMs() - (bootMs(context) - writableMs));
-  return { heard_at: heardAt, lost_bytes: lossBytes, lost_known_at: knownAt };
+  // Without an arbiter, commits wait for as long as the setting says so.
+  const wasSync = context.arbiter.configured
+    ? isSyncInForce(candidateView(context, membership))
+    : membership.settings.durability === 'sync';
+  return { heard_at: heardAt, lost_bytes: lossBytes, lost_known_at: knownAt, ...(wasSync ? { was_sync: true } : {}) };
 }
 
 function mainAnsweredAtMs(context: PromotionContext, { main_node_id: mainNodeId }: Membership): number | null {

@@ -32,6 +32,7 @@ export function eventsOf(
     fork_lsn: promotion.fork_lsn,
     reason: cause.reason,
     ...(cause.goes_back === true ? { goes_back: true } : {}),
+    ...(cause.replaces?.was_sync === true ? { was_sync: true } : {}),
   };
   const base = { actor: cause.actor, nodeId, details } as const;
   if (wasMain) {

@@ -1,4 +1,5 @@
 /** Tests what a server does between pg_promote and its first write as main (docs/safety.md#promotion). */
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
@@ -40,12 +41,13 @@ async function aCandidate(
 ) {
   const steps: string[] = [];
   const config: { row: Partial<ClusterConfigRow> | null } = { row: null };
+  const events: ClusterEvent[] = [];
   const rows = {
     listPromotions: async () => [],
-    readConfig: async () => null,
+    readConfig: async () => config.row,
     listNodes: async () => [],
     insertPromotion: async () => undefined,
-    appendEvents: async () => undefined,
+    appendEvents: async (more: ClusterEvent[]) => void events.push(...more),
     patchConfig: async ({ term }: { term: number }) => void steps.push(`record term ${String(term)}`),
   };
   const step = (name: string) => () =>
@@ -57,6 +59,8 @@ async function aCandidate(
         transaction: (work: (given: typeof rows) => unknown) => work(rows),
         appendEvents: () => undefined,
         readConfig: () => config.row,
+        listEvents: ({ type }: ClusterEvent) => ({ events: events.filter((event) => event.type === type) }),
+        skipInvoiceNumbers: () => undefined,
       },
       arbiter: { writeDurability: () => 6 },
       replication: {
@@ -278,4 +282,34 @@ test.each([
   await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, settings })));
   await completePromotion(context, await promoteAndSave(context), { ...operation, kind: 'resume_main', actor });
   expect(restoreAfterPromotion.mock.calls).toEqual([[nodeIds]]);
+});
+
+const replaces = { heard_at: null, lost_bytes: null, lost_known_at: null };
+
+test.each<[string, Partial<Operation>, Partial<ClusterConfigRow>, boolean]>([
+  ['an emergency promotion', { replaces }, {}, true],
+  ['an automatic failover', { kind: 'automatic_failover' }, {}, true],
+  ['a switchover', { kind: 'switchover' }, {}, false],
+  ['a restart of the same main', { kind: 'resume_main' }, { node_id: 2 }, false],
+  ['a failover under sync', { replaces: { ...replaces, was_sync: true } }, {}, false],
+  [
+    'a failover with the setting off',
+    {},
+    { settings: { ...defaultClusterSettings, skip_invoice_numbers: false } },
+    false,
+  ],
+])('%s skips invoice numbers as it should, and a failure does not hold it', async (_name, cause, row, skips) => {
+  const { server, steps, config } = await aCandidate();
+  await using _ = server;
+  const { context } = server;
+  config.row = { settings: defaultClusterSettings, ...row };
+  const skipped: unknown[] = [];
+  const skipInvoiceNumbers = (_id: string, count: number) => {
+    skipped.push([count, steps.join(), context.roles.view().gateShutBy]);
+    return Promise.reject(new Fault('DATABASE_DOWN', 'The statement took too long.'));
+  };
+  Object.assign(context.rows, { skipInvoiceNumbers });
+  await completePromotion(context, await promoteAndSave(context), { ...operation, ...cause });
+  expect(skipped).toEqual(skips ? [[100_000, 'record term 2', 'promotion']] : []);
+  expect(context.roles.view().gateShutBy).toBeNull();
 });

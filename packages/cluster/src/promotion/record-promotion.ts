@@ -21,6 +21,7 @@ import { withFailover } from '../state/who-may-write.ts';
 import type { PromotionContext } from './context.ts';
 import { promoteAndSave, requireMainsDatabase, requireTurn } from './promote-database.ts';
 import { eventsOf, type PromotionCause } from './promotion-events.ts';
+import { skipInvoiceNumbers } from './skip-invoice-numbers.ts';
 
 /** The step of a plan in which this server's promotion is recorded. */
 export const recordPromotion: RunStep<PromotionContext> = async (context, operation) => {
@@ -58,6 +59,7 @@ export async function completePromotion(
   // Clients may write to PostgreSQL already, and the arbiter may not answer for minutes. Until this row has arrived, a secondary
   // that restarts cannot know that the new timeline is main's.
   await writePromotion(context, promotion, cause);
+  if (cause.kind !== 'switchover') await skipInvoiceNumbers(context, promotion);
   await inDurabilityTurn(context, () => setFirstStandbys(context, cause.actor === 'system'));
   // Remove the address of the former main from PostgreSQL's settings. Otherwise this main would follow that server after a
   // crash (docs/safety.md#fail-safe).

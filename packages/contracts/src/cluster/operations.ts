@@ -26,6 +26,8 @@ export const replacedMainSchema = z.object({
   /** Bytes that the old main had written up to `lost_known_at`, and that the new main lacked. null: not known. */
   lost_bytes: z.number().nonnegative().nullable(),
   lost_known_at: timestampSchema.nullable(),
+  /** The old main's commits waited for this server. Missing: they did not, or it is not known. */
+  was_sync: z.literal(true).optional(),
 });
 export type ReplacedMain = z.infer<typeof replacedMainSchema>;
 

@@ -175,6 +175,11 @@ export const settingsTable = {
           : 'the data kept after a rejoin to the last WAL',
       ),
   }),
+  /** A failover skips invoice numbers, because the lost main may have issued the next ones (docs/failover.md#invoice-numbers). */
+  skip_invoice_numbers: setting(z.boolean(), {
+    default: true,
+    event: (isOn) => say(isOn ? 'skipping invoice numbers to on' : 'skipping invoice numbers to off'),
+  }),
   /**
    * TLS between the servers (docs/security.md#tls). An admin asks for `on` or `off`. Main first sets `starting` or
    * `ending`, and the last value only when every member has followed.

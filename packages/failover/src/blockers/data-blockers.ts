@@ -118,6 +118,11 @@ export function hasEveryCommit(view: CandidateView): boolean {
   return acknowledgedWal(view)?.lackingBytes === 0;
 }
 
+/** Returns whether the arbiter's record says that commits waited for this server, and no acknowledged WAL is known to be missing. */
+export function isSyncInForce(view: CandidateView): boolean {
+  return isSynchronous(view) && (acknowledgedWal(view)?.lackingBytes ?? 0) === 0;
+}
+
 /** WAL can be lost if the machine was set back to an older snapshot, or if its disk lost writes. */
 function sayLostWal(view: CandidateView): readonly Sentence[] {
   const bytes = acknowledgedWal(view)?.lackingBytes ?? 0;

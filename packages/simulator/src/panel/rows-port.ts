@@ -54,6 +54,7 @@ export function createRowsPort(world: World, { postgres, machine }: Server, proc
       });
       return result;
     },
+    skipInvoiceNumbers: () => Promise.reject(new Error('The simulator keeps no events, so it finds no failover.')),
     listEvents: () => Promise.resolve({ events: [], next_before: null }),
   };
 }

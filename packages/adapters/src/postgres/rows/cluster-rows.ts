@@ -9,6 +9,7 @@ import { checklistRowsOf } from './checklist-rows.ts';
 import { appendEvents, listEvents } from './cluster-events.ts';
 import { sqlState } from '../connections/faults.ts';
 import { moveHeartbeatUrl } from './heartbeat-url-row.ts';
+import { skipInvoiceNumbers } from './invoice-numbers.ts';
 import { memberRowsOf } from './member-rows.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
@@ -57,6 +58,7 @@ export function createClusterRows(pool: DatabasePool): ClusterRowsPort {
           return work(rowsOf(transaction, pool.clock, (inner) => inner()));
         }),
       ),
+    skipInvoiceNumbers: (promotionId, count) => skipInvoiceNumbers(pool, promotionId, count),
     listEvents: (query) =>
       orWithoutTables(
         pool.guard(() => listEvents(pool.db, query)),

@@ -281,3 +281,23 @@ test('a database without our tables holds no cluster, and the count of its subsc
   expect(await none.listEvents({ limit: 5 })).toEqual({ events: [], next_before: null });
   expect(await createPanelFacts(bare.panel).subscriberCount()).toBeNull();
 });
+
+test('invoice numbers are skipped once for each promotion, without a standby, and not at all without the audit row', async () => {
+  const next = () => server.query(`SELECT nextval('invoices_id_seq')::int AS id`);
+  const [first, second] = [randomUUID(), randomUUID()];
+  await connections.cluster.session(async (session) => {
+    await session.query('BEGIN; LOCK TABLE audit_log');
+    await expect(rows.skipInvoiceNumbers(first, 1_000)).rejects.toMatchObject({ name: 'Fault' });
+    await session.query('ROLLBACK');
+  });
+  await server.query(`ALTER SYSTEM SET synchronous_standby_names = 'nobody'`);
+  await server.query('SELECT pg_reload_conf()');
+  for (const id of [first, first, second]) await rows.skipInvoiceNumbers(id, 1_000);
+  await server.query('ALTER SYSTEM RESET synchronous_standby_names');
+  await server.query('SELECT pg_reload_conf()');
+  expect(await next()).toEqual([{ id: 2_001 }]);
+  expect(await server.query(`SELECT changes FROM audit_log WHERE action = 'skip' ORDER BY id`)).toEqual([
+    { changes: { number: ['INV-000001', 'INV-001001'] } },
+    { changes: { number: ['INV-001001', 'INV-002001'] } },
+  ]);
+});

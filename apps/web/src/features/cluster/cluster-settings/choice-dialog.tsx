@@ -78,6 +78,7 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
     effects: [t`Until then, no other server can take over.`],
   },
   ...oldDataChoices(),
+  ...numberChoices(),
   ...isolationChoices(),
   ...tlsChoices(),
   ...forwardingChoices(status),
@@ -98,6 +99,21 @@ const oldDataChoices = (): Record<'keep_data' | 'keep_wal', Choice> => ({
     patch: { keep_old_data: false },
     meaning: t`An old main that repairs itself keeps the list of its own rows, and the WAL of its last writes.`,
     effects: [t`Copies that exist already stay until you delete them.`],
+  },
+});
+
+const numberChoices = (): Record<'numbers_skip' | 'numbers_continue', Choice> => ({
+  numbers_skip: {
+    title: t`Skip invoice numbers`,
+    patch: { skip_invoice_numbers: true },
+    meaning: t`The new main skips 100 000 numbers, unless sync was in force. So no number is issued twice.`,
+    effects: [t`The audit log explains each gap.`],
+  },
+  numbers_continue: {
+    title: t`Continue the invoice numbers`,
+    patch: { skip_invoice_numbers: false },
+    meaning: t`The new main may issue a number that the lost main has issued already.`,
+    effects: [t`The lost main’s invoice then gets a new number when you add it.`],
   },
 });
 

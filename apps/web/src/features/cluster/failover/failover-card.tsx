@@ -13,6 +13,7 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { dateTimeText, durationText } from '../../../ui/format.ts';
 import { Ago, TimeText, useServerTime } from '../../../ui/server-time.tsx';
 import { Said } from '../said.tsx';
+import { InvoiceNumbersRow } from './invoice-numbers-row.tsx';
 import { OldDataRow, OldMainRow } from './old-main-row.tsx';
 
 /** Reasons that only mean that main is alive. If there are no others, automatic failover is ready. */
@@ -54,6 +55,7 @@ export function FailoverCard({ status }: Pick<FailoverProps, 'status'>) {
         <Hold status={status} hold={hold} />
         <OldMainRow status={status} />
         <OldDataRow status={status} />
+        <InvoiceNumbersRow status={status} />
         <LastFailover status={status} />
       </ActRows>
     </Card>
