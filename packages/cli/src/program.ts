@@ -191,9 +191,11 @@ program
 
 program
   .command('rejoin')
-  .description('write rejoin.sh, the repair of an old main that has parted from the new one')
-  .option('--run', 'run it, too')
-  .option('--yes', 'do not ask')
+  .description(
+    'make a diverged old main a copy of main again; with RUN_SCRIPTS, as in the package, that begins at once',
+  )
+  .option('--run', 'also without RUN_SCRIPTS, run rejoin.sh instead of only writing it; wait until it has ended')
+  .option('--yes', 'do not ask, even if main lacks rows of this server')
   .option('--no-list', 'also if the rows that only this server has cannot be kept in a list')
   .action((options: RejoinOptions) =>
     withPanel('rejoin', (panel, environment) => runRejoin(panel, terminal, environment, options)),

@@ -58,7 +58,7 @@ function nextStep(facts: StatusFacts, writable: boolean): string {
       : `A role change (${operation.kind}) was cut off. The panel goes on with it if you start it: ${start}`;
   }
   if (status.divergence !== null && actions.rejoin.allowed && writable)
-    return `Have this server repaired: ${panelCommand(server.commands, 'rejoin')}`;
+    return `Compare the rows of both servers, and then rejoin this one: ${recoveryPageOf(status)}`;
   if (server.role === 'main' && !writable) return mainsNext(facts);
   if (server.role === 'secondary' && !writable) return secondarysNext(status);
   if (!panelRuns) return `Start the panel: ${start}`;
@@ -66,11 +66,15 @@ function nextStep(facts: StatusFacts, writable: boolean): string {
   return verdictsNext(status);
 }
 
-function verdictsNext({ verdict, server }: ClusterStatus): string {
+export const recoveryPageOf = ({ server }: ClusterStatus): string => `${server.api_url}/settings/cluster/repair`;
+
+function verdictsNext(status: ClusterStatus): string {
+  const { verdict, server } = status;
   const { act, params, also } = verdict;
   const { level } = worstOf<Finding>(verdict).finding;
   const page = `${server.api_url}/settings/cluster`;
   if (act?.code === 'copy_command') return `Run: ${String(params['command'])}`;
+  if (act?.code === 'compare') return `Open Recovery: ${recoveryPageOf(status)}`;
   const list = [verdict, ...also].find((finding) => finding.act?.code === 'go_on_with_list');
   if (list !== undefined && (list === verdict || level === 'protected')) {
     const { left, promotion_id: id } = list.params;

@@ -1,8 +1,10 @@
 /** `proxpanel-cluster rejoin`: repairs an old main that has diverged from the new one. */
 import { spawn } from 'node:child_process';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { isListOf } from '@proxpanel/contracts/cluster/lost-rows';
+import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { countMissingRows, totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { recoveryPageOf } from './evaluate-status.ts';
 import { askPatiently } from './retry.ts';
 import type { OpenPanel } from './panel.ts';
 import { followsMain } from './join.ts';
@@ -34,15 +36,23 @@ export async function runRejoin(
   const { allowed, reasons } = status.actions.rejoin;
   if (!allowed) throw new Fault('BLOCKED', reasons[0]?.sentence ?? 'There is nothing to repair.', { reasons });
   if (status.divergence !== null) terminal.say(status.divergence.reason);
-  const isSaid = await sayOwnRows(panel, terminal, status);
-  if (options.run === true) {
+  const list = await sayOwnRows(panel, terminal, status);
+  // A script that has called this command without --run was never asked, and must go on working.
+  const mayAsk = options.yes !== true && terminal.interactive && status.divergence !== null;
+  const warning = mayAsk ? await warnOfMissingRows(panel, list) : null;
+  if (warning !== null)
+    terminal.say(
+      `${warning} After a rejoin you cannot go back to this server. Decide first: ${recoveryPageOf(status)}`,
+    );
+  if (options.run === true || warning !== null)
     await confirmYes(terminal, 'Repair this server now? A copy of its data directory is kept.', options.yes === true);
+  if (options.run === true) {
     // The script calls the panel's own address: it fetches its login there and reports its progress.
     await panel.serveToOthers();
     panel.act();
   }
   const reply = await panel.api.call('rejoin', { body: { without_list: options.list === false } });
-  if (!isSaid) await sayOwnRows(panel, terminal, status);
+  if (list === undefined) await sayOwnRows(panel, terminal, status);
   terminal.say(`The script is ${reply.script_path}.`);
   if (runScripts && panel.runs && options.run !== true) {
     terminal.say('The panel runs it now (RUN_SCRIPTS); its page and the status say how far it is.');
@@ -62,18 +72,36 @@ export async function runRejoin(
   terminal.say('This server follows main again.');
 }
 
-/** Says how many rows only this server has, by table. Returns false if they are in no list yet. */
-async function sayOwnRows(panel: OpenPanel, terminal: Terminal, { divergence }: ClusterStatus): Promise<boolean> {
+/** Says how many rows only this server has, by table. Returns their list, if there is one yet. */
+async function sayOwnRows(
+  panel: OpenPanel,
+  terminal: Terminal,
+  { divergence }: ClusterStatus,
+): Promise<LostRowList | undefined> {
   const { lists } = await panel.api.call('lostRowLists');
   const list = lists.find((each) => isListOf(each, divergence));
-  if (list === undefined) return false;
+  if (list === undefined) return undefined;
   for (const { name, created, changed, deleted } of list.tables) {
     const counts = [`${String(created)} created`, `${String(changed)} changed`, `${String(deleted)} deleted`];
     terminal.say(`Only on this server: ${name}: ${counts.join(', ')}`);
   }
   for (const { sentence } of list.gaps) terminal.say(sentence);
   terminal.say('Both servers keep these rows in a list. The page Recovery shows it.');
-  return true;
+  return list;
+}
+
+/** Returns null if each row is on main or given up. */
+async function warnOfMissingRows(panel: OpenPanel, list: LostRowList | undefined): Promise<string | null> {
+  if (list === undefined || list.gaps.length > 0) return 'Main may lack rows of this server that are in no list.';
+  if (totalOf(countMissingRows(list)) === 0) return null;
+  try {
+    const { counts, given_up_counts: givenUp } = await panel.api.call('addedRows', { params: { id: list.id } });
+    const count = totalOf(countMissingRows(list, counts, givenUp));
+    return count === 0 ? null : `Main still lacks ${String(count)} of these rows.`;
+  } catch (error) {
+    if (!(error instanceof Fault)) throw error;
+    return `Main does not say which of these rows it has: ${error.message}`;
+  }
 }
 
 /**
