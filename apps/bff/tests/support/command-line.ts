@@ -30,6 +30,13 @@ export async function cli(server: TestServer, ...words: string[]): Promise<Comma
   return result;
 }
 
+/** Runs the command on a terminal, where a person types this answer. */
+export function cliOnTerminal(server: TestServer, answer: string, ...words: string[]): Promise<CommandResult> {
+  const command = commandOn(server, words).map(quoted).join(' ');
+  const typed = `printf '%s\\n' ${quoted(answer)} | script --quiet --return --command ${quoted(command)} /dev/null`;
+  return server.run(['sh', '-c', typed], { timeoutMs: 110_000 });
+}
+
 /** Starts the command and returns at once, so that a test can kill it before its end. */
 export function startCli(server: TestServer, ...words: string[]): Promise<Daemon> {
   return server.startProgram(commandOn(server, words), join(server.directory, 'cli.log'));
