@@ -43,7 +43,7 @@ beforeAll(async () => {
   await old.postgres.query(`INSERT INTO subscribers (username) VALUES ('only-on-the-old-main')`);
   await old.postgres.query(`
     INSERT INTO invoices (id, subscriber_id, subscriber_name, amount_minor) OVERRIDING SYSTEM VALUE
-      SELECT 500, id, $$'); DROP TABLE users; --$$, 5 FROM subscribers WHERE username = 'only-on-the-old-main';
+      SELECT 100500, id, $$'); DROP TABLE users; --$$, 5 FROM subscribers WHERE username = 'only-on-the-old-main';
     INSERT INTO users (username, role, password_hash) VALUES ('karim', 'admin', 'a hash'), ('twice', 'admin', 'a hash');
     UPDATE nas_devices SET ports = 8 WHERE name IN ('to change', 'for both');
     DELETE FROM nas_devices WHERE name = 'to delete'`);
@@ -217,15 +217,15 @@ test('failover.md#add-a-row-to-main: an invoice follows its subscriber to a new 
       SELECT invoices.id::int, subscriber_name, username
         FROM invoices LEFT JOIN subscribers ON subscribers.id = subscriber_id ORDER BY 1`),
   ).toEqual([
-    { id: 500, subscriber_name: `'); DROP TABLE users; --`, username: 'only-on-the-old-main' },
-    { id: 501, subscriber_name: 'next', username: null },
+    { id: 100_500, subscriber_name: `'); DROP TABLE users; --`, username: 'only-on-the-old-main' },
+    { id: 100_501, subscriber_name: 'next', username: null },
   ]);
   const audited = await main.postgres.query<{ deed: string }>(
     `SELECT concat_ws(' ', actor, action, entity_id) AS deed FROM audit_log WHERE entity = 'lost_row' ORDER BY id`,
   );
   expect(audited.map(({ deed }) => deed)).toEqual([
     ...['admin change nas_devices 1', 'admin remove nas_devices 2', expect.stringMatching(/^admin create users \d+$/)],
-    ...['admin create subscribers 4712', 'admin create invoices 500'],
+    ...['admin create subscribers 4712', 'admin create invoices 100500'],
   ]);
   const path = `/api/cluster/lost-rows/${String((await listsOf(oldPanel))[0]?.id)}/added`;
   expect((await oldPanel.expectOk(oldPanel.get<ReplyOf<'addedRows'>>(path))).added).toHaveLength(5);

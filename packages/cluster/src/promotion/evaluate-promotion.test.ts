@@ -3,6 +3,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { probeMainPort } from '../peers/probe-peers.ts';
+import { changeMembership } from '../state/change-membership.ts';
+import { withSettings } from '../state/member-list.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import { describeReplacedMain, evaluateOwnPromotion } from './evaluate-promotion.ts';
 
@@ -198,3 +200,16 @@ test('a restarted panel that hears only main’s PostgreSQL says when that was',
   lost.clock.pass(5_000);
   expect(evaluateOwnPromotion(lost.context).forecast.sentence).toContain('last heard at 2026-01-01T00:05:01Z');
 });
+
+test.each([
+  [false, 'sync', true],
+  [false, 'async', undefined],
+  [true, 'sync', undefined],
+] as const)(
+  'only without an arbiter (%s) does the setting %s say that commits waited',
+  async (hasArbiter, durability, wasSync) => {
+    await using lost = await afterLossOfMain({ hasArbiter });
+    await changeMembership(lost.context, (now) => withSettings(now, { ...now.settings, durability }));
+    expect(describeReplacedMain(lost.context).was_sync).toBe(wasSync);
+  },
+);

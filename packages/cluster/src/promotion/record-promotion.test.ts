@@ -7,6 +7,7 @@ import { expect, test, vi } from 'vitest';
 import { StepObsolete } from '../operations/run-plan.ts';
 import { handleTerm } from '../peers/meet-term.ts';
 import type { ClusterConfigRow } from '../ports/ports.ts';
+import { reasonsInLog } from '../testing/node-file.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { withMain, withMembership } from '../state/membership.ts';
@@ -59,7 +60,12 @@ async function aCandidate(
         transaction: (work: (given: typeof rows) => unknown) => work(rows),
         appendEvents: () => undefined,
         readConfig: () => config.row,
-        listEvents: ({ type }: ClusterEvent) => ({ events: events.filter((event) => event.type === type) }),
+        listEvents: ({ type }: ClusterEvent) => ({
+          events: [
+            { details: { promotion_id: 'an earlier failover' } },
+            ...events.filter((event) => event.type === type),
+          ],
+        }),
         skipInvoiceNumbers: () => undefined,
       },
       arbiter: { writeDurability: () => 6 },
@@ -310,6 +316,7 @@ test.each<[string, Partial<Operation>, Partial<ClusterConfigRow>, boolean]>([
   };
   Object.assign(context.rows, { skipInvoiceNumbers });
   await completePromotion(context, await promoteAndSave(context), { ...operation, ...cause });
+  expect(reasonsInLog(context)).toEqual(skips ? ['The statement took too long.'] : []);
   expect(skipped).toEqual(skips ? [[100_000, 'record term 2', 'promotion']] : []);
   expect(context.roles.view().gateShutBy).toBeNull();
 });

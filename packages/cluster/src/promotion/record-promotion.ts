@@ -59,6 +59,7 @@ export async function completePromotion(
   // Clients may write to PostgreSQL already, and the arbiter may not answer for minutes. Until this row has arrived, a secondary
   // that restarts cannot know that the new timeline is main's.
   await writePromotion(context, promotion, cause);
+  // Equivalent mutant (ConditionalExpression 1): A switchover records no failover. This only spares its pause a query.
   if (cause.kind !== 'switchover') await skipInvoiceNumbers(context, promotion);
   await inDurabilityTurn(context, () => setFirstStandbys(context, cause.actor === 'system'));
   // Remove the address of the former main from PostgreSQL's settings. Otherwise this main would follow that server after a

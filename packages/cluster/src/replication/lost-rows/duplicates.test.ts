@@ -187,3 +187,34 @@ test('a row that was given up stays so when its list is made again', async () =>
   await main.addAll(main.receive([paid(1), created('reseller_transactions', payment(2, 600))]));
   expect(main.world.tables['reseller_transactions']).toEqual([payment(2, 600)]);
 });
+
+test('a row with a repeated change and another one is not already there, and neither key is stored on the admin’s word', async () => {
+  await using main = await aMain();
+  const requests = ['other', 'repeated'].map((key) => main.keyOf(key, 0, { id: 7 }));
+  const id = main.receive([
+    created('subscribers', { ...anna, username: 'hanna' }, { act: 'changed', main: anna, requests }),
+  ]);
+  main.world.tables['subscribers'] = [anna];
+  main.commit(main.keyOf('repeated', 1, { id: 7 }));
+  await expect(main.add(id, 0)).rejects.toThrow(/same idempotency key\.$/);
+  expect(await main.add(id, 0, 'already_there')).toMatchObject({ was_there: true, new_key: null });
+  expect([...main.world.keys.keys()]).toEqual(['repeated']);
+});
+
+test('the reply to another request under the same key does not say which row is main’s', async () => {
+  await using main = await aMain();
+  const id = main.receive([paid(1, main.keyOf('k', 0, { id: 1 }))]);
+  const mains = main.keyOf('k', 1, { id: 34 }, 'other');
+  main.commit(mains);
+  await expect(main.add(id, 0, 'already_there')).rejects.toMatchObject({ code: 'NOT_AVAILABLE' });
+  await main.add(id, 0, 'add');
+  expect(main.world.keys.get('k')).toEqual(mains);
+});
+
+test('a payment that was typed again gets the lost key, with main’s id', async () => {
+  await using main = await aMain();
+  const id = main.receive([paid(1, main.keyOf('k', 0, { id: 1 }))]);
+  main.world.tables['reseller_transactions'] = [payment(34)];
+  await main.add(id, 0, 'already_there');
+  expect(main.world.keys.get('k')).toEqual(main.keyOf('k', 0, { id: 34 }));
+});

@@ -73,3 +73,9 @@ test('only main goes back', async () => {
   await using pair = await aDivergedPair();
   await expect(checkGoBack(pair.old.context, pair.list.id, 'rania')).rejects.toMatchObject({ code: 'NOT_MAIN' });
 });
+
+test('a row that was already on main does not end going back', async () => {
+  await using pair = await aDivergedPair();
+  Object.assign(pair.main.context.addedRows, { list: () => [{ was_there: true }] });
+  expect(await codesOf(pair)).toEqual([]);
+});

@@ -1,0 +1,15 @@
+/** A failover skips no invoice numbers if `sync` was in force (docs/failover.md#invoice-numbers). */
+import { expect, test } from 'vitest';
+import { candidateView, MAINS_END } from '../testing/test-observation.ts';
+import { isSyncInForce } from './data-blockers.ts';
+
+test.each([
+  ['names this server', 'sync', [2], MAINS_END, true],
+  ['names this server, but not what it has acknowledged', 'sync', [2], null, true],
+  ['names this server, which has lost acknowledged WAL', 'sync', [2], MAINS_END + 1_000_000n, false],
+  ['names another server', 'sync', [3], MAINS_END, false],
+  ['says that main writes alone', 'async', [], MAINS_END, false],
+] as const)('the arbiter’s record %s', (_, state, nodeIds, acknowledgedLsn, expected) => {
+  const arbiter = { durability: { state, nodeIds }, acknowledgedLsn };
+  expect(isSyncInForce(candidateView({ policy: { durability: 'sync' }, arbiter }))).toBe(expected);
+});
