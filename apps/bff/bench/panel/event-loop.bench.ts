@@ -11,22 +11,15 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { readNodeFile, readStatus } from '../../tests/support/panel-status.ts';
 import { peerStatusCall, sendSigned } from '../../tests/support/signed-calls.ts';
 import { fillTables, writeHeardRouters, writeLostRows } from './event-loop/large-data.ts';
+import { MAX_GAP_MS, takeGap, WITH_PROBE, type Gap } from './event-loop/take-gap.ts';
 import { WORST_REQUESTS, type WorstRequest } from './event-loop/worst-requests.ts';
 
-const MAX_GAP_MS = 200;
 const MIN_LEASE_MS = 3_000;
 const IDLE_MS = 2_000;
-const PROBE = new URL('event-loop/probe.ts', import.meta.url);
-
-interface Gap {
-  readonly wallMs: number;
-  /** The thread's own work within a gap. Other programs on the machine do not lengthen it. */
-  readonly cpuMs: number;
-}
 
 await using testbed = await createTestbed({ timers: 'product' });
 const arbiter = await testbed.addArbiter();
-const environment = { ...arbiter.environment, NODE_OPTIONS: `--import=${PROBE.href}` };
+const environment = { ...arbiter.environment, ...WITH_PROBE };
 const add = (name: string) => testbed.addServer(name, { environment });
 const [main, secondary] = await Promise.all([add('main'), add('secondary')]);
 writeLostRows(main);
@@ -101,14 +94,4 @@ async function sendAsMember(path: string, body: unknown): Promise<Response> {
   const call = peerStatusCall(main, { nodeId: membership.node_id, secret: membership.secret });
   const reply = await sendSigned(panel, { ...call, method: 'POST', path, body });
   return Response.json(reply.body, { status: reply.status });
-}
-
-/** Returns the longest gap since the last call. */
-async function takeGap({ bff }: TestServer): Promise<Gap> {
-  const readLines = () => bff.readLog().match(/(?<=^longest gap: ).*\}$/gm) ?? [];
-  const before = readLines().length;
-  if (bff.pid === undefined) throw new Error('The panel does not run.');
-  process.kill(bff.pid, 'SIGUSR2');
-  const lines = await waitFor(readLines, { describe: "the probe's line", until: ({ length }) => length > before });
-  return JSON.parse(lines[before] ?? '') as Gap;
 }
