@@ -75,7 +75,7 @@ function startDump(pool: DatabasePool, command: string) {
     running = session.processId;
     await runOnServer(session, command).finally(() => (running = null));
   };
-  // A cancel that comes late must not hit the connection's next user.
+  // A stop that comes late must not hit the connection's next user.
   const ended = pool.session(run, { timeoutMs: (DUMP_LIMIT_S + 10) * 1_000, discard: true }).then(
     () => (end = { fault: null }),
     (fault: unknown) => (end = { fault: fault as Error }),
@@ -86,10 +86,13 @@ function startDump(pool: DatabasePool, command: string) {
       if (end?.fault != null) throw end.fault;
       return end !== null;
     },
-    /** PostgreSQL passes a cancel on to the command. */
+    /**
+     * PostgreSQL passes the signal on to the shell, and pg_waldump ends at its next output. After a mere cancel, the shell would
+     * wait for that, also if the disk hangs.
+     */
     async stop(): Promise<void> {
       isWanted = false;
-      if (running !== null) await pool.query('SELECT pg_cancel_backend($1)', [running]);
+      if (running !== null) await pool.query('SELECT pg_terminate_backend($1)', [running]);
       await ended;
     },
   };

@@ -1,5 +1,5 @@
 /** Tests that each row is found that only an old main has. The test remembers what it has written, and compares it with the list. */
-import { writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -11,6 +11,7 @@ import { createAddedRows } from '../panel-store/added-rows.ts';
 import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { createSubscriberStore } from '../panel-store/subscribers.ts';
 import { lsnOf, promoteSecondary, startPair, type Node, type Pair } from '../testing/standby.ts';
+import { dumpWal } from './dump-wal.ts';
 import { createLostRows } from './lost-rows.ts';
 
 const SESSIONS = 100_000;
@@ -233,6 +234,27 @@ test('it says so if PostgreSQL has removed the WAL after the fork', async () => 
   const options = { fork: first - 1n, end: first + 1_000n, hide, take: () => Promise.resolve(), signal: noLimit };
   expect((await createLostRows(main.connections.cluster).read(options)).missing.isStartRemoved).toBe(true);
   expect(found.missing.isStartRemoved).toBe(false);
+});
+
+test('a reader that gives up does not wait for a pg_waldump that hangs, and leaves no file behind', async () => {
+  const { server, connections } = pair.main;
+  // Opening a pipe waits for its writer.
+  const pipe = 'pg_wal/00000063000000FF00000000';
+  await server.query(`COPY (SELECT WHERE false) TO PROGRAM 'mkfifo ${pipe}'`);
+  const part = { timeline: 0x63, from: parseLsn('FF/28'), to: parseLsn('FF/1000'), skipped: [] };
+  const countDumps = async (): Promise<number> => {
+    const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name));
+    const commands = await Promise.all(pids.map((pid) => readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')));
+    return commands.filter((command) => /^[^\0]*pg_waldump\0.*--timeline=99\0/.test(command)).length;
+  };
+  const giveUp = async (): Promise<never> => {
+    await expect.poll(countDumps).toBe(1);
+    throw new Error('not wanted any more');
+  };
+  await expect(dumpWal(connections.cluster, part, giveUp)).rejects.toThrow('not wanted any more');
+  expect(await readdir(join(server.dataDirectory, 'base/pgsql_tmp'))).toEqual([]);
+  await server.query(`COPY (SELECT WHERE false) TO PROGRAM ': > ${pipe}; rm ${pipe}'`);
+  await expect.poll(countDumps).toBe(0);
 });
 
 test('it counts what is missing', () => {
