@@ -134,6 +134,14 @@ test('each of main’s payments stands for one of the list, also in a later call
   expect(main.world.tables['reseller_transactions']).toHaveLength(4);
 });
 
+test('of main’s equal payments, the one with the row’s key stands for it', async () => {
+  await using main = await aMain();
+  const id = main.receive([paid(1, main.keyOf('k', 0, { id: 1 }), null)]);
+  main.world.tables['reseller_transactions'] = [payment(34), payment(35), payment(36)];
+  main.commit(main.keyOf('k', 1, { id: 35 }));
+  expect(await main.add(id, 0, 'already_there')).toMatchObject({ new_key: { id: '35' } });
+});
+
 test.each([2, null])('an invoice to the same subscriber (%s) names main’s number', async (subscriber) => {
   await using main = await aMain();
   main.world.tables['invoices'] = [invoice(100_001, 2)];

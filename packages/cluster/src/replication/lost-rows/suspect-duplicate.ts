@@ -21,7 +21,7 @@ interface Terms extends Pick<BodyOf<'addLostRow'>, 'if_duplicate'> {
 export async function settleDuplicate(work: Work, values: RowValues | null, terms: Terms): Promise<Done | null> {
   const { keys, if_duplicate: choice } = terms;
   if (choice === 'add') return null;
-  const similarId = values === null ? undefined : await findSimilar(work, values);
+  const similarId = values === null ? undefined : await findSimilar(work, values, keys);
   if (choice === undefined) {
     if (similarId === undefined && keys.verdict === 'none') return null;
     const wasChanged = values !== null && (values['row_version'] ?? '0') !== '0';
@@ -34,11 +34,14 @@ export async function settleDuplicate(work: Work, values: RowValues | null, term
   throw new Fault('NOT_AVAILABLE', say('No row of main is known to be this one. Add it, or give it up.'));
 }
 
-async function findSimilar({ list, table, row, ownPayments }: Work, values: RowValues): Promise<string | undefined> {
+/** The row that the key names comes first, but only if it has the same party and amount. */
+async function findSimilar(work: Work, values: RowValues, { mainsId }: KeyMatch): Promise<string | undefined> {
+  const { list, table, row, ownPayments } = work;
   const payment = paymentOf(row.table, values);
   if (payment === null) return undefined;
   const since = { column: payment.timeColumn, at: forkTimeOf(list), xid: list.next_xid };
-  return ownPayments.firstOther(row.table, await table.createdSince(payment.values, since));
+  const ids = await table.createdSince(payment.values, since);
+  return ownPayments.firstOther(row.table, [...ids.filter((id) => id === mainsId), ...ids]);
 }
 
 function saySuspicion({ row }: Work, id: string | undefined): Sentence {
