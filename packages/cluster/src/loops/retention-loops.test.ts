@@ -48,6 +48,7 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
   );
   const { context, outside, clock } = main;
   outside.seeDatabase('writable');
+  context.memory.sharedVerdict.followed_lists = [];
   Object.assign(context.own, { walTimeoutMs: 10_000 });
   const reports = (reply: Partial<PeerStatusReply>): void => {
     hear(context, outside.status, 3);
@@ -65,7 +66,9 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
       world.advancedMs += limitMs;
       return Promise.resolve(world.day);
     },
+    ensureJournal: () => Promise.resolve('complete'),
     deleteBatch(kind, page) {
+      if (kind === 'journal') return called(kind, { rows: 0, nextPage: null });
       world.lsn += 1n;
       return called(`${kind} ${String(page)}`, { rows: 1, nextPage: page < 2 ? page + 1 : null });
     },
@@ -99,16 +102,32 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
 
 type Main = Awaited<ReturnType<typeof aMain>>;
 
-const PASS = ['sessions 0', 'sessions 1', 'sessions 2'];
+const PASS = ['sessions 0', 'sessions 1', 'sessions 2', 'journal'];
 
-test('with the default, main reads the periods once and then asks nothing', async () => {
-  const { main, world, loops, run } = await aMain(null);
+test('with the default, main prunes only the journal', async () => {
+  const { world, loops, run } = await aMain(null);
   loops.wake();
-  expect(await run(72 * HOUR_MS)).toEqual(['periods']);
-  expect(main.calls).toEqual([]);
+  expect(await run(72 * HOUR_MS)).toEqual(['periods', 'journal']);
   world.days = 90;
   loops.wake();
   expect(await run(MINUTE_MS)).toEqual(['periods', ...PASS]);
+});
+
+test('keeps the journal while a list is open, or not counted yet', async () => {
+  const { context, world, loops, run } = await aMain(90);
+  Object.assign(context, { lostRowFiles: { list: () => [{ id: 'list' }] } });
+  const passOn = (day: string) => {
+    world.day = day;
+    return run(2 * HOUR_MS);
+  };
+  context.memory.sharedVerdict.followed_lists = undefined;
+  loops.wake();
+  expect(await passOn('2026-01-01')).toEqual(['periods', ...PASS.slice(0, -1)]);
+  context.memory.sharedVerdict.followed_lists = ['list'];
+  context.memory.openListIds = new Set(['list']);
+  expect(await passOn('2026-01-02')).toEqual(PASS.slice(0, -1));
+  context.memory.openListIds = new Set();
+  expect(await passOn('2026-01-03')).toEqual(PASS);
 });
 
 test('there is one pass a day, and a jump of the wall clock adds no time', async () => {
@@ -143,7 +162,7 @@ test.each(Object.entries(HINDRANCES))('main neither deletes nor builds while %s'
   expect(await main.run(9 * MINUTE_MS)).toEqual(['periods']);
   Object.assign(main.world, { sender: {}, clones: [], lines: [{ kind: 'dns', state: 'open' }] });
   main.reports({});
-  expect((await main.run(5 * MINUTE_MS)).toSorted()).toEqual(['build', ...PASS]);
+  expect((await main.run(5 * MINUTE_MS)).toSorted()).toEqual(['build', ...PASS].toSorted());
 });
 
 test('the next batch waits until each secondary has replayed the last one', async () => {
@@ -169,7 +188,7 @@ test('an operation ends the build, and the invalid index is replaced later', asy
   const { world, loops, run, operate } = await aMain(null, 'missing');
   world.index.isBusy = true;
   loops.wake();
-  expect(await run(1_000)).toEqual(['periods']);
+  expect(await run(1_000)).toEqual(['periods', 'journal']);
   world.index.isBusy = false;
   expect(await run(10_000)).toEqual(['build']);
   operate(1_000);
@@ -184,7 +203,7 @@ test('no build begins on a disk that it could fill', async () => {
   Object.assign(context, { host: { diskUsage: () => Promise.resolve(disk) } });
   world.index.tableBytes = 1_000;
   loops.wake();
-  expect(await run(HOUR_MS / 2)).toEqual(['periods']);
+  expect(await run(HOUR_MS / 2)).toEqual(['periods', 'journal']);
   disk.freeBytes = 2_000;
   expect(await run(HOUR_MS)).toEqual(['build']);
 });

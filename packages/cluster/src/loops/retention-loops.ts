@@ -1,4 +1,4 @@
-/** The loops that delete old rows and build the index of sessions. Both sleep until `wake`, and again when nothing is left to do. */
+/** The loops that delete old rows and build the index of sessions. Both sleep until `wake`, and again when their job is off. */
 import type { RetentionPort, SessionIndexPort } from '../ports/retention-ports.ts';
 import { createIndexJob } from '../retention/build-session-index.ts';
 import type { Job, Pace } from '../retention/context.ts';

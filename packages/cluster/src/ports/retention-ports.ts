@@ -1,6 +1,9 @@
 /** How main deletes old rows, and builds the index of one user's sessions (docs/safety.md#retention). */
 import type { RetentionKind, RetentionPeriods } from '@proxpanel/contracts/panel/retention';
 
+/** The change journal has a fixed period. */
+export type PrunedKind = RetentionKind | 'journal';
+
 export interface DeletedBatch {
   readonly rows: number;
   /** Where the next batch begins. null: the table's end is reached. */
@@ -13,7 +16,9 @@ export interface RetentionPort {
   /** Moves the time from which periods count towards the database's clock, by at most `limitMs`. Returns its business day. */
   advanceTime(limitMs: number): Promise<string>;
   /** Deletes a limited number of expired rows from a limited part of the table, in one transaction. */
-  deleteBatch(kind: RetentionKind, page: number): Promise<DeletedBatch>;
+  deleteBatch(kind: PrunedKind, page: number): Promise<DeletedBatch>;
+  /** Begins a new journal after a restore, or after one of its triggers was off. `off`: one still is. */
+  ensureJournal(): Promise<'complete' | 'restarted' | 'off'>;
 }
 
 export interface SessionIndexFacts {

@@ -1,9 +1,9 @@
 /** On main: deletes expired rows once a day, one batch with each step (docs/safety.md#retention). */
 import { byKind, RETENTION_KINDS, type RetentionKind } from '@proxpanel/contracts/panel/retention';
 import type { SteadyMs } from '../ports/clocks.ts';
-import type { RetentionPort } from '../ports/retention-ports.ts';
+import type { PrunedKind, RetentionPort } from '../ports/retention-ports.ts';
 import type { Job, Pace, RetentionContext } from './context.ts';
-import { whyWait } from './why-wait.ts';
+import { isListOpen, whyWait } from './why-wait.ts';
 
 /** Retention's time may run this much faster than real time, so that it makes up for the time in which no main ran. */
 const CATCH_UP = 1.25;
@@ -12,9 +12,9 @@ const CATCH_UP = 1.25;
 interface Pass {
   readonly day: string;
   /** The tables that are left, and the position in the first. */
-  readonly kinds: RetentionKind[];
+  readonly kinds: PrunedKind[];
   page: number;
-  readonly deleted: Record<RetentionKind, number>;
+  readonly deleted: Record<PrunedKind, number>;
 }
 
 interface Progress {
@@ -40,11 +40,11 @@ export function createDeletionJob(context: RetentionContext, port: RetentionPort
       const now = progress;
       if (now === null || context.database.view().state !== 'writable') return 'off';
       now.kinds ??= await readKinds(port);
-      if (now.kinds.length === 0) return 'off';
       if ((await whyWait(context, batchLsn)) !== null) return 'waits';
       const kind = now.pass?.kinds[0];
       if (now.pass === null || kind === undefined) return beginPass(context, port, now);
-      const { rows, nextPage } = await port.deleteBatch(kind, now.pass.page);
+      const isNeeded = kind === 'journal' && isListOpen(context);
+      const { rows, nextPage } = isNeeded ? { rows: 0, nextPage: null } : await port.deleteBatch(kind, now.pass.page);
       if (rows > 0) batchLsn = (await context.replication.positions()).currentLsn ?? 0n;
       now.pass.deleted[kind] += rows;
       now.pass.page = nextPage ?? 0;
@@ -61,19 +61,28 @@ async function readKinds(port: RetentionPort): Promise<RetentionKind[]> {
 }
 
 /** Only time that this process has measured counts, because the wall clock may jump. */
-async function beginPass({ clock }: RetentionContext, port: RetentionPort, progress: Progress): Promise<Pace> {
+async function beginPass({ clock, log }: RetentionContext, port: RetentionPort, progress: Progress): Promise<Pace> {
   const nowMs = clock.steadyMs();
   const elapsedMs = nowMs - progress.advancedMs;
   // Before the call, which may fail after its commit: the same time must not count twice.
   progress.advancedMs = nowMs;
   const day = await port.advanceTime(elapsedMs * CATCH_UP);
+  const journal = await port.ensureJournal();
+  if (journal === 'restarted') log.info({}, 'began a new change journal, after a restore or a change of its triggers');
   if (day === progress.doneDay) return 'rests';
-  progress.pass = { day, kinds: [...(progress.kinds ?? [])], page: 0, deleted: byKind(() => 0) };
+  if (journal === 'off') log.warn({}, 'a trigger of the change journal is off or missing, so recovery cannot use it');
+  progress.pass = {
+    day,
+    kinds: [...(progress.kinds ?? []), 'journal'],
+    page: 0,
+    deleted: { ...byKind(() => 0), journal: 0 },
+  };
   return 'works';
 }
 
 function endPass({ log }: RetentionContext, progress: Progress, { day, deleted }: Pass): void {
-  log.info({ deleted }, 'retention has deleted the expired rows');
+  if (progress.kinds?.length !== 0 || deleted.journal > 0)
+    log.info({ deleted }, 'retention has deleted the expired rows');
   progress.doneDay = day;
   progress.pass = null;
 }

@@ -38,6 +38,17 @@ export async function whyWait(context: RetentionContext, replayedLsn = 0n): Prom
   return isSettledMain(context) ? null : unsettled;
 }
 
+/** Returns whether rows of an old main may still be added. Until this server has counted its lists, each one may be open. */
+export function isListOpen({ memory, lostRowFiles, nodeFile }: RetentionContext): boolean {
+  if (nodeFile.get().membership === null) return false;
+  if (memory.sharedVerdict.followed_lists === undefined) return lostRowFiles.list().length > 0;
+  // A third server that has become main does not have the list.
+  return (
+    memory.openListIds.size > 0 ||
+    [...memory.probes.values()].some(({ reply }) => reply?.headline?.code === 'rows_missing')
+  );
+}
+
 async function isRecoveryOpen(context: RetentionContext): Promise<boolean> {
   const list = await context.rows.newestChecklist();
   if (list === null || !list.lines.some(({ kind, state }) => RECOVERY_LINES.has(kind) && state === 'open'))

@@ -36,6 +36,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0025_sessions': '00720dafaff630adcf75ee80311e5f29c55e0d35664aacd003830fa9b54fae7d',
   '0026_coa': 'f760481ceb25bd5923d1ddbbe88c18324eafdba9434191f7d180a0423c40c96f',
   '0027_settled_rows': 'a9c6bc466b777cd7ebacf05c770f64821c9d0b6d90a7a530273c42977d6a627f',
+  '0028_journal': '74c0d19cdf5cc511160735673a0c97d88ad66d4c25e64bf1c411e515c9269e4f',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -10,6 +10,7 @@ import type { Connections } from '../connections/connection.ts';
 import { sqlState } from '../connections/faults.ts';
 import { COA } from './coa.ts';
 import { FIXED_IP } from './fixed-ip.ts';
+import { JOURNAL } from './journal.ts';
 import { panelMigration } from './panel-migration.ts';
 import { RESELLER_COUNTS } from './panel-reseller-counts.ts';
 import { PORT_LIMIT } from './port-limit.ts';
@@ -353,5 +354,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
            number integer NOT NULL,
            PRIMARY KEY (list_id, number))`,
       ),
+  },
+  '0028_journal': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...JOURNAL),
   },
 };

@@ -34,6 +34,8 @@ export async function withPendingKey<Result>(
   const [used] = rows;
   const mayRun = used === undefined || (used.same && (await isLost?.(db)) === true);
   if (!mayRun) throw new Fault('DUPLICATE', 'This Idempotency-Key was used before.');
+  // The journal's entries name the key.
+  await sql`SELECT set_config('proxpanel.request_key', ${key.id}, true)`.execute(db);
   const result = await work();
   await sql`WITH expired AS (
       DELETE FROM idempotency_keys WHERE id = ANY (ARRAY(

@@ -47,6 +47,7 @@ const PANEL_TABLES = [
   'cluster_coa_queue',
   'cluster_coa_targets',
   'cluster_given_up_rows',
+  'cluster_journal',
 ] as const;
 
 /** The views of the panel's tables that FreeRADIUS reads for authentication (`panel-migration.ts`). */

@@ -9,6 +9,8 @@ const PRIVATE_FUNCTIONS = [
   'panel_count_session()',
   'panel_end_sessions_of_nas()',
   'panel_follow_router_login()',
+  'panel_journal_rows()',
+  'panel_journal_update()',
   'panel_keep_postauth()',
   'panel_note_edit()',
   'panel_note_inserts()',

@@ -2,16 +2,21 @@
  * Implements `RetentionPort`. A batch takes a range of the table's pages, so it needs no index, and its time and its WAL do not grow
  * with the table.
  */
-import type { DeletedBatch, RetentionPort } from '@proxpanel/cluster/ports/retention-ports';
-import type { RetentionKind } from '@proxpanel/contracts/panel/retention';
+import type { DeletedBatch, PrunedKind, RetentionPort } from '@proxpanel/cluster/ports/retention-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
+import { ensureJournal } from '../journal/journal-state.ts';
 import { GROWING_TABLES, keptFrom, pagesOf } from './expired-rows.ts';
 import { readRetentionSettings } from './retention-settings.ts';
 
 const BATCH_ROWS = 1_000;
 /** 2 MB. */
 const BATCH_PAGES = 256;
+
+const JOURNAL = { table: 'cluster_journal', isExpired: (from: string) => `at < ${from}` };
+const JOURNAL_DAYS = 30;
+const MOVE_PRUNING_MARK = `
+  UPDATE cluster_journal_state SET pruned_lsn = newest FROM (SELECT max(lsn) AS newest FROM deleted) AS batch WHERE newest > pruned_lsn`;
 
 /** The last time that an admin has confirmed, or that has provably come since. */
 const KNOWN_TIME =
@@ -31,13 +36,18 @@ export function createRetentionPort(superuser: DatabasePool): RetentionPort {
     readPeriods: async () => (await readRetentionSettings(superuser)).keep_days,
     advanceTime: async (limitMs) => onlyRow(await superuser.query<{ day: string }>(ADVANCE_SQL, [limitMs])).day,
     deleteBatch: (kind, page) => deleteBatch(superuser, kind, page),
+    ensureJournal: () => ensureJournal(superuser),
   };
 }
 
 /** The write to `cluster_housekeeping` marks the transaction in the WAL. Locked rows stay for the next day, so nobody waits. */
-async function deleteBatch(superuser: DatabasePool, kind: RetentionKind, page: number): Promise<DeletedBatch> {
-  const { table, isExpired } = GROWING_TABLES[kind];
-  const from = keptFrom(TRUSTED_TIME, `(SELECT ${kind}_days FROM retention_settings)`);
+async function deleteBatch(superuser: DatabasePool, kind: PrunedKind, page: number): Promise<DeletedBatch> {
+  const isJournal = kind === 'journal';
+  const { table, isExpired } = isJournal ? JOURNAL : GROWING_TABLES[kind];
+  const from = keptFrom(
+    TRUSTED_TIME,
+    isJournal ? String(JOURNAL_DAYS) : `(SELECT ${kind}_days FROM retention_settings)`,
+  );
   const end = page + BATCH_PAGES;
   const { rows, pages } = onlyRow(
     await superuser.query<{ rows: number; pages: number }>(
@@ -45,7 +55,8 @@ async function deleteBatch(superuser: DatabasePool, kind: RetentionKind, page: n
          DELETE FROM ${table} WHERE ctid = ANY (ARRAY(
            SELECT ctid FROM ${table} AS own WHERE ctid >= $1::tid AND ctid < $2::tid AND ${isExpired(from)}
             LIMIT $3 FOR UPDATE SKIP LOCKED))
-         RETURNING 1),
+         RETURNING *),
+       ${isJournal ? `pruned AS (${MOVE_PRUNING_MARK}),` : ''}
        marked AS (
          INSERT INTO cluster_housekeeping (the_only) SELECT true WHERE EXISTS (SELECT FROM deleted)
          ON CONFLICT (the_only) DO UPDATE SET the_only = true)
