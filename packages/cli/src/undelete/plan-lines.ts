@@ -19,7 +19,11 @@ const NOTES = [
     'time unknown',
     'The audit log has no entry, as after a DELETE in SQL or its retention. They were deleted after the backup, perhaps before your time.',
   ],
-  ['is_outdated', 'changed', 'They were edited after the backup, and come back without these edits.'],
+  [
+    'may_be_outdated',
+    'from backup',
+    'The change journal lacks their last values, or their last service or reseller is gone. Check for renewals and other edits since the backup.',
+  ],
   ['has_namesake', 'reassigned', 'Their service or reseller is gone, so they get the one that has its name now.'],
   ['is_password_lost', 'no password', 'No key opens their password. They need a new one to sign in.'],
 ] as const;

@@ -33,11 +33,23 @@ export function planUndelete(header: ExportHeader, candidates: readonly Candidat
     'after' in selection && (auditedUntil === null || Date.parse(auditedUntil) < Date.parse(selection.after));
   const returning: Returning[] = [];
   const leftOut: string[] = [];
+  // Two subscribers who were deleted one after the other may have had the same name or address.
+  const [names, addresses] = [new Set<string>(), new Map<string | null, string>()];
   for (const candidate of candidates.filter((each) => !each.is_present)) {
-    const conflicts = conflictsOf(candidate);
+    const { username, fixed_ip: address } = candidate;
+    const conflicts = conflictsOf({
+      ...candidate,
+      is_name_taken: candidate.is_name_taken || names.has(username),
+      address_holder: candidate.address_holder ?? addresses.get(address) ?? null,
+    });
+    if (conflicts.length > 0) {
+      leftOut.push(`${quoted(username)}: ${conflicts.join('; ')}.`);
+      continue;
+    }
+    names.add(username);
+    if (address !== null) addresses.set(address, username);
     const isTimeUnknown = needsLog && !logged.has(candidate.id);
-    if (conflicts.length > 0) leftOut.push(`${quoted(candidate.username)}: ${conflicts.join('; ')}.`);
-    else returning.push({ ...candidate, ...passwordOf(candidate, seals), is_time_unknown: isTimeUnknown });
+    returning.push({ ...candidate, ...passwordOf(candidate, seals), is_time_unknown: isTimeUnknown });
   }
   const absent = absentNames(header, candidates).map((name) => `${name}: not in this backup.`);
   return { returning, present: candidates.filter((each) => each.is_present), leftOut: [...leftOut, ...absent] };
@@ -61,7 +73,7 @@ function absentNames({ selection, removals }: ExportHeader, candidates: readonly
     return absent.map(({ id, name }) => (name === null ? `id ${String(id)}` : quoted(name)));
   }
   const lastNames = removals.filter(({ id }) => ids.has(id)).map(({ name }) => name);
-  const found = new Set([...candidates.map(({ username }) => username), ...lastNames]);
+  const found = new Set([...candidates.flatMap((each) => [each.username, each.name_in_backup]), ...lastNames]);
   return selection.names.filter((name) => !found.has(name)).map(quoted);
 }
 

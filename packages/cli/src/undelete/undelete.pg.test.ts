@@ -62,7 +62,9 @@ beforeEach(async () => {
     name === 'subscribers'
       ? `INSERT INTO subscribers (${columns}) OVERRIDING SYSTEM VALUE SELECT ${columns} FROM kept.subscribers`
       : `INSERT INTO ${name} OVERRIDING SYSTEM VALUE TABLE kept.${name}`;
-  await sql(`TRUNCATE ${TABLES.join()}, audit_log, radacct CASCADE; ${TABLES.map(refill).join(';')}`);
+  await sql(
+    `TRUNCATE ${TABLES.join()}, audit_log, radacct CASCADE; ${TABLES.map(refill).join(';')}; TRUNCATE cluster_journal`,
+  );
 });
 
 async function inBackup(script: string): Promise<string> {
@@ -118,9 +120,41 @@ test('a renamed subscriber is not missing, and one who was renamed and then dele
   await removeOnPage(2);
   const said = await run(await exportFor({ names: ['ali', 'bea2', 'nobody'] }));
   expect(said).toContain('Not missing:\n  "ali", now named "ali2"');
-  expect(said).toContain('"changed" (1)');
   expect(said).toContain('Left out: 1 subscriber.\n  "nobody": not in this backup.');
-  expect(await namesNow()).toEqual(['ali2', 'bea', ODD]);
+  expect(await namesNow()).toEqual(['ali2', 'bea2', ODD]);
+});
+
+const RENEW = `
+  INSERT INTO services (id, name, download_kbps, upload_kbps, price_minor, expiry_unit, pool) OVERRIDING SYSTEM VALUE
+  VALUES (2, 'Fast', 1, 1, 0, 'day', '');
+  UPDATE subscribers SET username = 'ali2', expires_at = '2099-02-01Z', service_id = 2, reseller_id = NULL,
+         password_sealed = '\\x${seal.seal('newer').toString('hex')}' WHERE id = 1;
+  INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) VALUES (1, 'ali2', 8)`;
+
+test('restores the values and invoices at the deletion, not those of the backup', async () => {
+  await sql(RENEW);
+  const renewed = await readRows();
+  await sql("SET TimeZone = 'Asia/Tokyo'; SET bytea_output = escape; DELETE FROM subscribers WHERE id = 1");
+  const said = await run(await exportFor({ names: ['ali'] }));
+  expect(said).toContain('To bring back: 1 subscriber, with 3 invoices.');
+  expect(said).not.toMatch(/from backup|Left out/);
+  expect(await readRows()).toEqual(renewed);
+});
+
+test.for([
+  ['TRUNCATE cluster_journal', 'ali'],
+  ['DELETE FROM services WHERE id = 2', 'ali2'],
+] as const)('warns of values from the backup after %s', async ([statement, username]) => {
+  await sql(`${RENEW}; DELETE FROM subscribers WHERE id = 1; ${statement}`);
+  expect(await run(await exportFor({ names: ['ali'] }))).toContain('"from backup" (1)');
+  expect(await sql('SELECT username, service_id FROM subscribers WHERE id = 1')).toEqual([{ username, service_id: 1 }]);
+});
+
+test('leaves out the second of two subscribers who were deleted with the same name and address', async () => {
+  await sql(`DELETE FROM subscribers WHERE id = 1; UPDATE subscribers SET username = 'ali', fixed_ip = '10.0.0.1' WHERE id = 2;
+    DELETE FROM subscribers`);
+  expect(await run(await exportFor(EVERYBODY))).toContain('another subscriber has this name; "ali" has its address');
+  expect(await namesNow()).toEqual(['ali', ODD]);
 });
 
 test('a time leaves out earlier deletions, and marks those that the audit log lacks', async () => {

@@ -2,6 +2,8 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
+import { hasJournal } from '../journal/journal-state.ts';
+import { atDeletion } from './at-deletion.ts';
 import { ORIGIN_SQL } from './export-script.ts';
 import type { BackupExport } from './read-export.ts';
 
@@ -11,6 +13,7 @@ export interface Candidate {
   readonly json: string;
   readonly id: number;
   readonly username: string;
+  readonly name_in_backup: string;
   readonly password_sealed: Buffer | null;
   readonly expires_at: string | null;
   readonly is_active: boolean;
@@ -31,8 +34,8 @@ export interface Candidate {
   readonly has_namesake: boolean;
   readonly detached_invoices: number;
   readonly missing_invoices: number;
-  /** The audit log has a change that the backup lacks. */
-  readonly is_outdated: boolean;
+  /** Some values are the backup's, so an edit since then may be missing. */
+  readonly may_be_outdated: boolean;
 }
 
 const BATCH_ROWS = 2_000;
@@ -55,6 +58,8 @@ const sameOrNamesake = (kind: string, rows: string): string => `
 const COMPARE_SQL = `
   SELECT saved.id, saved.username, saved.password_sealed, saved.is_active, host(saved.fixed_ip) AS fixed_ip,
          to_char(saved.expires_at AT TIME ZONE (SELECT panel_time_zone()), 'YYYY-MM-DD HH24:MI') AS expires_at,
+         coalesce(item ->> 'name_in_backup', saved.username) AS name_in_backup,
+         item -> 'is_as_deleted' IS DISTINCT FROM 'true' AS may_be_outdated,
          holder.username AS id_holder,
          coalesce(holder.created_at = saved.created_at OR holder.username = saved.username, false) AS is_present,
          (SELECT id FROM subscribers WHERE username = saved.username) IS NOT NULL AS is_name_taken,
@@ -74,10 +79,6 @@ const COMPARE_SQL = `
                FROM ${SAVED_INVOICES_SQL} OFFSET 0) AS found (is_detached)) AS counted
    ORDER BY place`;
 
-const CHANGED_SQL = `
-  SELECT DISTINCT entity_id FROM audit_log
-   WHERE entity = 'subscriber' AND action = 'change' AND at > coalesce($1::timestamptz, '-infinity')`;
-
 /** @throws Fault INVALID_REQUEST if the backup is of another installation, whose ids mean other subscribers. */
 export async function refuseUnrelated(cluster: DatabasePool, { header }: BackupExport): Promise<void> {
   const { origin } = onlyRow(await cluster.query<{ origin: string }>(ORIGIN_SQL));
@@ -88,15 +89,13 @@ export async function refuseUnrelated(cluster: DatabasePool, { header }: BackupE
   );
 }
 
-export async function compareExport(session: Session, { header, subscribers }: BackupExport): Promise<Candidate[]> {
-  const changes = await session.query<{ entity_id: string }>(CHANGED_SQL, [header.audited_until]);
-  const changed = new Set(changes.map((row) => row.entity_id));
+export async function compareExport(session: Session, { subscribers }: BackupExport): Promise<Candidate[]> {
+  const isJournalled = await hasJournal(session);
   const candidates: Candidate[] = [];
-  for (const batch of batchesOf(subscribers)) {
-    const rows = await session.query<Omit<Candidate, 'json' | 'is_outdated'>>(COMPARE_SQL, [`[${batch.join()}]`]);
-    candidates.push(
-      ...rows.map((row, index) => ({ ...row, json: batch[index] ?? '', is_outdated: changed.has(String(row.id)) })),
-    );
+  for (const saved of batchesOf(subscribers)) {
+    const batch = isJournalled ? await atDeletion(session, saved) : saved;
+    const rows = await session.query<Omit<Candidate, 'json'>>(COMPARE_SQL, [`[${batch.join()}]`]);
+    candidates.push(...rows.map((row, index) => ({ ...row, json: batch[index] ?? '' })));
   }
   return candidates;
 }
