@@ -143,7 +143,7 @@ test('RADIUS rows are merged before the rejoin: no counter falls, no session reo
   expect(await linesOf(main, days)).toEqual(['3', '5', '3']);
 }, 240_000);
 
-test('with a business row it waits, and Add all repeats only the changes that main has not touched', async () => {
+test('with a business row it waits; if the journal begins after the fork, Add all repeats only the changes that main has not touched', async () => {
   const { one: old, other: main } = pair;
   const panel = panelOf(pair, main);
   await panelOf(pair, old).expectOk(panelOf(pair, old).patch('/api/cluster/settings', { auto_rejoin: 'always' }));
@@ -153,6 +153,7 @@ test('with a business row it waits, and Add all repeats only the changes that ma
       DELETE FROM subscribers WHERE username = 'gone'`),
   );
   await main.postgres.query(`
+    UPDATE cluster_journal_state SET pruned_lsn = pg_current_wal_lsn();
     ${record('online', 'omar', 1, 1)}
     UPDATE subscribers SET is_active = false WHERE username = 'lina';
     SET session_replication_role = replica; UPDATE subscribers SET is_active = false WHERE username = 'nour'; RESET session_replication_role`);

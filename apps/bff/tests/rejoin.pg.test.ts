@@ -126,19 +126,19 @@ async function add(table: string, text: string, withNewKey = false) {
   return oldPanel.post<AddedRow>(`${path}/added`, { number, with_new_key: withNewKey });
 }
 
-test('failover.md#add-a-row-to-main: a change and a deletion arrive, unless main has changed the row', async () => {
+test('failover.md#add-a-row-to-main: a change and a deletion arrive, unless main has changed the same field', async () => {
   await main.postgres.query(`
-    UPDATE nas_devices SET type = 'cisco' WHERE name = 'for both'`);
+    UPDATE nas_devices SET ports = 9 WHERE name = 'for both'`);
   await oldPanel.expectOk(add('nas_devices', 'to change'));
   await oldPanel.expectOk(add('nas_devices', 'to delete'));
-  expectRefusal(await add('nas_devices', 'for both'), 'ROW_CHANGED', /Main has changed this row too/);
+  expectRefusal(await add('nas_devices', 'for both'), 'ROW_CHANGED', /Changed differently on both servers/);
   expect(
     await main.postgres.query(
       `SELECT name, ports, encode(secret_sealed, 'escape') AS secret FROM nas_devices ORDER BY id`,
     ),
   ).toEqual([
     { name: 'to change', ports: 8, secret: 'a secret' },
-    { name: 'for both', ports: null, secret: 'a secret' },
+    { name: 'for both', ports: 9, secret: 'a secret' },
   ]);
 });
 

@@ -107,6 +107,7 @@ program
   .option('--emergency', 'main is lost: promote this secondary')
   .option('--switchover', 'planned, main alive, nothing lost')
   .option('--go-back', 'after a split brain: make the diverged old main the main server again')
+  .option('--accept-gap <name>', 'go back although the present main, of this name, lacks a part of its WAL')
   .option('--without-arbiter', 'emergency: although the arbiter does not answer')
   .option('--confirm <name>', 'the name that would have to be typed')
   .option('--reason <text>', 'kept with the event')

@@ -9,8 +9,8 @@ export const MUTANTS_OF_GOING_BACK: Readonly<Record<string, Mutant>> = {
     what: 'safety.md#going-back: main gives the grant although its list lacks rows',
     scenario: 'goesBack',
     edits: [
-      cluster(MAIN, '    requireComplete(list.gaps);\n', ''),
-      cluster(OLD_MAIN, 'gapsAgainstGoingBack(list.gaps).length > 0', 'false'),
+      cluster(MAIN, '    requireComplete(list);\n', ''),
+      cluster(OLD_MAIN, 'gapsAgainstGoingBack(list).length > 0', 'false'),
     ],
   },
   back_list_ends_early: {

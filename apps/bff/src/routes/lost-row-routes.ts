@@ -7,6 +7,7 @@ import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-s
 import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
 import { giveUpRows } from '@proxpanel/cluster/replication/lost-rows/give-up-rows';
 import { readAddedRows } from '@proxpanel/cluster/replication/lost-rows/read-added-rows';
+import { readConflicts } from '@proxpanel/cluster/replication/lost-rows/read-conflicts';
 import {
   pageOfRows,
   readerOf,
@@ -32,6 +33,7 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   register('takeComparedRows', (call) => memberAnswers.takeComparedRows(context, call));
   register('mergeLostRows', (call) => memberAnswers.mergeLostRows(context, call));
   register('listOwnRows', (call) => memberAnswers.listOwnRows(context, call));
+  register('compareJournals', (call) => memberAnswers.compareJournals(context, call));
   register('lostRowLists', () =>
     Promise.resolve({ lists: [...context.lostRowFiles.list()], parting: findParting(context) }),
   );
@@ -41,6 +43,7 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   });
   register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
   register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
+  register('rowConflicts', ({ params, query }) => readConflicts(context, params.id, query));
   register('addAllRows', ({ params, body, user }) => addAllRows(context, params.id, body, user.username));
   register('giveUpRows', ({ params, body, user }) => giveUpRows(context, params.id, body, user.username));
   register('rejoinMember', ({ params }) => rejoinMember(context, params.id));

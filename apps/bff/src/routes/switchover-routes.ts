@@ -10,7 +10,7 @@ import { readLastGapMs, readOperation } from '@proxpanel/cluster/status/read-cha
 import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switchover';
 import type { StatusCache } from '@proxpanel/cluster/status/status-cache';
 import { switchOver } from '@proxpanel/cluster/switchover/switch-over';
-import { checkGoBack } from '@proxpanel/cluster/switchover/go-back/check-go-back';
+import { checkGoBack, findGap } from '@proxpanel/cluster/switchover/go-back/check-go-back';
 import { goBack } from '@proxpanel/cluster/switchover/go-back/go-back';
 import { changePlacement } from '@proxpanel/cluster/switchover/placement/change-placement';
 import { readPlacement } from '@proxpanel/cluster/status/status-placement';
@@ -46,6 +46,7 @@ export function registerSwitchoverRoutes(
   });
   register('previewGoBack', async ({ params, user }) => ({
     reasons: await checkGoBack(context, params.id, user.username),
+    gap: findGap(context, params.id),
   }));
   register('goBack', async ({ params, body, user }) => {
     const operation = await status.after(() => goBack(context, params.id, body, user.username));

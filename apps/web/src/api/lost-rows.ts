@@ -1,6 +1,7 @@
 /** Rows that only an old main had. They are read only when a page shows them. */
 import { t } from '@lingui/core/macro';
 import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { GoBackGap } from '@proxpanel/contracts/cluster/go-back';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import { queryOptions, useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
@@ -73,6 +74,8 @@ interface RowOutcomes {
   readonly open: RowCounts;
   /** undefined: main has not answered, or has an older panel. */
   readonly givenUp: RowCounts | undefined;
+  /** The changes and deletions among each of these. */
+  readonly changes: Readonly<Record<'missing' | 'open' | 'givenUp', RowCounts>>;
 }
 
 export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
@@ -81,6 +84,11 @@ export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
     missing: list === null ? {} : countMissingRows(list, reply?.counts),
     open: list === null ? {} : countMissingRows(list, reply?.counts, reply?.given_up_counts),
     givenUp: reply?.given_up_counts,
+    changes: {
+      missing: countsOf(reply?.open_changes, reply?.given_up_changes),
+      open: reply?.open_changes ?? {},
+      givenUp: reply?.given_up_changes ?? {},
+    },
   });
   const { data } = useQuery({
     ...addedRowsQuery(list?.id ?? ''),
@@ -107,6 +115,21 @@ export function useAddLostRow(id: string) {
     mutationFn: (body: BodyInputOf<'addLostRow'>) => call('addLostRow', { params: { id }, body }),
     // Also after a failure: the row may have been saved.
     onSettled: () => client.invalidateQueries({ queryKey: queryKeys.addedRows(id) }),
+  });
+}
+
+/** Reads main's present values when a dialog opens, and after each attempt to add the row. */
+export function useRowConflicts(
+  id: string,
+  query: Pick<BodyInputOf<'addLostRow'>, 'number' | 'if_duplicate'>,
+  enabled: boolean,
+) {
+  return useQuery({
+    queryKey: [...queryKeys.addedRows(id), 'conflicts', query],
+    queryFn: ({ signal }) => call('rowConflicts', { signal, params: { id }, query, timeout_ms: ON_MAIN_MS }),
+    enabled,
+    staleTime: Infinity,
+    gcTime: 0,
   });
 }
 
@@ -163,8 +186,8 @@ function sumOf(before: AddAllResult, more: AddAllResult): AddAllResult {
   };
 }
 
-/** Returns why the diverged server of this list cannot become main again. Empty: it can. */
-export function useGoBackReasons(list: LostRowList | null): string[] {
+/** Returns why the diverged server of this list cannot become main again. Empty: it can, if the admin accepts any `gap`. */
+export function useGoBackPreview(list: LostRowList | null): { reasons: string[]; gap?: GoBackGap | undefined } {
   const id = list?.id ?? '';
   const { data, error } = useQuery({
     queryKey: [...queryKeys.addedRows(id), 'go_back'],
@@ -172,8 +195,8 @@ export function useGoBackReasons(list: LostRowList | null): string[] {
     enabled: list !== null,
     refetchInterval: REFETCH_MS,
   });
-  if (error !== null) return [sentenceOf(error)];
-  return data?.reasons.map((reason) => saidText(reason)) ?? [t`Checking…`];
+  if (error !== null) return { reasons: [sentenceOf(error)] };
+  return { reasons: data?.reasons.map((reason) => saidText(reason)) ?? [t`Checking…`], gap: data?.gap };
 }
 
 export function lostRowsAddress(format: 'csv' | 'sql', { id }: LostRowList): string {

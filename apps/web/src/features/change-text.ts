@@ -8,7 +8,7 @@ const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 
 const isEmpty = (value: unknown): boolean => value === null || value === undefined || value === '';
 
-function valueText(field: string, value: unknown): string {
+export function valueText(field: string, value: unknown): string {
   if (isEmpty(value)) return t`nothing`;
   if (typeof value === 'boolean') return value ? t`yes` : t`no`;
   if (typeof value === 'number') {

@@ -65,6 +65,10 @@ const fields = (): Readonly<Record<string, string>> => ({
   download_bytes: t`Download`,
   upload_bytes: t`Upload`,
   router: t`Router`,
+  service: t`Service`,
+  reseller: t`Reseller`,
+  subscriber: t`Subscriber`,
+  kept: t`Kept`,
 });
 
 /** Returns the name of a field in words. A newer server may have more fields: they are shown as it names them. */
@@ -81,6 +85,12 @@ export function secretWord(word: 'changed' | 'set'): string {
 const values = (): Readonly<Record<string, Readonly<Record<string, string>>>> => ({
   status: { open: t`open`, paid: t`paid`, cancelled: t`cancelled` },
   expiry_unit: unitWords(),
+  kept: {
+    old: t`the old main’s version`,
+    main: t`main’s version`,
+    renew: t`both renewals`,
+    mixed: t`parts of both versions`,
+  },
   role: { admin: t`admin`, viewer: t`viewer`, reseller: t`reseller` },
   second_factor: { on: t`on`, off: t`off` },
   sessions: { ended: t`ended`, 'one ended': t`one ended` },

@@ -6,13 +6,12 @@ import type { PromoteBody } from '@proxpanel/contracts/cluster/operations';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Fault } from '@proxpanel/contracts/fault';
 import { followOperation, reportOutcome } from './follow-operation.ts';
-import { runGoBack } from './go-back.ts';
+import { runGoBack, type GoBackOptions } from './go-back.ts';
 import type { OpenPanel } from './panel.ts';
 import { resumeWaitingMain } from './resume-waiting-main.ts';
-import type { ClaimOptions } from './claim-main.ts';
 import { confirmYes, typedName, type Terminal } from '../terminal.ts';
 
-export interface PromoteOptions extends ClaimOptions {
+export interface PromoteOptions extends GoBackOptions {
   readonly emergency?: boolean;
   readonly switchover?: boolean;
   readonly goBack?: boolean;
@@ -33,6 +32,7 @@ export async function runPromote(panel: OpenPanel, terminal: Terminal, options: 
     }
     return runGoBack(panel, terminal, options);
   }
+  if (options.acceptGap !== undefined) throw new Fault('INVALID_REQUEST', '--accept-gap needs --go-back.');
   const status = await panel.api.call('clusterStatus');
   const { role } = status.server;
   if (role === 'standalone') throw new Fault('NOT_CONFIGURED', 'This server belongs to no cluster.');

@@ -2,8 +2,7 @@
  * Pure functions that change the lines of a checklist. A line has ended when it is marked as done, or when a person has left
  * it out. When all lines have ended, the list is closed.
  */
-import type { Checklist, ChecklistLine } from '@proxpanel/contracts/cluster/checklist';
-import type { RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
+import type { Checklist, ChecklistLine, Takeover } from '@proxpanel/contracts/cluster/checklist';
 import type { FoundLine } from '@proxpanel/failover/operations/checklist';
 
 export interface Moment {
@@ -29,11 +28,15 @@ export function withFound(list: Checklist, found: readonly FoundLine[], now: Mom
 }
 
 /** Records what was really lost, as the old main found. null: not known yet. */
-export function withProvedLoss(list: Checklist, lostBytes: number | null, missingRows: RowCounts | null): Checklist {
+export function withProvedLoss(
+  list: Checklist,
+  lostBytes: number | null,
+  missing: Pick<Takeover, 'missing_rows' | 'missing_changes'> | null,
+): Checklist {
   const takeover = {
     ...list.takeover,
     ...(lostBytes === null ? {} : { proved_lost_bytes: lostBytes }),
-    ...(missingRows === null ? {} : { missing_rows: { ...missingRows } }),
+    ...missing,
   };
   return { ...list, takeover };
 }

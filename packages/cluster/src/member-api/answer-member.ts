@@ -81,6 +81,7 @@ export const memberAnswers: MemberAnswers = {
   },
   takeLostRows: (context, { body, peer }) => takeLostRows(context, body, peer),
   takeComparedRows: (context, { body, peer }) => takeComparedRows(context, body, peer),
+  compareJournals: (context, { body }) => context.lostRows.compareJournals(body),
   mergeLostRows: (context, { body, peer }) => acceptMerge(context, body, peer),
   takeRejoin: (context, { body, peer }) => acceptRejoin(context, body.list_id, peer),
   async listOwnRows(context, { body, peer }) {

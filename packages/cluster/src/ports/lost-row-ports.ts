@@ -2,6 +2,7 @@
  * How the rows are found that only an old main has, where their list is kept, and how one of them is added to main
  * (docs/failover.md#rows-of-the-old-main).
  */
+import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type {
   AddedRow,
   FoundRow,
@@ -47,9 +48,15 @@ export interface FoundRows {
   /** The time of the last commit that both servers have. null: not known. */
   readonly forkedAt: string | null;
   readonly missing: MissingRows;
+  /** The journalled tables were read from the change journal. */
+  readonly usesJournal?: boolean;
 }
 
+export type CompareJournals = (body: BodyOf<'compareJournals'>) => Promise<ReplyOf<'compareJournals'>>;
+
 export interface ReadRowsOptions {
+  /** Asks the other server. Missing: all rows are read from the WAL. */
+  readonly compareJournals?: CompareJournals;
   readonly fork: bigint;
   readonly end: bigint;
   /** The most rows of each class. Missing: as many as the memory of a small server allows. */
@@ -72,11 +79,13 @@ export interface CompareOptions extends Pick<ReadRowsOptions, 'hide'> {
 export interface LostRowsPort {
   /**
    * Reads the rows that committed transactions have changed between `fork` and `end`. Works also in recovery, and reads no table
-   * as a whole. Throws the faults of the database, and HOST_FAULT if pg_waldump cannot be run.
+   * but the journal as a whole. Throws the faults of the database, and HOST_FAULT if pg_waldump cannot be run.
    */
   read(options: ReadRowsOptions): Promise<FoundRows>;
   /** On the other server: returns its own version of each row, in the same order. */
   compare(rows: readonly FoundRow[], options: CompareOptions): Promise<readonly MainsVersion[]>;
+  /** On the other server. */
+  readonly compareJournals: CompareJournals;
 }
 
 /** STATE_DIR/lost-rows: one file with the rows of each list, and one with its head. */
@@ -144,11 +153,17 @@ export interface MainsTable {
 
 /** What the audit log says about an added row. */
 export interface AddedDeed {
-  readonly act: LostRow['act'] | 'already_there';
+  readonly act: LostRow['act'] | 'already_there' | 'resolved';
   /** The table and the key, such as `subscribers 13`. */
   readonly row: string;
   /** Each column with its value, or with [before, after]. Never a secret. */
   readonly changes: Readonly<Record<string, unknown>>;
+}
+
+/** An entry of another server's journal, with the id of its idempotency key. */
+interface Origin {
+  readonly id: string;
+  readonly requestKey: string | null;
 }
 
 /** One transaction on main. No other row of a list is added at the same time. */
@@ -167,9 +182,17 @@ export interface Adding {
   storeKey(key: RequestKey): Promise<void>;
   /** Counts the sessions that began at or after `since`, and were stored while main had no subscriber of this name. */
   countSessions(username: string, since: string): Promise<void>;
+  /** Returns those of the journal entries that main has, or has settled, each with the id of main's row. */
+  findOrigins(ids: readonly string[]): Promise<ReadonlyMap<string, string>>;
+  /** Notes in the journal that this row of main stands for these entries. */
+  noteOrigins(table: string, rowId: string, origins: readonly Origin[]): Promise<void>;
+  /** Gives a subscriber back the invoices that its deletion on main has detached. */
+  reattachInvoices(subscriberId: string): Promise<void>;
+  /** Returns the expiry that Renew gives. null: the service is gone or has no period, or the date is out of range. */
+  renewedExpiry(serviceId: string, expiresAtMs: number): Promise<string | null>;
 }
 
-export interface AddedRowsPort {
+export interface AddedRowsPort extends Pick<Adding, 'findOrigins'> {
   /** Reads in pages, so that the caller's work on 200 000 rows is spread over turns of the event loop. */
   list(listId: string): AsyncIterable<AddedRow>;
   /** Returns the numbers of the rows that were given up. A row that was added later is among them. */

@@ -39,6 +39,7 @@ export type PeerEndpointName = Extract<
   | 'mergeLostRows'
   | 'takeRejoin'
   | 'listOwnRows'
+  | 'compareJournals'
   | 'takeComparedRows'
 >;
 

@@ -13,6 +13,8 @@ import { lastOperation, twoServersInMemory, type Server } from './two-servers.ts
 
 const ROUTES = ['prepareGoBack', 'takeComparedRows', 'takeLostRows', 'noteHold'] as const;
 
+type Listing = Partial<MissingRows> & { readonly usesJournal?: boolean };
+
 export type DivergedPair = Awaited<ReturnType<typeof aDivergedPair>>;
 
 export async function aDivergedPair() {
@@ -28,7 +30,7 @@ export async function aDivergedPair() {
     /** The lists of which main has added a row. */
     addedFrom: [] as string[],
     /** What happens while main reads its rows: in the trial, and then for the last list. */
-    whileListing: [] as (((signal: AbortSignal) => Promise<Partial<MissingRows> | undefined>) | undefined)[],
+    whileListing: [] as (((signal: AbortSignal) => Promise<Listing | undefined>) | undefined)[],
   };
   const addPorts = listPorts(world.addedFrom, async (signal) => world.whileListing.shift()?.(signal));
   const addOldPorts = listPorts([], async () => undefined);
@@ -52,7 +54,8 @@ export async function aDivergedPair() {
   await observeReplication(old.context);
   await probePeers(old.context, old.context.ending);
   const list = (await keepLostRows(old.context, old.context.ending)) as LostRowList;
-  const begin = (confirm = 'Node 2') => goBack(main.context, list.id, { confirm }, 'rania');
+  const begin = (confirm = 'Node 2', acceptGap?: string) =>
+    goBack(main.context, list.id, { confirm, accept_gap: acceptGap }, 'rania');
   /** Returns main's operation when it has ended on both servers. */
   const finish = async () => {
     while ([main, old].some(({ context }) => context.lock.running() !== null)) await main.clock.runFor(500);
@@ -77,10 +80,7 @@ function addRoutes(from: Server, to: Server, [nodeId, toId]: readonly [number, n
 }
 
 /** Returns a function that gives these ports to a server, also after its restart. */
-function listPorts(
-  addedFrom: readonly string[],
-  onRead: (signal: AbortSignal) => Promise<Partial<MissingRows> | undefined>,
-) {
+function listPorts(addedFrom: readonly string[], onRead: (signal: AbortSignal) => Promise<Listing | undefined>) {
   const ports = {
     lostRowFiles: listFiles(),
     comparedRowFiles: listFiles(),
@@ -88,9 +88,14 @@ function listPorts(
     lostRows: {
       compare: async () => [{ act: 'created', main: null, is_changed_on_main: false }],
       async read({ take, signal }: ReadRowsOptions) {
-        const missing = { ...nothingMissing, ...(await onRead(signal)) };
+        const { usesJournal, ...missing } = { ...nothingMissing, ...(await onRead(signal)) };
         await take([foundRow], 7);
-        return { tables: [{ name: foundRow.table, sql_name: foundRow.table, columns: [] }], forkedAt: null, missing };
+        return {
+          tables: [{ name: foundRow.table, sql_name: foundRow.table, columns: [] }],
+          forkedAt: null,
+          missing,
+          usesJournal,
+        };
       },
     },
   };

@@ -1,5 +1,6 @@
 /** A main in memory that has invoices, payments and idempotency keys, and lists of node 1's rows. */
 import type { AddedRow, LostRowList, RequestKey, RowValues, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { AddedRowsPort, Adding, LostRowFilesPort, MainsTable } from '../ports/lost-row-ports.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { requireMembership } from '../state/membership.ts';
@@ -14,13 +15,18 @@ const COLUMNS: Readonly<Record<string, readonly string[]>> = {
   users: ['id', 'username'],
 };
 
-const columnsOf = (table: string) =>
-  (COLUMNS[table] ?? []).map((name) => ({
+const REFERENCES: Readonly<Record<string, MainsTable['references']>> = {
+  invoices: [{ table: 'subscribers', columns: [['subscriber_id', 'id']] }],
+  reseller_transactions: [{ table: 'users', columns: [['reseller_id', 'id']] }],
+};
+
+const columnsOf = (world: World, table: string) =>
+  [...(COLUMNS[table] ?? []), ...(world.moreColumns[table] ?? [])].map((name) => ({
     name,
     is_key: name === 'id',
     is_counted: name === 'id',
     is_generated: false,
-    may_be_secret: false,
+    may_be_secret: name.includes('password'),
     is_required: false,
   }));
 
@@ -39,6 +45,12 @@ function createWorld() {
     givenUp: new Map<string, Set<number>>(),
     audit: [] as object[],
     countedSessions: [] as string[],
+    /** Main's row for each settled journal entry. */
+    origins: new Map<string, string>(),
+    deletedSubscribers: [] as string[],
+    reattached: [] as string[],
+    /** Columns that a table has besides the usual ones. */
+    moreColumns: {} as Record<string, readonly string[]>,
   };
 }
 type World = ReturnType<typeof createWorld>;
@@ -58,7 +70,7 @@ export async function aMainWithLists(changes: Partial<Membership> = {}) {
     const count = (name: string, act: string): number =>
       rows.filter((row) => row.table === name && row.act === act).length;
     const tables = [...new Set(rows.map(({ table }) => table))].map((name) => ({
-      ...{ name, sql_name: name, columns: columnsOf(name), newest_at: null },
+      ...{ name, sql_name: name, columns: columnsOf(world, name), newest_at: null },
       ...{ created: count(name, 'created'), changed: count(name, 'changed'), deleted: count(name, 'deleted') },
     }));
     const { cluster_id: clusterId } = requireMembership(context.nodeFile.get());
@@ -84,6 +96,7 @@ function filesOf(world: World): Pick<LostRowFilesPort, 'list' | 'rows' | 'finish
 
 function addedRowsOf(world: World): AddedRowsPort {
   const findKeys = async (ids: readonly string[]) => ids.flatMap((id) => world.keys.get(id) ?? []);
+  const findOrigins = async (ids: readonly string[]) => new Map([...world.origins].filter(([id]) => ids.includes(id)));
   const addedFrom = (id: string) => world.added.filter(({ listId }) => listId === id);
   const addingOf = (listId: string): Adding => ({
     table: async (name) => tableOf(world, name),
@@ -94,6 +107,13 @@ function addedRowsOf(world: World): AddedRowsPort {
       world.audit.push({ by, act: 'give_up', ...deed });
     },
     lockKeys: findKeys,
+    findOrigins,
+    async noteOrigins(_, rowId, origins) {
+      for (const { id } of origins) world.origins.set(id, rowId);
+    },
+    reattachInvoices: async (id) => void world.reattached.push(id),
+    // A service is valid for as many days as its id says.
+    renewedExpiry: async (serviceId, atMs) => new Date(atMs + Number(serviceId) * 86_400_000).toISOString(),
     storeKey: async (key) => void world.keys.set(key.id, key),
     countSessions: async (name, since) => void world.countedSessions.push(`${name} ${since}`),
   });
@@ -105,6 +125,7 @@ function addedRowsOf(world: World): AddedRowsPort {
     countSettled: async (ids) =>
       ids.reduce((sum, id) => sum + addedFrom(id).length + (world.givenUp.get(id)?.size ?? 0), 0),
     findKeys,
+    findOrigins,
     change: (id, work) => work(addingOf(id)),
   };
 }
@@ -114,15 +135,18 @@ function tableOf(world: World, name: string): MainsTable {
   const fitting = (values: RowValues) =>
     rows.filter((row) => Object.keys(values).every((each) => row[each] === values[each]));
   return {
-    columns: columnsOf(name),
-    references: name === 'invoices' ? [{ table: 'subscribers', columns: [['subscriber_id', 'id']] }] : [],
+    columns: columnsOf(world, name),
+    references: REFERENCES[name] ?? [],
     lock: async (key) => fitting(key)[0] ?? null,
     createdSince: async (values) => fitting(values).map(({ id }) => id ?? ''),
-    check: async () => undefined,
+    async check({ subscriber_id: id }) {
+      if (id != null && world.deletedSubscribers.includes(id))
+        throw new Fault('IN_USE', 'There is no such subscriber.');
+    },
     nextNumber: async () => String(900 + rows.length),
     insert: async (values) => void rows.push(values),
     update: async (key, values) =>
       void rows.splice(rows.indexOf(fitting(key)[0] ?? {}), 1, { ...fitting(key)[0], ...values }),
-    remove: () => Promise.reject(new Error('No test deletes a row.')),
+    remove: async (key) => void rows.splice(rows.indexOf(fitting(key)[0] ?? {}), 1),
   };
 }

@@ -28,6 +28,8 @@ export const takeoverSchema = z.object({
   proved_lost_bytes: z.number().nonnegative().nullable().optional(),
   /** The old main's rows that the new main lacks, by table, without logs. Missing: there is no complete list of them. */
   missing_rows: z.record(z.string(), z.int().positive()).optional(),
+  /** Those of them that are changes or deletions, and no new rows. */
+  missing_changes: z.record(z.string(), z.int().positive()).optional(),
 });
 export type Takeover = z.infer<typeof takeoverSchema>;
 

@@ -4,13 +4,26 @@ import { typedNameSchema } from '../messages/names.ts';
 import { reasonSchema, reasonTextSchema } from '../primitives.ts';
 import { prepareBodySchema } from './role-change.ts';
 
-/** `confirm`: the display name of the old main. */
-export const goBackBodySchema = z.object({ confirm: typedNameSchema, reason: reasonTextSchema.optional() }).strict();
+export const goBackBodySchema = z
+  .object({
+    /** The display name of the old main. */
+    confirm: typedNameSchema,
+    reason: reasonTextSchema.optional(),
+    /** The display name of the present main: go back even if a part of its WAL is missing. An older main refuses this field. */
+    accept_gap: typedNameSchema.optional(),
+  })
+  .strict();
 export type GoBackBody = z.infer<typeof goBackBodySchema>;
+
+/** What may stay behind, and the name for `accept_gap`. */
+const goBackGapSchema = reasonSchema.omit({ code: true }).extend({ name: z.string() });
+export type GoBackGap = z.infer<typeof goBackGapSchema>;
 
 export const goBackPreviewSchema = z.object({
   /** Why main would refuse to go back now. Empty: it would begin, with a trial list of its own rows. */
   reasons: z.array(reasonSchema),
+  /** Missing: no comparison or trial has found a gap that an admin could accept. */
+  gap: goBackGapSchema.optional(),
 });
 
 /**

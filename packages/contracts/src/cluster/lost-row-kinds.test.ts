@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isAddedWithAll, summarizeList } from './lost-row-kinds.ts';
+import { summarizeList } from './lost-row-kinds.ts';
 import type { LostTable } from './lost-rows.ts';
 
 function table(name: string, created: number, changed = 0, deleted = 0): LostTable {
@@ -29,17 +29,4 @@ test.each([
 
 test('an incomplete list is never harmless', () => {
   expect(summarizeList({ tables: [], gaps: [{ code: 'structure', sentence: 'A column.' }] }).isHarmless).toBe(false);
-});
-
-test.each([
-  ['subscribers', 'created', true, true],
-  ['subscribers', 'changed', false, true],
-  ['subscribers', 'changed', true, false],
-  ['subscribers', 'deleted', false, false],
-  ['users', 'created', false, false],
-  ['radacct', 'changed', true, true],
-  ['radacct', 'deleted', false, false],
-  ['fup_counters', 'created', false, false],
-] as const)('Add all and a row of %s that was %s (changed on main: %s): %s', (name, act, isChanged, isAdded) => {
-  expect(isAddedWithAll({ table: name, act, is_changed_on_main: isChanged })).toBe(isAdded);
 });

@@ -21,13 +21,6 @@ export function kindOfRow({ table, act }: Pick<LostRow, 'table' | 'act'>): RowKi
   return BUSINESS_TABLES.includes(table) ? 'business' : 'other';
 }
 
-/** Returns whether "Add all" with `with_changes` takes this row. Main may still refuse it, which the preview tells. */
-export function isAddedWithAll(row: Pick<LostRow, 'table' | 'act' | 'is_changed_on_main'>): boolean {
-  const kind = kindOfRow(row);
-  if (kind !== 'business') return kind === 'radius' || kind === 'sign_in';
-  return row.act === 'created' || (row.act === 'changed' && !row.is_changed_on_main);
-}
-
 export interface ListSummary {
   readonly counts: Readonly<Record<RowKind, number>>;
   /** The list is complete, and no row of it needs an admin. */
@@ -40,4 +33,15 @@ export function summarizeList({ tables, gaps }: Pick<LostRowList, 'tables' | 'ga
     for (const act of rowActSchema.options) counts[kindOfRow({ table: table.name, act })] += table[act];
   }
   return { counts, isHarmless: gaps.length === 0 && counts.business + counts.other === 0 };
+}
+
+const MISSING_WAL: ReadonlySet<string> = new Set(['unreadable', 'start_removed', 'began_earlier']);
+
+/** Returns the gaps that hide no journalled row. Without a part of the WAL, the deletions in the rest cannot be placed either. */
+export function acceptableGaps({
+  gaps,
+  uses_journal: usesJournal,
+}: Pick<LostRowList, 'gaps' | 'uses_journal'>): LostRowList['gaps'] {
+  if (usesJournal !== true || !gaps.some(({ code }) => MISSING_WAL.has(code))) return [];
+  return gaps.filter(({ code }) => MISSING_WAL.has(code) || code === 'unknown_rows');
 }

@@ -28,6 +28,11 @@ export const lostRowSchema = z.object({
   main: valuesSchema.nullable(),
   /** Main has changed or deleted this row too, or has given its key to another row. A change of `open_sessions` does not count. */
   is_changed_on_main: z.boolean(),
+  /**
+   * The columns that the old main has changed, with their values at the fork; for a new row, at its creation. A deleted row has all.
+   * Missing: the row is not from the change journal.
+   */
+  earlier: valuesSchema.optional(),
 });
 export type LostRow = z.infer<typeof lostRowSchema>;
 
@@ -46,6 +51,10 @@ export const storedRowSchema = lostRowSchema.extend({
   sealed: z.record(z.string(), z.string()).optional(),
   /** The idempotency key of each transaction that wrote the row, oldest first. null: it had none. Missing: none had one. */
   requests: z.array(requestKeySchema.nullable()).optional(),
+  /** The id of a journal entry for each of those transactions. For a change that was added from a list, it is that of its origin. */
+  entries: z.array(uuidSchema).optional(),
+  /** Who `reseller_id` is. Staff accounts are not in the journal, so a list with a gap may lack a new one. */
+  reseller: z.object({ username: z.string(), created_at: z.string() }).optional(),
 });
 export type StoredRow = z.infer<typeof storedRowSchema>;
 
@@ -54,16 +63,18 @@ export function nameOfRow(row: RowValues | null): string | null {
   return row?.['username'] ?? row?.['name'] ?? row?.['subscriber_name'] ?? null;
 }
 
-/** The tables whose new rows "Add all" inserts, parents first. Staff accounts give access, so an admin adds each one. */
-export const BUSINESS_TABLES: readonly string[] = [
+/** The tables of the change journal, parents first. Each has the key `id`. */
+export const JOURNALLED_TABLES: readonly string[] = [
   'services',
   'bandwidth_rules',
   'nas_devices',
   'subscribers',
   'invoices',
   'reseller_transactions',
-  'radacct',
 ];
+
+/** The tables whose new rows "Add all" inserts, parents first. Staff accounts give access, so an admin adds each one. */
+export const BUSINESS_TABLES: readonly string[] = [...JOURNALLED_TABLES, 'radacct'];
 
 /** A foreign key: the table to which it refers, and each own column with the column of that table. */
 const referenceSchema = z.object({
@@ -114,6 +125,10 @@ export const lostRowListSchema = z.object({
   next_xid: z.int().positive().optional(),
   /** The verdict of this cluster names the rows until each is added or given up. Missing: it was closed under an older panel. */
   cluster_id: uuidSchema.optional(),
+  /** The rows of `JOURNALLED_TABLES` are from the change journal, so missing WAL hides none of them. */
+  uses_journal: z.literal(true).optional(),
+  /** An admin has agreed to go back although WAL is missing. */
+  is_gap_accepted: z.literal(true).optional(),
   /** Each table comes after the ones to which its rows refer. */
   tables: z.array(lostTableSchema),
   /** What is not in the list. Empty: every row is. */
@@ -172,6 +187,35 @@ export const numberedRowSchema = lostRowSchema.extend({ number: z.int().nonnegat
 export type NumberedRow = z.infer<typeof numberedRowSchema>;
 export const lostRowsReplySchema = z.object({ rows: z.array(numberedRowSchema), next: z.int().nullable() });
 
+/** Columns of one row that both servers have changed, and that are decided together. */
+const rowConflictSchema = z.object({
+  /** Changes with main's values, so that no choice replaces a value which the admin has not seen. */
+  id: z.string(),
+  earlier: valuesSchema,
+  /** null: that server has deleted the row. */
+  old: valuesSchema.nullable(),
+  main: valuesSchema.nullable(),
+  /** Only if both have renewed a subscriber: the expiry after one further renewal. */
+  renews_to: timestampSchema.optional(),
+});
+export type RowConflict = z.infer<typeof rowConflictSchema>;
+
+const conflictChoiceSchema = z.enum(['old', 'main', 'renew']);
+export type ConflictChoice = z.infer<typeof conflictChoiceSchema>;
+
+const duplicateChoiceSchema = z.enum(['add', 'already_there']);
+
+export const rowConflictsQuerySchema = z.object({
+  number: z.coerce.number().int().nonnegative(),
+  if_duplicate: duplicateChoiceSchema.optional(),
+});
+export const rowConflictsReplySchema = z.object({
+  /** Empty: there is nothing to choose. */
+  conflicts: z.array(rowConflictSchema),
+  /** The names of the rows to which the values refer, by column and id. */
+  names: z.record(z.string(), z.record(z.string(), z.string())),
+});
+
 export const addLostRowBodySchema = z
   .object({
     /** The row's `number` in the list. */
@@ -182,7 +226,9 @@ export const addLostRowBodySchema = z
      * For a suspected duplicate: `add` it anyway, or note that main's row is the same one. It has no default, because an older main
      * refuses it. Send it only after a refusal that names this field.
      */
-    if_duplicate: z.enum(['add', 'already_there']).optional(),
+    if_duplicate: duplicateChoiceSchema.optional(),
+    /** A choice for each of the row's conflicts, by its `id`. An older main names no conflicts, and refuses this field. */
+    keep: z.record(z.string().max(64), conflictChoiceSchema).optional(),
   })
   .strict();
 
@@ -197,6 +243,8 @@ export const addedRowSchema = z.object({
   missing_secrets: z.array(z.string()),
   /** Main had a row of its own for the same request, so nothing was written. */
   was_there: z.literal(true).optional(),
+  /** An admin has chosen between the values of the two servers. */
+  had_conflict: z.literal(true).optional(),
 });
 export type AddedRow = z.infer<typeof addedRowSchema>;
 export const addedRowsReplySchema = z.object({
@@ -208,6 +256,9 @@ export const addedRowsReplySchema = z.object({
   /** The numbers of the rows that an admin has given up, and how many they are, by table. Missing: main has an older panel. */
   given_up: z.array(z.int().nonnegative()).optional(),
   given_up_counts: z.record(z.string(), z.int().positive()).optional(),
+  /** How many of the open and of the given-up rows are changes or deletions, by table. Missing: main has an older panel. */
+  open_changes: z.record(z.string(), z.int().positive()).optional(),
+  given_up_changes: z.record(z.string(), z.int().positive()).optional(),
 });
 
 export const giveUpRowsBodySchema = z
@@ -228,7 +279,7 @@ export const addAllRowsBodySchema = z
     /** `next` of the last reply. A preview always begins at the first row. */
     after: z.int().nonnegative().default(0),
     /**
-     * Also repeat the changes of rows that main has not touched, and merge RADIUS' rows. It has no default, because an older main
+     * Also repeat the changes that do not conflict with main's, and merge RADIUS' rows. It has no default, because an older main
      * refuses it: see `offers_changes`.
      */
     with_changes: z.boolean().optional(),
@@ -243,7 +294,7 @@ export const addAllRowsReplySchema = z.object({
   added: z.record(z.string(), z.int().positive()),
   /** How many changes it has repeated, by table. Only with `with_changes`. */
   changed: z.record(z.string(), z.int().positive()).optional(),
-  /** How many rows main had already, because a client repeated their request there. By table. Missing: none. */
+  /** How many rows main had already, from a repeated request or another list. By table. Missing: none. */
   already_there: z.record(z.string(), z.int().positive()).optional(),
   /** The first of the invoices whose number has changed. In a preview, `to` is null. Missing: none. */
   new_numbers: z.array(z.object({ from: z.string(), to: z.string().nullable() })).optional(),
@@ -283,11 +334,18 @@ export const foundRowSchema = storedRowSchema.omit({ main: true, is_changed_on_m
    * `open_sessions`. An older main ignores it.
    */
   settled_xid: z.int().nonnegative().optional(),
+  /** Only for a row of the journal: its later entries are on one server only. */
+  shared_lsn: lsnSchema.optional(),
 });
 export type FoundRow = z.infer<typeof foundRowSchema>;
 
 /** With both versions, `act` may differ: a row that was deleted and created again with its key was changed. */
-export const mainsVersionSchema = lostRowSchema.pick({ act: true, main: true, is_changed_on_main: true });
+export const mainsVersionSchema = lostRowSchema.pick({
+  act: true,
+  main: true,
+  is_changed_on_main: true,
+  earlier: true,
+});
 export type MainsVersion = z.infer<typeof mainsVersionSchema>;
 
 /** An old main sends a part of its list to main. */
@@ -303,3 +361,27 @@ export const takeLostRowsBodySchema = z
   })
   .strict();
 export const takeLostRowsReplySchema = z.object({ versions: z.array(mainsVersionSchema) });
+
+export const MAX_ASKED_ENTRIES = 4_000;
+
+/** Asks what the other server's journal has. Before a list, `range` is asked once, and then the `ids` in parts. */
+export const compareJournalsBodySchema = z
+  .object({
+    /** The caller's pruning mark, and the fork. */
+    range: z.object({ after_lsn: lsnSchema, fork_lsn: lsnSchema }).strict().nullable(),
+    ids: z.array(uuidSchema).max(MAX_ASKED_ENTRIES),
+  })
+  .strict();
+export const compareJournalsReplySchema = z.object({
+  /** null: not asked, or the journal does not reach back to the fork. */
+  range: z
+    .object({
+      /** The later of the two pruning marks, and the number of entries from there to the fork. */
+      after_lsn: lsnSchema,
+      entries: z.int().nonnegative(),
+      /** The time of the first entry after the fork. */
+      first_own_at: timestampSchema.nullable(),
+    })
+    .nullable(),
+  missing_ids: z.array(uuidSchema),
+});

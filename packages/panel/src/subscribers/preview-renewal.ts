@@ -1,6 +1,7 @@
 /** Calculates a renewal (docs/panel.md#renewing). */
 import type { User } from '@proxpanel/contracts/accounts/auth';
 import { Fault } from '@proxpanel/contracts/fault';
+import { renewedExpiry } from '@proxpanel/contracts/panel/renewed-expiry';
 import type { Renewal } from '@proxpanel/contracts/panel/subscribers';
 import { givenTimeSchema } from '@proxpanel/contracts/primitives';
 import { ownerOf } from '../ownership.ts';
@@ -19,11 +20,13 @@ export async function previewRenewal(
   if (subscriber.service_id === null) {
     throw new Fault('INVALID_REQUEST', `"${subscriber.username}" has no service to renew. Choose one first.`);
   }
-  const { expiry_value: count, expiry_unit: unit } = await deps.services.find(subscriber.service_id);
-  if (count === null) return { subscriber, expires_at: null };
-  const fromMs = Math.max(deps.nowMs(), subscriber.expires_at === null ? 0 : Date.parse(subscriber.expires_at));
-  const expiresAt = await deps.calendar.add(fromMs, count, unit);
-  if (!givenTimeSchema.safeParse(expiresAt).success) {
+  const service = await deps.services.find(subscriber.service_id);
+  const expiresAt = await renewedExpiry(
+    deps,
+    service,
+    subscriber.expires_at === null ? 0 : Date.parse(subscriber.expires_at),
+  );
+  if (expiresAt !== null && !givenTimeSchema.safeParse(expiresAt).success) {
     throw new Fault('INVALID_REQUEST', `"${subscriber.username}" would expire after the year 9999.`);
   }
   return { subscriber, expires_at: expiresAt };

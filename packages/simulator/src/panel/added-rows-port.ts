@@ -31,6 +31,7 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
     // The simulated admin gives nothing up, and the simulated clients send no idempotency keys.
     givenUp: () => Promise.resolve(new Set()),
     findKeys: () => Promise.resolve([]),
+    findOrigins: notSimulated,
     countSettled: (ids) => ask(() => ids.flatMap((id) => addedFrom(postgres.replayed, id)).length),
     async change(listId, work) {
       const { begun, incarnation } = await ask(() => ({ begun: postgres.end, incarnation: postgres.incarnation }));
@@ -41,6 +42,10 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
         lockKeys: notSimulated,
         storeKey: notSimulated,
         countSessions: notSimulated,
+        findOrigins: notSimulated,
+        noteOrigins: notSimulated,
+        reattachInvoices: notSimulated,
+        renewedExpiry: notSimulated,
         table: (name) => ask(() => tableOf(world, name, begun, ask, changes)),
         added: (number) => ask(() => addedFrom(begun, listId).find((row) => row.number === number) ?? null),
         record: (added) => ask(() => void additions.push({ listId, added, change: changes.pop() ?? null })),

@@ -83,6 +83,8 @@ export function createLostRowsPorts(
         await take((gap === null ? rows : rows.slice(0, -1)).map(asFound), Number(fork));
         return { tables: TABLES, forkedAt: null, missing: { ...NOTHING_MISSING, ...gap } };
       },
+      // No simulated table is journalled.
+      compareJournals: () => ask(() => ({ range: null, missing_ids: [] })),
       compare: (rows, { nextXid }) =>
         ask(() => {
           const own = rowsAfter(postgres.end, 0, config.traffic);

@@ -55,6 +55,13 @@ export function changesText(created: RowCounts, changed: RowCounts = {}): string
   return rows === null ? t`changes to ${changes}` : t`${rows}; changes to ${changes}`;
 }
 
+/** As `changesText`. A missing renewal must not read like a lost subscriber. @param changes those of the rows that are not new. */
+export function rowsText(rows: RowCounts = {}, changes: RowCounts = {}): string | null {
+  const created = Object.entries(rows).map(([table, count]) => [table, count - (changes[table] ?? 0)] as const);
+  const changed = Object.entries(rows).map(([table, count]) => [table, Math.min(count, changes[table] ?? 0)] as const);
+  return changesText(Object.fromEntries(created), Object.fromEntries(changed));
+}
+
 /** Returns the tables of a list with subscribers and invoices at the top. */
 export function byImportance({ tables }: LostRowList): LostRowList['tables'] {
   const first = [...counted.keys()].flatMap((name) => tables.filter((table) => table.name === name));

@@ -5,6 +5,7 @@ import type { CompareOptions } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 import { writtenSinceSql } from '../formats/xids.ts';
+import { compareJournalled } from './compare-journalled.ts';
 import { inRowSession, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
 import { findUnedited } from './unedited-subscribers.ts';
 
@@ -22,6 +23,11 @@ export async function compareRows(
     for (const [name, ofTable] of byTable) {
       const table = tables.get(name);
       if (table === undefined) continue;
+      if (ofTable[0]?.shared_lsn !== undefined) {
+        for (const [row, version] of await compareJournalled(session, table, ofTable, options))
+          versions.set(row, version);
+        continue;
+      }
       const unchanged = await findByPlace(session, table, ofTable, options);
       const others = ofTable.filter((row) => !unchanged.has(row));
       const sameKey = await findByKey(session, table, others, options);

@@ -5,7 +5,7 @@ import type { RowChange } from '../formats/wal-changes.ts';
 import { placeText } from './row-tables.ts';
 
 /** So that a row with its keys fits into one call to main. */
-const MAX_REPLY_LENGTH = 5_000;
+export const KEY_FITS = 'length(reply::text) <= 5000';
 
 export const KEY_COLUMNS = `id, fingerprint, reply::text,
   to_char(expires_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS expires_at`;
@@ -13,7 +13,7 @@ export const KEY_COLUMNS = `id, fingerprint, reply::text,
 const ACTORS_SQL = 'SELECT ctid::text AS place, actor FROM public.audit_log WHERE ctid = ANY ($1::tid[])';
 const KEYS_SQL = `
   SELECT ctid::text AS place, ${KEY_COLUMNS} FROM public.idempotency_keys
-   WHERE ctid = ANY ($1::tid[]) AND length(reply::text) <= ${String(MAX_REPLY_LENGTH)}`;
+   WHERE ctid = ANY ($1::tid[]) AND ${KEY_FITS}`;
 
 export interface WriterFiles {
   readonly audit: number | null;

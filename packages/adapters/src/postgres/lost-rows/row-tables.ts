@@ -142,6 +142,8 @@ export function valuesSql({ columns }: RowTable, alias: string): string {
   return `ARRAY[${texts.join(', ')}]::text[]`;
 }
 
+export const isSecretColumn = (column: string): boolean => SECRET.test(column);
+
 /** Returns whether a list hides values of this column. */
 export const mayBeSecret = (column: string): boolean => SECRET.test(column) || column === 'value';
 

@@ -4,36 +4,55 @@
  */
 import { CompiledQuery } from 'kysely';
 import type { AddedRow, RequestKey } from '@proxpanel/contracts/cluster/lost-rows';
-import type { AddedRowsPort, Adding } from '@proxpanel/cluster/ports/lost-row-ports';
+import type { AddedRowsPort, Adding, MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
+import { renewedExpiry, type Validity } from '@proxpanel/contracts/panel/renewed-expiry';
+import { givenTimeSchema } from '@proxpanel/contracts/primitives';
 import type { AuditedAct } from '@proxpanel/panel/ports';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 import type { Connections } from '../connections/connection.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
+import { detachedInvoicesSql } from '../journal/deletions.ts';
+import { originsIn } from '../journal/origins.ts';
 import { countSessions } from '../lost-rows/count-sessions.ts';
 import { openMainsTable } from '../lost-rows/mains-table.ts';
 import { KEY_COLUMNS } from '../lost-rows/read-writers.ts';
 import { withAuditRow } from './audit.ts';
+import { createBusinessCalendar } from './business-calendar.ts';
 import { lockKey } from './idempotency-keys.ts';
 
 /** Advisory-lock key; it must be unique among our locks. */
 const ADDING_LOCK = 7_220_007;
-/** The tables of an older main lack `was_there`. */
+/** The tables of an older main lack `was_there` and `had_conflict`. */
 const ADDED_SQL = `
-  SELECT number, at, actor AS "by", new_key, missing_secrets, to_jsonb(added_rows) -> 'was_there' = 'true' AS was_there
+  SELECT number, at, actor AS "by", new_key, missing_secrets, to_jsonb(added_rows) -> 'was_there' = 'true' AS was_there,
+         to_jsonb(added_rows) -> 'had_conflict' = 'true' AS had_conflict
     FROM added_rows WHERE list_id = $1`;
 const GIVEN_UP_SQL = 'SELECT number FROM cluster_given_up_rows WHERE list_id = $1';
 const KEYS_SQL = `SELECT ${KEY_COLUMNS} FROM idempotency_keys WHERE id = ANY ($1)`;
 const STORE_KEY_SQL = `
   INSERT INTO idempotency_keys (id, fingerprint, reply, expires_at) VALUES ($1, $2, $3, $4)
   ON CONFLICT (id) DO UPDATE SET fingerprint = excluded.fingerprint, reply = excluded.reply, expires_at = excluded.expires_at`;
+const REATTACH_SQL = `
+  UPDATE invoices SET subscriber_id = owner FROM (${detachedInvoicesSql('$1')}) AS detached WHERE id = invoice_id AND subscriber_id IS NULL`;
 /** All rows of a list may take longer than a statement has. */
 const ROWS_AT_ONCE = 5_000;
-const actions = { created: 'create', changed: 'change', deleted: 'remove', already_there: 'match' } as const;
+const actions = {
+  created: 'create',
+  changed: 'change',
+  deleted: 'remove',
+  already_there: 'match',
+  resolved: 'resolve',
+} as const;
 
-type StoredAddition = Omit<AddedRow, 'was_there'> & { readonly was_there: boolean | null };
+const FLAGS = ['was_there', 'had_conflict'] as const;
+type Flag = (typeof FLAGS)[number];
+type StoredAddition = Omit<AddedRow, Flag> & Readonly<Record<Flag, boolean | null>>;
 
-const asAddedRow = ({ was_there: wasThere, ...row }: StoredAddition): AddedRow =>
-  wasThere === true ? { ...row, was_there: true } : row;
+const asAddedRow = ({ was_there: wasThere, had_conflict: hadConflict, ...row }: StoredAddition): AddedRow => ({
+  ...row,
+  ...(wasThere === true ? { was_there: true } : {}),
+  ...(hadConflict === true ? { had_conflict: true } : {}),
+});
 
 export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 'cluster'>): AddedRowsPort {
   async function* inPages<Row extends { readonly number: number }>(sql: string, listId: string): AsyncGenerator<Row> {
@@ -60,14 +79,20 @@ export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 
     countSettled: async (listIds) =>
       (await countIn('added_rows', listIds)) + (await countIn('cluster_given_up_rows', listIds)),
     findKeys: (ids) => panel.query<RequestKey>(KEYS_SQL, [ids]),
+    findOrigins: originsIn(panel).findOrigins,
     change: (listId, work) =>
       withAuditRow(panel, async (db, audit) => {
         const query: Session['query'] = async <Row extends object>(text: string, values: readonly unknown[] = []) =>
           (await db.executeQuery<Row>(CompiledQuery.raw(text, [...values]))).rows;
         await query('SELECT pg_advisory_xact_lock($1)', [ADDING_LOCK]);
+        const tables = new Map<string, MainsTable | null>();
         return work({
+          ...originsIn({ query }),
           ...outcomesOf(listId, query, audit),
-          table: (name) => openMainsTable({ query }, cluster, name),
+          async table(name) {
+            if (!tables.has(name)) tables.set(name, await openMainsTable({ query }, cluster, name));
+            return tables.get(name) ?? null;
+          },
           async lockKeys(ids) {
             for (const id of ids) await lockKey(db, id);
             return query<RequestKey>(KEYS_SQL, [ids]);
@@ -76,6 +101,18 @@ export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 
             await query(STORE_KEY_SQL, [id, fingerprint, reply, expiresAt]);
           },
           countSessions: (username, since) => countSessions({ query }, username, since),
+          async reattachInvoices(subscriberId) {
+            await query(REATTACH_SQL, [[subscriberId]]);
+          },
+          async renewedExpiry(serviceId, expiresAtMs) {
+            const [service] = await query<Validity>('SELECT expiry_value, expiry_unit FROM services WHERE id = $1', [
+              serviceId,
+            ]);
+            if (service === undefined) return null;
+            const deps = { calendar: createBusinessCalendar(cluster), nowMs: () => panel.clock.nowMs() };
+            const at = await renewedExpiry(deps, service, expiresAtMs);
+            return givenTimeSchema.safeParse(at).success ? at : null;
+          },
         });
       }),
   };
@@ -91,13 +128,13 @@ function outcomesOf(
       const [row] = await query<StoredAddition>(`${ADDED_SQL} AND number = $2`, [listId, number]);
       return row === undefined ? null : asAddedRow(row);
     },
-    async record({ number, at, by, new_key: newKey, missing_secrets: secrets, was_there: wasThere }, deed) {
+    async record({ number, at, by, new_key: newKey, missing_secrets: secrets, ...flags }, deed) {
       await query(
         'INSERT INTO added_rows (list_id, number, at, actor, new_key, missing_secrets) VALUES ($1, $2, $3, $4, $5, $6)',
         [listId, number, at, by, newKey, secrets],
       );
-      if (wasThere === true)
-        await query('UPDATE added_rows SET was_there = true WHERE list_id = $1 AND number = $2', [listId, number]);
+      for (const flag of FLAGS.filter((each) => flags[each] === true))
+        await query(`UPDATE added_rows SET ${flag} = true WHERE list_id = $1 AND number = $2`, [listId, number]);
       const { act, row, changes } = deed;
       await audit({ actor: by, action: actions[act], entity: 'lost_row', entityId: row, changes });
     },

@@ -100,7 +100,7 @@ async function addBatch(run: Run, adding: Adding, { name, step }: Batch, rows: r
     if ((await adding.added(row.number)) !== null) continue;
     const work = { ...listWork, adding, table, row };
     try {
-      if (step === 'change') await refusePartOfDeletion(work);
+      if (step === 'change' && row.earlier === undefined) await refusePartOfDeletion(work);
       const added = await (step === 'merge'
         ? recordRow(work, await mergeRow(work), actor)
         : addRow(work, { with_new_key: step === 'new_key' }, actor));

@@ -88,6 +88,10 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     giveUp: () => write('give up'),
     lockKeys: () => Promise.resolve([]),
     storeKey: (key) => write('key', key),
+    findOrigins: async () => new Map(),
+    noteOrigins: async () => undefined,
+    reattachInvoices: async () => undefined,
+    renewedExpiry: async () => null,
     countSessions: (name) => write('count', name),
   };
   const gate = { writesAllowed: true };

@@ -1,20 +1,20 @@
 /** An admin puts one row of an old main onto main (docs/failover.md#add-a-row-to-main). */
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
-import { forkTimeOf, type AddedRow, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import type { AddedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
-import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
-import type { MainsTable } from '../../ports/lost-row-ports.ts';
-import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
 import { addedElsewhere, withAdded } from './added-elsewhere.ts';
-import { codeOfSecret } from './make-list.ts';
+import { countSessions, insertRow } from './insert-row.ts';
+import { mergeChange, mergeDeletion, mergeLaterChanges } from './merge-change.ts';
 import { findRow, requireList } from './read-lost-rows.ts';
-import { matchKeys, storeKeys, type KeyMatch } from './request-keys.ts';
+import { matchKeys, storeKeys } from './request-keys.ts';
 import { differing, isHidden, keyOf, pick, requireWholeRow, writableIn } from './row-values.ts';
 import {
   alreadyThere,
   beginListWork,
+  hideSecrets,
+  matchOrigins,
   NOTHING,
   recordRow,
   requireTable,
@@ -23,29 +23,36 @@ import {
   type Done,
   type Work,
 } from './row-work.ts';
-import { settleDuplicate } from './suspect-duplicate.ts';
+import { settleDuplicate, type Consent, type Terms } from './suspect-duplicate.ts';
 import { COUNTED_TABLES } from './write-sql.ts';
-
-/** What the admin has agreed to. */
-type Consent = Omit<BodyOf<'addLostRow'>, 'number'>;
-
-interface Terms extends Consent {
-  readonly keys: KeyMatch;
-}
 
 /**
  * Does on main what the old main did with this row: creates, changes or deletes it. A second call changes nothing, and returns what
  * the first one did. If main's row is already as it should be, or a client has repeated its request there, this only notes that.
  *
- * @throws Fault NOT_FOUND; READ_ONLY; ROW_CHANGED if main has changed the row too; CONFIRMATION_NEEDED if the row needs a new key or
+ * @throws Fault NOT_FOUND; READ_ONLY; ROW_CHANGED if main's own change conflicts; CONFIRMATION_NEEDED if the row needs a new key or
  *   may be a duplicate; NOT_AVAILABLE if a person has to do it; the faults of the table's constraints. Nothing was changed then.
  */
-export async function addLostRow(
+export function addLostRow(
   context: ReplicationContext,
   listId: string,
   { number, ...consent }: BodyOf<'addLostRow'>,
   actor: string,
 ): Promise<AddedRow> {
+  return withListedRow(context, listId, number, async (work) => {
+    const before = await work.adding.added(number);
+    if (before !== null) return before;
+    return addRow(work, consent, actor);
+  });
+}
+
+/** Runs `step` on one row, in a transaction on main. Faults: NOT_FOUND, READ_ONLY, NOT_AVAILABLE. */
+export async function withListedRow<Result>(
+  context: ReplicationContext,
+  listId: string,
+  number: number,
+  step: (work: Work) => Promise<Result>,
+): Promise<Result> {
   const list = requireList(context, listId);
   const row = await findRow(context, list, (each) => each.number === number);
   if (row === undefined) throw new Fault('NOT_FOUND', say('This list has no such row.'));
@@ -58,88 +65,46 @@ export async function addLostRow(
   await work.ownPayments.load(row.table);
   return context.addedRows.change(list.id, async (own) => {
     const adding = withAdded(own, known);
-    const before = await adding.added(number);
-    if (before !== null) return before;
-    return addRow({ ...work, adding, row, table: await requireTable(adding, row.table) }, consent, actor);
+    return step({ ...work, adding, row, table: await requireTable(adding, row.table) });
   });
 }
 
 /** Adds a row that was not added before, in the caller's transaction. Throws as `addLostRow`. */
 export async function addRow(work: Work, consent: Consent, actor: string): Promise<AddedRow> {
+  const origins = await matchOrigins(work);
+  if (origins.areAllSettled) return recordRow(work, alreadyThere(work, origins.mainsId), actor);
   const keys = await matchKeys(work);
-  const done = keys.verdict === 'repeated' ? alreadyThere(work, keys.mainsId) : await apply(work, { ...consent, keys });
+  const done =
+    keys.verdict === 'repeated'
+      ? alreadyThere(work, keys.mainsId)
+      : await apply(work, { ...consent, keys }, origins.mainsId);
   await storeKeys(work, keys, done);
   return recordRow(work, done, actor);
 }
 
-async function apply(work: Work, terms: Terms): Promise<Done> {
+/** @param mainsId the id under which main has this new row from another list. */
+async function apply(work: Work, terms: Terms, mainsId: string | null): Promise<Done> {
   const { list, table, row } = work;
   if (row.old !== null) requireWholeRow(list, table, row.table, row.old);
   // Equivalent mutant (ConditionalExpression 3): A row that was created always has its values. The condition is there
   // for the compiler.
-  if (row.old !== null && row.act === 'created') return create(work, row.old, terms);
+  if (row.old !== null && row.act === 'created') {
+    const done = mainsId === null ? await insertRow(work, row.old, terms) : alreadyThere(work, mainsId);
+    return done.was_there === true ? mergeLaterChanges(work, row.old, done, terms) : done;
+  }
   const key = keyOf(table, row.main ?? row.old);
   if (key === null)
     throw new Fault('NOT_AVAILABLE', say('This row has no key, so main cannot find it. Change it by hand.'));
   const there = await settleDuplicate(work, null, terms);
-  return there ?? (row.old === null ? remove(work, key) : change(work, key, row.old));
+  if (there !== null) return there;
+  if (row.earlier === undefined) return row.old === null ? remove(work, key) : change(work, key, row.old);
+  return row.old === null ? mergeDeletion(work, key, terms) : mergeChange(work, key, row.old, terms);
 }
 
-async function create(work: Work, old: RowValues, terms: Terms): Promise<Done> {
-  const { context, table, row } = work;
-  const names = writableIn(table, old);
-  const secrets = names.filter((name) => isHidden(table, old, name));
-  const open = names.filter((name) => !secrets.includes(name));
-  const values = pick(await withMainsKeys(work, old, open), open);
-  const key = keyOf(table, values);
-  const other = key === null ? null : await table.lock(key);
-  const sealed = pick(work.row.sealed ?? {}, secrets);
-  const missing = secrets.filter((name) => !Object.hasOwn(sealed, name));
-  // For example, somebody has run the SQL file, which has no passwords.
-  if (key !== null && other !== null && differing(table, values, other).length === 0) {
-    const unset = Object.keys(sealed).filter((name) => other[name] === null);
-    if (unset.length > 0) await table.update(key, pick(sealed, unset));
-    return { ...NOTHING, missing_secrets: missing, written: values };
-  }
-  const there = await settleDuplicate(work, values, terms);
-  if (there !== null) return { ...there, written: values };
-  const newKey = other === null ? null : await countNewKey(table, terms.with_new_key);
-  // Nobody can guess this text. It is too short for an encrypted value, so RADIUS does not try to decrypt it.
-  const unknown = (): string => context.random.uuid().slice(-23);
-  const placeholders = table.columns
-    .filter(({ name }) => secrets.includes(name))
-    .map(({ name, is_required: isRequired }) => [name, isRequired ? unknown() : null] as const);
-  const written = { ...values, ...newKey };
-  await table.insert({ ...written, ...Object.fromEntries(placeholders), ...sealed });
-  await countSessions(work, written);
-  const ids = row.table === 'invoices' && newKey !== null ? [values['id'], newKey['id']] : null;
-  const changes = ids === null ? written : { ...written, number: ids.map((id) => invoiceNumberOf(id ?? '')) };
-  return { new_key: newKey, missing_secrets: missing, changes, written };
-}
-
-/** Main has stored the sessions of a name that it did not know, and counted them for nobody. */
-async function countSessions({ list, adding, row }: Work, written: RowValues): Promise<void> {
-  const { username, created_at: createdAt } = written;
-  if (row.table === 'subscribers' && username != null)
-    await adding.countSessions(username, createdAt ?? forkTimeOf(list));
-}
-
-/** Both servers have given the same key to different rows. */
-async function countNewKey(table: MainsTable, withNewKey: boolean): Promise<RowValues> {
-  const counted = table.columns.find((column) => column.is_key && column.is_counted);
-  if (counted === undefined) throw new Fault('DUPLICATE', say('Main has another row with the same key.'));
-  if (!withNewKey) {
-    const sentence = say('Main has given this number to another row, so this row needs a new number.');
-    throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'with_new_key' });
-  }
-  return { [counted.name]: await table.nextNumber(counted.name) };
-}
-
+/** Without the journal, no earlier value is known. So main must not have touched the row (docs/safety.md#untouched-rows). */
 async function change(work: Work, key: RowValues, old: RowValues): Promise<Done> {
-  const { context, table, row } = work;
-  const now = await table.lock(key, (secret) =>
-    codeOfSecret(context, requireMembership(context.nodeFile.get()), secret),
-  );
+  const { table, row } = work;
+  const now = await table.lock(key, hideSecrets(work));
   if (now === null) throw new Fault('ROW_CHANGED', say('Main has no such row any more.'));
   const listed = row.main ?? {};
   const secrets = writableIn(table, old).filter((name) => isHidden(table, old, name) && old[name] !== listed[name]);

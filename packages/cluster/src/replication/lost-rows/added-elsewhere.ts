@@ -1,5 +1,5 @@
 /** A list can be made again for the same divergence. A renumbered invoice of the first list must not be added a second time. */
-import type { AddedRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { JOURNALLED_TABLES, type AddedRow, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { Adding } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
 import { rowsOf } from './read-lost-rows.ts';
@@ -20,9 +20,12 @@ export async function addedElsewhere(
 ): Promise<Map<number, AddedRow>> {
   const found = new Map<number, AddedRow>();
   for (const other of othersOf(context, list)) {
+    const isByOrigin = list.uses_journal === true && other.uses_journal === true;
     const all = new Map<number, AddedRow>();
     for await (const row of context.addedRows.list(other.id)) all.set(row.number, row);
-    for await (const { there, here } of sameRows(context, other, all, find)) {
+    for await (const { there, here, isChanged } of sameRows(context, other, all, find)) {
+      // Its origin leads to main's row, which then gets the later changes.
+      if (isByOrigin && isChanged) continue;
       const added = all.get(there);
       if (added !== undefined) found.set(here, { ...added, number: here });
     }
@@ -63,15 +66,16 @@ async function* sameRows(
   other: LostRowList,
   numbers: Pick<ReadonlySet<number>, 'has' | 'size'>,
   find: RowIndex,
-): AsyncGenerator<{ readonly there: number; readonly here: number }> {
+): AsyncGenerator<{ readonly there: number; readonly here: number; readonly isChanged: boolean }> {
   if (numbers.size === 0) return;
   for await (const rows of rowsOf(context, other, undefined)) {
-    for (const { number, table, act, old } of rows) {
+    for (const { number, table, act, old, at } of rows) {
       const columns = other.tables.find(({ name }) => name === table)?.columns ?? [];
       const keys = columns.filter((column) => column.is_key).map(({ name }) => name);
       if (!numbers.has(number) || act !== 'created' || old === null || keys.length === 0) continue;
       const same = await find(table, pick(old, keys));
-      if (same?.act === 'created') yield { there: number, here: same.number };
+      if (same?.act === 'created')
+        yield { there: number, here: same.number, isChanged: same.at !== at && JOURNALLED_TABLES.includes(table) };
     }
   }
 }

@@ -7,18 +7,37 @@ import type {
   MainsVersion,
   StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
-import { kindOfRow } from '@proxpanel/contracts/cluster/lost-row-kinds';
+import { acceptableGaps, kindOfRow } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { MissingRows, RowTable } from '../../ports/lost-row-ports.ts';
+import { changedColumns, planMerge } from './plan-merge.ts';
 
 /** Returns null if there is nothing to tell: the row is the same on both servers, or main does not know it any more. */
-export function asLostRow(found: FoundRow, { act, main, is_changed_on_main }: MainsVersion): StoredRow | null {
-  const { table, at, by, old, sealed, requests } = found;
-  if (old === null && main === null) return null;
-  if (old !== null && main !== null && Object.keys(old).every((name) => old[name] === main[name])) return null;
-  const hidden = { ...(sealed === undefined ? {} : { sealed }), ...(requests === undefined ? {} : { requests }) };
-  return { table, act, at, by, old, main, is_changed_on_main, ...hidden };
+export function asLostRow(found: FoundRow, version: MainsVersion): StoredRow | null {
+  const { place: _place, may_be_new: _mayBeNew, settled_xid: _settledXid, shared_lsn: _sharedLsn, ...own } = found;
+  const row = { ...own, ...version };
+  return isOnMain(row) ? null : row;
+}
+
+function isOnMain({ table, act, old, main, earlier }: LostRow): boolean {
+  if (old === null) return main === null;
+  if (earlier === undefined || act === 'created')
+    return main !== null && Object.keys(old).every((name) => old[name] === main[name]);
+  const changed = changedColumns(earlier, old);
+  if (main === null) return changed.length === 0;
+  // Each server may have given this id to a new row of its own.
+  if (changed.some((name) => name.endsWith('_id') && old[name] !== null)) return false;
+  const { taken, conflicts } = planMerge(table, { earlier, old, main });
+  return taken.length + conflicts.length === 0;
+}
+
+/** Leaves out what only serves to add the row. */
+export function withoutPrivateFields<Row extends Partial<StoredRow>>(
+  row: Row,
+): Omit<Row, 'sealed' | 'requests' | 'entries' | 'reseller'> {
+  const { sealed: _sealed, requests: _requests, entries: _entries, reseller: _reseller, ...shown } = row;
+  return shown;
 }
 
 export interface RowCounter {
@@ -34,8 +53,9 @@ export function createRowCounter(): RowCounter {
   return {
     add(found, row) {
       if (row === null) {
-        // Both servers delete the same expired sign-ins, for example. That is no gap.
-        if (found.old === null && !found.may_be_new && kindOfRow(found) !== 'ignored') unknown += 1;
+        // Both servers delete the same expired sign-ins, for example. That is no gap, and nor is a deletion in both journals.
+        if (found.old === null && found.earlier === undefined && !found.may_be_new && kindOfRow(found) !== 'ignored')
+          unknown += 1;
         return;
       }
       const before = counts.get(row.table) ?? {
@@ -67,9 +87,13 @@ export function countOf({ tables }: Pick<LostRowList, 'tables'>): number {
 
 const TOO_MUCH_ACCOUNTING = 'too_much_accounting';
 
-/** Returns the gaps that forbid going back. Too much accounting does not: the former main keeps its data until an admin rejoins it. */
-export function gapsAgainstGoingBack(gaps: readonly Reason[]): Reason[] {
-  return gaps.filter(({ code }) => code !== TOO_MUCH_ACCOUNTING);
+/**
+ * Returns the gaps that forbid going back. Too much accounting does not, and nor does an accepted gap: with any gap, only an admin rejoins the
+ * former main, and its old data are kept.
+ */
+export function gapsAgainstGoingBack(list: LostRowList): Reason[] {
+  const accepted = list.is_gap_accepted === true ? acceptableGaps(list) : [];
+  return list.gaps.filter((gap) => gap.code !== TOO_MUCH_ACCOUNTING && !accepted.includes(gap));
 }
 
 /** Says what is not in the list. */

@@ -5,11 +5,11 @@ import type { FoundRow, LostRowList, MainsVersion, StoredRow } from '@proxpanel/
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { lsnDistanceBytes, parseLsn } from '@proxpanel/failover/replication/lsn';
-import type { LostRowFilesPort, MissingRows, ReadRowsOptions } from '../../ports/lost-row-ports.ts';
+import type { CompareJournals, LostRowFilesPort, MissingRows, ReadRowsOptions } from '../../ports/lost-row-ports.ts';
 import type { Membership } from '../../ports/node-file.ts';
 import { targetOf } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
-import { asLostRow, createRowCounter } from './lost-row.ts';
+import { asLostRow, createRowCounter, withoutPrivateFields } from './lost-row.ts';
 
 const PART_TIMEOUT_MS = 30_000;
 /** Another server reads at most 256 kB. */
@@ -26,7 +26,7 @@ interface ListOrder {
   readonly route: 'takeLostRows' | 'takeComparedRows';
   readonly files: LostRowFilesPort;
   readonly read: Omit<ReadRowsOptions, 'hide' | 'take'>;
-  readonly head: Pick<LostRowList, 'fork_lsn' | 'last_lsn'>;
+  readonly head: Pick<LostRowList, 'fork_lsn' | 'last_lsn' | 'is_gap_accepted'>;
   readonly gapsOf: (missing: MissingRows, unknownRows: number) => Reason[];
 }
 
@@ -43,14 +43,15 @@ export async function makeList(
   const accounting = createAccountingBudget();
   const fork = { nextXid: 0 };
   await files.begin(id);
-  const { tables, missing, forkedAt } = await context.lostRows.read({
+  const { tables, missing, forkedAt, usesJournal } = await context.lostRows.read({
     ...order.read,
+    compareJournals: (body) => askForJournal(context, membership, order, body),
     hide: (secret) => codeOfSecret(context, membership, secret),
     async take(found, nextXid) {
       fork.nextXid = nextXid;
       // Nobody adds the rows of a comparison, so they need no passwords and no keys.
       const mayBeAdded = order.route === 'takeLostRows' || order.operationId !== undefined;
-      const needed = mayBeAdded ? found : found.map(({ sealed: _sealed, requests: _requests, ...row }) => row);
+      const needed = mayBeAdded ? found : found.map(withoutPrivateFields);
       for (const part of partsOf(needed.filter(accounting.admits))) {
         const versions = await send({ rows: part, next_xid: nextXid, list: null });
         const rows = part.map((row, index) => lostRowOf(row, versions[index]));
@@ -73,6 +74,7 @@ export async function makeList(
     ...(forkedAt === null ? {} : { forked_at: forkedAt }),
     ...(fork.nextXid === 0 ? {} : { next_xid: fork.nextXid }),
     cluster_id: membership.cluster_id,
+    ...(usesJournal === true ? { uses_journal: true } : {}),
     tables: counter.tables(tables),
     gaps: order.gapsOf({ ...missing, accountingLeftOut }, counter.unknownRows()),
   };
@@ -80,6 +82,26 @@ export async function makeList(
   await send({ rows: [], next_xid: 0, list });
   await files.finish(list, context.memory.openListIds);
   return list;
+}
+
+async function askForJournal(
+  { peers, log }: ReplicationContext,
+  membership: Membership,
+  { other, read }: ListOrder,
+  body: Parameters<CompareJournals>[0],
+): ReturnType<CompareJournals> {
+  try {
+    const options = { timeoutMs: PART_TIMEOUT_MS, signal: read.signal };
+    return (await peers.call('compareJournals', targetOf(membership, other), body, options)).body;
+  } catch (error) {
+    // An older panel does not know this call, so it does not sign its refusal.
+    if (body.range === null || !(error instanceof Fault) || error.code !== 'BAD_REPLY') throw error;
+    log.info(
+      { node_id: other.node_id },
+      'the other server offers no change journal, so all rows are read from the WAL',
+    );
+    return { range: null, missing_ids: [] };
+  }
 }
 
 function createAccountingBudget() {

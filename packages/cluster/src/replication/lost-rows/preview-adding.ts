@@ -14,6 +14,11 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
   const nothing = (): Promise<void> => Promise.resolve();
   return {
     lockKeys: (ids) => adding.lockKeys(ids),
+    findOrigins: (ids) => adding.findOrigins(ids),
+    renewedExpiry: (serviceId, expiresAtMs) =>
+      serviceId === PENDING ? Promise.resolve(null) : adding.renewedExpiry(serviceId, expiresAtMs),
+    noteOrigins: nothing,
+    reattachInvoices: nothing,
     storeKey: nothing,
     countSessions: nothing,
     giveUp: nothing,
@@ -24,6 +29,7 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
         ...table,
         createdSince: async (values, since) =>
           Object.values(values).includes(PENDING) ? [] : table.createdSince(values, since),
+        check: (values) => table.check(withoutPending(values)),
         nextNumber: () => Promise.resolve(PENDING),
         async insert(values) {
           await table.check(withoutPending(values));

@@ -6,6 +6,7 @@ import type { ReplicationContext } from '../context.ts';
 import { readAdded, readGivenUp } from './added-elsewhere.ts';
 import { requireList, storedRowsOf } from './read-lost-rows.ts';
 
+/** `hasKeys`: an idempotency key or a journal entry may show later that main has the row. */
 export type CountedRow = Pick<LostRow, 'table' | 'act'> & { readonly number: number; readonly hasKeys: boolean };
 
 export interface Outcomes {
@@ -24,8 +25,8 @@ export async function readOutcomes(context: ReplicationContext, list: LostRowLis
   const addedCounts = new Map<string, number>();
   const [givenUp, open]: [CountedRow[], CountedRow[]] = [[], []];
   for await (const rows of storedRowsOf(context, list, undefined)) {
-    for (const { number, table, act, requests } of rows) {
-      const row = { number, table, act, hasKeys: requests !== undefined };
+    for (const { number, table, act, requests, entries } of rows) {
+      const row = { number, table, act, hasKeys: (requests ?? entries) !== undefined };
       if (added.has(number)) addedCounts.set(table, (addedCounts.get(table) ?? 0) + 1);
       else if (isMissed(row)) (givenUpNumbers.has(number) ? givenUp : open).push(row);
     }
@@ -39,14 +40,19 @@ export function countByTable(rows: readonly CountedRow[]): Record<string, number
   return Object.fromEntries(counts);
 }
 
+export const countChanges = (rows: readonly CountedRow[]): Record<string, number> =>
+  countByTable(rows.filter(({ act }) => act !== 'created'));
+
 /** @throws Fault NOT_FOUND. */
 export async function readAddedRows(context: ReplicationContext, listId: string): Promise<ReplyOf<'addedRows'>> {
-  const { added, addedCounts, givenUp } = await readOutcomes(context, requireList(context, listId));
+  const { added, addedCounts, givenUp, open } = await readOutcomes(context, requireList(context, listId));
   return {
     added: [...added],
     counts: addedCounts,
     offers_changes: true,
     given_up: givenUp.map(({ number }) => number),
     given_up_counts: countByTable(givenUp),
+    open_changes: countChanges(open),
+    given_up_changes: countChanges(givenUp),
   };
 }

@@ -3,6 +3,7 @@ import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { LostRowList, NumberedRow, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
+import { withoutPrivateFields } from './lost-row.ts';
 
 type Reader = Pick<ReplicationContext, 'lostRowFiles'>;
 
@@ -28,13 +29,12 @@ export async function* rowsOf(
   list: LostRowList,
   table: string | undefined,
 ): AsyncGenerator<readonly NumberedRow[]> {
-  for await (const rows of storedRowsOf(reader, list, table))
-    yield rows.map(({ sealed: _sealed, requests: _requests, ...row }) => row);
+  for await (const rows of storedRowsOf(reader, list, table)) yield rows.map(withoutPrivateFields);
 }
 
 export type ListedRow = NumberedRow & StoredRow;
 
-/** As `rowsOf`, with the sealed passwords and the idempotency keys. */
+/** As `rowsOf`, with the fields that only the servers need. */
 export async function* storedRowsOf(
   { lostRowFiles }: Reader,
   list: LostRowList,

@@ -3,7 +3,7 @@ import type { LostRowList, NumberedRow, RowValues } from '@proxpanel/contracts/c
 import type { ReplicationContext } from '../context.ts';
 import { rowsOf } from './read-lost-rows.ts';
 
-type Found = Pick<NumberedRow, 'number' | 'act'>;
+type Found = Pick<NumberedRow, 'number' | 'act' | 'at'>;
 
 /** Returns the newest row that has these values on the old main. As in SQL, null equals nothing. */
 export type RowIndex = (table: string, values: RowValues) => Promise<Found | undefined>;
@@ -13,9 +13,9 @@ export function createRowIndex(context: ReplicationContext, list: LostRowList): 
   const build = async (table: string, columns: readonly string[]): Promise<ReadonlyMap<string, Found>> => {
     const index = new Map<string, Found>();
     for await (const rows of rowsOf(context, list, table)) {
-      for (const { number, act, old } of rows) {
+      for (const { number, act, at, old } of rows) {
         const key = JSON.stringify(columns.map((name) => old?.[name]));
-        if (!index.has(key)) index.set(key, { number, act });
+        if (!index.has(key)) index.set(key, { number, act, at });
       }
     }
     return index;

@@ -2,8 +2,10 @@
 import { Fault, type ErrorCode } from '@proxpanel/contracts/fault';
 import type { AddedRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
-import type { Adding, MainsTable } from '../../ports/lost-row-ports.ts';
+import type { AddedDeed, Adding, MainsTable } from '../../ports/lost-row-ports.ts';
+import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
+import { codeOfSecret } from './make-list.ts';
 import { createOwnPayments, type OwnPayments } from './own-payments.ts';
 import type { ListedRow } from './read-lost-rows.ts';
 import { createRowIndex, type RowIndex } from './row-index.ts';
@@ -26,7 +28,9 @@ export interface Work extends ListWork {
   readonly row: ListedRow;
 }
 
-export interface Done extends Pick<AddedRow, 'new_key' | 'missing_secrets' | 'was_there'> {
+export interface Done extends Pick<AddedRow, 'new_key' | 'missing_secrets' | 'was_there' | 'had_conflict'> {
+  /** For the audit log, if it is not what the old main did. */
+  readonly act?: AddedDeed['act'];
   readonly changes: Readonly<Record<string, unknown>>;
   /** The values with which main has the row, if they were written. */
   readonly written?: RowValues;
@@ -61,6 +65,19 @@ export async function requireTable(adding: Adding, name: string): Promise<MainsT
   throw new Fault('NOT_AVAILABLE', say('The panel cannot change the table "{name}". Use the SQL file.', { name }));
 }
 
+/** Returns the function that gives main's secrets the codes which they have in a list. */
+export function hideSecrets({ context }: Work): (secret: string) => string {
+  return (secret) => codeOfSecret(context, requireMembership(context.nodeFile.get()), secret);
+}
+
+/** Another list may have brought the same journal entries. `mainsId`: the id that this new row has got then. */
+export async function matchOrigins({ adding, row }: Work): Promise<{ areAllSettled: boolean; mainsId: string | null }> {
+  if (row.entries === undefined) return { areAllSettled: false, mainsId: null };
+  const settled = await adding.findOrigins(row.entries);
+  const [mainsId = null] = row.act === 'created' ? settled.values() : [];
+  return { areAllSettled: row.entries.every((id) => settled.has(id)), mainsId };
+}
+
 /** @param mainsId the id of main's own row. null: it is the one in the list. */
 export function alreadyThere({ row }: Work, mainsId: string | null): Done {
   return {
@@ -70,13 +87,15 @@ export function alreadyThere({ row }: Work, mainsId: string | null): Done {
   };
 }
 
-/** Notes that the row is on main now, also in the audit log. */
-export async function recordRow(work: Work, { changes, written: _written, ...done }: Done, actor: string) {
+/** Notes that the row is on main now, also in the audit log and the journal. */
+export async function recordRow(work: Work, { changes, written: _written, act: ownAct, ...done }: Done, actor: string) {
   const { context, adding, table, row } = work;
   const added: AddedRow = { number: row.number, at: new Date(context.clock.nowMs()).toISOString(), by: actor, ...done };
   const key = done.new_key ?? keyOf(table, row.old ?? row.main) ?? {};
-  const act = done.was_there === true ? 'already_there' : row.act;
+  const act = done.was_there === true ? 'already_there' : (ownAct ?? row.act);
   await adding.record(added, { act, row: [row.table, ...Object.values(key)].join(' '), changes });
+  const origins = row.entries?.map((id, index) => ({ id, requestKey: row.requests?.[index]?.id ?? null }));
+  if (origins !== undefined) await adding.noteOrigins(row.table, key['id'] ?? '', origins);
   work.ownPayments.add(row, added);
   return added;
 }
@@ -97,6 +116,7 @@ export async function withMainsKeys(work: Work, old: RowValues, names: readonly 
       name,
       Object.fromEntries(columns.map(([own, theirs]) => [theirs, old[own] ?? null])),
     );
+    if (parent?.act !== 'created' && name === 'users') Object.assign(values, await findUnlistedReseller(work, old));
     if (parent?.act !== 'created' || parent.number === work.row.number) continue;
     const added = await work.adding.added(parent.number);
     if (added === null) {
@@ -106,4 +126,20 @@ export async function withMainsKeys(work: Work, old: RowValues, names: readonly 
     for (const [own, theirs] of columns) values[own] = added.new_key?.[theirs] ?? old[own] ?? null;
   }
   return values;
+}
+
+/** A list with a gap may lack a new reseller, whose id main has given to another one. A payment must not go to that one. */
+async function findUnlistedReseller(
+  { list, adding, row }: Work,
+  { reseller_id: id = null }: RowValues,
+): Promise<RowValues> {
+  if (list.gaps.length === 0 || row.reseller === undefined || id !== row.old?.['reseller_id']) return {};
+  const { username, created_at: createdAt } = row.reseller;
+  const users = await requireTable(adding, 'users');
+  const found = (await users.lock({ id, created_at: createdAt })) ?? (await users.lock({ username, role: 'reseller' }));
+  if (found !== null) return { reseller_id: found['id'] ?? null };
+  throw new Fault(
+    'NOT_AVAILABLE',
+    say('Main has no reseller "{name}". Create that reseller first.', { name: username }),
+  );
 }

@@ -1,5 +1,5 @@
 /**
- * Main notes by itself which rows of a list it has already, because a client repeated their request (docs/safety.md#duplicates). It cannot
+ * Main notes by itself which rows of a list it has already, from a repeated request or another list (docs/safety.md#duplicates). It cannot
  * wait for an admin: its keys, which prove that, last only a day.
  */
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
@@ -12,6 +12,7 @@ import {
   BATCH_ROWS,
   beginListWork,
   isConflict,
+  matchOrigins,
   recordRow,
   requireWrites,
   type Work,
@@ -39,10 +40,16 @@ export async function settleRepeats(context: ReplicationContext, list: LostRowLi
 async function findCandidates(context: ReplicationContext, list: LostRowList): Promise<ListedRow[]> {
   const found: ListedRow[] = [];
   const keysOf = ({ requests = [] }: ListedRow) => requests.filter((key) => key !== null);
-  for await (const rows of storedRowsOf(context, list, undefined)) {
+  const added = new Set<number>();
+  for await (const { number } of context.addedRows.list(list.id)) added.add(number);
+  for await (const all of storedRowsOf(context, list, undefined)) {
+    const rows = all.filter(({ number }) => !added.has(number));
     const ids = rows.flatMap(keysOf).map(({ id }) => id);
     const mains = ids.length === 0 ? [] : await context.addedRows.findKeys(ids);
-    found.push(...rows.filter((row) => keysOf(row).some((lost) => mains.some((key) => isMainsOwn(key, lost)))));
+    const entries = rows.flatMap((row) => row.entries ?? []);
+    const settled = entries.length === 0 ? new Map() : await context.addedRows.findOrigins(entries);
+    const isRepeated = (row: ListedRow) => keysOf(row).some((lost) => mains.some((key) => isMainsOwn(key, lost)));
+    found.push(...rows.filter((row) => isRepeated(row) || row.entries?.every((id) => settled.has(id)) === true));
   }
   return found;
 }
@@ -50,7 +57,8 @@ async function findCandidates(context: ReplicationContext, list: LostRowList): P
 async function settle(work: Work): Promise<void> {
   if ((await work.adding.added(work.row.number)) !== null) return;
   try {
-    const { verdict, mainsId } = await matchKeys(work);
+    const origins = await matchOrigins(work);
+    const { verdict, mainsId } = origins.areAllSettled ? { verdict: 'repeated', ...origins } : await matchKeys(work);
     if (verdict === 'repeated') await recordRow(work, alreadyThere(work, mainsId), 'system');
   } catch (error) {
     if (!isConflict(error)) throw error;

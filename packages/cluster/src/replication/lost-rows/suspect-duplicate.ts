@@ -8,7 +8,10 @@ import { paymentOf } from './own-payments.ts';
 import type { KeyMatch } from './request-keys.ts';
 import { alreadyThere, type Done, type Work } from './row-work.ts';
 
-interface Terms extends Pick<BodyOf<'addLostRow'>, 'if_duplicate'> {
+/** What the admin has agreed to. */
+export type Consent = Omit<BodyOf<'addLostRow'>, 'number'>;
+
+export interface Terms extends Consent {
   readonly keys: KeyMatch;
 }
 
@@ -24,7 +27,8 @@ export async function settleDuplicate(work: Work, values: RowValues | null, term
   const similarId = values === null ? undefined : await findSimilar(work, values, keys);
   if (choice === undefined) {
     if (similarId === undefined && keys.verdict === 'none') return null;
-    const wasChanged = values !== null && (values['row_version'] ?? '0') !== '0';
+    // The later changes of a journalled row are merged.
+    const wasChanged = values !== null && work.row.earlier === undefined && (values['row_version'] ?? '0') !== '0';
     const warning = wasChanged ? say('The old main has changed it afterwards, so compare the two.') : null;
     throw new Fault('CONFIRMATION_NEEDED', inTurn(saySuspicion(work, similarId), warning), { field: 'if_duplicate' });
   }

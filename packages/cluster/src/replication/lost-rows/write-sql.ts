@@ -46,6 +46,7 @@ export async function* asSql(list: LostRowList, tables: readonly LostTable[], ro
     const checks: Checks = (row, names) => [
       ...parentChecks(row.old ?? {}, names),
       ...duplicateChecks(list, table, row),
+      ...resellerChecks(list, row, names),
     ];
     for await (const rows of rowsIn(table)) {
       if (rows.length > 0) yield `${rows.map((row) => statementFor(table, row, checks)).join('\n')}\n`;
@@ -93,6 +94,13 @@ function duplicateChecks(list: LostRowList, table: LostTable, { act, old, reques
   return checks.map((check) => `NOT EXISTS (SELECT FROM ${check})`);
 }
 
+/** A list with a gap may lack a new reseller, whose id main has given to another one. */
+function resellerChecks({ gaps }: LostRowList, { old, reseller }: StoredRow, names: readonly string[]): string[] {
+  if (gaps.length === 0 || reseller === undefined || !names.includes('reseller_id')) return [];
+  const id = literal(old?.['reseller_id'] ?? null);
+  return [`EXISTS (SELECT FROM public.users WHERE id = ${id} AND created_at = ${literal(reseller.created_at)})`];
+}
+
 function identityOf(row: RowValues): string[] {
   const known = Object.entries(row).filter(([, value]) => value !== null && !isHidden(value));
   const identifying = known.filter(([name]) => IDENTIFYING.has(name));
@@ -109,12 +117,15 @@ function statementFor(table: LostTable, row: StoredRow, checks: Checks): string 
 }
 
 function sqlOf(table: LostTable, row: StoredRow, checks: Checks): string {
-  const { act, old, main } = row;
+  const { act, old, main, earlier } = row;
   if (act === 'created' && old !== null) return insertOf(table, old, checks(row, Object.keys(old)));
   const where = whereOf(table, main ?? old ?? {});
   if (where === null) return `-- ${table.sql_name} has no key. Change this row by hand: ${JSON.stringify(old ?? main)}`;
   if (old === null) return `DELETE FROM ${table.sql_name} WHERE ${where};`;
-  const changes = writableIn(table, old).filter(([name, value]) => main?.[name] !== value && !isHidden(value));
+  const isOwn = (name: string): boolean => earlier === undefined || Object.hasOwn(earlier, name);
+  const changes = writableIn(table, old).filter(
+    ([name, value]) => isOwn(name) && main?.[name] !== value && !isHidden(value),
+  );
   if (changes.length === 0) return `-- Only a secret differs in ${table.sql_name} WHERE ${where}`;
   const sets = changes.map(([name, value]) => `${identifier(name)} = ${literal(value)}`);
   const conditions = [

@@ -130,11 +130,7 @@ const requireMainsList =
     // A script may have replaced the data while this panel did not run.
     if (divergence === null || ownEnd !== parseLsn(divergence.own_last_lsn)) refuse([rejoinBegun]);
     const list = context.comparedRowFiles.list().find((each) => each.id === id && each.node_id === mainNodeId);
-    if (
-      list?.last_lsn !== lastLsn ||
-      list.fork_lsn !== divergence?.fork_lsn ||
-      gapsAgainstGoingBack(list.gaps).length > 0
-    ) {
+    if (list?.last_lsn !== lastLsn || list.fork_lsn !== divergence?.fork_lsn || gapsAgainstGoingBack(list).length > 0) {
       throw new Fault('BLOCKED', say("The list of main's own rows is not complete."));
     }
     return { detail: say("The list of main's own rows is here.") };

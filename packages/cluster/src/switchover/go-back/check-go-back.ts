@@ -1,4 +1,6 @@
 /** Main finds the reasons against going back to a diverged old main (docs/safety.md#going-back). Changes nothing. */
+import type { GoBackGap } from '@proxpanel/contracts/cluster/go-back';
+import { acceptableGaps } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -42,6 +44,19 @@ export async function checkGoBack(context: SwitchoverContext, listId: string, ac
     askOldMain(context, oldMain, actor),
   ]);
   return [...added, ...said, ...refusals];
+}
+
+/** Returns what an admin must accept, as far as main's last comparison or trial has shown it. Faults: NOT_FOUND. */
+export function findGap(context: SwitchoverContext, listId: string): GoBackGap | undefined {
+  const { fork_lsn: fork } = requireList(context, listId);
+  const { node_id: self, display_name: name } = requireMembership(context.nodeFile.get());
+  const own = context.comparedRowFiles.list().find((list) => list.node_id === self && list.fork_lsn === fork);
+  if (own === undefined || acceptableGaps(own).length === 0) return undefined;
+  const sentence = say(
+    '"{name}" lacks a part of its WAL. Its subscribers, invoices, payments, services and routers can all be added afterwards. Sessions, staff accounts and settings may stay behind in its old data directory.',
+    { name },
+  );
+  return { name, ...sentence };
 }
 
 /** @throws Fault BLOCKED if there is a reason. */

@@ -7,7 +7,6 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import type { Reason } from '@proxpanel/contracts/primitives';
 import { PLANS } from '@proxpanel/failover/operations/plans';
 import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { PlanRun, RunStep } from '../../operations/run-plan.ts';
@@ -34,6 +33,8 @@ const ASK_TIMEOUT_MS = 10_000;
 interface Sides {
   readonly candidateNodeId: number;
   readonly forkLsn: string;
+  /** The admin has agreed that main's list may lack a part of the WAL. */
+  readonly acceptsGap?: boolean;
 }
 
 /** @param forkLsn missing after a restart: the steps before the grant do not run again. */
@@ -75,7 +76,7 @@ const tryList =
     if (currentLsn === null) throw new Fault('READ_ONLY', say('This server takes no changes now.'));
     const list = await listOwnRows(context, sides, { end: currentLsn, signal });
     // A row that main has changed during the trial will be in the last list.
-    requireComplete(list.gaps.filter(({ code }) => code !== 'changed_again'));
+    requireComplete({ ...list, gaps: list.gaps.filter(({ code }) => code !== 'changed_again') });
     refuse(await findAddedRows(context, list));
     return { detail: say('Rows in the trial list: {rows}.', { rows: countOf(list) }) };
   };
@@ -88,7 +89,7 @@ const listRows =
     // Only now can nobody add a row any more.
     refuse(await findAddedRows(context, { fork_lsn: sides.forkLsn }));
     const list = await listOwnRows(context, sides, { end, signal, operationId: id });
-    requireComplete(list.gaps);
+    requireComplete(list);
     requirePause(context);
     context.memory.handover.end = { operationId: id, lastLsn: list.last_lsn, isCheckpoint: false };
     return { detail: say('Rows in the list on both servers: {rows}.', { rows: countOf(list) }) };
@@ -97,7 +98,7 @@ const listRows =
 /** @param operationId missing in the trial. */
 async function listOwnRows(
   context: SwitchoverContext,
-  { candidateNodeId, forkLsn }: Sides,
+  { candidateNodeId, forkLsn, acceptsGap }: Sides,
   { end, signal, ...last }: { readonly end: bigint; readonly signal: AbortSignal; readonly operationId?: string },
 ): Promise<LostRowList> {
   try {
@@ -107,7 +108,7 @@ async function listOwnRows(
       route: 'takeComparedRows',
       files: context.comparedRowFiles,
       read: { fork: parseLsn(forkLsn), end, signal: AbortSignal.any([signal, context.ending]) },
-      head: { fork_lsn: forkLsn, last_lsn: formatLsn(end) },
+      head: { fork_lsn: forkLsn, last_lsn: formatLsn(end), ...(acceptsGap === true ? { is_gap_accepted: true } : {}) },
       gapsOf: last.operationId === undefined ? gapsWhileWriting : gapsOf,
     });
   } catch (error) {
@@ -116,9 +117,12 @@ async function listOwnRows(
   }
 }
 
-function requireComplete(all: readonly Reason[]): void {
-  const gaps = gapsAgainstGoingBack(all);
-  if (gaps.length > 0) throw new Fault('BLOCKED', inTurn(say("The list of main's own rows is not complete."), ...gaps));
+function requireComplete(list: LostRowList): void {
+  const gaps = gapsAgainstGoingBack(list);
+  if (gaps.length === 0) return;
+  const isAcceptable = gapsAgainstGoingBack({ ...list, is_gap_accepted: true }).length === 0;
+  const advice = isAcceptable ? say('To go back anyway, begin again and accept this gap.') : null;
+  throw new Fault('BLOCKED', inTurn(say("The list of main's own rows is not complete."), ...gaps, advice));
 }
 
 /** The last step: the former main becomes an ordinary diverged old main. */

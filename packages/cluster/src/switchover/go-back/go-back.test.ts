@@ -8,6 +8,7 @@ import { requireMembership } from '../../state/membership.ts';
 import { aDivergedPair, type DivergedPair } from '../../testing/diverged-pair.ts';
 import { lastOperation, type Server } from '../../testing/two-servers.ts';
 import { cancelGoBack } from './go-back-main.ts';
+import { findGap } from './check-go-back.ts';
 
 const MINUTE_MS = 60_000;
 const membershipOf = ({ context }: Server) => requireMembership(context.nodeFile.get());
@@ -71,6 +72,35 @@ test.each([
   expect(await pair.goBack()).toMatchObject({ state });
   expect(stateOf(pair)).toEqual(expected);
   expect(pair.old.operations.size, 'orders to take over').toBe(state === 'completed' ? 1 : 0);
+});
+
+test.each([
+  [{ usesJournal: true, isStartRemoved: true, vanished: 1 }, 'completed'],
+  [{ usesJournal: true, unreadable: 'invalid record' }, 'completed'],
+  [{ usesJournal: true, mayBeginEarlier: true }, 'completed'],
+  [{ usesJournal: false, isStartRemoved: true }, 'failed'],
+  [{ usesJournal: true, isStartRemoved: true, leftOut: 1 }, 'failed'],
+  [{ usesJournal: true, isStartRemoved: true, structure: 1 }, 'failed'],
+  [{ usesJournal: true, vanished: 1 }, 'rolled_back'],
+])('with consent to a gap, lists with %j: %s', async (gap, state) => {
+  await using pair = await aDivergedPair();
+  pair.world.whileListing.push(
+    async () => gap,
+    async () => gap,
+  );
+  await pair.begin('Node 2', 'Node 1');
+  expect(await pair.finish()).toMatchObject({ state });
+  expect(stateOf(pair)).toEqual(state === 'completed' ? wentBack : unchanged);
+});
+
+test("missing WAL needs main's typed name, which the preview asks for after the trial", async () => {
+  await using pair = await aDivergedPair();
+  expect(findGap(pair.main.context, pair.list.id)).toBeUndefined();
+  pair.world.whileListing[0] = async () => ({ usesJournal: true, isStartRemoved: true });
+  expect(await pair.goBack()).toMatchObject({ state: 'failed', outcome: expect.stringContaining('accept this gap') });
+  expect(findGap(pair.main.context, pair.list.id)).toMatchObject({ name: 'Node 1' });
+  await expect(pair.begin('Node 2', 'Node 2')).rejects.toMatchObject({ details: { field: 'accept_gap' } });
+  expect(stateOf(pair)).toEqual(unchanged);
 });
 
 test('rolls back if the last list cannot be made', async () => {

@@ -25,7 +25,7 @@ import { goBackRun } from './go-back-main.ts';
 export async function goBack(
   context: SwitchoverContext,
   listId: string,
-  { confirm, reason }: GoBackBody,
+  { confirm, reason, accept_gap: acceptGap }: GoBackBody,
   actor: string,
 ): Promise<Operation> {
   requireNoOperation(context);
@@ -36,7 +36,13 @@ export async function goBack(
     const sentence = say('Type "{name}" to make that server main again.', { name });
     throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'confirm' });
   }
-  const plan = { candidateNodeId, way: wayToShut(context), forkLsn };
+  const { display_name: self } = requireMembership(context.nodeFile.get());
+  const acceptsGap = acceptGap !== undefined;
+  if (acceptsGap && !isSameName(acceptGap, self)) {
+    const sentence = say('Type "{name}" to accept the gap in its list.', { name: self });
+    throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'accept_gap' });
+  }
+  const plan = { candidateNodeId, way: wayToShut(context), forkLsn, acceptsGap };
   const begin = async (): Promise<Operation> => {
     const operation = await beginOperation(context, {
       kind: 'switchover',
@@ -51,7 +57,13 @@ export async function goBack(
       message: say('{actor} asked to go back to "{name}".', { actor, name }),
       actor,
       nodeId: candidateNodeId,
-      details: { operation_id: operation.id, reason: operation.reason, way: plan.way, goes_back: true },
+      details: {
+        operation_id: operation.id,
+        reason: operation.reason,
+        way: plan.way,
+        goes_back: true,
+        accepts_gap: acceptsGap,
+      },
     });
     return operation;
   };

@@ -39,6 +39,14 @@ export const lostRowEndpoints = {
     body: lostRows.addLostRowBodySchema,
     reply: lostRows.addedRowSchema,
   },
+  rowConflicts: {
+    ...onMain,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/conflicts',
+    summary: 'What both servers have changed in one of these rows: the earlier values, and both new ones',
+    query: lostRows.rowConflictsQuerySchema,
+    reply: lostRows.rowConflictsReplySchema,
+  },
   addAllRows: {
     ...onMain,
     method: 'POST',

@@ -217,6 +217,14 @@ export const serverEndpoints = {
     body: lostRows.listOwnRowsBodySchema,
     reply: okReplySchema,
   },
+  compareJournals: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/compare-journals',
+    summary: 'A server asks which entries of its change journal this one lacks',
+    body: lostRows.compareJournalsBodySchema,
+    reply: lostRows.compareJournalsReplySchema,
+  },
   takeComparedRows: {
     ...servers,
     method: 'POST',

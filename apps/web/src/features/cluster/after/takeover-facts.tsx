@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { locale, ownOrder } from '../../../stores/language.ts';
 import { bytesText, dateTimeText, durationText, unknownText } from '../../../ui/format.ts';
-import { countsText } from '../table-words.ts';
+import { rowsText } from '../table-words.ts';
 import { isByPerson, isNothingLost, reasonText, withoutWritesMs } from './takeover-words.ts';
 
 interface Fact {
@@ -66,7 +66,7 @@ function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
 
 function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
   if (isNothingLost(takeover)) return { value: t`Nothing`, note: t`confirmed by the old main` };
-  const rows = countsText(takeover.missing_rows ?? {});
+  const rows = rowsText(takeover.missing_rows, takeover.missing_changes);
   if (rows !== null) return { value: rows, note: t`new or changed; you can add them` };
   return { value: bytesText(takeover.proved_lost_bytes ?? takeover.lost_bytes), note: lossNote(takeover) };
 }

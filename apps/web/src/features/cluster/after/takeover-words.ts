@@ -5,7 +5,7 @@ import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { bytesText, dateTimeText, durationText } from '../../../ui/format.ts';
 import { saidText, sentenceIn } from '../said.tsx';
-import { countsText } from '../table-words.ts';
+import { rowsText } from '../table-words.ts';
 import { lineText } from '../words.ts';
 
 /** Returns for how long nobody could write, about. null: it is not known when the old main wrote last. */
@@ -32,7 +32,7 @@ export function isNothingLost({ missing_rows: rows, proved_lost_bytes: proved }:
 function lossText(takeover: Takeover, old: string): string {
   const { lost_bytes: forecast, lost_known_at: knownAt, proved_lost_bytes: proved = null } = takeover;
   if (isNothingLost(takeover)) return t`Nothing was lost.`;
-  const rows = countsText(takeover.missing_rows ?? {});
+  const rows = rowsText(takeover.missing_rows, takeover.missing_changes);
   if (rows !== null) return t`Only ${old} had: ${rows}.`;
   if (proved === null && forecast === null) return t`How much of the last changes is lost is not known.`;
   const lost = bytesText(proved ?? forecast);

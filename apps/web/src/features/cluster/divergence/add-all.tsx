@@ -24,7 +24,8 @@ export function AddAll({ list, isStep, isNext }: { list: LostRowList; isStep: bo
   const add = useAddAllRows(list.id);
   const plan = isNeeded ? preview.data : undefined;
   const rows = plan === undefined ? null : changesText(plan.added, plan.changed);
-  const isDone = plan?.next === null && rows === null;
+  const isDone = plan?.next === null && rows === null && plan.already_there === undefined;
+  const hasDeletions = list.tables.some(({ name, deleted }) => deleted > 0 && name !== 'radacct' && name in missing);
   // A preview that has run out of time has not seen the last rows.
   const refused = plan?.next == null ? plan : (add.data ?? plan);
   return (
@@ -53,6 +54,7 @@ export function AddAll({ list, isStep, isNext }: { list: LostRowList; isStep: bo
       )}
       {plan === undefined ? null : <Remarks {...plan} />}
       <SkippedRows list={list} skipped={refused?.skipped ?? []} count={refused?.skipped_count ?? 0} />
+      {hasDeletions ? <p>{t`Add all deletes nothing. To repeat a deletion, show its table and press Add.`}</p> : null}
       <FormFault fault={shownFault(add.error ?? preview.error)} />
     </>
   );
@@ -63,7 +65,7 @@ function Remarks({ renumbered, new_numbers: numbers = [], without_secret: withou
   const others = renumbered - numbers.length;
   return (
     <>
-      {there === null ? null : <p>{t`Already on main, because the request was repeated: ${{ rows: there }}`}</p>}
+      {there === null ? null : <p>{t`Already on main, from a repeated request or another list: ${{ rows: there }}`}</p>}
       {numbers.length === 0 ? null : (
         <ul tabIndex={0} className="max-h-60 overflow-y-auto">
           {numbers.map(({ from, to }) => (

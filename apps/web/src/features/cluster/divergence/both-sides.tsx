@@ -68,7 +68,7 @@ function Since({ sides }: Pick<BothSidesProps, 'sides'>) {
 }
 
 function OneSide({ node, list, tookOverAt, lastWrite }: Side) {
-  const { missing } = useRowOutcomes(list);
+  const { missing, changes } = useRowOutcomes(list);
   const { display_name: name, takes_writes: takesWrites } = node;
   return (
     <section aria-label={name} className="min-w-0 rounded-md border border-line p-3.5">
@@ -82,7 +82,7 @@ function OneSide({ node, list, tookOverAt, lastWrite }: Side) {
       <dl className="mt-2.5 grid grid-cols-2 gap-2.5">
         <Fact wide label={t`Only on ${name}`}>
           <span className={list === null ? 'text-lg text-muted' : 'text-lg font-semibold'}>
-            {list === null ? t`Not compared yet` : missingText(list, missing)}
+            {list === null ? t`Not compared yet` : missingText(list, missing, changes.missing)}
           </span>
         </Fact>
         {tookOverAt === null ? null : <Fact label={t`Became main`}>{dateTimeText(tookOverAt)}</Fact>}

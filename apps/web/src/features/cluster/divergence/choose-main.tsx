@@ -3,14 +3,16 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
-import { useGoBackReasons } from '../../../api/lost-rows.ts';
+import { useGoBackPreview } from '../../../api/lost-rows.ts';
 import { haveVersionsThatDiffer } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
+import { Banner } from '../../../ui/banner.tsx';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { NameField } from '../../../ui/confirm-fields.tsx';
+import { Said } from '../said.tsx';
 import { recommendedOf, repairPageOf, type Side } from './sides.ts';
 
 interface ChooseMainProps {
@@ -32,9 +34,10 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
   };
   const [claim, goBack] = [useApiAction('claimMain', close), useApiAction('goBack', close)];
   const [typed, setTyped] = useState('');
+  const [accepted, setAccepted] = useState('');
   // An older main does not know the question.
   const isMixed = haveVersionsThatDiffer(status);
-  const asked = useGoBackReasons(isMixed ? null : (old?.list ?? null));
+  const { reasons: asked, gap } = useGoBackPreview(isMixed ? null : (old?.list ?? null));
   const goBackReasons = isMixed ? [t`Going back needs the same version on all servers.`] : asked;
   const reasons = old === undefined ? blockedBy(status.actions.claim_main) : goBackReasons;
   const name = old?.node.display_name ?? status.server.display_name ?? '';
@@ -62,6 +65,7 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
                 reasons={reasons}
                 onClick={() => {
                   setTyped('');
+                  setAccepted('');
                   setAsked(true);
                 }}
               >
@@ -85,15 +89,29 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
           }
           kind="danger"
           busy={claim.isPending || goBack.isPending}
-          reasons={[...reasons, ...(isSameName(typed, name) ? [] : [t`Type the display name first.`])]}
+          reasons={[
+            ...reasons,
+            ...(isSameName(typed, name) && (gap === undefined || isSameName(accepted, gap.name))
+              ? []
+              : [t`Type the display name first.`]),
+          ]}
           fault={shownFault(claim.error ?? goBack.error)}
           onConfirm={() => {
             if (old === undefined) claim.mutate({ body: { confirm: name } });
-            else if (old.list !== null) goBack.mutate({ params: { id: old.list.id }, body: { confirm: name } });
+            else if (old.list !== null)
+              goBack.mutate({ params: { id: old.list.id }, body: { confirm: name, accept_gap: gap?.name } });
           }}
           onClose={close}
         >
           <NameField name={name} value={typed} onChange={setTyped} />
+          {gap === undefined ? null : (
+            <>
+              <Banner tone="warn">
+                <Said of={gap} />
+              </Banner>
+              <NameField name={gap.name} value={accepted} onChange={setAccepted} />
+            </>
+          )}
         </ConfirmDialog>
       ) : null}
     </Card>

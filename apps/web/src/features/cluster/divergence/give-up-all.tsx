@@ -5,15 +5,15 @@ import { shownFault } from '../../../api/faults.ts';
 import { useGiveUpRows, useRowOutcomes } from '../../../api/lost-rows.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
-import { countsText } from '../table-words.ts';
+import { rowsText } from '../table-words.ts';
 
 /** Ends a list whose remaining rows nobody needs, and says what was given up. */
 export function GiveUpAll({ list }: { list: LostRowList }) {
   const [isAsked, setAsked] = useState(false);
   const giveUp = useGiveUpRows(list.id);
-  const { open, givenUp } = useRowOutcomes(list);
+  const { open, givenUp, changes } = useRowOutcomes(list);
   if (givenUp === undefined) return null;
-  const [rows, gone] = [countsText(open), countsText(givenUp)];
+  const [rows, gone] = [rowsText(open, changes.open), rowsText(givenUp, changes.givenUp)];
   const close = (): void => {
     setAsked(false);
   };

@@ -128,7 +128,9 @@ function Remark({ row, remark, added }: { row: LostRow; remark: string | null; a
         <Check aria-hidden="true" className="me-1 inline size-3.5" />
         {added.was_there === true
           ? t`Already on main.`
-          : t`Added to main ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`}
+          : added.had_conflict === true
+            ? t`Conflict resolved ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`
+            : t`Added to main ${{ time: dateTimeText(at) }}, by ${{ actor: by }}.`}
       </span>{' '}
       {newKey === null ? null : newKeyText(row, Object.values(newKey).join(' '))}{' '}
       {secrets.length === 0

@@ -1,4 +1,5 @@
 import { t } from '@lingui/core/macro';
+import { acceptableGaps } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
 import { lostRowsAddress, useIsKept, useLostRowLists, useRowOutcomes } from '../../../api/lost-rows.ts';
@@ -51,6 +52,9 @@ export function ListCard({ list, title, isNext = false }: { list: LostRowList; t
                 <Said of={gap} />
               </li>
             ))}
+            {isOnlyWalMissing(list) ? (
+              <li>{t`Subscribers, invoices, payments, services and routers are complete: they come from the change journal.`}</li>
+            ) : null}
           </ul>
         )}
         {list.tables.length === 0 ? null : (
@@ -69,6 +73,8 @@ export function ListCard({ list, title, isNext = false }: { list: LostRowList; t
     </Card>
   );
 }
+
+const isOnlyWalMissing = (list: LostRowList): boolean => acceptableGaps(list).length === list.gaps.length;
 
 function noteOf({ made_at: madeAt }: LostRowList, isKept: boolean): string {
   const time = dateTimeText(madeAt);

@@ -25,7 +25,7 @@ export function RejoinStep({ title, status, old: { node, list }, main }: RejoinS
   const { display_name: name, is_self: isSelf } = node;
   const [isTicked, tick] = useState(false);
   const [here, there] = [useApiAction('rejoin'), useApiAction('rejoinMember')];
-  const missing = useRowOutcomes(list).open;
+  const { open: missing, changes } = useRowOutcomes(list);
   const isSafe = list !== null && lacksNothing(list, missing);
   const link = <a href={repairPageOf(node)} className="text-accent underline">{t`Open ${name}`}</a>;
   if (there.data !== undefined) {
@@ -56,7 +56,7 @@ export function RejoinStep({ title, status, old: { node, list }, main }: RejoinS
             label={
               list === null
                 ? t`Rejoin even without a list`
-                : t`Rejoin although ${main} lacks rows: ${{ rows: missingText(list, missing) }}`
+                : t`Rejoin although ${main} lacks rows: ${{ rows: missingText(list, missing, changes.open) }}`
             }
             checked={isTicked}
             onChange={(event) => {

@@ -1,8 +1,15 @@
 /** Says in words what a listed row is, and what has happened to it. */
 import { t } from '@lingui/core/macro';
-import { HIDDEN, nameOfRow, type LostRow, type LostTable } from '@proxpanel/contracts/cluster/lost-rows';
+import {
+  HIDDEN,
+  nameOfRow,
+  type LostRow,
+  type LostTable,
+  type RowValues,
+} from '@proxpanel/contracts/cluster/lost-rows';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
-import { changeTexts } from '../../change-text.ts';
+import { changeTexts, valueText } from '../../change-text.ts';
+import { fieldWord } from '../../field-words.ts';
 
 export const actText = (act: LostRow['act']): string =>
   ({ created: t`Created`, changed: t`Changed`, deleted: t`Deleted` })[act];
@@ -38,7 +45,9 @@ function valueOf(field: string, text: string | null = null): unknown {
 }
 
 /** Returns what was changed. For a new or deleted row: its values, except the name. */
-export function valuesOf(table: LostTable, { act, old, main }: LostRow): string[] {
+export function valuesOf(table: LostTable, { act, old, main, earlier }: LostRow): string[] {
+  // Main's version may have changes of its own.
+  const before = earlier === undefined ? main : { ...old, ...earlier };
   const row = old ?? main ?? {};
   const name = nameOfRow(row);
   const changes = table.columns.flatMap(({ name: column, is_key: isKey, is_generated: isGenerated }) => {
@@ -47,11 +56,20 @@ export function valuesOf(table: LostTable, { act, old, main }: LostRow): string[
     const value = valueOf(field, row[column]);
     if (isKey) return name === null || field === 'number' ? [[field, value] as const] : [];
     const isSecret = row[column]?.startsWith(HIDDEN) === true;
-    if (act === 'changed' && main !== null) {
-      if (row[column] === main[column]) return [];
-      return [[field, isSecret ? 'changed' : [valueOf(field, main[column]), value]] as const];
+    if (act === 'changed' && before !== null) {
+      if (row[column] === before[column]) return [];
+      return [[field, isSecret ? 'changed' : [valueOf(field, before[column]), value]] as const];
     }
     return column.endsWith('name') && row[column] === name ? [] : [[field, isSecret ? 'set' : value] as const];
   });
   return changeTexts(Object.fromEntries(changes));
+}
+
+/** Returns one value with the name of its field. @param names those of the rows to which this column refers, by id. */
+export function cellText(row: RowValues, column: string, names: Readonly<Record<string, string>> | undefined): string {
+  const text = row[column] ?? null;
+  const field = names === undefined ? secretField(column) : column.replace(/_id$/, '');
+  const isSecret = column !== 'note' && text?.startsWith(HIDDEN) === true;
+  const value = isSecret ? '••••••' : valueText(field, names?.[text ?? ''] ?? valueOf(column, text));
+  return t`${{ name: fieldWord(field) }}: ${{ value }}`;
 }

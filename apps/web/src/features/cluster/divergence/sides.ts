@@ -6,7 +6,7 @@ import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { dateTimeText } from '../../../ui/format.ts';
-import { changesText, countsText } from '../table-words.ts';
+import { rowsText } from '../table-words.ts';
 
 /**
  * - `diverged`: another server is main, and this server has rows that main does not have.
@@ -103,12 +103,12 @@ export const lacksNothing = (list: LostRowList, missing: RowCounts): boolean =>
 export const lostNothing = (list: LostRowList | null): boolean =>
   list !== null && lacksNothing(list, countMissingRows(list));
 
-export function missingText(list: LostRowList, missing: RowCounts): string {
+export function missingText(list: LostRowList, missing: RowCounts, changes: RowCounts): string {
   const { tables, gaps } = list;
   const created = countMissingRows({ tables: tables.map((table) => ({ ...table, changed: 0, deleted: 0 })) });
-  // Main counts added rows only by table, so what is left cannot be split into new rows and changes.
+  // Nobody counts the `changes` of a comparison, and nor does an older main.
   const isWhole = totalOf(missing) === totalOf(countMissingRows(list));
-  const rows = isWhole ? changesText(created, countMissingRows(list, created)) : countsText(missing);
+  const rows = rowsText(missing, isWhole ? countMissingRows(list, created) : changes);
   if (gaps.length === 0) return rows ?? t`Nothing`;
   return rows === null ? t`Unknown` : t`At least ${rows}`;
 }

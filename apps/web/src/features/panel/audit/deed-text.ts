@@ -16,6 +16,7 @@ const actions = (): Readonly<Record<string, string>> => ({
   discard: t`Discard`,
   give_up: t`Give up`,
   match: t`Match`,
+  resolve: t`Resolve`,
   skip: t`Skip`,
 });
 

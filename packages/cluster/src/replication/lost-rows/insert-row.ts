@@ -1,0 +1,81 @@
+/** Inserts a row of an old main into main's table (docs/failover.md#add-a-row-to-main). */
+import { forkTimeOf, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
+import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import type { MainsTable } from '../../ports/lost-row-ports.ts';
+import { differing, isHidden, keyOf, pick, writableIn } from './row-values.ts';
+import { isConflict, NOTHING, withMainsKeys, type Done, type Work } from './row-work.ts';
+import { settleDuplicate, type Terms } from './suspect-duplicate.ts';
+
+/** Throws as `addLostRow`. */
+export async function insertRow(work: Work, old: RowValues, terms: Terms): Promise<Done> {
+  const { context, table, row } = work;
+  const names = writableIn(table, old);
+  const secrets = names.filter((name) => isHidden(table, old, name));
+  const open = names.filter((name) => !secrets.includes(name));
+  const values = await withoutDeletedSubscriber(work, pick(await withMainsKeys(work, old, open), open));
+  const key = keyOf(table, values);
+  const other = key === null ? null : await table.lock(key);
+  const sealed = pick(work.row.sealed ?? {}, secrets);
+  const missing = secrets.filter((name) => !Object.hasOwn(sealed, name));
+  // For example, somebody has run the SQL file, which has no passwords.
+  if (key !== null && other !== null && differing(table, values, other).length === 0) {
+    const unset = Object.keys(sealed).filter((name) => other[name] === null);
+    if (unset.length > 0) await table.update(key, pick(sealed, unset));
+    return { ...NOTHING, missing_secrets: missing, written: values };
+  }
+  const there = await settleDuplicate(work, values, terms);
+  if (there !== null) return { ...there, written: values };
+  const newKey = other === null ? null : await countNewKey(table, terms.with_new_key);
+  // Nobody can guess this text. It is too short for an encrypted value, so RADIUS does not try to decrypt it.
+  const unknown = (): string => context.random.uuid().slice(-23);
+  const placeholders = table.columns
+    .filter(({ name }) => secrets.includes(name))
+    .map(({ name, is_required: isRequired }) => [name, isRequired ? unknown() : null] as const);
+  const written = { ...values, ...newKey };
+  await table.insert({ ...written, ...Object.fromEntries(placeholders), ...sealed });
+  await countSessions(work, written);
+  const ids = row.table === 'invoices' && newKey !== null ? [values['id'], newKey['id']] : null;
+  const changes = ids === null ? written : { ...written, number: ids.map((id) => invoiceNumberOf(id ?? '')) };
+  return { new_key: newKey, missing_secrets: missing, changes, written };
+}
+
+/** Main has stored the sessions of a name that it did not know, and counted them for nobody. */
+export async function countSessions({ list, adding, row }: Work, written: RowValues): Promise<void> {
+  const { username, created_at: createdAt } = written;
+  if (row.table === 'subscribers' && username != null)
+    await adding.countSessions(username, createdAt ?? forkTimeOf(list));
+}
+
+/** Both servers have given the same key to different rows. */
+async function countNewKey(table: MainsTable, withNewKey: boolean): Promise<RowValues> {
+  const counted = table.columns.find((column) => column.is_key && column.is_counted);
+  if (counted === undefined) throw new Fault('DUPLICATE', say('Main has another row with the same key.'));
+  if (!withNewKey) {
+    const sentence = say('Main has given this number to another row, so this row needs a new number.');
+    throw new Fault('CONFIRMATION_NEEDED', sentence, { field: 'with_new_key' });
+  }
+  return { [counted.name]: await table.nextNumber(counted.name) };
+}
+
+/** An invoice outlives its subscriber, also one whom main has deleted since the fork. */
+async function withoutDeletedSubscriber(work: Work, values: RowValues): Promise<RowValues> {
+  const { context, list, adding, table, row } = work;
+  if (row.table !== 'invoices' || row.earlier === undefined) return values;
+  try {
+    await table.check(pick(values, ['subscriber_id']));
+    return values;
+  } catch (error) {
+    if (!isConflict(error)) throw error;
+  }
+  const listed = await work.find('subscribers', { id: row.old?.['subscriber_id'] ?? null });
+  const isOpen = listed !== undefined && (await adding.added(listed.number)) === null;
+  if (isOpen && !(await context.addedRows.givenUp(list.id)).has(listed.number)) {
+    throw new Fault(
+      'NOT_AVAILABLE',
+      say('Main has deleted the subscriber of this invoice. Decide about that subscriber first.'),
+    );
+  }
+  return { ...values, subscriber_id: null };
+}
