@@ -61,7 +61,7 @@ test('both pages lead through the repair of a split brain: compare, add all, res
   const conflict = old.getByRole('dialog', { name: 'Conflict: nour' });
   await expect(conflict.getByRole('group', { name: 'Tripoli, main now' }).first()).toContainText('Service: “Home 50”');
   await expect(conflict.getByRole('button', { pressed: true })).toHaveCount(0);
-  await expectAccessible(old, 'a conflict');
+  await expectAccessible(old, 'a conflict', '[role=dialog]');
   await conflict.getByRole('button', { name: 'Renew once more' }).click();
   await conflict.getByRole('button', { name: 'Keep Beirut, the old main' }).last().click();
   await expect(conflict).toBeHidden();
@@ -70,6 +70,8 @@ test('both pages lead through the repair of a split brain: compare, add all, res
       .server('tripoli')
       .postgres.query('SELECT service_id, expires_at, note FROM subscribers WHERE id = 1'),
   ).toEqual([{ service_id: 2, expires_at: new Date('2040-03-01T12:00:00Z'), note: 'Paid in cash' }]);
+
+  for (const page of [old, main]) await expect(page.getByText('Decide about each, and rejoin Beirut.')).toBeVisible();
 
   const rejoin = card(main, '4. Rejoin Beirut');
   await rejoin.getByRole('checkbox', { name: 'Rejoin although Tripoli lacks rows: 1 subscriber, 1 invoice' }).check();

@@ -345,3 +345,69 @@ test('Recovery has a tab while rows are missing, and the rest can be given up', 
   await screen.findByText('Given up: 2 subscribers');
   expect([bodies, screen.queryByText('Nothing is missing')]).toEqual([[{ number: 'all' }], null]);
 });
+
+test('shows the preview of a list while the WAL is read, without Add all', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ preview: lostRowList({ gaps: [{ code: 'still_reading', sentence: 'Still being read.' }] }) }, []);
+  openPanel('/settings/cluster/repair');
+  await screen.findByText('At least 1 subscriber; changes to 1 subscriber');
+  await screen.findByText('Still being read.');
+  expect(screen.queryByRole('button', { name: /^Add all/ })).toBeNull();
+});
+
+test("going back with a gap needs main's name too", async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [ofOther]);
+  const bodies: unknown[] = [];
+  server.use(
+    http.get('/api/cluster/lost-rows/:id/go-back', () =>
+      HttpResponse.json({ reasons: [], gap: { name: 'DC2', sentence: 'WAL is missing.' } }),
+    ),
+    http.post('/api/cluster/lost-rows/:id/go-back', async ({ request }) => {
+      bodies.push(await request.json());
+      return refusal(409, 'BUSY', 'This server is busy.');
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await expect.poll(() => screen.getByRole('button', { name: /^Go back/ })).toHaveProperty('disabled', false);
+  await user.click(screen.getByRole('button', { name: /^Go back/ }));
+  const dialog = within(await screen.findByRole('dialog'));
+  await user.type(dialog.getByLabelText(/“DC1 Primary”/), 'DC1 Primary');
+  expect(dialog.getByRole('button', { name: /^Go back/ })).toHaveProperty('disabled', true);
+  await user.type(dialog.getByLabelText(/“DC2”/), 'DC2');
+  await user.click(dialog.getByRole('button', { name: /^Go back/ }));
+  await expect.poll(() => bodies).toEqual([{ confirm: 'DC1 Primary', accept_gap: 'DC2' }]);
+});
+
+test('a row that is already there may have a conflict, which is shown anew if main changes meanwhile', async () => {
+  statusIs(() => mainStatus());
+  const bodies: unknown[] = [];
+  const row = { ...lostRows()[1], earlier: { note: '' } };
+  const skipped = [
+    { number: row.number, table: 'subscribers', name: 'omar', reason: { code: 'DUPLICATE', sentence: 'Same name.' } },
+  ];
+  server.use(
+    listsAre(lostRowList()),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: [row], next: null })),
+    http.post('/api/cluster/lost-rows/:id/add-all', () =>
+      HttpResponse.json({ ...nothingAdded, skipped, skipped_count: 1 }),
+    ),
+    http.get('/api/cluster/lost-rows/:id/conflicts', ({ request }) => {
+      const id = `v${String(bodies.length)}`;
+      const conflict = { id, earlier: { note: '' }, old: { note: 'own' }, main: { note: id } };
+      return HttpResponse.json({ conflicts: request.url.includes('already_there') ? [conflict] : [], names: {} });
+    }),
+    http.post('/api/cluster/lost-rows/:id/added', async ({ request }) => {
+      bodies.push(await request.json());
+      return refusal(409, 'ROW_CHANGED', 'Main has changed this row again.');
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
+  await user.click(await screen.findByRole('button', { name: 'Decide… omar' }));
+  await user.click(await screen.findByRole('button', { name: 'It is already there' }));
+  await user.click(await screen.findByRole('button', { name: /^Keep .* the old main/ }));
+  await screen.findByText('Note: “v2”');
+  expect(within(screen.getByRole('dialog')).queryByRole('button', { pressed: true })).toBeNull();
+  expect(bodies[1]).toMatchObject({ if_duplicate: 'already_there', keep: { v1: 'old' } });
+});

@@ -26,6 +26,7 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
     lines: [] as { kind: string; state: string }[],
     calls: [] as string[],
     advancedMs: 0,
+    journalChecks: 0,
   };
   const main = await aServerInMemory(
     {},
@@ -66,7 +67,10 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
       world.advancedMs += limitMs;
       return Promise.resolve(world.day);
     },
-    ensureJournal: () => Promise.resolve('complete'),
+    ensureJournal() {
+      world.journalChecks += 1;
+      return Promise.resolve('complete');
+    },
     deleteBatch(kind, page) {
       if (kind === 'journal') return called(kind, { rows: 0, nextPage: null });
       world.lsn += 1n;
@@ -126,8 +130,10 @@ test('keeps the journal while a list is open, or not counted yet', async () => {
   context.memory.sharedVerdict.followed_lists = ['list'];
   context.memory.openListIds = new Set(['list']);
   expect(await passOn('2026-01-02')).toEqual(PASS.slice(0, -1));
+  expect(world.journalChecks).toBe(0);
   context.memory.openListIds = new Set();
   expect(await passOn('2026-01-03')).toEqual(PASS);
+  expect(world.journalChecks).toBeGreaterThan(0);
 });
 
 test('there is one pass a day, and a jump of the wall clock adds no time', async () => {

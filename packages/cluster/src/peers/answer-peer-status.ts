@@ -63,6 +63,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     isolation: isolationReport(context, membership),
     ...ownReplication(context.memory),
     ...context.memory.sharedVerdict,
+    offers_journal: true,
     parity: context.memory.parity,
     at: new Date(context.clock.nowMs()).toISOString(),
   };

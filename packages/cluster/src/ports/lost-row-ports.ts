@@ -58,6 +58,7 @@ export interface ReadRowsOptions {
   /** Asks the other server. Missing: all rows are read from the WAL. */
   readonly compareJournals?: CompareJournals;
   readonly fork: bigint;
+  /** The same as `fork`: only the journal's rows are read. */
   readonly end: bigint;
   /** The most rows of each class. Missing: as many as the memory of a small server allows. */
   readonly maxRows?: { readonly accounting?: number; readonly other?: number };

@@ -61,13 +61,15 @@ async function readKinds(port: RetentionPort): Promise<RetentionKind[]> {
 }
 
 /** Only time that this process has measured counts, because the wall clock may jump. */
-async function beginPass({ clock, log }: RetentionContext, port: RetentionPort, progress: Progress): Promise<Pace> {
+async function beginPass(context: RetentionContext, port: RetentionPort, progress: Progress): Promise<Pace> {
+  const { clock, log } = context;
   const nowMs = clock.steadyMs();
   const elapsedMs = nowMs - progress.advancedMs;
   // Before the call, which may fail after its commit: the same time must not count twice.
   progress.advancedMs = nowMs;
   const day = await port.advanceTime(elapsedMs * CATCH_UP);
-  const journal = await port.ensureJournal();
+  // A new journal would forget which entries were added.
+  const journal = isListOpen(context) ? null : await port.ensureJournal();
   if (journal === 'restarted') log.info({}, 'began a new change journal, after a restore or a change of its triggers');
   if (day === progress.doneDay) return 'rests';
   if (journal === 'off') log.warn({}, 'a trigger of the change journal is off or missing, so recovery cannot use it');

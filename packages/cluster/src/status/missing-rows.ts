@@ -128,8 +128,12 @@ async function countRows(
   list: LostRowList,
 ): Promise<Omit<ListCount, 'term' | 'settled' | 'searchedMs'>> {
   try {
-    const { open, givenUp } = await readOutcomes(context, list);
-    const missing = { ...missingRowsOf(list, open), given_up: givenUp.length };
+    const { open, givenUp, added } = await readOutcomes(context, list);
+    const missing = {
+      ...missingRowsOf(list, open),
+      given_up: givenUp.length,
+      added: added.filter((row) => row.was_there !== true).length,
+    };
     return { list, missing, hasKeys: open.some(({ hasKeys }) => hasKeys), countedMs: bootMs(context) };
   } catch (error) {
     if (!(error instanceof Fault) || !UNREADABLE.has(error.code)) throw error;

@@ -53,6 +53,8 @@ export const storedRowSchema = lostRowSchema.extend({
   requests: z.array(requestKeySchema.nullable()).optional(),
   /** The id of a journal entry for each of those transactions. For a change that was added from a list, it is that of its origin. */
   entries: z.array(uuidSchema).optional(),
+  /** The columns that each of them has changed. Missing: there is only one. */
+  entry_columns: z.array(z.array(z.string())).optional(),
   /** Who `reseller_id` is. Staff accounts are not in the journal, so a list with a gap may lack a new one. */
   reseller: z.object({ username: z.string(), created_at: z.string() }).optional(),
 });
@@ -75,6 +77,13 @@ export const JOURNALLED_TABLES: readonly string[] = [
 
 /** The tables whose new rows "Add all" inserts, parents first. Staff accounts give access, so an admin adds each one. */
 export const BUSINESS_TABLES: readonly string[] = [...JOURNALLED_TABLES, 'radacct'];
+
+/** An admin may say that main's row with the same value in this column is the same one. By table. */
+export const UNIQUE_NAMES: ReadonlyMap<string, string> = new Map([
+  ['subscribers', 'username'],
+  ['services', 'name'],
+  ['nas_devices', 'name'],
+]);
 
 /** A foreign key: the table to which it refers, and each own column with the column of that table. */
 const referenceSchema = z.object({
@@ -164,6 +173,8 @@ export const partingSchema = z.object({
    * `node_id`, and `main` is the other server's.
    */
   lists: z.array(lostRowListSchema),
+  /** While the diverged server still reads a long WAL: its rows from the change journal. They can be read, but not added yet. */
+  preview: lostRowListSchema.optional(),
 });
 export type Parting = z.infer<typeof partingSchema>;
 
@@ -197,6 +208,8 @@ const rowConflictSchema = z.object({
   main: valuesSchema.nullable(),
   /** Only if both have renewed a subscriber: the expiry after one further renewal. */
   renews_to: timestampSchema.optional(),
+  /** The version that this renewal continues, with its service and reseller. */
+  renews: z.enum(['old', 'main']).optional(),
 });
 export type RowConflict = z.infer<typeof rowConflictSchema>;
 
@@ -224,7 +237,7 @@ export const addLostRowBodySchema = z
     with_new_key: z.boolean().default(false),
     /**
      * For a suspected duplicate: `add` it anyway, or note that main's row is the same one. It has no default, because an older main
-     * refuses it. Send it only after a refusal that names this field.
+     * refuses it. Send it only after a refusal that names this field, or for a row with `earlier` whose name main has.
      */
     if_duplicate: duplicateChoiceSchema.optional(),
     /** A choice for each of the row's conflicts, by its `id`. An older main names no conflicts, and refuses this field. */

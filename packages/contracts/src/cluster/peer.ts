@@ -294,6 +294,8 @@ export const peerStatusReplySchema = z.object({
   isolation: isolationReportSchema.optional().catch(undefined),
   ...ownReplicationSchema.shape,
   ...sharedVerdictSchema.shape,
+  /** It answers `compareJournals`. Missing: an older panel. */
+  offers_journal: z.boolean().optional(),
   /** null: not measured yet, or an older version. */
   parity: parityFactsSchema.nullable().default(null),
   at: timestampSchema,

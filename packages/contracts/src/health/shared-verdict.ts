@@ -27,6 +27,8 @@ const missingRowsSchema = z.object({
   invoices: countSchema.optional(),
   sessions: countSchema.optional(),
   given_up: countSchema.optional(),
+  /** Without those that were already there. */
+  added: countSchema.optional(),
 });
 export type MissingRows = z.infer<typeof missingRowsSchema>;
 

@@ -35,11 +35,13 @@ export function sayDivergence(missing: MissingRows | undefined, names: { other: 
   return say(totalOf(missing) === 1 ? '{rows} exists only on {other}.' : '{rows} exist only on {other}.', values);
 }
 
-export function sayRepair(missingCount: number, names: { other: string; main: string }): Sentence {
-  return missingCount === 0
-    ? say('Nobody can take over until then.')
-    : say(
-        '{other} is read-only, and keeps them. Add them to {main}, or go back to {other}. Nobody can take over until then.',
-        names,
-      );
+export function sayRepair(missingCount: number, addedCount: number, names: { other: string; main: string }): Sentence {
+  if (missingCount === 0) return say('Nobody can take over until then.');
+  // The first added row ends going back.
+  return say(
+    addedCount === 0
+      ? '{other} is read-only, and keeps them. Add them to {main}, or go back to {other}. Nobody can take over until then.'
+      : '{other} is read-only, and keeps them. Decide about each, and rejoin {other}. Nobody can take over until then.',
+    names,
+  );
 }

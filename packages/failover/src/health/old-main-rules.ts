@@ -26,6 +26,7 @@ export const ROW_OF_DIVERGENCE = row({
       bytes: divergence.bytes,
       rows_differ: Number(divergence.missing === undefined || totalOf(divergence.missing) > 0),
       missing_rows: divergence.missing === undefined ? null : totalOf(divergence.missing),
+      added_rows: divergence.missing?.added ?? 0,
       finding: sayDivergence(divergence.missing, { other: self, main }),
       command: copies[0]?.scriptCommand ?? null,
       waits: inTurn(divergence.waits),
@@ -35,7 +36,16 @@ export const ROW_OF_DIVERGENCE = row({
   },
   isUrgent: ({ rows_differ: rowsDiffer, main_removed: mainRemoved }) => rowsDiffer === 1 || mainRemoved === 1,
   since: ({ standing: { divergence } }) => divergence?.at ?? null,
-  words: ({ self, main, finding, missing_rows: count, waits, failure, main_removed: mainRemoved }) => {
+  words: ({
+    self,
+    main,
+    finding,
+    missing_rows: count,
+    added_rows: added,
+    waits,
+    failure,
+    main_removed: mainRemoved,
+  }) => {
     if (mainRemoved === 1) {
       const [what, remedy] = sayOfRemovedMain(self);
       return [what, inTurn(say('It holds writes that the new main does not have. Save them first.'), remedy)];
@@ -44,7 +54,7 @@ export const ROW_OF_DIVERGENCE = row({
     const kept = say('{other} is read-only, and nothing is thrown away.', { other: self });
     if (count === null) return [finding, inTurn(kept, waits)];
     // If rows are missing, that is why it waits.
-    return [finding, inTurn(sayRepair(count, { other: self, main }), count === 0 ? waits : null)];
+    return [finding, inTurn(sayRepair(count, added, { other: self, main }), count === 0 ? waits : null)];
   },
 });
 

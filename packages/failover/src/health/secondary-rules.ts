@@ -85,6 +85,7 @@ const away: readonly VerdictRow[] = [
         other,
         node_id: nodeId,
         missing_rows: missing === undefined ? null : totalOf(missing),
+        added_rows: missing?.added ?? 0,
         finding,
       };
     },
@@ -92,7 +93,7 @@ const away: readonly VerdictRow[] = [
     words: (params) => {
       if (params.missing_rows === null)
         return [say('Nobody can take over until {other} rejoins.', params), say('Compare the data, and rejoin it.')];
-      return [params.finding, sayRepair(params.missing_rows, params)];
+      return [params.finding, sayRepair(params.missing_rows, params.added_rows, params)];
     },
   }),
   row({

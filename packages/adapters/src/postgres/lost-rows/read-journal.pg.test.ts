@@ -55,6 +55,7 @@ beforeAll(async () => {
   const { server, connections } = pair.main;
   await prepareDatabase({ connections, nodeFile: connections.nodeFile, log: connections.log, radius: null });
   await server.query(`
+    CREATE DOMAIN district AS text NOT NULL DEFAULT 'north'; ALTER TABLE subscribers ADD district district;
     INSERT INTO users (username, role, password_hash) VALUES ('shop', 'reseller', '');
     INSERT INTO subscribers (username, password_sealed, expires_at) SELECT unnest('{${NAMES.join()}}'::text[]), 'a', '2040-01-01Z';
     INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) VALUES (3, 'deleted', 1), (3, 'deleted', 2); CHECKPOINT`);
@@ -80,6 +81,8 @@ beforeAll(async () => {
     DELETE FROM subscribers WHERE id = 9; INSERT INTO subscribers (id, username) OVERRIDING SYSTEM VALUE VALUES (9, 'back');
     INSERT INTO subscribers (username, reseller_id) VALUES ('new', 1), ('came and went', NULL); UPDATE subscribers SET note = 'later' WHERE id = 10;
     INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) VALUES (11, 'came and went', 3);
+    DELETE FROM subscribers WHERE id = 3; INSERT INTO subscribers (id, username) OVERRIDING SYSTEM VALUE VALUES (3, 'deleted');
+    UPDATE invoices SET subscriber_id = 3 WHERE id = 2;
     DELETE FROM subscribers WHERE id = 11; UPDATE invoices SET status = 'paid' WHERE id = 2`);
   await keyed('deletion', () => store.remove({ id: 3, rowVersion: 0, owner: null }, 'karim'));
   await pair.secondary.server.query(`
@@ -108,7 +111,7 @@ test('lists the deletion of a subscriber who has redialled, and leaves the invoi
   expect(list.subscribers.get('deleted')).toMatchObject({
     is_changed_on_main: false,
     by: 'karim',
-    requests: [{ id: 'deletion' }],
+    requests: [null, { id: 'deletion' }],
   });
   const invoices = list.rows.filter(({ table }) => table === 'invoices');
   expect(invoices.map(({ old, requests }) => [old?.['id'], old?.['subscriber_id'], requests])).toEqual([
@@ -127,10 +130,16 @@ test('knows whether main has changed a password too, in both directions', async 
 test('keeps the first and the newest keys of a row, and marks that some are left out', () => {
   const keys = list.subscribers.get('busy')?.requests?.map((key) => key?.id.slice(4));
   expect(keys).toEqual(['0', undefined, '4', '5', '6', '7', '8', '9', '10', '11']);
+  expect(list.subscribers.get('busy')?.entry_columns?.[0]?.toSorted()).toEqual(['note', 'row_version', 'updated_at']);
 });
 
 test('leaves out shared entries after a fork that was stated too early', async () => {
   expect((await listOf(pair.main, pair.secondary, { fork: beforeShared })).acts).toEqual(LISTED);
+});
+
+test("reads only the journal's rows up to the fork itself", async () => {
+  const { acts, tables } = await listOf(pair.main, pair.secondary, { end: fork });
+  expect([acts, tables.map(({ name }) => name)]).toEqual([LISTED, ['subscribers', 'invoices']]);
 });
 
 test('keeps the oldest rows at the limit, and counts the others', async () => {
@@ -169,6 +178,7 @@ test('lists the same rows when the WAL is gone', async () => {
   await server.stop();
   await server.start();
   await server.query('SELECT pg_switch_wal(); CHECKPOINT; SELECT pg_switch_wal(); CHECKPOINT');
+  expect((await listOf(pair.main, pair.secondary, { end: fork })).acts).toEqual(LISTED);
   expect(await listOf(pair.main, pair.secondary)).toMatchObject({
     acts: LISTED,
     forkedAt: expect.any(String),

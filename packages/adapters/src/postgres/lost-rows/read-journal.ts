@@ -25,14 +25,19 @@ const CHANGED_ROWS_SQL = `
   SELECT table_name, row_id::text AS id, ${isoTimeSql('at')} AS at, actor, total::int
     FROM changed LEFT JOIN actors USING (writer) ORDER BY last_lsn DESC`;
 
+/** This edit stands for those that were left out, so it has no key, and all columns. */
+const IS_SUMMARY = `(total > ${String(MAX_EDITS)} AND place = total - ${String(MAX_EDITS - 2)})`;
+
 /** A transaction that added a change is known by that change's origins. A key that is newer than the entry was used again. */
 const EDITS_SQL = `
-  SELECT json_agg(json_build_object('id', edit.id, 'request', (
-           SELECT to_json(request) FROM (
+  SELECT json_agg(json_build_object(
+           'id', edit.id,
+           'columns', ARRAY(SELECT DISTINCT jsonb_object_keys(old_values) FROM entries WHERE is_own AND (xid = edit.xid OR ${IS_SUMMARY})),
+           'request', (SELECT to_json(request) FROM (
              SELECT ${KEY_COLUMNS} FROM public.idempotency_keys
-              WHERE id = request_key AND expires_at < edit.at + interval '24 hours 1 second' AND ${KEY_FITS}
-                AND (total <= ${String(MAX_EDITS)} OR place <> total - ${String(MAX_EDITS - 2)})) AS request)) ORDER BY place)
-    FROM (SELECT coalesce(origin, id) AS id, request_key, at, row_number() OVER (ORDER BY lsn) AS place, count(*) OVER () AS total
+              WHERE id = request_key AND expires_at < edit.at + interval '24 hours 1 second' AND ${KEY_FITS} AND NOT ${IS_SUMMARY}) AS request)
+         ) ORDER BY place)
+    FROM (SELECT coalesce(origin, id) AS id, xid, request_key, at, row_number() OVER (ORDER BY lsn) AS place, count(*) OVER () AS total
             FROM (SELECT *, row_number() OVER (PARTITION BY xid ORDER BY origin IS NULL, lsn) AS turn
                     FROM entries WHERE is_own AND NOT is_detachment) AS ranked
            WHERE origin IS NOT NULL OR turn = 1) AS edit
@@ -42,8 +47,8 @@ const EDITS_SQL = `
 const DETACHED_FROM_SQL = `
   SELECT owner::text FROM (SELECT (old_values ->> 'subscriber_id')::bigint AS owner, is_detachment FROM entries
                             WHERE is_own AND new_values ? 'subscriber_id' ORDER BY lsn DESC LIMIT 1) AS last
-   WHERE is_detachment AND (SELECT count(*) FROM public.cluster_journal AS entry
-                             WHERE table_name = 'subscribers' AND row_id = owner AND old_values IS NULL AND origin IS NULL AND ${IS_OWN}) = 0`;
+   WHERE is_detachment AND (SELECT old_values IS NOT NULL FROM public.cluster_journal AS entry
+                             WHERE table_name = 'subscribers' AND row_id = owner AND origin IS NULL AND ${IS_OWN} ORDER BY lsn LIMIT 1)`;
 
 const RESELLER_SQL = `
   SELECT json_build_object('username', username, 'created_at', created_at::text) FROM public.users WHERE id = present.reseller_id`;
@@ -65,7 +70,8 @@ const historiesSql = (table: TableOnDisk): string => `
             (SELECT jsonb_object_agg(key, value ORDER BY lsn DESC) FROM entries, jsonb_each(old_values) WHERE is_own) AS replaced,
             (${EDITS_SQL}) AS edits, (${DETACHED_FROM_SQL}) AS detached_from
        FROM entries) AS history
-   CROSS JOIN jsonb_populate_record(NULL::${table.sql_name}, history.replaced - $7::text[]) AS earlier`;
+   CROSS JOIN jsonb_populate_record(CASE WHEN present.id IS NOT NULL THEN ROW(present.*)::${table.sql_name} END,
+                                    history.replaced - $7::text[]) AS earlier`;
 
 interface ChangedRow {
   readonly table_name: string;
@@ -85,7 +91,7 @@ interface History {
   readonly deletions: number;
   readonly shared_lsn: string;
   /** null: the invoice was only detached. */
-  readonly edits: { readonly id: string; readonly request: RequestKey | null }[] | null;
+  readonly edits: { readonly id: string; readonly columns: string[]; readonly request: RequestKey | null }[] | null;
   readonly detached_from: string | null;
   readonly reseller: NonNullable<FoundRow['reseller']> | null;
 }
@@ -148,6 +154,7 @@ function describe(
   };
   const before = named(history.earlier_values);
   const changed = new Set([...history.changed_columns, ...(history.deletions > 0 ? secretsOf(table) : [])]);
+  if (owner !== null && values !== null && before['subscriber_id'] === owner) changed.delete('subscriber_id');
   // A bare HIDDEN equals no value of main, so what is not known becomes a conflict.
   const earlier = table.columns
     .filter(({ name }) => changed.has(name))
@@ -163,6 +170,7 @@ function describe(
     may_be_new: false,
     shared_lsn: history.shared_lsn,
     entries: edits.map(({ id }) => id),
+    ...(edits.length > 1 ? { entry_columns: edits.map(({ columns }) => columns) } : {}),
     ...sealedValues(table, values ?? []),
     ...(requests.some((key) => key !== null) ? { requests } : {}),
     ...(reseller === null ? {} : { reseller }),

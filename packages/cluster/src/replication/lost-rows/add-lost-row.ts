@@ -96,7 +96,10 @@ async function apply(work: Work, terms: Terms, mainsId: string | null): Promise<
   if (key === null)
     throw new Fault('NOT_AVAILABLE', say('This row has no key, so main cannot find it. Change it by hand.'));
   const there = await settleDuplicate(work, null, terms);
-  if (there !== null) return there;
+  // The admin's word covers only the edits whose keys main has.
+  const hasOthers =
+    row.entry_columns !== undefined && row.requests?.some((each) => !terms.keys.taken.has(each?.id ?? '')) === true;
+  if (there !== null && !hasOthers) return there;
   if (row.earlier === undefined) return row.old === null ? remove(work, key) : change(work, key, row.old);
   return row.old === null ? mergeDeletion(work, key, terms) : mergeChange(work, key, row.old, terms);
 }

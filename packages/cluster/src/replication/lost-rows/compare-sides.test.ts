@@ -137,7 +137,8 @@ test.each([
 });
 
 test('the page gets the newest list of each side at this fork, and the kept one of a server that has diverged', async () => {
-  const listOf = (id: string, nodeId: number, fork = FORK) => ({ id, node_id: nodeId, fork_lsn: fork }) as LostRowList;
+  const listOf = (id: string, nodeId: number, fork = FORK) =>
+    ({ id, node_id: nodeId, fork_lsn: fork, gaps: [] as LostRowList['gaps'] }) as LostRowList;
   const partingOf = async (
     changes: Partial<Membership>,
     reply: Partial<PeerStatusReply> | null,

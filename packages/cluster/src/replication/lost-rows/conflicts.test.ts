@@ -7,6 +7,7 @@ import { addAllRows } from './add-all-rows.ts';
 import { addLostRow } from './add-lost-row.ts';
 import { giveUpRows } from './give-up-rows.ts';
 import { asLostRow, createRowCounter } from './lost-row.ts';
+import { planMerge } from './plan-merge.ts';
 import { readAddedRows } from './read-added-rows.ts';
 import { readConflicts } from './read-conflicts.ts';
 import { requireList } from './read-lost-rows.ts';
@@ -87,6 +88,8 @@ test.each([
 const DIFFERENT = 'Changed differently on both servers.';
 test.each<[RowValues, RowValues | null, string]>([
   [{ note: 'a' }, { note: 'b' }, DIFFERENT],
+  // Changed, and undone.
+  [{ note: '' }, { note: 'b' }, DIFFERENT],
   [RENEWAL, { service_id: '2' }, DIFFERENT],
   [{ reseller_id: '2' }, RENEWAL, DIFFERENT],
   [RENEWAL, { expires_at: null }, DIFFERENT],
@@ -206,6 +209,59 @@ test('a renewal from two lists is one renewal', async () => {
   expect(await addAll(receive([changed(RENEWAL)]))).toMatchObject({ already_there: { subscribers: 1 }, skipped: [] });
 });
 
+test.each([
+  ['note', 'already_there'],
+  ['expires_at', 'already_there'],
+  ['expires_at', 'add'],
+])('of two edits, main has repeated that of %s: "%s" brings only the other', async (repeated, choice) => {
+  const both = { ...RENEWAL, note: 'paid' };
+  const columns = [[repeated], Object.keys(both).filter((name) => name !== repeated)];
+  const row = changed(both, { entries: ['e1', 'e2'], entry_columns: columns });
+  const { add, anna, world, context } = await aSplit([row], pick(both, [repeated]));
+  const keyAt = (ms: number) => ({
+    id: 'k',
+    fingerprint: 'f',
+    reply: '{}',
+    expires_at: new Date(context.clock.nowMs() + 86_400_000 + ms).toISOString(),
+  });
+  row.requests = [keyAt(1), null];
+  world.keys.set('k', keyAt(2));
+  await expect(add()).rejects.toMatchObject({ details: { field: 'if_duplicate' } });
+  await add({ if_duplicate: choice });
+  expect(anna()).toMatchObject(both);
+});
+
+test.each([
+  [{ note: 'paid' }, 11, []],
+  [{ expires_at: day(12) }, 11, [DIFFERENT]],
+  [{ expires_at: day(12) }, 12, ['Renewed on both servers.']],
+])('main has the first renewal from another list; then %j, and main until day %i', async (later, until, sentences) => {
+  const row = changed(
+    { ...RENEWAL, ...later },
+    { entries: ['e1', 'e2'], entry_columns: [['expires_at'], Object.keys(later)] },
+  );
+  const { addAll, world } = await aSplit([row], { expires_at: day(until) });
+  world.origins.set('e1', '1');
+  expect((await addAll()).skipped.map(({ reason }) => reason.sentence)).toEqual(sentences);
+});
+
+test('a sale that was repeated a moment later is no second renewal', async () => {
+  const { add } = await aSplit([changed(RENEWAL, { act: 'created' })], {
+    id: '40',
+    row_version: '0',
+    expires_at: '2040-01-10T00:00:05Z',
+  });
+  await expect(add({ if_duplicate: 'already_there' })).rejects.toThrow(DIFFERENT);
+});
+
+test.each([
+  ['services', 'expiry_value', 'expiry_unit'],
+  ['bandwidth_rules', 'from_time', 'to_time'],
+])('in %s, %s and %s conflict together', (table, one, other) => {
+  const versions = { earlier: { [one]: 'a' }, old: { [one]: 'b', [other]: 'a' }, main: { [one]: 'a', [other]: 'b' } };
+  expect(planMerge(table, versions)).toEqual({ taken: [], conflicts: [{ columns: [one, other] }] });
+});
+
 test('a new row from an earlier list gets the changes that a later list has', async () => {
   const { addAll, receive, world } = await aSplit([created('subscribers', ANNA, { earlier: {}, entries: ['e1'] })], {
     username: 'stranger',
@@ -224,6 +280,13 @@ test('an invoice that is already there gets its later payment', async () => {
   world.tables['invoices'] = [{ ...INVOICE.old, id: '100', status: 'open', issued_at: 'b' }];
   expect(await add({ if_duplicate: 'already_there' })).toMatchObject({ new_key: { id: '100' } });
   expect(world.tables['invoices']).toMatchObject([{ id: '100', status: 'paid', issued_at: 'b' }]);
+});
+
+test("a subscriber who was entered on both servers is main's on the admin's word, with her invoices", async () => {
+  const { add, addAll, world } = await aSplit([created('subscribers', ANNA, { earlier: {} }), INVOICE], { id: '40' });
+  expect(await add({ if_duplicate: 'already_there' })).toMatchObject({ was_there: true, new_key: { id: '40' } });
+  await addAll();
+  expect(world.tables['invoices']).toMatchObject([{ subscriber_id: '40' }]);
 });
 
 test('with a gap, no payment goes to another reseller of the same id', async () => {
@@ -245,6 +308,8 @@ test.each<[RowValues | null, RowValues | null, boolean]>([
   [RENEWAL, RENEWAL, true],
   [{ service_id: '2' }, { service_id: '2' }, true],
   [{ note: 'a' }, {}, true],
+  [{ note: '' }, { note: 'b' }, true],
+  [{ note: '' }, {}, false],
   [{ note: 'a' }, null, true],
   [null, {}, true],
   [{ note: 'a', updated_at: 'a' }, { note: 'a', updated_at: 'b' }, false],

@@ -8,6 +8,7 @@ import type { Membership } from '../../ports/node-file.ts';
 import { isShutTwin } from '../../state/change-membership.ts';
 import { mainPeer, otherPeers } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
+import { findPreview, isPreview } from './preview-list.ts';
 
 interface Fork {
   readonly lsn: string;
@@ -58,7 +59,11 @@ export function findParting(context: ReplicationContext): Parting | null {
   const listOf = (nodeId: number): LostRowList | undefined =>
     (nodeId === divergedNodeId ? context.lostRowFiles : context.comparedRowFiles)
       .list()
-      .find((list) => list.node_id === nodeId && list.fork_lsn === lsn);
+      .find((list) => list.node_id === nodeId && list.fork_lsn === lsn && !isPreview(list));
+  const preview =
+    divergedNodeId !== null && listOf(divergedNodeId) === undefined
+      ? findPreview(context, divergedNodeId, lsn)
+      : undefined;
   const mainsEnd = mainsEndOf(context, fork);
   return {
     fork_lsn: lsn,
@@ -70,6 +75,7 @@ export function findParting(context: ReplicationContext): Parting | null {
     ],
     mains_bytes: mainsEnd === null ? null : lsnDistanceBytes(mainsEnd, parseLsn(lsn)),
     lists: [membership.node_id, other.node_id].flatMap((nodeId) => listOf(nodeId) ?? []),
+    ...(preview === undefined ? {} : { preview }),
   };
 }
 

@@ -182,3 +182,19 @@ test('sessions leave room in the file for the other rows', async () => {
     gaps: [{ code: 'too_much_accounting', sentence: expect.stringMatching(/^6 records/) }],
   });
 });
+
+test('an unsigned reply means "no journal" only from a main that does not offer one', async () => {
+  await using old = await anOldMain();
+  const { context, server } = old;
+  const { read } = context.lostRows;
+  context.lostRows.read = async (options) => {
+    await options.compareJournals?.({ range: { after_lsn: '0/1', fork_lsn: '0/2' }, ids: [] });
+    return read(options);
+  };
+  for (const { answers } of server.members.values())
+    answers['compareJournals'] = () => Promise.reject(new Fault('BAD_REPLY', 'A proxy.'));
+  context.memory.probes.set(1, { reply: { offers_journal: true } } as never);
+  await expect(keepLostRows(context, noLimit)).rejects.toThrow('A proxy.');
+  context.memory.probes.set(1, { reply: {} } as never);
+  expect(await keepLostRows(context, noLimit)).toMatchObject({ gaps: [] });
+});

@@ -11,6 +11,7 @@ import { mainPeer } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
 import { gapsOf } from './lost-row.ts';
 import { makeList } from './make-list.ts';
+import { makePreview } from './preview-list.ts';
 
 /**
  * Returns the list of the rows that only this server has. Makes the list if there is none yet. null: this server has not diverged.
@@ -46,13 +47,15 @@ async function keepOnce(context: ReplicationContext, signal: AbortSignal): Promi
   }
   const main = mainPeer(membership);
   if (main === null) throw new Fault('NOT_AVAILABLE', say('This server does not know yet where the new main is.'));
+  const head = { fork_lsn: fork, last_lsn: end };
+  await makePreview(context, membership, { other: main, head }, signal);
   const list = await makeList(context, membership, {
     other: main,
     route: 'takeLostRows',
     files: context.lostRowFiles,
     gapsOf,
     read: { fork: parseLsn(fork), end: parseLsn(end), signal },
-    head: { fork_lsn: fork, last_lsn: end },
+    head,
   });
   context.log.info({ list_id: list.id, tables: list.tables.length }, 'the rows that only this server has are kept');
   return list;

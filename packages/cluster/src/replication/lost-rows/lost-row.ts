@@ -35,8 +35,15 @@ function isOnMain({ table, act, old, main, earlier }: LostRow): boolean {
 /** Leaves out what only serves to add the row. */
 export function withoutPrivateFields<Row extends Partial<StoredRow>>(
   row: Row,
-): Omit<Row, 'sealed' | 'requests' | 'entries' | 'reseller'> {
-  const { sealed: _sealed, requests: _requests, entries: _entries, reseller: _reseller, ...shown } = row;
+): Omit<Row, 'sealed' | 'requests' | 'entries' | 'entry_columns' | 'reseller'> {
+  const {
+    sealed: _sealed,
+    requests: _requests,
+    entries: _entries,
+    entry_columns: _columns,
+    reseller: _reseller,
+    ...shown
+  } = row;
   return shown;
 }
 

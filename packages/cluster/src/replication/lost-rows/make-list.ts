@@ -18,7 +18,7 @@ const PART_ROWS = 200;
 /** A list's file may have 500 MB. RADIUS' rows leave a part of that to the others. */
 const MAX_ACCOUNTING_BYTES = 350_000_000;
 
-interface ListOrder {
+export interface ListOrder {
   readonly other: Peer;
   /** Only for main's last list in going back: the operation's id. Its rows may be added later, so it has their passwords. */
   readonly operationId?: string;
@@ -85,7 +85,7 @@ export async function makeList(
 }
 
 async function askForJournal(
-  { peers, log }: ReplicationContext,
+  { peers, log, memory }: ReplicationContext,
   membership: Membership,
   { other, read }: ListOrder,
   body: Parameters<CompareJournals>[0],
@@ -95,7 +95,8 @@ async function askForJournal(
     return (await peers.call('compareJournals', targetOf(membership, other), body, options)).body;
   } catch (error) {
     // An older panel does not know this call, so it does not sign its refusal.
-    if (body.range === null || !(error instanceof Fault) || error.code !== 'BAD_REPLY') throw error;
+    const mayBeOlder = body.range !== null && memory.probes.get(other.node_id)?.reply?.offers_journal !== true;
+    if (!mayBeOlder || !(error instanceof Fault) || error.code !== 'BAD_REPLY') throw error;
     log.info(
       { node_id: other.node_id },
       'the other server offers no change journal, so all rows are read from the WAL',

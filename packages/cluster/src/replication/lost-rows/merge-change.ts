@@ -1,10 +1,18 @@
 /** Repeats a journalled change or deletion on main, and keeps what main has changed itself (docs/safety.md#conflicts). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { countSessions, insertRow } from './insert-row.ts';
-import { changedColumns, expiryMs, planMerge, type FieldConflict, type Versions } from './plan-merge.ts';
+import {
+  changedColumns,
+  expiryMs,
+  planMerge,
+  type FieldConflict,
+  type MergePlan,
+  type Versions,
+} from './plan-merge.ts';
 import { requireChoices } from './resolve-conflicts.ts';
 import { isHidden, pick, writableIn } from './row-values.ts';
 import { hideSecrets, NOTHING, withMainsKeys, type Done, type Work } from './row-work.ts';
+import { findSharedEdits } from './shared-edits.ts';
 import type { Terms } from './suspect-duplicate.ts';
 
 const KEPT_MAINS: Done = { ...NOTHING, had_conflict: true, act: 'resolved', changes: { kept: 'main' } };
@@ -35,7 +43,7 @@ export async function mergeChange(work: Work, key: RowValues, listed: RowValues,
 /** Main has a row of its own for a new row of the list. It still lacks what the old main has changed after the creation. */
 export async function mergeLaterChanges(work: Work, listed: RowValues, there: Done, terms: Terms): Promise<Done> {
   const first = writable(work, work.row.earlier);
-  if (changedColumns(first, listed).length === 0) return there;
+  if (Object.keys(first).length === 0) return there;
   const key = there.new_key ?? pick(listed, ['id']);
   const main = await work.table.lock(key, hideSecrets(work));
   if (main === null) return { ...(await restore(work, { ...listed, ...key }, terms)), new_key: there.new_key };
@@ -72,7 +80,7 @@ async function restore(work: Work, old: RowValues, terms: Terms): Promise<Done> 
 async function merge(work: Work, key: RowValues, versions: Versions, terms: Terms): Promise<Done> {
   const { table, row } = work;
   const { old, main } = versions;
-  const { taken, conflicts } = planMerge(row.table, versions);
+  const { taken, conflicts } = await planRest(work, versions, terms);
   const answers = requireChoices(
     work,
     await Promise.all(conflicts.map((each) => questionOf(work, versions, each))),
@@ -108,6 +116,20 @@ async function merge(work: Work, key: RowValues, versions: Versions, terms: Term
   };
 }
 
+/** Leaves out what main has got in another way, so that one renewal does not pass for two. */
+async function planRest(work: Work, { earlier, old, main }: Versions, terms: Terms): Promise<MergePlan> {
+  const sharedEdits = await findSharedEdits(work, terms);
+  const rest = pick(
+    earlier,
+    Object.keys(earlier).filter((name) => sharedEdits(name) !== 'all'),
+  );
+  const { taken, conflicts } = planMerge(work.row.table, { earlier: rest, old, main });
+  // A sale that was repeated expires a little later, without any renewal.
+  const isJustSold = work.row.act === 'created' && main['row_version'] === '0';
+  const isMainBehind = expiryMs(main) < expiryMs(old) && (isJustSold || sharedEdits('expires_at') === 'some');
+  return { taken, conflicts: isMainBehind ? conflicts.map(({ columns }) => ({ columns })) : conflicts };
+}
+
 /** `old`, `main` and `renew` are the values that each choice gives. A further renewal continues the later of the two. */
 async function questionOf(
   { adding }: Work,
@@ -118,7 +140,11 @@ async function questionOf(
   const later = laterRenewal === undefined ? {} : sides[laterRenewal];
   const renewsTo =
     later['service_id'] == null ? null : await adding.renewedExpiry(later['service_id'], expiryMs(later));
-  return { ...sides, renew: { ...later, expires_at: renewsTo }, ...(renewsTo === null ? {} : { renews_to: renewsTo }) };
+  return {
+    ...sides,
+    renew: { ...later, expires_at: renewsTo },
+    ...(renewsTo === null ? {} : { renews_to: renewsTo, renews: laterRenewal }),
+  };
 }
 
 /** A form that was opened on either server must not save over the result. */

@@ -5,6 +5,12 @@ import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 const BOOKKEEPING: ReadonlySet<string> = new Set(['updated_at', 'row_version']);
 /** An expiry was paid for one service, to one reseller. */
 const SUBSCRIPTION: readonly string[] = ['service_id', 'expires_at', 'reseller_id'];
+/** Columns that only mean something together, by table. A mix of "60 days" and "1 month" would be 60 months. */
+const GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['subscribers', SUBSCRIPTION],
+  ['services', ['expiry_value', 'expiry_unit']],
+  ['bandwidth_rules', ['from_time', 'to_time']],
+]);
 /** If one of these has changed, the id may have gone to another row. */
 const CREATION_TIMES: readonly string[] = ['created_at', 'issued_at', 'at'];
 
@@ -35,7 +41,9 @@ export function changedColumns(from: RowValues, to: RowValues): string[] {
 export function planMerge(table: string, versions: Versions): MergePlan {
   const { earlier, old, main } = versions;
   const base = { ...old, ...earlier };
-  const [own, mains, different] = [changedColumns(base, old), changedColumns(base, main), changedColumns(old, main)];
+  const [mains, different] = [changedColumns(base, main), changedColumns(old, main)];
+  // A change that was undone counts if main differs: main may have got its first half from a repeated request.
+  const own = [...changedColumns(base, old), ...changedColumns(earlier, main)];
   const taken: string[] = [];
   const conflicts: FieldConflict[] = [];
   for (const columns of groupsOf(table, [...new Set([...own, ...mains])])) {
@@ -51,8 +59,8 @@ export function planMerge(table: string, versions: Versions): MergePlan {
 
 function groupsOf(table: string, changed: readonly string[]): (readonly string[])[] {
   if (changed.some((name) => CREATION_TIMES.includes(name))) return [changed];
-  const isGrouped = (name: string): boolean => table === 'subscribers' && SUBSCRIPTION.includes(name);
-  return [...new Set(changed.map((name) => (isGrouped(name) ? SUBSCRIPTION : [name])))];
+  const group = GROUPS.get(table) ?? [];
+  return [...new Set(changed.map((name) => (group.includes(name) ? group : [name])))];
 }
 
 /** NaN: it never expires. */

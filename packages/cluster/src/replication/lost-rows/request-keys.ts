@@ -13,6 +13,8 @@ export interface KeyMatch {
   readonly mainsId: string | null;
   /** The ids of main's own keys. */
   readonly taken: ReadonlySet<string>;
+  /** For each of the row's requests: whether main has committed it too, for the same row. */
+  readonly repeats: readonly boolean[];
 }
 
 /** A key that came with an added row has kept its expiry. It stands for the same transaction, and not for a second one. */
@@ -27,15 +29,15 @@ export async function matchKeys(work: Work): Promise<KeyMatch> {
   const stored = ids.length === 0 ? [] : await work.adding.lockKeys(ids);
   const mains = requests.map((lost) => stored.find((each) => lost !== null && isMainsOwn(each, lost)));
   const taken = new Set(mains.flatMap((key) => key?.id ?? []));
-  if (taken.size === 0) return { verdict: 'none', mainsId: null, taken };
+  if (taken.size === 0) return { verdict: 'none', mainsId: null, taken, repeats: [] };
   const isSameRequest = mains[0]?.fingerprint === requests[0]?.fingerprint && idIn(requests[0]) === old?.['id'];
   const mainsId = act === 'created' && isSameRequest ? idIn(mains[0]) : null;
   // A repeated change of a new row names its old id, which may be another row's on main.
-  const isRepeated =
-    requests.every((lost, index) => isRepeat(work, lost, mains[index])) &&
-    (act !== 'created' || (mainsId !== null && mains.every((key) => idIn(key) === mainsId))) &&
-    (await hasSameParents(work, replyIn(mains.at(-1))));
-  return { verdict: isRepeated ? 'repeated' : 'suspected', mainsId, taken };
+  const isSameRow = (key: RequestKey | undefined): boolean =>
+    act !== 'created' || (mainsId !== null && idIn(key) === mainsId);
+  const repeats = requests.map((lost, index) => isRepeat(work, lost, mains[index]) && isSameRow(mains[index]));
+  const isRepeated = repeats.every(Boolean) && (await hasSameParents(work, replyIn(mains.at(-1))));
+  return { verdict: isRepeated ? 'repeated' : 'suspected', mainsId, taken, repeats };
 }
 
 /** A key from before the fork is on both servers, and the old main took it anew only once it had expired. So it never passes. */

@@ -29,8 +29,14 @@ export function requireChoices<Asked extends Question>(
     new OpenConflicts(
       sentence,
       questions.map((question) => {
-        const { earlier, old, main, renews_to: renewsTo } = question;
-        return { id: idOf(question), earlier, old, main, ...(renewsTo === undefined ? {} : { renews_to: renewsTo }) };
+        const { earlier, old, main, renews_to: renewsTo, renews } = question;
+        return {
+          id: idOf(question),
+          earlier,
+          old,
+          main,
+          ...(renewsTo === undefined ? {} : { renews_to: renewsTo, renews }),
+        };
       }),
     );
   if (Object.keys(keep ?? {}).some((id) => !ids.includes(id)))

@@ -1,11 +1,12 @@
 /** Finds out whether main may have a row already, although no idempotency key proves it (docs/safety.md#duplicates). */
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
-import { forkTimeOf, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { forkTimeOf, UNIQUE_NAMES, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { paymentOf } from './own-payments.ts';
 import type { KeyMatch } from './request-keys.ts';
+import { pick } from './row-values.ts';
 import { alreadyThere, type Done, type Work } from './row-work.ts';
 
 /** What the admin has agreed to. */
@@ -32,7 +33,7 @@ export async function settleDuplicate(work: Work, values: RowValues | null, term
     const warning = wasChanged ? say('The old main has changed it afterwards, so compare the two.') : null;
     throw new Fault('CONFIRMATION_NEEDED', inTurn(saySuspicion(work, similarId), warning), { field: 'if_duplicate' });
   }
-  const mainsId = similarId ?? keys.mainsId;
+  const mainsId = similarId ?? keys.mainsId ?? (values === null ? null : await findNamesake(work, values));
   // The dependants of a new row need main's id.
   if (values === null ? keys.verdict !== 'none' : mainsId !== null) return alreadyThere(work, mainsId);
   throw new Fault('NOT_AVAILABLE', say('No row of main is known to be this one. Add it, or give it up.'));
@@ -46,6 +47,12 @@ async function findSimilar(work: Work, values: RowValues, { mainsId }: KeyMatch)
   const since = { column: payment.timeColumn, at: forkTimeOf(list), xid: list.next_xid };
   const ids = await table.createdSince(payment.values, since);
   return ownPayments.firstOther(row.table, [...ids.filter((id) => id === mainsId), ...ids]);
+}
+
+/** Staff may have entered the same subscriber, service or router on both servers. */
+async function findNamesake({ table, row }: Work, values: RowValues): Promise<string | null> {
+  const column = UNIQUE_NAMES.get(row.table);
+  return column === undefined ? null : ((await table.lock(pick(values, [column])))?.['id'] ?? null);
 }
 
 function saySuspicion({ row }: Work, id: string | undefined): Sentence {

@@ -36,7 +36,11 @@ export function BothSides({ title, status, parting, sides }: BothSidesProps) {
       <div className="flex flex-col gap-3">
         <div className="grid gap-3 md:grid-cols-2">
           {sides.map((side) => (
-            <OneSide key={side.node.id} {...side} />
+            <OneSide
+              key={side.node.id}
+              {...side}
+              list={side.list ?? (parting?.preview?.node_id === side.node.id ? parting.preview : null)}
+            />
           ))}
         </div>
         <FormFault fault={shownFault(comparison.error)} />

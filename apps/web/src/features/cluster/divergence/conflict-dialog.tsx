@@ -68,7 +68,7 @@ interface OneConflictProps extends Pick<ConflictDialogProps, 'names' | 'oldName'
 }
 
 function OneConflict({ conflict, names, oldName, busy, chosen, onChoose }: OneConflictProps) {
-  const { id, earlier, old, main, renews_to: renewsTo } = conflict;
+  const { id, earlier, old, main, renews_to: renewsTo, renews = 'main' } = conflict;
   const mainName = useStatus(({ nodes }) => nodes.find((node) => node.is_main)?.display_name) ?? '';
   const columns = Object.keys(earlier).filter((name) => [old, main].some((side) => side?.[name] !== earlier[name]));
   const linesOf = (values: RowValues | null): string[] =>
@@ -108,7 +108,11 @@ function OneConflict({ conflict, names, oldName, busy, chosen, onChoose }: OneCo
       {renewsTo === undefined ? null : (
         <div className="flex flex-wrap items-center justify-between gap-2">
           <p className="min-w-0 flex-1 basis-64">
-            {t`Renewed on both servers. If the subscriber has paid twice, renew until ${{ time: dateTimeText(renewsTo) }}.`}
+            {t`Renewed on both servers. If the subscriber has paid twice, renew until ${{ time: dateTimeText(renewsTo) }}.`}{' '}
+            {columns
+              .filter((name) => name !== 'expires_at')
+              .map((name) => cellText(conflict[renews] ?? {}, name, names[name]))
+              .join(' · ')}
           </p>
           {buttonFor('renew', t`Renew once more`)}
         </div>

@@ -19,7 +19,12 @@ import { byImportance, thingsIn } from '../table-words.ts';
 /** Shows the lists of a comparison, and the kept lists, which stay after a repair. `except`: the list that the steps show. */
 export function LostRows({ except }: { except: string | undefined }) {
   const { data } = useLostRowLists();
-  const lists = new Map([...(data?.parting?.lists ?? []), ...(data?.lists ?? [])].map((list) => [list.id, list]));
+  const preview = data?.parting?.preview;
+  const lists = new Map(
+    [...(preview === undefined ? [] : [preview]), ...(data?.parting?.lists ?? []), ...(data?.lists ?? [])].map(
+      (list) => [list.id, list],
+    ),
+  );
   return [...lists.values()]
     .filter((list) => list.id !== except && list.tables.length + list.gaps.length > 0)
     .map((list) => <ListCard key={list.id} list={list} />);

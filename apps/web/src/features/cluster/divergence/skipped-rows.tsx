@@ -1,5 +1,10 @@
 import { t } from '@lingui/core/macro';
-import { SUSPECTED_DUPLICATE, type AddAllResult, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import {
+  SUSPECTED_DUPLICATE,
+  UNIQUE_NAMES,
+  type AddAllResult,
+  type LostRowList,
+} from '@proxpanel/contracts/cluster/lost-rows';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { saidText } from '../../../api/said.ts';
@@ -61,7 +66,10 @@ function SkippedRowDialog({ list, skipped, onClose }: { list: LostRowList; skipp
   const row = page.data?.rows.find(({ number }) => number === skipped.number);
   const table = list.tables.find(({ name }) => name === skipped.table);
   if (row === undefined || table === undefined) return <NotLoaded {...notLoaded(page)} skeleton={null} />;
-  const suspicion = skipped.reason.code === SUSPECTED_DUPLICATE ? saidText(skipped.reason) : null;
+  const { code } = skipped.reason;
+  const hasNamesake =
+    code === 'DUPLICATE' && row.act === 'created' && row.earlier !== undefined && UNIQUE_NAMES.has(row.table);
+  const suspicion = code === SUSPECTED_DUPLICATE || hasNamesake ? saidText(skipped.reason) : null;
   return (
     <AddRowDialog list={list} table={table} row={row} name={skipped.name} suspicion={suspicion} onClose={onClose} />
   );
