@@ -50,7 +50,7 @@ export async function checkGoBack(context: SwitchoverContext, listId: string, ac
 export function findGap(context: SwitchoverContext, listId: string): GoBackGap | undefined {
   const { fork_lsn: fork } = requireList(context, listId);
   const { node_id: self, display_name: name } = requireMembership(context.nodeFile.get());
-  const own = context.comparedRowFiles.list().find((list) => list.node_id === self && list.fork_lsn === fork);
+  const own = context.comparedRowFiles.list().find((each) => each.node_id === self && each.fork_lsn === fork);
   if (own === undefined || acceptableGaps(own).length === 0) return undefined;
   const sentence = say(
     '"{name}" lacks a part of its WAL. Its subscribers, invoices, payments, services and routers can all be added afterwards. Sessions, staff accounts and settings may stay behind in its old data directory.',
