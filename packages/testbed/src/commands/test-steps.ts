@@ -105,7 +105,7 @@ export const steps = {
   },
   'long-hosts': {
     title: 'sweeps and recipes in network namespaces',
-    needs: HOSTS_NEEDS,
+    needs: [...HOSTS_NEEDS, 'openssl', 'radius'],
     needsRoot: true,
     run: vitest(['hosts'], { tagFilter: 'long', within: OWN_NETWORK }),
   },
