@@ -9,6 +9,7 @@ import { joinServers, waitForWrites } from '@proxpanel/testbed/join-servers';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { importByApi } from '../../tests/support/imports.ts';
 import { readStatus } from '../../tests/support/panel-status.ts';
+import { importFileOf } from './import-file.ts';
 
 const SIZES = process.argv.length > 2 ? process.argv.slice(2).map(Number) : [60_000, 600_000];
 const MIN_ROWS_PER_SECOND = 2_000;
@@ -29,7 +30,7 @@ for (const rows of SIZES) await measure(rows);
 
 async function measure(rows: number): Promise<void> {
   const panel = await main.panel().signIn();
-  const file = `username,password,service,expiry,ip,note\n${Array.from({ length: rows }, (_, index) => lineOf(index)).join('')}`;
+  const file = importFileOf(rows);
   const beforeMb = residentMb();
   const [grownMb, leaseMs]: [number[], number[]] = [[], []];
   const startedMs = performance.now();
@@ -66,13 +67,6 @@ async function measure(rows: number): Promise<void> {
     goal: `over ${MIN_LEASE_MS} ms`,
     isMet: ({ min }) => min > MIN_LEASE_MS,
   });
-}
-
-function lineOf(index: number): string {
-  // Names in no order, as in a real file.
-  const name = (Math.imul(index, 2_654_435_761) >>> 0).toString(36);
-  const address = index % 10 === 0 ? `10.${index >> 16}.${(index >> 8) & 255}.${index & 255}` : '';
-  return `u.${name},secret-${index},Home 20,${1 + (index % 28)}.${1 + (index % 12)}.2035,${address},Flat ${index}\n`;
 }
 
 function residentMb(): number {

@@ -4,10 +4,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { report, say } from '@proxpanel/testbed/bench-report';
 import { makePair, panelOf, type Pair } from '@proxpanel/testbed/pair';
 import type { TestServer } from '@proxpanel/testbed/server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
 import { loseWrites, waitForList } from '../../tests/support/lost-writes.ts';
 import { readNodeFile } from '../../tests/support/panel-status.ts';
 import { openSessions, storeInterims } from '../../tests/support/provider-data.ts';
@@ -46,8 +48,10 @@ async function measure(hours: number): Promise<void> {
   await delay(IDLE_MS);
   const idle = { gap: await takeGap(old), megabytes: memoryOf(old, 'VmRSS') };
   await main.bff.start();
+  const preview = await waitForPreview(pair);
   const list = await waitForList(pair, main, 0, LIMIT_MS);
-  const listedS = (Date.parse(list.made_at) - Date.parse(readNodeFile(old).membership?.divergence?.at ?? '')) / 1_000;
+  const secondsUntil = ({ made_at: at }: LostRowList): number =>
+    (Date.parse(at) - Date.parse(readNodeFile(old).membership?.divergence?.at ?? '')) / 1_000;
   const [gap, peak] = [await takeGap(old), memoryOf(old, 'VmHWM')];
   const counts = list.tables.map(({ name, created, changed }) => `${name} ${String(created + changed)}`).join(', ');
   if (list.gaps.length > 0 || counts !== 'radacct 15000, reseller_transactions 10, subscribers 10')
@@ -55,8 +59,9 @@ async function measure(hours: number): Promise<void> {
   const what = `${String(hours)} h, ${((list.bytes ?? 0) / 1e6).toFixed(0)} MB of WAL`;
   const dump = { what: 'pg_waldump alone', samples: [await timeDump(old, list)] };
   const inTime = { unit: 's', goal: `within ${String(GOAL_S)} s`, isMet: ({ max }: { max: number }) => max <= GOAL_S };
-  report({ what: `${what}: listed`, samples: [listedS], baseline: dump, ...inTime });
+  report({ what: `${what}: business rows shown`, samples: [secondsUntil(preview)], baseline: dump, ...inTime });
   const noGoal = { goal: 'none', isMet: () => true };
+  report({ what: `${what}: whole list`, unit: 's', samples: [secondsUntil(list)], baseline: dump, ...noGoal });
   const atRest = (sample: number) => ({ what: 'at rest', samples: [sample] });
   report({ what: `${what}: peak memory`, unit: 'MB', samples: [peak], baseline: atRest(idle.megabytes), ...noGoal });
   report({
@@ -68,6 +73,21 @@ async function measure(hours: number): Promise<void> {
     isMet: ({ max }) => max < MAX_GAP_MS,
   });
   report({ what: `${what}: Add all`, unit: 's', samples: [await timeAddAll(pair, list)], ...noGoal });
+}
+
+async function waitForPreview({ onePanel: panel }: Pair): Promise<LostRowList> {
+  const { parting } = await waitFor(
+    () => panel.expectOk(panel.get<ReplyOf<'lostRowLists'>>('/api/cluster/lost-rows')),
+    {
+      describe: 'the preview',
+      deadlineMs: LIMIT_MS,
+      until: (reply) => reply.parting?.preview !== undefined || reply.lists.length > 0,
+    },
+  );
+  const counts = parting?.preview?.tables.map(({ created, changed }) => created + changed).join();
+  if (parting?.preview === undefined || counts !== '10,10')
+    throw new Error(`The preview is wrong: ${JSON.stringify(parting)}`);
+  return parting.preview;
 }
 
 function memoryOf({ bff }: TestServer, field: 'VmRSS' | 'VmHWM'): number {
