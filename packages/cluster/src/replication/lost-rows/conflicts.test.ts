@@ -326,3 +326,58 @@ test.each<[RowValues | null, RowValues | null, boolean]>([
   counter.add(found, row);
   expect([row !== null, counter.unknownRows()]).toEqual([isListed, 0]);
 });
+
+test.each([
+  ['changed', 'note', 'another', 'add', '2'],
+  ['changed', 'note', 'another', 'already_there', ''],
+  ['created', 'note', 'another', 'already_there', '2'],
+  ['changed', 'service_id', 'the same', 'add', '2'],
+] as const)(
+  'a %s row whose key for %s main has for %s request: "%s"',
+  async (act, column, fingerprint, choice, value) => {
+    const row = changed(
+      { [column]: '2', ...RENEWAL },
+      { act, entries: ['e1', 'e2'], entry_columns: [[column], ['expires_at']] },
+    );
+    const { add, anna, world, context } = await aSplit([row], {});
+    const key = {
+      id: 'k',
+      fingerprint: 'the same',
+      reply: '{}',
+      expires_at: new Date(context.clock.nowMs()).toISOString(),
+    };
+    row.requests = [key, null];
+    world.keys.set('k', { ...key, fingerprint, expires_at: new Date(context.clock.nowMs() + 1).toISOString() });
+    expect(await add({ if_duplicate: choice })).not.toHaveProperty('was_there');
+    expect(anna()).toMatchObject({ [column]: value, ...RENEWAL });
+  },
+);
+
+test.each([
+  ['changed', '0', 11, 'old'],
+  ['created', '1', 11, 'old'],
+  ['changed', '0', 12, 'main'],
+] as const)(
+  'a %s row without an earlier expiry; main has version %s until day %i: renews %s',
+  async (act, version, until, renews) => {
+    const row = changed({ expires_at: day(12), note: 'a' }, { act, earlier: { expires_at: null, note: '' } });
+    const { context, id } = await aSplit([row], { row_version: version, expires_at: day(until), note: 'b' });
+    const { conflicts } = await readConflicts(context, id, {
+      number: 0,
+      if_duplicate: act === 'created' ? 'already_there' : 'add',
+    });
+    expect(conflicts.map((each) => each.renews)).toEqual([undefined, renews]);
+  },
+);
+
+test('a deletion that main has made meanwhile needs no choice', async () => {
+  const { add } = await aSplit([changed(null)], null);
+  expect(await add()).not.toHaveProperty('had_conflict');
+});
+
+test('a new row that was added from another list and deleted comes back under that id', async () => {
+  const { keep, anna, world } = await aSplit([changed(RENEWAL, { act: 'created', entries: ['e1', 'e2'] })], null);
+  world.origins.set('e1', '40');
+  expect(await keep('old')).toMatchObject({ new_key: { id: '40' } });
+  expect(anna()).toMatchObject({ id: '40', ...RENEWAL });
+});
