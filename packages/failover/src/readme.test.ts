@@ -46,7 +46,7 @@ test('the example of the README is in its transcript', () => {
     '28.21  Tripoli   took the lease',
     '28.47  Tripoli   takes writes',
     '60.03  Beirut    ! "Beirut" must rejoin',
-    '60.23  Beirut    the rows that only this server has are kept',
+    '60.24  Beirut    the rows that only this server has are kept',
   ]) {
     expect(transcript).toContain(moment);
   }
