@@ -3,6 +3,7 @@ import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { countSessions, insertRow } from './insert-row.ts';
 import {
   changedColumns,
+  CREATION_TIMES,
   expiryMs,
   planMerge,
   type FieldConflict,
@@ -51,7 +52,7 @@ export async function mergeLaterChanges(work: Work, listed: RowValues, there: Do
   // The two rows were created apart, so these differ without a change.
   const own = pick(
     main,
-    ['id', 'created_at', 'issued_at', 'at'].filter((name) => !Object.hasOwn(first, name)),
+    ['id', ...CREATION_TIMES].filter((name) => !Object.hasOwn(first, name)),
   );
   const old = { ...(await withMainsKeys(work, writable(work, listed), Object.keys(listed))), ...own };
   const done = await merge(work, key, { earlier, old, main }, terms);

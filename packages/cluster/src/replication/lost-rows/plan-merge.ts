@@ -12,7 +12,7 @@ const GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
   ['bandwidth_rules', ['from_time', 'to_time']],
 ]);
 /** If one of these has changed, the id may have gone to another row. */
-const CREATION_TIMES: readonly string[] = ['created_at', 'issued_at', 'at'];
+export const CREATION_TIMES: readonly string[] = ['created_at', 'issued_at', 'at'];
 
 export interface Versions {
   /** Has only the columns that the old main has written. */
