@@ -2,6 +2,7 @@
 import { Argument, Command, CommanderError } from 'commander';
 import { EnvironmentFault, type Environment } from '@proxpanel/adapters/environment/environment';
 import { commandsOfHost } from '@proxpanel/adapters/environment/own-server';
+import { runHandOver } from './cluster/hand-over.ts';
 import type { OpenPanel } from './cluster/panel.ts';
 import {
   runBackupDone,
@@ -138,6 +139,16 @@ program
   .action(() => withPanel('resume', (panel) => runResume(panel, terminal)));
 
 program
+  .command('confirm-off')
+  .description(
+    'after a failover: confirm that the former main is off, so that this server resumes after its own restarts',
+  )
+  .action(async () => {
+    await withPanel('confirm-off', (panel) => panel.api.call('confirmMainOff', { body: {} }));
+    terminal.say('Until the former main is back, this server resumes by itself after a restart.');
+  });
+
+program
   .command('claim-main')
   .description('"I am the only main": a main that waits read-only goes on by your word')
   .option('--confirm <name>', 'the name of this server, which would have to be typed')
@@ -167,6 +178,12 @@ program
   .action((state: 'on' | 'off' | undefined, options: ForwardWritesOptions) =>
     withPanel('forward-writes', (panel) => runForwardWrites(panel, terminal, state, options)),
   );
+
+program
+  .command('hand-over')
+  .addArgument(switchArgument('[state]', 'without it: say what it is'))
+  .description('let main switch over before its machine reboots or powers off')
+  .action((state: 'on' | 'off' | undefined) => withPanel('hand-over', (panel) => runHandOver(panel, terminal, state)));
 
 program
   .command('setup-main')

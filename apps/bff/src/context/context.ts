@@ -3,6 +3,7 @@
  * routes. Also creates the loops.
  */
 import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
+import { withCallerChecks } from '@proxpanel/cluster/peers/check-caller';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Logger } from 'pino';
 import { createArbiter, type Arbiter } from '@proxpanel/adapters/etcd/arbiter';
@@ -16,8 +17,7 @@ import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
 import { logTestNotification } from '@proxpanel/cluster/notifications/ledger';
 import { reportDefects } from '@proxpanel/cluster/status/defects';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
-import { withCurrentMemberList, holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
-import { withCopyCheck } from '@proxpanel/cluster/peers/refuse-copies';
+import { holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
 import { createRoleState } from '@proxpanel/cluster/state/role-state';
 import { sendRevocations, sendSignIns } from '@proxpanel/cluster/parity/tell-main-of-sessions';
 import { createStatusCache } from '@proxpanel/cluster/status/status-cache';
@@ -271,7 +271,7 @@ function createRoutes(
     browsers: panel.browsers,
     apiTokens: panel.apiTokens,
     keyedWrites: panel.keyedWrites,
-    peerAuth: withCopyCheck(withCurrentMemberList(outside.peerAuth, cluster), cluster),
+    peerAuth: withCallerChecks(outside.peerAuth, cluster),
     isSecondary: () => cluster.roles.view().configured === 'secondary',
     forwardToMain: forwardCall,
     relay: createRelay(writeForwarding),

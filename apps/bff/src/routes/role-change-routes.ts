@@ -1,4 +1,5 @@
 /** Routes with which an admin changes who is main, or who may be (docs/api.md, docs/safety.md). */
+import { confirmMainOff } from '@proxpanel/cluster/promotion/confirm-main-off';
 import { allowAsync } from '@proxpanel/cluster/replication/allow-async';
 import { claimMain } from '@proxpanel/cluster/promotion/claim-main';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
@@ -16,6 +17,10 @@ export function registerRoleChangeRoutes(register: Register, context: ClusterCon
   register('endHold', async ({ user }) => ({ hold: await status.after(() => endHold(context, user.username)) }));
   register('acknowledgeFailover', async ({ user }) => {
     await status.after(() => acknowledgeFailover(context, user.username));
+    return ok;
+  });
+  register('confirmMainOff', async ({ user }) => {
+    await status.after(() => confirmMainOff(context, user.username));
     return ok;
   });
   register('claimMain', async ({ body, user }) => {

@@ -1,6 +1,8 @@
 /** After a restart, main is read-only. It then asks every other member: "Am I still main?" (docs/safety.md#terms) */
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
+import { formerMainOf, withoutFormerMain } from '../state/absences.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import type { LeaseContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf } from '../state/membership.ts';
 import { ownPromotions, readPromotionRows } from '../observing/promotions.ts';
@@ -55,6 +57,9 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
     }),
   );
   // A denial stands, also if that member falls silent afterwards.
-  if (denied !== null || removals > 0) context.memory.lastWritable = null;
+  if (denied !== null || removals > 0) {
+    context.memory.lastWritable = null;
+    if (formerMainOf(membership) !== null) await changeMembership(context, withoutFormerMain);
+  }
   return { asked: peers.length, confirmed, denied, isRemoved: removals > 0 && removals === peers.length };
 }

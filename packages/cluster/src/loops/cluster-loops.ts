@@ -1,6 +1,8 @@
 /** The ticks that combine several steps, and what the rows of the table of loops share. */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { noteFormerMainsReplication } from '../peers/hear-former-main.ts';
+import { noteCaughtUp } from '../replication/note-caught-up.ts';
 import { assertCluster } from '../tick/assert-cluster.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { fixReplay } from '../replication/fix-replay.ts';
@@ -94,6 +96,7 @@ export async function follow(context: ClusterContext, signal: AbortSignal): Prom
   if (context.lock.running() !== null) return;
   await ignoringFaults(context, async () => {
     await attachToMain(context, signal);
+    await noteCaughtUp(context);
     // On main, rule 27 does this.
     if (configuredRole(context.nodeFile.get().membership) === 'secondary') await startAfterCrash(context);
   });
@@ -107,6 +110,7 @@ export async function observe(context: ClusterContext): Promise<void> {
     lookAtRedis(context),
     ignoringFaults(context, async () => {
       await observeReplication(context);
+      await noteFormerMainsReplication(context);
       await readPromotionRows(context);
     }),
   ]);

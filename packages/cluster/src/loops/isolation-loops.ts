@@ -11,7 +11,7 @@ import { bootMs } from '../state/peer-contact.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { ignoringFaults } from './cluster-loops.ts';
 
-/** Pauses between rounds: on a secondary that does not hear main, while something is amiss, and otherwise. */
+/** Pauses between rounds: on a read-only server that hears no other, while something is amiss, and otherwise. */
 const PAUSE_MS = { urgent: 2_000, watchful: 10_000, calm: 30_000 } as const;
 
 export function checkWitnesses(context: ClusterContext, signal: AbortSignal): Promise<void> {
@@ -50,8 +50,9 @@ async function watchWitnesses(context: ClusterContext, membership: Membership, s
   }
 }
 
-function witnessPauseMs({ memory }: ClusterContext, membership: Membership, isHeard: boolean): number {
-  if (!isHeard) return configuredRole(membership) === 'main' ? PAUSE_MS.watchful : PAUSE_MS.urgent;
+function witnessPauseMs({ memory, database }: ClusterContext, membership: Membership, isHeard: boolean): number {
+  const takesWrites = configuredRole(membership) === 'main' && database.view().state === 'writable';
+  if (!isHeard) return takesWrites ? PAUSE_MS.watchful : PAUSE_MS.urgent;
   const isWell = knownWitnesses(membership).length > 0 && memory.isolation.reachability.isolatedSinceMs === null;
   return isWell ? PAUSE_MS.calm : PAUSE_MS.watchful;
 }

@@ -31,6 +31,7 @@ const PROCESS_MEMORY: readonly (keyof ClusterMemory)[] = [
   'rotationRead',
   'rowsRead',
   'isRestarting',
+  'shutdown',
   // Local measurements.
   'databaseSinceMs',
   'positions',

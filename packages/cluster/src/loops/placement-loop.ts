@@ -6,10 +6,15 @@ import { ignoringFaults } from './cluster-loops.ts';
 
 export function checkPlacement(context: ClusterContext): Promise<void> {
   const { memory, own, host } = context;
-  const faultOf = (nodeId: number): Sentence | null =>
-    readHealth(context).conditions?.find(
-      ({ node_id: id, severity, code }) => id === nodeId && (severity === 'critical' || code === 'not_ready'),
-    ) ?? null;
   memory.placement.isRebootPending = own.installation.installed_by === 'debian' && host.isRebootPending();
-  return ignoringFaults(context, () => reconcilePlacement(context, faultOf));
+  return ignoringFaults(context, () => reconcilePlacement(context, (nodeId) => faultOf(context, nodeId)));
+}
+
+/** Returns a fault that keeps main from giving its role to this member without an admin. */
+export function faultOf(context: ClusterContext, nodeId: number): Sentence | null {
+  return (
+    readHealth(context).conditions.find(
+      ({ node_id: id, severity, code }) => id === nodeId && (severity === 'critical' || code === 'not_ready'),
+    ) ?? null
+  );
 }

@@ -23,6 +23,7 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.database_state,
     status.gate_open,
     status.standing,
+    status.is_staying_up,
     status.hold,
     status.last_failover,
     status.blocks?.automatic.map(({ code }) => code),

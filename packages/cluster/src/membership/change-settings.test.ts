@@ -40,6 +40,7 @@ const EVENTS: {
   db_down_after_ms: ['the database timeout', MINUTE],
   durability: ['durability', asWritten('async', 'sync')],
   auto_rejoin: ['automatic rejoin', asWritten('off', 'on', 'always')],
+  hand_over_on_shutdown: ['the hand-over at a shutdown', SWITCH],
   skip_invoice_numbers: ['skipping invoice numbers', SWITCH],
   keep_old_data: [
     'the data kept after a rejoin',

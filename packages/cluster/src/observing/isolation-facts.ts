@@ -3,6 +3,7 @@ import type { IsolationReport } from '@proxpanel/contracts/cluster/isolation';
 import { waitForOthersMs } from '@proxpanel/failover/blockers/peer-blockers';
 import type { IsolationFacts } from '@proxpanel/failover/decision/observation';
 import type { Membership } from '../ports/node-file.ts';
+import { formerMainOf } from '../state/absences.ts';
 import { configuredRole, otherPeers, peerById } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { ObservingContext } from './context.ts';
@@ -57,7 +58,8 @@ export function awaitsOtherPaths(context: ObservingContext, membership: Membersh
 }
 
 export function isolationFacts(context: ObservingContext, membership: Membership): IsolationFacts | undefined {
-  if (configuredRole(membership) !== 'secondary' || !checksIsolation(context, membership)) return undefined;
+  const mayNeedWitness = configuredRole(membership) === 'secondary' || formerMainOf(membership) !== null;
+  if (!mayNeedWitness || !checksIsolation(context, membership)) return undefined;
   const { reachability, confirmedMs, isSearching } = context.memory.isolation;
   const isArmed = knownWitnesses(membership).length > 0;
   const isConfirmed = !isSearching && bootMs(context) - (confirmedMs ?? -Infinity) <= ANSWER_COUNTS_MS;

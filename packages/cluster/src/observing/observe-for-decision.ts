@@ -16,6 +16,8 @@ import type {
 } from '@proxpanel/failover/decision/observation';
 import { LONGEST_PROMISE_MS } from '@proxpanel/contracts/cluster/role-change';
 import type { Peer, PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
+import { formerMainOf } from '../state/absences.ts';
+import { isDeparting } from '../state/handover.ts';
 import type { ObservingContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { standingForDecision } from './own-standing.ts';
@@ -91,6 +93,9 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     standing: standingForDecision(context, membership),
     cloning: script !== null && (leavesDataIncomplete(script) || (context.memory.isScriptRunning && !script.finished)),
     operation: context.lock.running(),
+    shutdown: context.memory.shutdown === null ? undefined : isDeparting(context) ? 'departing' : 'announced',
+    mustCatchUp: membership.must_catch_up,
+    isFormerMainOff: formerMainOf(membership)?.is_off,
     gateOpen: context.roles.view().gateShutBy === null,
     promisedUntilMs: promisedUntilMs(context, membership),
     handover: handoverFacts(context, handover),

@@ -5,6 +5,7 @@ import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { MemberSeen, WhatIsSeen } from '@proxpanel/contracts/health/paths';
+import { formerMainOf } from '../state/absences.ts';
 import type { PeersContext } from './context.ts';
 import { configuredRole, standingOf, otherPeers } from '../state/membership.ts';
 import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
@@ -43,7 +44,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     receive_lsn_age_ms: positions === null ? 0 : Math.max(0, bootMs(context) - positions.askedMs),
     replay_lsn: text(positions?.replayLsn),
     promotions: ownPromotions(context),
-    promotions_whole: isPromotionListComplete(context),
+    promotions_whole: isPromotionListComplete(context) && formerMainOf(membership) === null,
     timeline: context.database.view().timeline,
     forks: ownForks(context),
     receiver_streaming: receiverStreams(positions),
@@ -60,6 +61,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     placement: membership.placement ?? null,
     placement_waiting: context.memory.placement.waiting ?? undefined,
     reboot_pending: context.memory.placement.isRebootPending,
+    is_staying_up: context.memory.shutdown === null,
     isolation: isolationReport(context, membership),
     ...ownReplication(context.memory),
     ...context.memory.sharedVerdict,

@@ -8,6 +8,7 @@ import { isSameReign, mergeHoldAndFailover } from '../state/change-membership.ts
 import { configuredRole, targetOf } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { PeersContext } from './context.ts';
+import { hearFormerMainsReply } from './hear-former-main.ts';
 import { handleTerm } from './meet-term.ts';
 import { PROBE_TIMEOUT_MS } from './probe-peers.ts';
 
@@ -85,5 +86,6 @@ async function takeNews(context: PeersContext, peer: Peer, reply: PeerStatusRepl
   if (term > ownTerm && mainNodeId === peer.node_id && reply.database_state === 'writable') {
     await handleTerm(context, { term, mainNodeId, saidBy: `"${peer.display_name}"`, speakerIsMain: true });
   }
+  await hearFormerMainsReply(context, reply);
   await mergeHoldAndFailover(context, reply);
 }

@@ -10,6 +10,7 @@ import type { PeersContext } from './context.ts';
 import { leaveIfCopied } from './end-membership.ts';
 import { otherPeers, targetOf, mainPeer, requireMembership, standbySourceOf } from '../state/membership.ts';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
+import { hearFormerMainsReply } from './hear-former-main.ts';
 import { handleTerm } from './meet-term.ts';
 import { noteAgeOfReign, noteMainsReport, positionReportOf } from '../observing/note-mains-end.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -99,6 +100,7 @@ export async function probePeer(
       saidBy: `"${peer.display_name}"`,
       speakerIsMain: body.main_node_id === peer.node_id,
     });
+    await hearFormerMainsReply(context, body);
     // Do this after `handleTerm`: it may have written a new main to node.json, and the next calls read it there.
     if (body.role === 'main') {
       noteMainsReport(context, positionReportOf(body, askedMs));

@@ -21,6 +21,7 @@ const TRANSIENT_BLOCKERS: ReadonlySet<string> = new Set<FailoverBlockerCode>([
   'not_in_recovery',
   'fenced',
   'unproved',
+  'not_caught_up',
   'cloning',
   'operation_running',
   'grant_open',

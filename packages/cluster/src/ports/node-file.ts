@@ -67,6 +67,16 @@ export type KeptEnd = z.infer<typeof keptEndSchema>;
 
 const waitedForSchema = z.object({ secret: z.string(), waiting_node_ids: z.array(nodeIdSchema) });
 
+/** The only other member, which this main has replaced and not heard since (docs/safety.md#survivor). */
+const formerMainSchema = z.object({
+  node_id: nodeIdSchema,
+  /** It has announced its shutdown, or an admin has confirmed that it is off. */
+  is_off: z.boolean(),
+  /** The panel that announced the shutdown. */
+  start_id: z.string().optional(),
+});
+export type FormerMain = z.infer<typeof formerMainSchema>;
+
 const membershipFieldsSchema = z.object({
   cluster_id: uuidSchema,
   node_id: nodeIdSchema,
@@ -133,6 +143,9 @@ const membershipFieldsSchema = z.object({
   placement: placementSchema.optional(),
   promise: promiseSchema.nullable().default(null),
   handover: handoverSchema.nullable().default(null),
+  former_main: formerMainSchema.optional(),
+  /** This server was shut down while main went on, and has not caught up since (docs/safety.md#shutdown). */
+  must_catch_up: z.literal(true).optional(),
   /**
    * The lease that this server holds or held. With it, the panel can continue to renew the lease after a restart. The arbiter's
    * id shows then whether the arbiter has lost data meanwhile. An older version did not write it.

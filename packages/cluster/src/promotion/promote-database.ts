@@ -11,6 +11,7 @@ import { ownPromotions } from '../observing/promotions.ts';
 import { cancelPromotion } from '../peers/fence-database.ts';
 import { StepObsolete, waitBeforeRetry } from '../operations/run-plan.ts';
 import { finishReplay } from '../replication/fix-replay.ts';
+import { withFormerMain, withoutFormerMain } from '../state/absences.ts';
 import { changeMembership, isArbiterOverridden, withOwnPromotion } from '../state/change-membership.ts';
 import { configuredRole, otherPeers, requireMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -102,9 +103,11 @@ export async function saveNewPromotion(
   const promotion = newPromotion(context, timeline, forkLsn);
   const others = ownPromotions(context);
   const ownEnd = { lsn: forkLsn, boot: { boot_id: context.clock.bootId(), boot_ms: bootMs(context) } };
+  const withReplaced = (now: Membership): Membership =>
+    context.arbiter.configured ? withoutFormerMain(now) : withFormerMain(now, context.memory.handover.departingStartId);
   // The disk may be slow, and this server may meet a newer main meanwhile. So the check is a part of the write.
   const { before, after } = await changeMembership(context, (now) =>
-    hasNewerMain(now, claimed) ? now : withOwnPromotion(now, promotion, others, ownEnd),
+    hasNewerMain(now, claimed) ? now : withOwnPromotion(withReplaced(now), promotion, others, ownEnd),
   );
   if (before === after) throw metNewerMain();
   return promotion;

@@ -1,8 +1,9 @@
 /** The steps that all promotions share (docs/safety.md#promotion). The plan of each operation says which of them run. */
 import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
+import { announceMain } from './announce-main.ts';
 import type { PromotionContext } from './context.ts';
 import { fenceMain } from './fence-main.ts';
 import { startFirstCheckpoint } from './first-checkpoint.ts';
@@ -10,16 +11,13 @@ import { evaluateOwnPromotion } from './evaluate-promotion.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { makeSlotsOfOthers } from '../replication/ensure-slots.ts';
 import { copyMemberRows } from '../state/member-keys.ts';
-import { hbaLinesFor, otherPeers, ownPeer, requireMembership, targetOf } from '../state/membership.ts';
+import { hbaLinesFor, requireMembership } from '../state/membership.ts';
 import { finishReplay } from '../replication/fix-replay.ts';
-import { completePromotionList, ownForks, ownPromotions } from '../observing/promotions.ts';
 import type { RunStep, StepTable } from '../operations/run-plan.ts';
 import { promoteAndSave, requireReplay, requireStillMain } from './promote-database.ts';
 import { recordPromotion } from './record-promotion.ts';
 import { takeLeaseStep } from './take-lease-step.ts';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
-
-const ANNOUNCE_TIMEOUT_MS = 5_000;
 
 /**
  * Checks again whether this server may be promoted: the facts may have changed since the panel's loop decided, or since the
@@ -111,47 +109,6 @@ const promoteRedis: RunStep<PromotionContext> = async (context) => {
   }
 };
 
-/**
- * Tells the other servers that this server is main. First completes the list of promotions: after a restart of the panel an
- * entry may be missing. With an incomplete list, the other servers would wrongly conclude that their own data has diverged
- * from main's.
- */
-const announce: RunStep<PromotionContext> = async (context) => {
-  if (!(await completePromotionList(context)))
-    throw new Fault(
-      'DATABASE_DOWN',
-      say('The promotions could not be read; the other servers hear of them by their probes.'),
-    );
-  const file = context.nodeFile.get();
-  const membership = requireMembership(file);
-  const promotionId = membership.promotions.at(-1)?.promotion_id ?? null;
-  const self = ownPeer(file, membership, context.own, 'main');
-  const promotions = ownPromotions(context);
-  const timeline = membership.promotions.at(-1)?.timeline ?? null;
-  const body = {
-    term: membership.term,
-    main: self,
-    promotion_id: promotionId,
-    promotions,
-    timeline,
-    forks: ownForks(context),
-  };
-  const told = await Promise.all(
-    otherPeers(membership).map(async (peer) => {
-      try {
-        await context.peers.call('announce', targetOf(membership, peer), body, { timeoutMs: ANNOUNCE_TIMEOUT_MS });
-        return say('"{name}" knows.', { name: peer.display_name });
-      } catch (error) {
-        logIfDefect(context.log, error, 'an announcement failed');
-        // Do not try again: every probe carries the term, so a server that comes back learns the new main from its first
-        // probe.
-        return say('"{name}" was not reached ({fault})', { name: peer.display_name, fault: messageOf(error) });
-      }
-    }),
-  );
-  return { detail: told.length === 0 ? say('There is no other server.') : inTurn(...told) };
-};
-
 export const promotionSteps: StepTable<PromotionContext> = {
   check,
   fence_main: fenceMain,
@@ -161,5 +118,5 @@ export const promotionSteps: StepTable<PromotionContext> = {
   record_promotion: recordPromotion,
   checkpoint: startFirstCheckpoint,
   promote_redis: promoteRedis,
-  announce,
+  announce: async (context) => ({ detail: await announceMain(context) }),
 };

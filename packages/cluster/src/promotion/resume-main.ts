@@ -5,6 +5,7 @@
  */
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { survivedBackendCrash } from '@proxpanel/failover/decision/backend-crash';
+import { survivorWaitMs } from '@proxpanel/failover/decision/survivor';
 import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Phrase } from '@proxpanel/contracts/messages/say';
@@ -103,7 +104,10 @@ const confirmMain: RunStep<PromotionContext> = async (context) => {
   }
   // The question may have taken seconds, so look at PostgreSQL again.
   await observeReplication(context);
-  if (survivedBackendCrash(observeForDecision(context, requireMembership(context.nodeFile.get())))) {
+  const observation = observeForDecision(context, requireMembership(context.nodeFile.get()));
+  if (survivorWaitMs(observation) === 0)
+    return { detail: say('The former main is known to be off, so this server resumes alone.') };
+  if (survivedBackendCrash(observation)) {
     return {
       detail: say('Nobody answered. Only one process of PostgreSQL crashed, a moment ago, so this server goes on.'),
     };

@@ -7,6 +7,7 @@ import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
+import { isDeparting } from '../state/handover.ts';
 import type { FollowState, ReplicationContext } from './context.ts';
 import { followMainRedis } from '../peers/follow-main-redis.ts';
 import { markSlotsOfFormerReign } from './ensure-slots.ts';
@@ -182,6 +183,7 @@ function mayBeAsked(context: ReplicationContext, membership: Membership): boolea
   const { handover } = membership;
   if (configuredRole(membership) !== 'secondary' || context.database.view().state !== 'recovery') return false;
   if (handover?.side === 'candidate' && handover.state !== 'discarded') return false;
+  if (isDeparting(context)) return false;
   // A server may be able to follow main without a repair. So a repair script that nobody has started must not prevent that.
   if (script !== null) {
     // After a failed clone of a server that only lacked WAL, the next Rejoin needs a new comparison.

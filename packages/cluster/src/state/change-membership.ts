@@ -9,6 +9,7 @@ import type { Divergence, Promotion, Unproved, Hold, LastFailover } from '@proxp
 import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { inFields, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { Sentence } from '@proxpanel/contracts/primitives';
+import { withCaughtUp } from './absences.ts';
 import type { StateContext } from './context.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { attachedTo, configuredRole, isSameMembership, slotNameOf, withMain, withMembership } from './membership.ts';
@@ -230,7 +231,7 @@ export function withOwnPromotion(
   ownEnd: Membership['own_end'],
 ): Membership {
   return {
-    ...withTrustedData(withMain(membership, promotion.node_id, promotion.term)),
+    ...withTrustedData(withMain(withCaughtUp(membership), promotion.node_id, promotion.term)),
     handover: null,
     promotions: [...earlier, promotion],
     own_end: ownEnd,

@@ -101,6 +101,8 @@ export interface StateMemory {
   hasStoppedOperation: boolean;
   readonly handover: HandoverMemory;
   readonly placement: PlacementMemory;
+  /** null: this machine has announced no shutdown. */
+  shutdown: Shutdown | null;
   /** True: the panel itself runs a generated script now (RUN_SCRIPTS). */
   isScriptRunning: boolean;
   /** Faults of the periodic checks, by name. The page shows each fault as a notice until its check succeeds again. */
@@ -120,10 +122,18 @@ export function createStateMemory(): StateMemory {
     hasStoppedOperation: false,
     handover: createHandoverMemory(),
     placement: { isRebootPending: false, waiting: null, healthy: null, lastMove: null },
+    shutdown: null,
     isScriptRunning: false,
     standingFaults: new Map(),
     https: null,
   };
+}
+
+export interface Shutdown {
+  /** Main has begun to hand over. Once its database is shut, it stays so. */
+  isDeparting: boolean;
+  /** Resolves when the shutdown may go on. */
+  readonly prepared: Promise<void>;
 }
 
 interface PlacementMemory {
@@ -163,6 +173,8 @@ interface HandoverMemory {
    * with its next lease or term.
    */
   grantedId: string | null;
+  /** Candidate: from that grant, if main shuts down. */
+  departingStartId?: string | undefined;
   /** Candidate: it is writing the state `discarded` of this operation to disk. */
   discardingId: string | null;
   /**

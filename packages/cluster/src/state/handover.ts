@@ -14,7 +14,7 @@ import { bootMs } from './peer-contact.ts';
 type Side = Handover['side'];
 type HandoverOf<S extends Side> = Extract<Handover, { side: S }>;
 /** The fields of the membership that a role change may write in one step. */
-type HandoverPatch = Partial<Pick<Membership, 'fence' | 'handover' | 'term'>>;
+type HandoverPatch = Partial<Pick<Membership, 'fence' | 'handover' | 'must_catch_up' | 'term'>>;
 
 export function currentHandover(context: StateContext): Handover | null {
   return context.nodeFile.get().membership?.handover ?? null;
@@ -53,6 +53,11 @@ export function isGoingBack(context: StateContext): boolean {
   const { divergence = null, handover = null } = context.nodeFile.get().membership ?? {};
   if (divergence === null) return false;
   return context.memory.handover.reserved !== null || (isOpenHandover(handover) && handover.side === 'candidate');
+}
+
+/** Returns whether this server has begun to give its role away because its machine shuts down (docs/safety.md#shutdown). */
+export function isDeparting({ memory }: Pick<StateContext, 'memory'>): boolean {
+  return memory.shutdown?.isDeparting === true;
 }
 
 export async function beginHandover(context: StateContext, handover: Handover): Promise<void> {
@@ -102,8 +107,9 @@ export async function changeHandover<S extends Side>(
 }
 
 /** Main: gives the candidate the grant, the permission to promote itself until `goodUntil`. */
-export function grantGiven(handover: MainsHandover, goodUntil: BootInstant): HandoverPatch {
-  return { handover: { ...handover, state: 'granted', good_until: goodUntil } };
+export function grantGiven(handover: MainsHandover, goodUntil: BootInstant, departs = false): HandoverPatch {
+  const granted = { ...handover, state: 'granted', good_until: goodUntil } as const;
+  return departs ? { handover: granted, must_catch_up: true } : { handover: granted };
 }
 
 /** Main: rolls the change back before the grant. Changes nothing if main has given the grant: see `rolledBackAfterGrant`. */

@@ -6,6 +6,7 @@ import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import type { HeartbeatReply, Peer } from '@proxpanel/contracts/cluster/peer';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Membership } from '../ports/node-file.ts';
+import { withoutFormerMain } from './absences.ts';
 import { peerById, peerOfRow, seenAddressAndKeyOf, withPeer, withPeers } from './membership.ts';
 import { isLater } from './shared-values.ts';
 
@@ -13,7 +14,7 @@ import { isLater } from './shared-values.ts';
 export function withJoinedMember(membership: Membership, row: ClusterNodeRow, seenAddress: string): Membership {
   const peer = { ...peerOfRow(row, peerById(membership, row.id)), seen_address: seenAddress };
   return {
-    ...membership,
+    ...withoutFormerMain(membership),
     peers: withPeer(membership.peers, peer),
     removed_nodes: membership.removed_nodes.filter((removed) => removed.node_id !== row.id),
   };

@@ -24,6 +24,8 @@ const member = (nodeId: number, changes: Partial<SetupMember> = {}): SetupMember
 const settings: SetupFacts['settings'] = {
   tls: 'on',
   forward_writes: true,
+  hand_over_on_shutdown: true,
+  durability: 'async',
   isolation_checks: true,
   setup_declined: [],
 };

@@ -22,7 +22,10 @@ export interface SetupMember extends Pick<ParityFacts, 'has_backup_schedule' | '
 
 export interface SetupFacts {
   readonly members: readonly SetupMember[];
-  readonly settings: Pick<ClusterSettings, 'forward_writes' | 'isolation_checks' | 'setup_declined' | 'tls'>;
+  readonly settings: Pick<
+    ClusterSettings,
+    'durability' | 'forward_writes' | 'hand_over_on_shutdown' | 'isolation_checks' | 'setup_declined' | 'tls'
+  >;
   readonly hasArbiter: boolean;
   readonly channels: NotificationsMemory['enabledChannels'];
   /** The admin's own tool, if it has reported a backup lately. */
@@ -41,6 +44,7 @@ const LINES: Readonly<Record<SetupName, (facts: SetupFacts) => Found | null>> = 
   https: evaluateHttps,
   tls: evaluateTls,
   forwarding: evaluateForwarding,
+  reboots: evaluateReboots,
   witness: evaluateWitness,
   hooks: evaluateHooks,
 };
@@ -171,6 +175,16 @@ function evaluateForwarding(facts: SetupFacts): Found {
   return facts.settings.forward_writes
     ? done(say('Every server accepts writes.'))
     : open(say('Only the address of main accepts writes.'), onMain(facts, 'forward-writes on'));
+}
+
+/** There is no line where the setting would do nothing. */
+function evaluateReboots(facts: SetupFacts): Found | null {
+  const { members, settings, hasArbiter } = facts;
+  if (!members.some(({ commands }) => commands.installed_by === 'debian')) return null;
+  if (settings.durability === 'sync' && !hasArbiter) return null;
+  return settings.hand_over_on_shutdown
+    ? done(say('Main hands over before it reboots or powers off.'))
+    : open(say('Nobody can save while main reboots.'), onMain(facts, 'hand-over on'));
 }
 
 function evaluateWitness({ members, settings, hasArbiter }: SetupFacts): Found {

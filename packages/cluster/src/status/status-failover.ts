@@ -9,6 +9,7 @@ import type {
   FailoverStatus,
 } from '@proxpanel/contracts/health/status';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { formerMainOf } from '../state/absences.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, peerById } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -39,8 +40,10 @@ function readFailover(context: StatusContext, membership: Membership): FailoverS
   if (configuredRole(membership) === 'main') {
     const { blockers, ...outlook } = takeOverOutlook(context, membership);
     const isWaiting = context.database.view().state !== 'writable' && decision !== null;
+    const former = context.arbiter.configured ? null : formerMainOf(membership);
     return {
       ...known,
+      former_main: former === null ? undefined : { node_id: former.node_id, is_off: former.is_off },
       armed: blockers.length === 0,
       countdown_ms: null,
       ...inTurn(isWaiting ? decision : outlook),

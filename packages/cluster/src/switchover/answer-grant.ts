@@ -7,7 +7,7 @@ import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import type { z } from 'zod';
 import type { grantBodySchema, grantReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import type { SwitchoverContext } from './context.ts';
-import { changeHandover, grantGiven, remainingGrantMs, bootInstantAfter } from '../state/handover.ts';
+import { bootInstantAfter, changeHandover, grantGiven, isDeparting, remainingGrantMs } from '../state/handover.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { recordContact } from '../state/peer-contact.ts';
 
@@ -29,14 +29,16 @@ export async function answerGrant(
   await changeHandover(context, 'main', body.operation_id, (handover) => {
     reason = refusal(context, handover, body);
     if (reason !== null || handover.state === 'granted') return null;
-    return grantGiven(handover, bootInstantAfter(context, GRANT_VALID_MS + GRANT_MARGIN_MS));
+    return grantGiven(handover, bootInstantAfter(context, GRANT_VALID_MS + GRANT_MARGIN_MS), isDeparting(context));
   });
   if (reason !== null) {
     const { operation_id: id, received_lsn: received } = body;
     context.log.warn({ operation_id: id, received_lsn: received, reason }, 'a grant was refused');
     return refused(reason);
   }
-  return { granted: true, valid_ms: GRANT_VALID_MS, reason: null };
+  const departs = isDeparting(context) && context.nodeFile.get().membership?.must_catch_up === true;
+  const granted = { granted: true, valid_ms: GRANT_VALID_MS, reason: null };
+  return departs ? { ...granted, departing_start_id: context.own.startId } : granted;
 }
 
 function refused(reason: string): GrantReply {

@@ -13,10 +13,11 @@ import { gateCodesOfTick } from '../state/gate.ts';
 import {
   changeHandover,
   endHandover,
+  isDeparting,
   remainingGrantMs,
+  requireHandover,
   rolledBackAfterGrant,
   waitForHandoverChange,
-  requireHandover,
 } from '../state/handover.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -209,6 +210,7 @@ const START_EVERY_MS = 2_000;
  * (docs/safety.md#following-main).
  */
 export const followNewMain: RunStep<SwitchoverContext> = async (context, operation, signal) => {
+  if (isDeparting(context)) return { detail: say('This server follows after its next boot.'), skipped: true };
   await untilCompared(context, signal, follows);
   return tellDemoted(context, operation);
 };

@@ -1,4 +1,5 @@
 /** Main's own preflight for a planned change (docs/safety.md#preflight). */
+import type { Reason } from '@proxpanel/contracts/primitives';
 import type { ShutdownChecks } from '../ports/postgres-ports.ts';
 import { evaluateStop } from '../promotion/shut-database.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -24,4 +25,9 @@ export async function checkForShutdown(context: SwitchoverContext): Promise<Shut
  */
 export function wayToShut(context: SwitchoverContext): 'stop' | 'demote' {
   return context.postgresControl.kind === null ? 'demote' : 'stop';
+}
+
+/** Every switchover resets the statistics, and an admin can do nothing about it. */
+export function isAvoidable({ code }: Reason): boolean {
+  return code !== 'STATISTICS_RESET';
 }

@@ -7,7 +7,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import { makeEvent } from '../state/record-event.ts';
-import { wayToShut } from './check-for-shutdown.ts';
+import { isAvoidable, wayToShut } from './check-for-shutdown.ts';
 import { checkSwitchover } from './switch-over.ts';
 
 type Check = RehearseReply['checks'][number];
@@ -37,9 +37,7 @@ export async function rehearseSwitchover(
   if (shutdown !== null) {
     add('settings', shutdown.refusals, say("Main's PostgreSQL can be shut and made a standby."));
     for (const warning of shutdown.warnings) {
-      // Every switchover resets the statistics, and an admin can do nothing about it.
-      const isWarning = warning.code !== 'STATISTICS_RESET';
-      checks.push({ name: 'settings', ok: true, warning: isWarning, ...inFields('detail', warning) });
+      checks.push({ name: 'settings', ok: true, warning: isAvoidable(warning), ...inFields('detail', warning) });
     }
   }
   if (candidateReasons !== null) add('candidate', candidateReasons, say('"{name}" says that it is ready.', { name }));

@@ -9,7 +9,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { askToDiscard } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
-import { changeHandover, endHandover, handoverOf, rolledBackBeforeGrant } from '../state/handover.ts';
+import { changeHandover, endHandover, handoverOf, isDeparting, rolledBackBeforeGrant } from '../state/handover.ts';
 import { extendGuardDeadline } from '../lease/hold-lease.ts';
 import { configuredRole, requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -41,6 +41,8 @@ const withdraw: RunStep<SwitchoverContext> = async (context, operation) => {
 };
 
 const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, signal) => {
+  // A promotion that the shutdown cuts off would leave the secondary on a timeline that it cannot prove, unable to take over.
+  if (isDeparting(context)) return { detail: say('This server is shutting down.'), skipped: true };
   const handover = handoverOf(context, 'main', operation.id);
   if (handover === null) {
     if (!isSuperseded(context)) return { detail: say('It is main again already.'), skipped: true };
@@ -95,8 +97,9 @@ async function isStillMain(
   if (context.arbiter.configured) return true;
   const isAnswered = await probePeers(context, context.clock.timeout(PROBE_LIMIT_MS));
   // If `good_until` is set, main had given the grant. Then this code runs only after the candidate has given up, or an admin
-  // has said that this server is main.
-  if (handover.good_until !== null) return true;
+  // has said that this server is main. But during a reboot since then, the candidate may have taken over.
+  if (context.memory.handover.endedByAdminId === operation.id) return true;
+  if (handover.good_until?.boot_id === context.clock.bootId()) return true;
   const { shut } = context.memory.handover;
   // Going back may keep main shut for minutes. The time counts only from when the candidate fell silent.
   const heardMs = operation.goes_back === true ? (contactWith(context, handover.candidate_node_id).heardMs ?? 0) : 0;

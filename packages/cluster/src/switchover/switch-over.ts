@@ -3,12 +3,13 @@
  * asks on a secondary, the secondary passes the request on to main (docs/failover.md#switchover).
  */
 import type { Operation, PromoteBody } from '@proxpanel/contracts/cluster/operations';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { stepNames } from '@proxpanel/failover/operations/plans';
-import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
+import { SCHEDULED_REASON, SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/contracts/messages/say';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { askToPrepare } from './ask-candidate.ts';
 import { evaluateSwitchover, type SwitchoverEvaluation } from './choose-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
@@ -113,7 +114,26 @@ export async function switchOver(
     const sentence = `Type the name of the candidate, "${candidate.display_name}", to promote it although a check warns.`;
     throw new Fault('CONFIRMATION_NEEDED', sentence, { reasons: [...evaluation.warnings], field: 'confirm' });
   }
-  const plan: SwitchoverPlan = { candidateNodeId: candidate.node_id, way: wayToShut(context) };
+  return beginSwitchover(context, candidate, request, { beforeBegin });
+}
+
+interface Beginning extends Pick<SwitchoverPlan, 'shutBefore'> {
+  readonly beforeBegin: (() => unknown) | undefined;
+}
+
+/**
+ * Starts a switchover whose checks have passed.
+ *
+ * @throws Fault BUSY when another operation runs.
+ */
+export function beginSwitchover(
+  context: SwitchoverContext,
+  candidate: Peer,
+  request: SwitchoverRequest,
+  { beforeBegin, shutBefore }: Beginning,
+): Promise<Operation> {
+  const { actor } = request;
+  const plan: SwitchoverPlan = { candidateNodeId: candidate.node_id, way: wayToShut(context), shutBefore };
   const begin = async (): Promise<Operation> => {
     await beforeBegin?.();
     const operation = await beginOperation(context, {
@@ -125,12 +145,7 @@ export async function switchOver(
     });
     await recordEvent(context, {
       type: 'promote_requested',
-      message: say(
-        request.reason === SCHEDULED_REASON
-          ? 'The switchover to "{name}" that {actor} scheduled is due.'
-          : '{actor} asked to make "{name}" the main server.',
-        { actor, name: candidate.display_name },
-      ),
+      message: sayRequest(request, candidate.display_name),
       actor,
       nodeId: candidate.node_id,
       details: { operation_id: operation.id, reason: operation.reason, way: plan.way },
@@ -140,4 +155,11 @@ export async function switchOver(
   return startOperation(context, say('a switchover'), begin, (operation) =>
     runPlan(context, switchoverRun(plan), operation),
   );
+}
+
+function sayRequest({ actor, reason }: SwitchoverRequest, name: string): Sentence {
+  if (reason === SHUTDOWN_REASON) return say('Main is shutting down, and hands over to "{name}" first.', { name });
+  return reason === SCHEDULED_REASON
+    ? say('The switchover to "{name}" that {actor} scheduled is due.', { actor, name })
+    : say('{actor} asked to make "{name}" the main server.', { actor, name });
 }

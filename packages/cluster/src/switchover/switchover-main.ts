@@ -15,9 +15,10 @@ import type { SwitchoverContext } from './context.ts';
 import {
   beginHandover,
   changeHandover,
+  isDeparting,
+  requireHandover,
   rolledBackBeforeGrant,
   waitForHandoverChange,
-  requireHandover,
 } from '../state/handover.ts';
 import { requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -36,6 +37,8 @@ const POLL_MS = 1_000;
 export interface SwitchoverPlan {
   readonly candidateNodeId: number;
   readonly way: MainsHandover['way'];
+  /** If it aborts while writes still go on, the switchover is cancelled. */
+  readonly shutBefore?: AbortSignal | undefined;
 }
 
 export function switchoverRun(plan: SwitchoverPlan): PlanRun<SwitchoverContext> {
@@ -52,7 +55,10 @@ export function switchoverRun(plan: SwitchoverPlan): PlanRun<SwitchoverContext> 
       follow_new_main: followNewMain,
     },
     outcome: (context) =>
-      say('"{name}" is the main server, and this one follows it.', { name: candidateName(context, plan) }),
+      say(
+        isDeparting(context) ? '"{name}" is the main server.' : '"{name}" is the main server, and this one follows it.',
+        { name: candidateName(context, plan) },
+      ),
     onFailed: tellFailure,
   };
 }
@@ -83,8 +89,9 @@ export async function tellFailure(
  * main's PostgreSQL writes its changed pages to disk (CHECKPOINT).
  */
 const check =
-  ({ candidateNodeId }: SwitchoverPlan): RunStep<SwitchoverContext> =>
-  async (context, operation, signal) => {
+  ({ candidateNodeId, shutBefore }: SwitchoverPlan): RunStep<SwitchoverContext> =>
+  async (context, operation, stepSignal) => {
+    const signal = shutBefore === undefined ? stepSignal : AbortSignal.any([stepSignal, shutBefore]);
     const order = { stage: 'check', kind: 'switchover', last_lsn: null, last_is_checkpoint: false } as const;
     const options = { timeoutMs: CHECK_TIMEOUT_MS, signal };
     const prepare = async (): Promise<void> => {

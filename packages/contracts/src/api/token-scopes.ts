@@ -26,6 +26,7 @@ const CLUSTER_CHANGE: readonly EndpointName[] = [
   'demote',
   'endDemotion',
   'acknowledgeFailover',
+  'confirmMainOff',
   'allowAsync',
   'settleLines',
   'backupDone',

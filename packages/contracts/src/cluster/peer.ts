@@ -246,8 +246,8 @@ export const peerStatusReplySchema = z.object({
   /** All promotions that this node knows, from its database and from node.json (docs/safety.md#promotions). */
   promotions: z.array(promotionSchema),
   /**
-   * False: the latest promotion is not in the database yet. Other servers must not compare their promotions with an
-   * incomplete list.
+   * False: other servers must not compare their promotions with this list. The latest promotion is not in the database yet, or
+   * this main still counts on their absence (docs/safety.md#survivor).
    */
   promotions_whole: z.boolean().default(true),
   /** Present timeline of its database. null: not known now. */
@@ -290,6 +290,8 @@ export const peerStatusReplySchema = z.object({
   /** From main: why it does not begin the switchover that is due. */
   placement_waiting: sentenceSchema.optional(),
   reboot_pending: z.boolean().optional(),
+  /** False: its machine has announced a shutdown. Missing: an older panel, which cannot know. */
+  is_staying_up: z.boolean().optional(),
   /** Missing: it makes no isolation checks, or is an older panel. */
   isolation: isolationReportSchema.optional().catch(undefined),
   ...ownReplicationSchema.shape,

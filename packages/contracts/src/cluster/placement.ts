@@ -30,6 +30,8 @@ export const placementSchema = choicesSchema.extend({
   term: termSchema,
   /** Saved before the switchover begins, so that a restart does not repeat it. */
   attempt: z.object({ at: timestampSchema, node_id: nodeIdSchema, is_open: z.boolean() }).nullable(),
+  /** The last hand-over at a shutdown. `is_away`: that server does not follow again yet. */
+  shutdown: z.object({ at: timestampSchema, node_id: nodeIdSchema, is_away: z.boolean() }).optional(),
 });
 export type Placement = z.infer<typeof placementSchema>;
 
@@ -72,3 +74,6 @@ export const placementReplySchema = z.object({ placement: placementStatusSchema 
 
 /** The `reason` of a switchover that ran at its scheduled time. Its actor is the admin who scheduled it. */
 export const SCHEDULED_REASON = 'Scheduled switchover';
+
+/** The `reason` of a switchover that main began because its machine shuts down. */
+export const SHUTDOWN_REASON = 'Shutdown of main';

@@ -151,7 +151,13 @@ export const prepareReplySchema = z.object({
 export const grantBodySchema = z
   .object({ operation_id: uuidSchema, term: termSchema, candidate_node_id: nodeIdSchema, received_lsn: lsnSchema })
   .strict();
-export const grantReplySchema = z.object({ granted: z.boolean(), valid_ms: z.int(), reason: z.string().nullable() });
+export const grantReplySchema = z.object({
+  granted: z.boolean(),
+  valid_ms: z.int(),
+  reason: z.string().nullable(),
+  /** Main shuts down, and will not take over by itself before it has caught up. The start id of its panel. */
+  departing_start_id: z.string().optional(),
+});
 /**
  * Ends an operation without a promotion. Main sends it to the candidate, which must confirm two things: it has not used the
  * grant, and it never will. The candidate may also send it to main, so that main does not wait any longer.

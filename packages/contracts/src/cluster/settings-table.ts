@@ -175,6 +175,11 @@ export const settingsTable = {
           : 'the data kept after a rejoin to the last WAL',
       ),
   }),
+  /** Main switches over before its machine shuts down in order (docs/safety.md#shutdown). `proxpanel-setup` turns it on. */
+  hand_over_on_shutdown: setting(z.boolean(), {
+    default: false,
+    event: (isOn) => say(isOn ? 'the hand-over at a shutdown to on' : 'the hand-over at a shutdown to off'),
+  }),
   /** A failover skips invoice numbers, because the lost main may have issued the next ones (docs/failover.md#invoice-numbers). */
   skip_invoice_numbers: setting(z.boolean(), {
     default: true,

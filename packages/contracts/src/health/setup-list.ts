@@ -11,6 +11,7 @@ export const setupNames = [
   'https',
   'tls',
   'forwarding',
+  'reboots',
   'witness',
   'hooks',
 ] as const;
@@ -28,6 +29,7 @@ export const setupTitles: Readonly<Record<SetupName, Sentence>> = {
   https: say('https'),
   tls: say('TLS between the servers'),
   forwarding: say('Write forwarding'),
+  reboots: say('Reboots'),
   witness: say('Witness or arbiter'),
   hooks: say('Hooks'),
 };

@@ -148,6 +148,8 @@ export const failoverStatusSchema = sentenceSchema.extend({
   blockers: z.array(reasonSchema),
   hold: holdSchema.nullable(),
   last_failover: lastFailoverSchema.nullable(),
+  /** On a main that has not heard the server that it replaced. `is_off`: it resumes alone after a restart. */
+  former_main: z.object({ node_id: nodeIdSchema, is_off: z.boolean() }).optional(),
 });
 export type FailoverStatus = z.infer<typeof failoverStatusSchema>;
 

@@ -99,6 +99,20 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
       ),
   },
   {
+    code: 'shutting_down',
+    blocks: ['planned'],
+    why: ({ self }) => when(self.shutdown !== undefined, () => say('This server is shutting down.')),
+  },
+  {
+    code: 'not_caught_up',
+    blocks: WITHOUT_ADMIN,
+    warnsAdmin: true,
+    why: ({ self }) =>
+      when(self.mustCatchUp === true, () =>
+        say('This server was shut down while main went on, and has not caught up since.'),
+      ),
+  },
+  {
     code: 'operation_running',
     blocks: ALL_ASKERS,
     why: ({ self }) =>

@@ -57,6 +57,8 @@ export type FailoverBlockerCode =
   | 'diverged'
   | 'unproved'
   | 'cloning'
+  | 'shutting_down'
+  | 'not_caught_up'
   | 'operation_running'
   | 'wal_flows'
   | 'main_answers'

@@ -5,6 +5,7 @@ import { heirOf, isWhole, sayComparing, sayWhatIsLost, waitsReadOnly } from '../
 import { nameOfNode } from './observation.ts';
 import { evaluateReturnedMain } from './returned-main.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { saySurvivorWaits, survivorWaitMs } from './survivor.ts';
 import { mayWrite, nothing, type Transition, type View } from './transition.ts';
 
 /**
@@ -111,9 +112,9 @@ const isDown = ({ database, nowMs, policy }: View): boolean => {
  * What main does. The rows are tried in this order. Only the first row whose `when` returns true is used.
  *
  * - 86, 20–23: main must be fenced (must stop its writes). These come first, so nothing else can delay them.
- * - 24: an operation controls the database.
+ * - 24, 88: an operation or the machine's shutdown controls the database.
  * - 25–28: main's database is down.
- * - 29–35: the database came up read-only.
+ * - 29–35, 89: the database came up read-only.
  * - 36–39: the database takes writes.
  */
 export const MAIN_TRANSITIONS: readonly Transition[] = [
@@ -157,6 +158,12 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
       operation === null
         ? say('An operation decides now: a role change.')
         : say('An operation decides now: {operation}.', { operation }),
+  },
+  {
+    rule: 88,
+    when: (view) => view.self.shutdown === 'departing' && !takesWrites(view),
+    actions: nothing,
+    sentence: () => say('This server is shutting down.'),
   },
   {
     rule: 25,
@@ -210,6 +217,13 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     sentence: () => say('This server is still main, and its database came up read-only: it promotes itself again.'),
   },
   {
+    rule: 89,
+    // The former main has never followed this one, so it has no WAL that this one may have lost.
+    when: (view) => waitsReadOnly(view) && survivorWaitMs(view) === 0,
+    actions: () => [{ kind: 'resume_main' }],
+    sentence: () => say('The former main is known to be off, so this server resumes alone.'),
+  },
+  {
     rule: 31,
     // Equivalent mutant (ConditionalExpression 5): Without an arbiter, `mayTakeLease` is false.
     when: (view) => waitsReadOnly(view) && view.arbiter !== null && isWhole(view) && mayTakeLease(view),
@@ -221,7 +235,8 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     rule: 32,
     when: (view) => waitsReadOnly(view) && (view.arbiter === null || needsVouching(view)),
     actions: () => [{ kind: 'ask_confirmation' }],
-    sentence: (view) => sayComparing(view) ?? say('It asks the other servers whether it is still main.'),
+    sentence: (view) =>
+      saySurvivorWaits(view) ?? sayComparing(view) ?? say('It asks the other servers whether it is still main.'),
   },
   {
     rule: 34,

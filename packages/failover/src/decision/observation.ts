@@ -54,6 +54,12 @@ export interface SelfFacts {
   readonly fenced: boolean;
   readonly standing: Standing;
   readonly cloning: boolean;
+  /** Its machine has announced a shutdown. `departing`: it has begun to hand over because of that. */
+  readonly shutdown?: 'announced' | 'departing' | undefined;
+  /** It was shut down while main went on, and has not caught up since. */
+  readonly mustCatchUp?: boolean | undefined;
+  /** Main: the only other member is the former main, which is known to be off (docs/safety.md#survivor). */
+  readonly isFormerMainOff?: boolean | undefined;
   /** Name of the running operation that changes roles or membership, as a noun phrase. null: none runs here. */
   readonly operation: Phrase | null;
   readonly gateOpen: boolean;

@@ -8,8 +8,7 @@ import { scopeToMembership } from '@proxpanel/cluster/loops/membership-scope';
 import { startServices, type Service } from '@proxpanel/cluster/loops/service';
 import { switchSecret } from '@proxpanel/cluster/membership/rotation/take-rotation';
 import { restoreMainsEnd } from '@proxpanel/cluster/observing/save-mains-end';
-import { withCurrentMemberList } from '@proxpanel/cluster/peers/hear-who-left';
-import { withCopyCheck } from '@proxpanel/cluster/peers/refuse-copies';
+import { withCallerChecks } from '@proxpanel/cluster/peers/check-caller';
 import type { GuardPort } from '@proxpanel/cluster/ports/arbiter-ports';
 import { nodeFileSchema, type NodeFile } from '@proxpanel/cluster/ports/node-file';
 import type { OwnServer } from '@proxpanel/cluster/ports/own-server';
@@ -102,11 +101,8 @@ export function createPanel(world: World, server: Server): { panel: Panel; datab
   });
   shutGateUntilAsked(context);
   restoreMainsEnd(context);
-  const auth = withCopyCheck(
-    withCurrentMemberList(
-      createPeerAuth(context, () => switchSecret(context)),
-      context,
-    ),
+  const auth = withCallerChecks(
+    createPeerAuth(context, () => switchSecret(context)),
     context,
   );
   const panel = { process, context, startedMs: world.time.nowMs, answer: createAnswer(context, auth) };

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defaultPlacement, type Placement } from '@proxpanel/contracts/cluster/placement';
+import { defaultPlacement, SHUTDOWN_REASON, type Placement } from '@proxpanel/contracts/cluster/placement';
 import { expect, test } from 'vitest';
 import { isNewerPlacement } from '../../state/merge-placement.ts';
 import { decidePlacement, type TargetFacts } from './decide-placement.ts';
@@ -48,15 +48,20 @@ test('a scheduled switchover ignores the window, waits for obstacles, and is dro
   expect(decide('2030-01-10T12:00Z', plan, { obstacle: { sentence: 'Paused.' } })).toBe('wait');
 });
 
+const NOON = '2030-01-10T12:00:00Z';
+
 test.each<[Move['kind'], string | null, number | null, number | null]>([
   ['switchover', 'New disks', null, null],
   ['switchover', 'Update to 2.1.0~5.abc', 3, null],
   ['switchover', "Debian's updates", 3, null],
   ['switchover', "Debian's unattended updates", 3, 1],
+  ['switchover', SHUTDOWN_REASON, 3, 1],
   ['automatic_failover', null, 3, null],
   ['emergency_promotion', null, 3, null],
 ])('after %s (%s), the role returns to %s; without a preferred main, to %s', (kind, reason, ...expected) => {
-  const after = [3, null].map((id) => afterMove(placed({ preferred_node_id: id }), { kind, reason, from_node_id: 1 }));
+  const after = [3, null].map((id) =>
+    afterMove(placed({ preferred_node_id: id }), { kind, reason, from_node_id: 1, started_at: NOON }),
+  );
   expect(after.map((each) => each.return_node_id)).toEqual(expected);
 });
 
@@ -67,8 +72,18 @@ test('the update script gives these reasons', () => {
 });
 
 test("if the second server's updates bring the role back, it stays", () => {
-  const move: Move = { kind: 'switchover', reason: "Debian's unattended updates", from_node_id: 2 };
+  const move: Move = { kind: 'switchover', reason: "Debian's unattended updates", from_node_id: 2, started_at: NOON };
   expect(forMembers(afterMove(placed({ return_node_id: 1 }), move), [1, 2], 1).return_node_id).toBeNull();
+});
+
+test.each([
+  ['12:59', null],
+  ['13:00', 1],
+])('after hand-overs at shutdowns at 12:00 and %s, the role returns to %s', (time, expected) => {
+  const first: Move = { kind: 'switchover', reason: SHUTDOWN_REASON, from_node_id: 1, started_at: NOON };
+  const returned = afterMove(afterMove(placed({ preferred_node_id: 1 }), first), { ...first, reason: null });
+  expect(returned.shutdown).toEqual({ at: NOON, node_id: 1, is_away: false });
+  expect(afterMove(returned, { ...first, started_at: `2030-01-10T${time}:00Z` }).return_node_id).toBe(expected);
 });
 
 test('a removed member is forgotten', () => {

@@ -17,7 +17,7 @@ import { PLACEMENT_ACTOR, savePlacement } from './save-placement.ts';
 const PROBE_LIMIT_MS = 4_000;
 
 /** Returns a fault that the switchover's own checks do not see, such as a silent RADIUS. */
-type FaultOf = (nodeId: number) => Sentence | null;
+export type FaultOf = (nodeId: number) => Sentence | null;
 
 export async function reconcilePlacement(context: SwitchoverContext, faultOf: FaultOf): Promise<void> {
   if ((await findDue(context, faultOf)) === null) return;
@@ -66,7 +66,17 @@ async function catchUp(context: SwitchoverContext): Promise<Placement> {
   const { operation } = context.memory;
   const hasFailed = operation?.kind === 'switchover' && operation.state !== 'completed';
   const cause = hasFailed ? { sentence: operation.outcome ?? '', said: operation.outcome_said } : null;
-  return savePlacement(context, (now) => withFailure(context, now, cause));
+  return savePlacement(context, (now) => withArrival(context, withFailure(context, now, cause)));
+}
+
+/** Ends the absence of a server that has handed over at its shutdown. */
+function withArrival({ memory }: SwitchoverContext, placement: Placement): Placement {
+  const { shutdown } = placement;
+  if (shutdown?.is_away !== true) return placement;
+  const reply = memory.probes.get(shutdown.node_id)?.reply;
+  const isBack =
+    reply?.receiver_streaming === true && !reply.blocks?.automatic.some(({ code }) => code === 'not_caught_up');
+  return isBack ? { ...placement, shutdown: { ...shutdown, is_away: false } } : placement;
 }
 
 function withFailure(context: SwitchoverContext, placement: Placement, cause: Sentence | null): Placement {

@@ -162,6 +162,14 @@ export const clusterEndpoints = {
     body: emptyBodySchema,
     reply: okReplySchema,
   },
+  confirmMainOff: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/former-main-off',
+    summary: 'Confirm that the former main is off, so that this server resumes after its own restarts',
+    body: emptyBodySchema,
+    reply: okReplySchema,
+  },
   checklist: {
     ...viewers,
     method: 'GET',
