@@ -2,8 +2,12 @@
  * The decision loop. Each round (a tick) collects the facts that this server has in memory, decides what to do, and starts
  * the actions (docs/decisions.md#pure-decisions, docs/safety.md).
  */
+import { logIfDefect } from '@proxpanel/contracts/defect';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { decide } from '@proxpanel/failover/decision/decide';
 import { writeDeadlineMs, renewalIntervalMs } from '@proxpanel/failover/decision/lease';
+import { notePause } from '../observing/pause-end.ts';
+import { recordEvent } from '../state/record-event.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { extendGuardDeadline } from '../lease/hold-lease.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -26,6 +30,7 @@ export function decideNow(context: ClusterContext): Promise<void> {
     return Promise.resolve();
   }
   const { memory } = context;
+  const hasPauseEnded = notePause(context, membership);
   const observation = observeForDecision(context, membership);
   const decision = decide(observation, memory.decisionMemory, policyOf(context, membership));
   const before = memory.decision?.rules[0];
@@ -33,6 +38,13 @@ export function decideNow(context: ClusterContext): Promise<void> {
   memory.decisionMemory = decision.memory;
   memory.decision = decision;
   performDecision(context, decision);
+  if (hasPauseEnded && decision.countdownMs !== null) {
+    const message = inTurn(say('The pause has ended, so the countdown starts again.'), decision);
+    // The next decision must not wait for the disk.
+    recordEvent(context, { type: 'hold_ended', actor: 'system', severity: 'warning', message }).catch(
+      (error: unknown) => logIfDefect(context.log, error, 'the end of a pause could not be recorded'),
+    );
+  }
   return Promise.resolve();
 }
 

@@ -125,6 +125,10 @@ export interface IsolationMemory {
   untoldSinceMs: ReadonlyMap<string, BootMs>;
   /** Key: the node id. */
   readonly otherPaths: Map<number, OtherPathRound>;
+  /** By main's node id: its panel at the address from which it has called while its usual one was silent. */
+  readonly sourceUrls: Map<number, string>;
+  /** By the other server's node id: when a report of main last prevented a failover, and from which address it came. */
+  readonly servingReports: Map<number, { readonly atMs: BootMs; readonly address: string }>;
 }
 
 export function createIsolationMemory(): IsolationMemory {
@@ -137,6 +141,8 @@ export function createIsolationMemory(): IsolationMemory {
     machine: null,
     untoldSinceMs: new Map(),
     otherPaths: new Map(),
+    sourceUrls: new Map(),
+    servingReports: new Map(),
   };
 }
 
@@ -180,6 +186,8 @@ interface DecisionFacts {
   leftGate: { readonly sinceMs: number; readonly seenMs: number } | null;
   /** On a main that came back read-only: where the replay of its own WAL ended after the last start of the database. */
   endOfWal: OwnWalEnd | null;
+  /** When the last pause of automatic failover ended. `paused`: it was in force at the last decision. */
+  pauseEndedMs: BootMs | 'paused' | null;
   decisionMemory: Memory;
   decision: Decision | null;
 }
@@ -259,6 +267,7 @@ export function createObservingMemory(): ObservingMemory {
     lastWritable: null,
     leftGate: null,
     endOfWal: null,
+    pauseEndedMs: null,
     decisionMemory: emptyMemory,
     decision: null,
     positions: null,

@@ -25,6 +25,7 @@ import type { Handover } from '../ports/handover-schema.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { arbitersEndOf, mainsEndOf } from './note-mains-end.ts';
 import { receiverStreams } from './observe-replication.ts';
+import { pauseEndedMs } from './pause-end.ts';
 import { replayFacts } from './replay-remedy.ts';
 import { isolationFacts } from './isolation-facts.ts';
 import { bootMs, contactWith, isAfter, isSilent } from '../state/peer-contact.ts';
@@ -101,6 +102,7 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     handover: handoverFacts(context, handover),
     hold: hold === null ? null : { wallUntilMs: Date.parse(hold.until), actor: hold.actor, reason: hold.reason },
     lastFailover: last === null ? null : { wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged },
+    pauseEndedMs: pauseEndedMs(context, membership),
     overridden: isArbiterOverridden(membership) && membership.main_node_id === membership.node_id,
     lease: lease === null ? null : { renewedMs: lease.renewedMs, ttlMs: lease.ttlMs, lost: lease.lost },
     isRenewalUnanswered: lease?.isUnanswered === true && context.nodeFile.lastWriteFailed?.() !== true,

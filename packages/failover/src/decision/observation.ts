@@ -69,6 +69,8 @@ export interface SelfFacts {
   readonly handover: HandoverFacts | null;
   readonly hold: { readonly wallUntilMs: number; readonly actor: string; readonly reason: string } | null;
   readonly lastFailover: { readonly wallAtMs: number; readonly acknowledged: boolean } | null;
+  /** When the last of these two pauses ended. Missing: there was none, or one is in force. */
+  readonly pauseEndedMs?: number | undefined;
   /** An admin made this server main while the arbiter did not answer. In this term main then needs no lease to write. */
   readonly overridden?: boolean;
   /** The lease that this server believes it holds. `renewedMs`: when it sent the last renewal that the arbiter confirmed. */

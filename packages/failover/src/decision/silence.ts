@@ -9,7 +9,7 @@ const AWAITED_MS = 1_000;
 export interface Silence {
   /** Since main's panel or its PostgreSQL port last answered. 0 while WAL arrives. */
   readonly silentMs: number;
-  /** The part of it that counts for a failover: since this server's own network last returned (docs/safety.md#isolation). */
+  /** The part of it that counts for a failover: since this server's own network last returned, and since the last pause. */
   readonly countedMs: number;
   /** Time left until main counts as lost. null with an arbiter: there the lease decides. */
   readonly leftMs: number | null;
@@ -22,7 +22,8 @@ export function silenceOf(observation: Observation, policy: Policy): Silence {
   const signs = [main?.heardMs, main?.databaseAnsweredMs, isolation?.mainHeardElsewhereMs];
   const lastMs = Math.max(self.startedMs, ...signs.map((atMs) => atMs ?? 0));
   const silentMs = database.walFlows ? 0 : Math.max(0, nowMs - lastMs);
-  const countedMs = Math.min(silentMs, nowMs - (isolation?.longOutageEndedMs ?? -Infinity));
+  const restarts = [isolation?.longOutageEndedMs, arbiter === null ? self.pauseEndedMs : null];
+  const countedMs = Math.min(silentMs, ...restarts.map((atMs) => nowMs - (atMs ?? -Infinity)));
   const { failoverAfterMs } = policy;
   if (arbiter !== null) return { silentMs, countedMs, leftMs: null };
   // Another reason blocks the failover then, and it is announced after the real silence.
