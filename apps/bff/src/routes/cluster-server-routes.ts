@@ -9,6 +9,7 @@ export function registerClusterServerRoutes(register: Register, context: Cluster
   register('heartbeat', (call) => memberAnswers.heartbeat(context, call));
   register('peerStatus', (call) => memberAnswers.peerStatus(context, call));
   register('noteChange', (call) => memberAnswers.noteChange(context, call));
+  register('noteServing', (call) => memberAnswers.noteServing(context, call));
   register('radiusReport', (call) => memberAnswers.radiusReport(context, call));
   register('readinessReport', (call) => memberAnswers.readinessReport(context, call));
   register('notificationReport', (call) => memberAnswers.notificationReport(context, call));

@@ -4,6 +4,7 @@ import { checksIsolation, sharesWal } from '../observing/isolation-facts.ts';
 import { askWitnesses, hearsCluster } from '../observing/watch-witnesses.ts';
 import { knownWitnesses } from '../observing/witness-addresses.ts';
 import { probeOtherPaths } from '../peers/probe-other-paths.ts';
+import { reportServing } from '../peers/report-serving.ts';
 import { saveMemberUrls } from '../peers/save-member-urls.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
@@ -59,7 +60,7 @@ function witnessPauseMs({ memory, database }: ClusterContext, membership: Member
 
 /** Main calls the secondaries too, so that its page can name a cut link. */
 async function watchOtherPaths(context: ClusterContext, membership: Membership, signal: AbortSignal): Promise<void> {
-  const { otherPaths, machine } = context.memory.isolation;
+  const { otherPaths, machine, sourceUrls } = context.memory.isolation;
   if (machine === null) return;
   // Each second, so that the others soon learn of a link that has come up.
   context.memory.isolation.machine = { ...machine, urls: context.network.ownUrls() };
@@ -68,13 +69,16 @@ async function watchOtherPaths(context: ClusterContext, membership: Membership, 
   for (const nodeId of otherPaths.keys()) {
     if (!peers.some(({ node_id: id }) => id === nodeId)) otherPaths.delete(nodeId);
   }
+  for (const nodeId of sourceUrls.keys()) if (sharesWal(context, membership, nodeId)) sourceUrls.delete(nodeId);
   const due = peers.filter(({ node_id: id }) => {
     const last = otherPaths.get(id);
     const isUrgent = !sharesWal(context, membership, id);
     const pauseMs = isUrgent ? PAUSE_MS.urgent : PAUSE_MS.calm;
     return last?.isUrgent !== isUrgent || isDue(context, membership, last.endedMs, pauseMs);
   });
-  await Promise.all(due.map((peer) => probeOtherPaths(context, membership, peer, signal)));
+  await Promise.all(
+    due.flatMap((peer) => [probeOtherPaths(context, membership, peer, signal), reportServing(context, peer, signal)]),
+  );
   // On a full disk, an attempt each second would fill the log.
   if (due.length > 0 || context.nodeFile.lastWriteFailed?.() !== true) await saveMemberUrls(context, membership);
 }

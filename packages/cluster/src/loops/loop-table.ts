@@ -24,6 +24,7 @@ import { flushJournal } from '../state/record-event.ts';
 import { recordFigures } from '../status/figures.ts';
 import { updateMissingRows } from '../status/missing-rows.ts';
 import { refreshHealthFacts, saveVerdict } from '../status/status-verdict.ts';
+import { tellNewAddress } from './address-loop.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import {
   assertAndFix,
@@ -109,6 +110,7 @@ export const LOOPS: readonly Loop[] = [
       createExchangeTask(context, () => ['heartbeat', 'probe'].forEach(wake)),
   },
   { name: 'evaluate', intervalMs: 1_000, tick: patient(evaluateNodes), restsWhile: notMain },
+  { name: 'address', intervalMs: 2_000, tick: patient(tellNewAddress), restsWhile: notMain },
   // Every member must refuse a removed server within 2 s. Faster after a start, until it has read who has left meanwhile.
   { name: 'rotation', intervalMs: ({ memory }) => (memory.rotationRead ? 1_000 : 50), tick: patient(runRotationTick) },
   { name: 'hand-out', intervalMs: 1_000, tick: patient(tellMembers) },

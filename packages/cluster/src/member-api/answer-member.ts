@@ -14,6 +14,7 @@ import { answerUpload } from '../parity/pull-uploads.ts';
 import { acceptAnnouncement } from '../peers/accept-announcement.ts';
 import { answerConfirmation } from '../peers/answer-confirmation.ts';
 import { answerPeerStatus } from '../peers/answer-peer-status.ts';
+import { acceptServingReport } from '../peers/hear-mains-calls.ts';
 import { acceptUpdate } from '../peers/install-update.ts';
 import type { PeerEndpointName, VerifiedPeer } from '../ports/peer-ports.ts';
 import { acceptHold } from '../promotion/set-hold.ts';
@@ -71,6 +72,8 @@ export const memberAnswers: MemberAnswers = {
     memory.hasPeerChanged = true;
     return Promise.resolve(ok);
   },
+  noteServing: (context, { body, peer, remoteAddress }) =>
+    Promise.resolve(acceptServingReport(context, body, peer, remoteAddress)),
   radiusReport: (context) => Promise.resolve(currentReport(context, context.memory.ownRadius)),
   readinessReport: (context) => Promise.resolve(ownReadiness(context)),
   notificationReport: (context) => Promise.resolve(ownNotificationReport(context)),

@@ -1,3 +1,4 @@
+import { Fault } from '@proxpanel/contracts/fault';
 import { expect, test } from 'vitest';
 import type { NodeFilePort } from '../ports/ports.ts';
 import type { OwnServer } from '../ports/own-server.ts';
@@ -7,8 +8,17 @@ import { changeAddress } from './change-address.ts';
 
 const own = { address: '192.0.2.1', apiUrl: 'http://192.0.2.1' } as OwnServer;
 const peers = [peerOf(1), peerOf(2)];
-const change = (nodeFile: NodeFilePort, address: string) =>
-  changeAddress({ nodeFile, own, log: recordingLog() }, address, 'admin');
+/** @param atOldAddress the fault of a call to the present address. null: this server answers there. */
+function change(
+  nodeFile: NodeFilePort,
+  address: string,
+  urls = [own.apiUrl],
+  atOldAddress: Fault['code'] | null = 'MAIN_TIMEOUT',
+) {
+  const call = () => (atOldAddress === null ? Promise.resolve({}) : Promise.reject(new Fault(atOldAddress, 'No.')));
+  const ports = { network: { ownUrls: () => urls } as never, peers: { call } as never };
+  return changeAddress({ nodeFile, own, log: recordingLog(), ...ports }, address, 'admin');
+}
 
 test.each([
   ['a main without other members', membershipOf({ peers: [peerOf(1)] })],
@@ -33,4 +43,13 @@ test('a main that others follow accepts only the address that it has', async () 
 test("a secondary does not take main's address", async () => {
   await using temporary = await temporaryNodeFile(membershipOf({ peers, main_node_id: 2 }));
   await expect(change(temporary.file, peerOf(2).address)).rejects.toThrow('address of another member');
+});
+
+test('a main takes a new address once nothing answers at its old one', async () => {
+  await using temporary = await temporaryNodeFile(membershipOf({ peers }));
+  const urls = ['http://192.0.2.9'];
+  for (const answer of [null, 'COPIED_SERVER'] as const)
+    await expect(change(temporary.file, '192.0.2.9', urls, answer)).rejects.toMatchObject({ code: 'NOT_AVAILABLE' });
+  await change(temporary.file, '192.0.2.9', urls);
+  expect(temporary.file.get().address).toBe('192.0.2.9');
 });

@@ -1,26 +1,30 @@
 /** Changes the address at which other servers reach this one (docs/joining.md#another-address-for-a-server). */
 import { Fault } from '@proxpanel/contracts/fault';
+import { hostOf } from '../observing/witness-addresses.ts';
+import { PROBE_TIMEOUT_MS } from '../peers/probe-peers.ts';
+import type { Membership } from '../ports/node-file.ts';
 import { withAddress } from '../state/begin-and-end.ts';
-import { configuredRole, otherPeers } from '../state/membership.ts';
+import { configuredRole, otherPeers, ownEndpoints, ownPeer, requireMembership, targetOf } from '../state/membership.ts';
 import type { MembershipContext } from './context.ts';
 import { checkedHost } from './setup-main.ts';
 
+type AddressContext = Pick<MembershipContext, 'nodeFile' | 'own' | 'log' | 'network' | 'peers'>;
+
 /**
- * Stores the address in node.json, where it overrides NODE_ADDRESS. The next heartbeat brings it into the list of members.
+ * Stores the address in node.json, where it overrides NODE_ADDRESS. A secondary's next heartbeat tells it, and so does main's
+ * announcement.
  *
- * @throws Fault NOT_AVAILABLE for another member's address, and on a main with other members: they would lose it, and might take over.
+ * @throws Fault NOT_AVAILABLE for another member's address, and on a main that others can still follow at its present one.
  */
-export async function changeAddress(
-  { nodeFile, own, log }: Pick<MembershipContext, 'nodeFile' | 'own' | 'log'>,
-  wanted: string,
-  actor: string,
-): Promise<void> {
+export async function changeAddress(context: AddressContext, wanted: string, actor: string): Promise<void> {
+  const { nodeFile, own, log } = context;
   const address = checkedHost(wanted);
+  if (ownEndpoints(context).address === address) return;
+  const hasMoved = isFollowed(nodeFile.get().membership) && (await hasLostAddress(context));
   await nodeFile.update((file) => {
     const { membership } = file;
     const present = file.address ?? own.address;
-    if (present === address) return file;
-    if (membership !== null && configuredRole(membership) === 'main' && otherPeers(membership).length > 0) {
+    if (isFollowed(membership) && !hasMoved) {
       throw new Fault(
         'NOT_AVAILABLE',
         `The other servers follow this one at ${present}. To change its address, first switch over, or remove them in Settings → Cluster.`,
@@ -31,4 +35,23 @@ export async function changeAddress(
     return withAddress(file, address);
   });
   log.info({ address, actor }, 'the address of this server was set');
+}
+
+function isFollowed(membership: Membership | null): boolean {
+  return membership !== null && configuredRole(membership) === 'main' && otherPeers(membership).length > 0;
+}
+
+/** A host name or NAT may lead here although the machine lacks the address. If this disk is a copy, the original answers. */
+async function hasLostAddress(context: AddressContext): Promise<boolean> {
+  const file = context.nodeFile.get();
+  const membership = requireMembership(file);
+  const self = ownPeer(file, membership, context.own, 'main');
+  if (context.network.ownUrls().map(hostOf).includes(self.address)) return false;
+  try {
+    await context.peers.call('peerStatus', targetOf(membership, self), undefined, { timeoutMs: PROBE_TIMEOUT_MS });
+    return false;
+  } catch (error) {
+    if (error instanceof Fault) return error.code !== 'COPIED_SERVER';
+    throw error;
+  }
 }

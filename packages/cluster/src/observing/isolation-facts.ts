@@ -14,6 +14,8 @@ import { isSyncRecorded } from '../state/who-may-write.ts';
 
 /** A witness's answer is older only if this panel has hung or slept, and the network may have gone meanwhile. */
 const ANSWER_COUNTS_MS = 10_000;
+/** Two rounds of main's reports, each of which may wait for a silent address. */
+const REPORT_COUNTS_MS = 12_000;
 
 /** ISOLATION_CHECKS=false holds on this server whatever the cluster's setting is, so that it never contacts other machines. */
 export function mayCheckIsolation({ own, arbiter }: Pick<ObservingContext, 'own' | 'arbiter'>): boolean {
@@ -37,17 +39,24 @@ export function sharesWal(
 
 /** Returns a member's URLs beside the usual one. Addresses that this machine has too, such as docker's bridge, lead nowhere. */
 export function otherUrlsOf({ memory }: ObservingContext, membership: Membership, nodeId: number): string[] {
-  const told = membership.member_urls?.[nodeId] ?? [];
+  const source = memory.isolation.sourceUrls.get(nodeId);
+  const told = [...new Set([...(membership.member_urls?.[nodeId] ?? []), ...(source === undefined ? [] : [source])])];
   if (told.length === 0) return [];
   const known = [peerById(membership, nodeId)?.api_url ?? '', ...(memory.isolation.machine?.urls ?? [])].map(hostOf);
   return told.filter((url) => !known.includes(hostOf(url)));
 }
 
 /** Returns the other address at which a member has just answered in a way that prevents a failover. */
-export function answersElsewhere({ memory }: ObservingContext, nodeId: number): string | null {
-  const round = memory.isolation.otherPaths.get(nodeId);
+export function answersElsewhere(context: ObservingContext, nodeId: number): string | null {
+  const round = context.memory.isolation.otherPaths.get(nodeId);
   const url = round?.preventsFailover === true ? round.answered[0] : undefined;
-  return url === undefined ? null : hostOf(url);
+  return url === undefined ? mainCallsFrom(context, nodeId) : hostOf(url);
+}
+
+/** Returns the address from which main has just reported that it serves, although the secondary cannot call it. */
+export function mainCallsFrom(context: ObservingContext, otherNodeId: number): string | null {
+  const report = context.memory.isolation.servingReports.get(otherNodeId);
+  return report !== undefined && bootMs(context) - report.atMs <= REPORT_COUNTS_MS ? report.address : null;
 }
 
 /** Returns whether main has other addresses that were not called since its WAL ended. */

@@ -7,7 +7,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { MemberSeen, WhatIsSeen } from '@proxpanel/contracts/health/paths';
 import { formerMainOf } from '../state/absences.ts';
 import type { PeersContext } from './context.ts';
-import { configuredRole, standingOf, otherPeers } from '../state/membership.ts';
+import { configuredRole, mainPeer, otherPeers, standingOf } from '../state/membership.ts';
 import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
 import { isolationReport } from '../observing/isolation-facts.ts';
 import { ownWalPosition } from '../observing/own-end.ts';
@@ -66,6 +66,8 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     ...ownReplication(context.memory),
     ...context.memory.sharedVerdict,
     offers_journal: true,
+    offers_serving_report: true,
+    main_address: mainPeer(membership)?.address,
     parity: context.memory.parity,
     at: new Date(context.clock.nowMs()).toISOString(),
   };

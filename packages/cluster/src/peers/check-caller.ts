@@ -2,6 +2,7 @@
 import type { PeerAuthPort } from '../ports/peer-ports.ts';
 import type { PeersContext } from './context.ts';
 import { hearFormerMain } from './hear-former-main.ts';
+import { noteMainsSource } from './hear-mains-calls.ts';
 import { withCurrentMemberList } from './hear-who-left.ts';
 import { withCopyCheck } from './refuse-copies.ts';
 
@@ -11,6 +12,7 @@ export function withCallerChecks(signatures: PeerAuthPort, context: PeersContext
     ...auth,
     async verify(request) {
       const caller = await auth.verify(request);
+      noteMainsSource(context, caller, request.remoteAddress);
       await hearFormerMain(context, caller.nodeId, caller.startId);
       return caller;
     },

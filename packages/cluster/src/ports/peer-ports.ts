@@ -22,6 +22,7 @@ export type PeerEndpointName = Extract<
   | 'notificationReport'
   | 'notificationLedger'
   | 'noteHold'
+  | 'noteServing'
   | 'prepare'
   | 'prepareGoBack'
   | 'grant'

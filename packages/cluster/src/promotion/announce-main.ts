@@ -25,6 +25,7 @@ export async function announceMain(context: PromotionContext): Promise<Sentence>
     );
   const file = context.nodeFile.get();
   const membership = requireMembership(file);
+  // A cluster's first main has none. Its announcement then brings only its address.
   const promotionId = membership.promotions.at(-1)?.promotion_id ?? null;
   const self = ownPeer(file, membership, context.own, 'main');
   const promotions = ownPromotions(context);

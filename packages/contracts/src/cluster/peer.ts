@@ -296,6 +296,10 @@ export const peerStatusReplySchema = z.object({
   isolation: isolationReportSchema.optional().catch(undefined),
   ...ownReplicationSchema.shape,
   ...sharedVerdictSchema.shape,
+  /** It answers `noteServing`. Missing: an older panel. */
+  offers_serving_report: z.boolean().optional(),
+  /** The address at which it calls main. Missing: an older panel. */
+  main_address: hostShape.optional(),
   /** It answers `compareJournals`. Missing: an older panel. */
   offers_journal: z.boolean().optional(),
   /** null: not measured yet, or an older version. */
@@ -303,6 +307,30 @@ export const peerStatusReplySchema = z.object({
   at: timestampSchema,
 });
 export type PeerStatusReply = z.infer<typeof peerStatusReplySchema>;
+
+/** A moment on the secondary's own clock. A report that repeats it was made after that moment. */
+const challengeSchema = z.object({ start_id: z.string().max(64), boot_ms: z.number() }).strict();
+
+/** Main's state, for a secondary that cannot ask for it (docs/safety.md#isolation). */
+export const servingBodySchema = z
+  .object({
+    /** null: main only asks for one. */
+    challenge: challengeSchema.nullable(),
+    term: termSchema,
+    is_serving: z.boolean(),
+    timeline: z.int().nullable(),
+    ...mainsEndShape,
+  })
+  .strict();
+export type ServingBody = z.infer<typeof servingBodySchema>;
+
+export const servingReplySchema = z.object({
+  /** null: the secondary needs no report. */
+  challenge: challengeSchema.nullable(),
+  /** The report prevents a failover, and came from this address. null: it does not count. */
+  heard_from: hostShape.nullable(),
+});
+export type ServingReply = z.infer<typeof servingReplySchema>;
 
 /** "I am main of this term." If the receiver is main of a lower term, it makes itself read-only (docs/safety.md#terms). */
 export const announceBodySchema = z

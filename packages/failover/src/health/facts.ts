@@ -162,6 +162,8 @@ export interface CutLinkFacts {
   readonly peer: string;
   readonly address: string;
   readonly otherAddress: string;
+  /** Main calls from `otherAddress`, but cannot be called at `address`. `command` gives it its new address. */
+  readonly oneWay?: { readonly command: string | null };
 }
 
 export interface CopyFacts {

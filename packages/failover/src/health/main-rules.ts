@@ -5,9 +5,9 @@
 import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { ROW_OF_CUT_LINK } from './link-rules.ts';
 import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
-import { goodCopy } from './secondary-rules.ts';
 import { waitsForChecklist } from './switchover-rules.ts';
 import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
 import { row, type VerdictRow } from './rule.ts';
@@ -232,27 +232,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       ),
     ],
   }),
-  row({
-    code: 'link_cut',
-    rank: 'no_spare',
-    incident: 'availability',
-    level: 'at_risk',
-    topic: 'main',
-    act: 'look_at_server',
-    when: (facts) => {
-      const { cutLink, main } = facts;
-      if (cutLink == null || goodCopy(facts) !== undefined || isRunning(facts)) return null;
-      const { secondary, peer, address, otherAddress } = cutLink;
-      return { main, other: secondary.name, node_id: secondary.nodeId, peer, address, other_address: otherAddress };
-    },
-    words: (params) => [
-      say(
-        'The link between {main} and {other} is cut: {peer} is silent at {address}, but answers at {other_address}.',
-        params,
-      ),
-      say('{main} goes on, and {other} does not take over. It gets no new data until you repair the link.', params),
-    ],
-  }),
+  ROW_OF_CUT_LINK,
   row({
     code: 'main_alone_cut_off',
     rank: 'two_writers',

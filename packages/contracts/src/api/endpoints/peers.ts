@@ -111,6 +111,14 @@ export const serverEndpoints = {
     body: change.confirmMainBodySchema,
     reply: change.confirmMainReplySchema,
   },
+  noteServing: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/note-serving',
+    summary: 'Main tells a secondary that cannot call it whether it serves, and how far it has written',
+    body: peer.servingBodySchema,
+    reply: peer.servingReplySchema,
+  },
   noteHold: {
     ...servers,
     method: 'POST',
