@@ -29,6 +29,7 @@ const ACTIONS = {
   changeSubscriber: PANEL,
   checkForUpdates: UPDATE,
   claimMain: SLOW_CLUSTER,
+  confirmMainOff: SLOW_CLUSTER,
   demote: { ...CLUSTER, timeoutMs: DEMOTION_MS },
   disband: SLOW_CLUSTER,
   disconnectSubscriber: PANEL,

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { isRunning, useStatus } from '../api/cluster-status.ts';
+import { FormerMainQuestion } from '../features/cluster/after/former-main-question.tsx';
 import { LastChange } from '../features/cluster/change/change-card.tsx';
 import { WaitingCard } from '../features/cluster/divergence/waiting-card.tsx';
 import { DurabilityCard } from '../features/cluster/durability/durability-card.tsx';
@@ -45,6 +46,7 @@ export function ClusterEvidence() {
       </ErrorBoundary>
       <ErrorBoundary part={t`The list of notices`}>
         <Notices />
+        <FormerMainQuestion />
         {isUrgent ? null : <ScheduledSwitchover />}
       </ErrorBoundary>
       <ErrorBoundary part={t`The last role change`}>

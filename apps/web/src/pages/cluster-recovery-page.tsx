@@ -9,6 +9,7 @@ import { useParting } from '../api/lost-rows.ts';
 import { membersOf } from '../api/members.ts';
 import { notLoaded } from '../api/not-loaded.ts';
 import { AfterList } from '../features/cluster/after/after-list.tsx';
+import { FormerMainQuestion } from '../features/cluster/after/former-main-question.tsx';
 import { ResumeStep } from '../features/cluster/after/resume-step.tsx';
 import { TakeoverFacts } from '../features/cluster/after/takeover-facts.tsx';
 import { LastChange } from '../features/cluster/change/change-card.tsx';
@@ -63,6 +64,7 @@ export function ClusterRecoveryPage() {
       {goingBack === null || (!isGoingBack && goingBack.state === 'completed') ? null : (
         <LastChange operation={goingBack} nodes={status.nodes} isTold={false} />
       )}
+      <FormerMainQuestion />
       {isSide || isGoingBack ? null : <NoSteps status={status} differs={differs} />}
       {hasRows ? (
         <>

@@ -27,6 +27,8 @@ export const settingChoices = [
   'keep_wal',
   'numbers_skip',
   'numbers_continue',
+  'hand_over_on',
+  'hand_over_off',
   'tls_on',
   'tls_off',
   'forward_on',

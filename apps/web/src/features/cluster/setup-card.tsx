@@ -20,7 +20,11 @@ import { CommandLine } from '../../ui/copy.tsx';
 import { FormFault } from '../../ui/form-fault.tsx';
 import { saidText } from './said.tsx';
 
-const choices: Readonly<Partial<Record<SetupName, SettingChoice>>> = { tls: 'tls_on', forwarding: 'forward_on' };
+const choices: Readonly<Partial<Record<SetupName, SettingChoice>>> = {
+  tls: 'tls_on',
+  forwarding: 'forward_on',
+  reboots: 'hand_over_on',
+};
 
 const pageLabels = (): Partial<Record<SetupName, string>> => ({
   routers: t`Open Routers`,

@@ -79,6 +79,7 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
   },
   ...oldDataChoices(),
   ...numberChoices(),
+  ...rebootChoices(),
   ...isolationChoices(),
   ...tlsChoices(),
   ...forwardingChoices(status),
@@ -114,6 +115,24 @@ const numberChoices = (): Record<'numbers_skip' | 'numbers_continue', Choice> =>
     patch: { skip_invoice_numbers: false },
     meaning: t`The new main may issue a number that the lost main has issued already.`,
     effects: [t`The lost main’s invoice then gets a new number when you add it.`],
+  },
+});
+
+const rebootChoices = (): Record<'hand_over_on' | 'hand_over_off', Choice> => ({
+  hand_over_on: {
+    title: t`Hand over at a shutdown`,
+    patch: { hand_over_on_shutdown: true },
+    meaning: t`Main hands over before it reboots or powers off.`,
+    effects: [
+      t`It does so only while automatic failover is armed and no check warns.`,
+      t`Main then has the other server’s address, until the role returns by itself.`,
+    ],
+  },
+  hand_over_off: {
+    title: t`Keep the role at a shutdown`,
+    patch: { hand_over_on_shutdown: false },
+    meaning: t`Nobody can save while main reboots.`,
+    effects: [t`A reboot that takes too long ends in an automatic failover.`],
   },
 });
 
@@ -190,7 +209,8 @@ export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: Settin
   const close = useCloseDialog();
   const { title, patch, meaning, effects } = choices(status)[to];
   // The end of a join and the set-up list offer these on a secondary too.
-  const reasonsOf = 'forward_writes' in patch || patch.tls === 'on' ? blockedOnAnyMember : blockedBy;
+  const isOffered = 'forward_writes' in patch || patch.tls === 'on' || patch.hand_over_on_shutdown === true;
+  const reasonsOf = isOffered ? blockedOnAnyMember : blockedBy;
   const change = useApiAction('changeSettings', () => {
     toast.success(t`The setting is saved.`);
     close();

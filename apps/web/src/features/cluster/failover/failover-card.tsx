@@ -1,20 +1,19 @@
 import { t } from '@lingui/core/macro';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus, FailoverStatus } from '@proxpanel/contracts/health/status';
-import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useApiAction } from '../../../api/use-api-action.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow, ActRows } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
 import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
-import { FormFault } from '../../../ui/form-fault.tsx';
 import { dateTimeText, durationText } from '../../../ui/format.ts';
 import { Ago, TimeText, useServerTime } from '../../../ui/server-time.tsx';
 import { Said } from '../said.tsx';
 import { InvoiceNumbersRow } from './invoice-numbers-row.tsx';
 import { OldDataRow, OldMainRow } from './old-main-row.tsx';
+import { RebootsRow } from './reboots-row.tsx';
+import { ResumeButton } from './resume-button.tsx';
 
 /** Reasons that only mean that main is alive. If there are no others, automatic failover is ready. */
 const signsOfLife: ReadonlySet<string> = new Set([
@@ -53,6 +52,7 @@ export function FailoverCard({ status }: Pick<FailoverProps, 'status'>) {
       <ActRows>
         <Takeover status={status} failover={failover} />
         <Hold status={status} hold={hold} />
+        <RebootsRow status={status} />
         <OldMainRow status={status} />
         <OldDataRow status={status} />
         <InvoiceNumbersRow status={status} />
@@ -125,7 +125,6 @@ function Obstacles({ failover }: { failover: FailoverStatus }) {
 
 function Hold({ status, hold }: FailoverProps) {
   const open = useOpenDialog();
-  const end = useApiAction('endHold');
   return (
     <ActRow
       title={t`Maintenance pause`}
@@ -141,18 +140,7 @@ function Hold({ status, hold }: FailoverProps) {
           >
             {hold === null ? t`Pause failover…` : t`Change pause…`}
           </ReasonedButton>
-          {hold === null ? null : (
-            <ReasonedButton
-              align="end"
-              reasons={blockedBy(status.actions.end_hold)}
-              busy={end.isPending}
-              onClick={() => {
-                end.mutate(undefined);
-              }}
-            >
-              {t`Resume`}
-            </ReasonedButton>
-          )}
+          {hold === null ? null : <ResumeButton align="end" ends={{ hold: true }} />}
         </>
       }
     >
@@ -163,7 +151,6 @@ function Hold({ status, hold }: FailoverProps) {
           <TimeText read={(nowMs) => holdText(hold, nowMs)} />
         </p>
       )}
-      <FormFault fault={shownFault(end.error)} />
     </ActRow>
   );
 }
@@ -177,32 +164,17 @@ function holdText({ until, actor, reason }: NonNullable<FailoverStatus['hold']>,
 }
 
 function LastFailover({ status }: Pick<FailoverProps, 'status'>) {
-  const acknowledge = useApiAction('acknowledgeFailover');
   const last = status.failover?.last_failover ?? null;
   if (last === null) return null;
   return (
     <ActRow
       title={t`Last automatic failover`}
       help={t`After a failover, automatic failover pauses for an hour, or until you resume it.`}
-      act={
-        last.acknowledged ? undefined : (
-          <ReasonedButton
-            align="end"
-            reasons={blockedBy(status.actions.acknowledge_failover)}
-            busy={acknowledge.isPending}
-            onClick={() => {
-              acknowledge.mutate(undefined);
-            }}
-          >
-            {t`Resume`}
-          </ReasonedButton>
-        )
-      }
+      act={last.acknowledged ? undefined : <ResumeButton align="end" ends={{ failover: true }} />}
     >
       <p>
         <Ago at={last.at} />
       </p>
-      <FormFault fault={shownFault(acknowledge.error)} />
     </ActRow>
   );
 }

@@ -3,13 +3,11 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
-import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useApiAction, type ApiAction } from '../../../api/use-api-action.ts';
 import { CLUSTER_TAB, useOpenDialog, type ClusterDialog } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
-import { FormFault } from '../../../ui/form-fault.tsx';
+import { ResumeButton } from '../failover/resume-button.tsx';
 import { PauseButton } from './pause-button.tsx';
 import { commandOf, isShutByAdmin } from '../shown-findings.ts';
 import { pageOfFinding } from './page-of-finding.ts';
@@ -50,7 +48,7 @@ export function VerdictAct({ finding }: { finding: Finding }) {
         />
       );
     case 'acknowledge_failover':
-      return <Acknowledge actions={actions} />;
+      return <ResumeButton ends={{ failover: true }} />;
     case 'go_on_with_list':
       return (
         <Link to={page} className={buttonClass('primary')}>
@@ -60,7 +58,7 @@ export function VerdictAct({ finding }: { finding: Finding }) {
     case 'pause':
       return <PauseButton reasons={blockedBy(actions.hold)} />;
     case 'end_hold':
-      return <EndHold actions={actions} />;
+      return <ResumeButton ends={{ hold: true }} />;
     case 'compare':
       return <PageLink to={page} label={t`Repair`} kind="primary" />;
     case 'look_at_arbiter':
@@ -131,38 +129,5 @@ function PageLink({ to, label, kind = 'plain' }: { to: string; label: string; ki
     <Link to={to} className={buttonClass(kind)}>
       {label}
     </Link>
-  );
-}
-
-function Acknowledge({ actions }: Pick<ClusterStatus, 'actions'>) {
-  const acknowledge = useApiAction('acknowledgeFailover');
-  return <RequestButton act={acknowledge} label={t`Resume`} reasons={blockedBy(actions.acknowledge_failover)} />;
-}
-
-function EndHold({ actions }: Pick<ClusterStatus, 'actions'>) {
-  const end = useApiAction('endHold');
-  return <RequestButton act={end} label={t`Resume`} reasons={blockedBy(actions.end_hold)} />;
-}
-
-interface RequestButtonProps {
-  act: ApiAction<'endHold'> | ApiAction<'acknowledgeFailover'>;
-  label: string;
-  reasons: string[];
-}
-
-function RequestButton({ act, label, reasons }: RequestButtonProps) {
-  return (
-    <div className="flex flex-col gap-2">
-      <ReasonedButton
-        reasons={reasons}
-        busy={act.isPending}
-        onClick={() => {
-          act.mutate(undefined);
-        }}
-      >
-        {label}
-      </ReasonedButton>
-      <FormFault fault={shownFault(act.error)} />
-    </div>
   );
 }
