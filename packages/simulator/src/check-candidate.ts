@@ -4,7 +4,8 @@
  */
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
-import { hasJustReturned, isMainOnOtherPath, reachesNoWitness } from './check-isolation.ts';
+import { hasJustReturned, isCalledByMain, isMainOnOtherPath, reachesNoWitness } from './check-isolation.ts';
+import { isCountedAsOff } from './check-survivor.ts';
 import type { Server, World } from './world/world.ts';
 
 const HOUR_MS = 3_600_000;
@@ -39,6 +40,8 @@ const CUT_OFF: Readonly<Record<string, IsUnfit>> = {
   'it had witnesses, and reaches none': reachesNoWitness,
   'its network has only just returned': hasJustReturned,
   'main serves, and answers at another address': isMainOnOtherPath,
+  'main serves, and calls it': isCalledByMain,
+  'main would resume without asking it': isCountedAsOff,
 };
 
 /** Called in the moment in which an automatic failover or a hand-over begins on this server. */

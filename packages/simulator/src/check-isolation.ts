@@ -1,7 +1,7 @@
 /** Checks that a server which begins an automatic failover is not the one that is cut off (docs/safety.md#isolation). */
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { isMain } from './world/admin.ts';
-import { GATEWAY, ROUTER, unreachedSinceMs } from './world/surroundings.ts';
+import { GATEWAY, isUnreachable, ROUTER, unreachedSinceMs } from './world/surroundings.ts';
 import { serverOf, undisturbedSinceMs, type Server, type World } from './world/world.ts';
 
 /** An answer may be this old when the failover begins. */
@@ -35,10 +35,27 @@ export function hasJustReturned(membership: Membership, server: Server, world: W
 }
 
 export function isMainOnOtherPath(membership: Membership, server: Server, world: World): boolean {
-  const { config, network, surroundings, time } = world;
+  const { config, surroundings } = world;
   const main = serverOf(world, membership.main_node_id);
   const isKnown = membership.member_urls?.[membership.main_node_id] !== undefined;
-  if (config.isolation?.hasOtherPath !== true || !isKnown || config.settings.durability === 'sync') return false;
+  if (config.isolation?.hasOtherPath !== true || !isKnown) return false;
+  return mainServes(membership, server, world) && surroundings.otherPath.isSteady(server.id, main.id);
+}
+
+export function isCalledByMain(membership: Membership, server: Server, world: World): boolean {
+  const main = serverOf(world, membership.main_node_id);
+  const isCalled =
+    isUnreachable(world, main) && !isUnreachable(world, server) && world.network.isSteady(server.id, main.id);
+  // A shorter time may pass between two reports, if a message is late.
+  return (
+    isCalled && membership.settings.failover_after_ms > OTHER_PATH_IS_ASKED_MS && mainServes(membership, server, world)
+  );
+}
+
+function mainServes(membership: Membership, server: Server, world: World): boolean {
+  const { config, network, time } = world;
+  const main = serverOf(world, membership.main_node_id);
+  if (config.settings.durability === 'sync') return false;
   const isWell =
     [server, main].every((each) => makesChecks(each, world)) &&
     isMain(main) &&
@@ -49,5 +66,5 @@ export function isMainOnOtherPath(membership: Membership, server: Server, world:
     [GATEWAY, ROUTER].some((witness) => unreachedSinceMs(world, main, witness) === null);
   const isCalm =
     network.lossRate === 0 && time.nowMs - undisturbedSinceMs(world, server, main) > OTHER_PATH_IS_ASKED_MS;
-  return isWell && isCalm && surroundings.otherPath.isSteady(server.id, main.id);
+  return isWell && isCalm;
 }

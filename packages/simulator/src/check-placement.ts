@@ -41,5 +41,7 @@ export function owesSwitchover(main: Server): boolean {
   if (placement === undefined) return false;
   const { scheduled, attempt, failure, return_node_id: returnId } = placement;
   if (scheduled !== null) return Date.parse(scheduled.at) < main.machine.wallMs() + SOON_MS;
-  return attempt?.is_open === true || (returnId !== null && failure === null);
+  // After a shutdown, the default healthy time is longer than a run.
+  const isSoon = placement.healthy_for_ms < SOON_MS;
+  return attempt?.is_open === true || (returnId !== null && failure === null && isSoon);
 }

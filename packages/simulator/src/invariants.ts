@@ -9,6 +9,7 @@ import { awaitsCopy } from './world/lifecycle.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from './world/read-membership.ts';
 import { takesWrites } from './postgres/traffic.ts';
 import { hasRecord } from './postgres/wal.ts';
+import { isUnreachable } from './world/surroundings.ts';
 import { isExempt, serverOf, undisturbedSinceMs, type Server, type World } from './world/world.ts';
 
 /**
@@ -57,6 +58,7 @@ function writesWithoutLease({ arbiter }: World, server: Server): boolean {
 function haveHeard(world: World, one: Server, other: Server): boolean {
   const { time, network } = world;
   if (one === other || network.lossRate > 0 || !network.isConnected(one.id, other.id)) return false;
+  if (isUnreachable(world, one) || isUnreachable(world, other)) return false;
   const secretsMs = Math.max(secretWaitsUntilMs(one, other), secretWaitsUntilMs(other, one));
   return time.nowMs - Math.max(wellSinceMs(world, one), wellSinceMs(world, other), secretsMs) > SPLIT_IS_SEEN_MS;
 }

@@ -5,6 +5,7 @@ import { MUTANTS_OF_HISTORIES } from './mutants-of-histories.ts';
 import { MUTANTS_OF_LIFECYCLE } from './mutants-of-lifecycle.ts';
 import { MUTANTS_OF_LOST_ROWS } from './mutants-of-lost-rows.ts';
 import { MUTANTS_OF_ISOLATION } from './mutants-of-isolation.ts';
+import { MUTANTS_OF_REBOOTS } from './mutants-of-reboots.ts';
 import { MUTANTS_OF_REDIS } from './mutants-of-redis.ts';
 import { MUTANTS_OF_UPKEEP } from './mutants-of-upkeep.ts';
 import { MUTANTS_OF_ARBITER } from './mutants-of-arbiter.ts';
@@ -14,6 +15,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   ...MUTANTS_OF_ARBITER,
   ...MUTANTS_OF_REDIS,
   ...MUTANTS_OF_ISOLATION,
+  ...MUTANTS_OF_REBOOTS,
   ...MUTANTS_OF_LIFECYCLE,
   ...MUTANTS_OF_UPKEEP,
   ...MUTANTS_OF_LOST_ROWS,

@@ -51,12 +51,23 @@ const left = (changes: Partial<SetupFacts>): string[] =>
 const sentenceOf = (name: SetupName, changes: Partial<SetupFacts>): string | undefined =>
   evaluateSetup({ ...finished, ...changes }).find((line) => line.name === name)?.sentence;
 
-test('a finished cluster has eight lines, and none is left', () => {
-  expect(evaluateSetup(finished).map(({ state }) => state)).toEqual(Array.from({ length: 8 }, () => 'done'));
+test('a finished cluster has nine lines, and none is left', () => {
+  expect(evaluateSetup(finished).map(({ state }) => state)).toEqual(Array.from({ length: 9 }, () => 'done'));
 });
 
 test.each<[string, Partial<SetupFacts>, string[]]>([
   ['no RADIUS', onB({ radius: 'not_set_up' }), ['open radius', 'B: proxpanel-setup 10.0.0.2 --radius']],
+  [
+    'no hand-over',
+    { settings: { ...settings, hand_over_on_shutdown: false } },
+    ['open reboots', 'A: proxpanel-cluster hand-over on'],
+  ],
+  ['no hand-over with sync', { settings: { ...settings, hand_over_on_shutdown: false, durability: 'sync' } }, []],
+  [
+    'no hand-over in docker',
+    { ...onBoth({ commands: docker }), settings: { ...settings, hand_over_on_shutdown: false } },
+    [],
+  ],
   ['RADIUS turned off', onB({ radius: 'off' }), ['open radius', 'B: proxpanel-cluster radius --on']],
   ['a failing RADIUS, which has a condition', onB({ radius: 'silent' }), []],
   [

@@ -25,6 +25,8 @@ const ROWS: readonly [code: FailoverBlockerCode, blocks: string, changes: Change
   ['diverged', 'ahs', { self: { standing: 'diverged' } }],
   ['unproved', 'ahs', { self: { standing: 'unproved' } }],
   ['fenced', 'ahs', { self: { fenced: true } }],
+  ['shutting_down', 's', { self: { shutdown: 'announced' } }],
+  ['not_caught_up', 'ah', { self: { mustCatchUp: true } }],
   ['operation_running', 'ahse', { self: { operation: 'a rejoin' } }],
   ['promise_runs', 'ahse', { self: { promisedUntilMs: NOW_MS + 1 } }],
   ['grant_open', 'ahse', { self: { handover: granted } }],

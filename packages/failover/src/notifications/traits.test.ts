@@ -59,6 +59,6 @@ test('while one of these holds, no alert ends', () => {
 
 test('these are risks, and no outages', () => {
   expect(codesWhere((code) => !isOutage(code))).toMatchInlineSnapshot(
-    `"disk_full diverged_here foreign_slot no_candidate_diverged recovery_setting rotation_blocked setting_lowered text_order wal_fills_disk"`,
+    `"disk_full diverged_here foreign_slot link_cut no_candidate_diverged recovery_setting rotation_blocked setting_lowered text_order wal_fills_disk"`,
   );
 });

@@ -8,7 +8,7 @@ import type { PeerAuthPort, PeerCallOptions, PeerPort, PeerTarget } from '@proxp
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import type { Network } from '../world/network.ts';
-import { otherAddressOf } from '../world/surroundings.ts';
+import { isUnreachable, otherAddressOf, sourceAddressOf } from '../world/surroundings.ts';
 import type { Panel, Sent, Server, World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
 
@@ -25,7 +25,7 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
   ): Promise<unknown> => {
     const { promise, resolve, reject } = Promise.withResolvers<unknown>();
     const text = body === undefined ? undefined : JSON.stringify(body);
-    const sent = { name, issuer, fromAddress: server.address, secret, startId, body: text, options };
+    const sent = { name, issuer, fromAddress: sourceAddressOf(world, server), secret, startId, body: text, options };
     const stopTimer = process.after(options.timeoutMs, () => reject(new Fault('MAIN_TIMEOUT', `${apiUrl} is silent.`)));
     const { signal } = options;
     const onAbort = (): void => reject(signal?.reason as Error);
@@ -68,12 +68,10 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
   };
 }
 
-function routeTo(
-  { servers, network, surroundings }: World,
-  url: string,
-): { receiver: Server | undefined; network: Network } {
+function routeTo(world: World, url: string): { receiver: Server | undefined; network: Network } {
+  const { servers, network, surroundings } = world;
   const receiver = servers.find(({ address }) => url === `http://${address}`);
-  if (receiver !== undefined) return { receiver, network };
+  if (receiver !== undefined) return { receiver: isUnreachable(world, receiver) ? undefined : receiver, network };
   return {
     receiver: servers.find((each) => url === `http://${otherAddressOf(each)}`),
     network: surroundings.otherPath,

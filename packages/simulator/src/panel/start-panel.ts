@@ -26,6 +26,7 @@ import { noteClaim } from '../check-fence.ts';
 import { checkPlacedSwitchover } from '../check-placement.ts';
 import { checkRecord } from '../check-record.ts';
 import { watchClaims } from '../check-replaced-main.ts';
+import { checkLoneResume } from '../check-survivor.ts';
 import { noteNewSecrets } from '../exempt-unheard.ts';
 import { localCallMs, type Panel, type Server, type World, walTimeoutMs } from '../world/world.ts';
 import { createArbiterPort } from './arbiter-port.ts';
@@ -194,6 +195,7 @@ function createOperationFiles(world: World, server: Server, process: PanelProces
       if (isNew) written.set(operation.id, 0);
       if (isNew && operation.kind === 'automatic_failover') checkCandidate(world, server, operation);
       if (isNew) checkPlacedSwitchover(world, server, operation);
+      if (isNew) checkLoneResume(world, server, operation);
       springAtStep(world, server, operation);
       const text = JSON.stringify(operation);
       const number = (asked += 1);

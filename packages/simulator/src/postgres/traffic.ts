@@ -4,6 +4,7 @@ import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership'
 import { checkClaimOfSync } from '../check-durability.ts';
 import { watchGrounds } from '../check-fence.ts';
 import { watchWalDisk } from '../check-slots.ts';
+import { isUnreachable } from '../world/surroundings.ts';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from '../world/read-membership.ts';
@@ -128,6 +129,7 @@ function sourceOf(world: World, { id, postgres }: Server): Server | 'silent' | n
   const source = world.servers.find(({ address }) => address === postgres.source?.host);
   if (source === undefined || source.id === id) return null;
   if (source.machine.state !== 'running' || !world.network.isConnected(id, source.id)) return 'silent';
+  if (isUnreachable(world, source)) return 'silent';
   const isOpen = source.postgres.process === 'up' && source.postgres.slots.has(postgres.source?.slotName ?? '');
   return isOpen && postgres.end.lsn >= source.postgres.walDisk.oldestLsn ? source : null;
 }
@@ -180,7 +182,7 @@ function hasUncheckedRival({ servers }: World): boolean {
 /** Returns the server to which this address belongs, if its PostgreSQL can be reached from `from`. */
 export function reachPostgres(world: World, from: number, address: string): Server | 'silent' | 'refused' {
   const server = world.servers.find((each) => each.address === address);
-  if (server === undefined || server.machine.state !== 'running') return 'silent';
+  if (server === undefined || server.machine.state !== 'running' || isUnreachable(world, server)) return 'silent';
   if (!world.network.isConnected(from, serverOf(world, server.id).id)) return 'silent';
   return server.postgres.process === 'down' ? 'refused' : server;
 }

@@ -2,6 +2,7 @@
 import type { StepName } from '@proxpanel/failover/operations/plans';
 import { durationInWords } from '@proxpanel/contracts/messages/say';
 import { describePlacement, type PlacementFault } from './placement-fault.ts';
+import { describeReboot, type RebootFault } from './reboot-fault.ts';
 
 export type Fault =
   /** Stops messages from server `from` to server `to`, or in both directions. 0 is the arbiter. */
@@ -22,6 +23,8 @@ export type Fault =
     }
   /** The server reaches no witness and no member, unless it keeps the members' other addresses. */
   | { readonly kind: 'unplugged'; readonly node: number; readonly keepsOtherPath: boolean; readonly forMs: number }
+  /** No connection reaches this server's usual address, but its own calls work. `hasMoved`: they come from its other address. */
+  | { readonly kind: 'unreachable'; readonly node: number; readonly hasMoved: boolean; readonly forMs: number }
   | { readonly kind: 'witnesses_silent'; readonly onlyGateway: boolean; readonly forMs: number }
   | { readonly kind: 'lossy'; readonly rate: number; readonly forMs: number }
   | { readonly kind: 'arbiter_down'; readonly forMs: number }
@@ -103,6 +106,7 @@ export type Fault =
   /** Somebody writes the address of another server into primary_conninfo of this main. */
   | { readonly kind: 'source_set'; readonly node: number }
   | PlacementFault
+  | RebootFault
   /** From now on, each server has only so much space for WAL. */
   | { readonly kind: 'small_wal_disks'; readonly sizeBytes: number }
   | { readonly kind: 'sync_switched'; readonly on: boolean }
@@ -110,7 +114,7 @@ export type Fault =
   /** An admin installs a new version on all servers. */
   | { readonly kind: 'update_installed' };
 
-export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows' | 'go_back' | 'rejoin';
+export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows' | 'go_back' | 'rejoin' | 'resume';
 
 /** A fault of one server. */
 export type ServerFault = Extract<Fault, { readonly node: number }>;
@@ -154,6 +158,7 @@ export function describeFault(fault: Fault): string {
     case 'slow':
       return `messages from ${place(fault.from)} to ${place(fault.to)} arrive ${durationInWords(fault.byMs)} later${time}`;
     case 'unplugged':
+    case 'unreachable':
     case 'witnesses_silent':
       return `${describeIsolation(fault)}${time}`;
     case 'lossy':
@@ -232,6 +237,7 @@ type FaultOfAdmin = Extract<
       | 'repaired'
       | 'sync_switched'
       | 'placement'
+      | RebootFault['kind']
       | 'update_installed';
   }
 >;
@@ -264,6 +270,10 @@ function describeAdmin(fault: FaultOfAdmin, server: string, time: string): strin
       return `an admin runs rejoin.sh on ${server}`;
     case 'sync_switched':
       return `durability is set to ${fault.on ? 'sync' : 'async'}`;
+    case 'shut_down':
+    case 'shutdown_cancelled':
+    case 'confirmed_off':
+      return describeReboot(fault, server, time);
     case 'placement':
       return describePlacement(fault);
     case 'pressed':
@@ -278,7 +288,11 @@ function describeCut({ oneWay, from, to }: Extract<Fault, { readonly kind: 'cut'
   return `the link between ${place(from)} and ${place(to)} is cut${time}`;
 }
 
-function describeIsolation(fault: Extract<Fault, { readonly kind: 'unplugged' | 'witnesses_silent' }>): string {
+function describeIsolation(
+  fault: Extract<Fault, { readonly kind: 'unplugged' | 'unreachable' | 'witnesses_silent' }>,
+): string {
+  if (fault.kind === 'unreachable')
+    return `${place(fault.node)} ${fault.hasMoved ? 'has another address' : 'drops incoming connections'}`;
   if (fault.kind === 'witnesses_silent')
     return fault.onlyGateway ? 'the gateway is silent' : 'all witnesses are silent';
   return `${place(fault.node)} loses its network${fault.keepsOtherPath ? ', except the other path,' : ''}`;

@@ -36,7 +36,22 @@ export function makeSchedule(seed: number, scenario: ScenarioName | null): Sched
   }));
   const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
   const config = { ...schedule.config, exchangesState: random.chance(0.5) };
-  return withCheckpoints(random, withIsolation(random, { ...schedule, config, faults, brokenPlaces }));
+  return withShutdown(
+    random,
+    withCheckpoints(random, withIsolation(random, { ...schedule, config, faults, brokenPlaces })),
+  );
+}
+
+/** Some machines shut down in order, whatever else happens. */
+function withShutdown(random: Random, schedule: Schedule): Schedule {
+  if (!random.chance(0.1)) return schedule;
+  const { config, faults, peaceMs } = schedule;
+  const fault = { kind: 'shut_down', node: random.pick([1, 1, 2]), forMs: random.between(500, 15_000) } as const;
+  return {
+    ...schedule,
+    config: { ...config, settings: { ...config.settings, hand_over_on_shutdown: true } },
+    faults: [...faults, { atMs: random.between(1_500, peaceMs - 1), fault }],
+  };
 }
 
 /** Most checkpoints are short, so that most switchovers pass their first step before the faults end. */

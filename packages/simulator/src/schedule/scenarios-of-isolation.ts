@@ -54,4 +54,22 @@ function witnessesDieWithMain(random: Random): Scenario {
   return withChecks(random, random.chance(0.5), faults, startMs + 45_000);
 }
 
-export const SCENARIOS_OF_ISOLATION = { secondaryIsUnplugged, onlyLinkIsCut, witnessesDieWithMain } as const;
+/** Main gets another address or a firewall rule, and still calls the secondaries. Later it may die. */
+function mainIsUnreachable(random: Random): Scenario {
+  const startMs = ARMED_MS + random.between(0, 3_000);
+  const faults = [at(startMs, { kind: 'unreachable', node: 1, hasMoved: random.chance(0.5), forMs: LONG_MS })];
+  if (random.chance(0.5)) {
+    const kind = random.pick(['power_cut', 'panel_hung'] as const);
+    faults.push(
+      at(startMs + random.between(0, 25_000), { kind, node: random.between(1, 2), forMs: random.between(500, 30_000) }),
+    );
+  }
+  return withChecks(random, false, faults, startMs + 45_000);
+}
+
+export const SCENARIOS_OF_ISOLATION = {
+  mainIsUnreachable,
+  secondaryIsUnplugged,
+  onlyLinkIsCut,
+  witnessesDieWithMain,
+} as const;

@@ -9,6 +9,7 @@ import { SCENARIOS_OF_GOING_BACK } from './scenarios-of-going-back.ts';
 import { SCENARIOS_OF_ISOLATION } from './scenarios-of-isolation.ts';
 import { SCENARIOS_OF_LIFECYCLE } from './scenarios-of-lifecycle.ts';
 import { SCENARIOS_OF_PROMOTIONS } from './scenarios-of-promotions.ts';
+import { SCENARIOS_OF_REBOOTS } from './scenarios-of-reboots.ts';
 import { SCENARIOS_OF_REJOINS } from './scenarios-of-rejoins.ts';
 import { SCENARIOS_OF_UPKEEP } from './scenarios-of-upkeep.ts';
 import type { Random } from './random.ts';
@@ -267,6 +268,7 @@ export const SCENARIOS = {
   ...SCENARIOS_OF_PROMOTIONS,
   ...SCENARIOS_OF_CANDIDATES,
   ...SCENARIOS_OF_ISOLATION,
+  ...SCENARIOS_OF_REBOOTS,
   ...SCENARIOS_OF_REJOINS,
   panelHangs,
   arbiterAwayForMain,

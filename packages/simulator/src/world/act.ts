@@ -1,10 +1,12 @@
 /** What people do to a server: an admin on the page, or somebody who uses psql and a shell. */
 import { slotNameOf } from '@proxpanel/cluster/state/membership';
 import type { ServerFault } from '../schedule/fault.ts';
+import type { RebootFault } from '../schedule/reboot-fault.ts';
 import { choose, hold, isMain, leave, remove } from './admin.ts';
 import { copyServer } from './copy-server.ts';
 import { addArbiter, configure, join } from './lifecycle.ts';
 import { nodeIdOf } from './read-membership.ts';
+import { strikeReboot } from './reboot.ts';
 import { repair } from './repair.ts';
 import type { Server, World } from './world.ts';
 
@@ -14,6 +16,7 @@ type OfPeople = Extract<
     kind:
       | 'signal_removed'
       | 'copied'
+      | RebootFault['kind']
       | 'hold'
       | 'backup_runs'
       | 'promoted_by_hand'
@@ -39,6 +42,11 @@ export function act(world: World, server: Server, fault: OfPeople): void {
       if (machine.state !== 'running' || postgres.state !== 'writable' || panel?.process.state !== 'running') return;
       postgres.standbySignal = false;
       server.signalRemovedMs = time.nowMs;
+      return;
+    case 'shut_down':
+    case 'shutdown_cancelled':
+    case 'confirmed_off':
+      strikeReboot(world, server, fault);
       return;
     case 'copied':
       copyServer(world, server);

@@ -1,6 +1,7 @@
 /** Buttons on main's page that need no other input. An admin may press them at any moment. */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { rotateSecret } from '@proxpanel/cluster/membership/rotation/rotate-secret';
+import { acknowledgeFailover } from '@proxpanel/cluster/promotion/set-hold';
 import { allowAsync, evaluateAllowAsync, PROMISE_MS } from '@proxpanel/cluster/replication/allow-async';
 import { rehearseSwitchover } from '@proxpanel/cluster/switchover/rehearse-switchover';
 import type { Button } from '../schedule/fault.ts';
@@ -18,6 +19,7 @@ const WORK: Readonly<Record<Button, (context: ClusterContext, main: Server, worl
     return allowAsync(context, name, ADMIN);
   },
   rotate_secret: (context) => rotateSecret(context, ADMIN),
+  resume: (context) => acknowledgeFailover(context, ADMIN),
   go_back: goBackWhenOffered,
   rejoin: (_context, _main, world) => {
     for (const server of world.servers.filter(needsRepair)) repair(world, server);

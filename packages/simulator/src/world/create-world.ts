@@ -43,7 +43,12 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     random,
     trace,
     network: createNetwork(time, random, config.isCalm),
-    surroundings: { otherPath: createNetwork(time, random, config.isCalm), outages: new Map(), silences: new Map() },
+    surroundings: {
+      otherPath: createNetwork(time, random, config.isCalm),
+      outages: new Map(),
+      unreachable: new Map(),
+      silences: new Map(),
+    },
     etcd,
     arbiter: config.hasArbiter ? etcd : null,
     formerMain: null,

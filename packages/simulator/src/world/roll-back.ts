@@ -54,7 +54,7 @@ function takeSnapshot(world: World, server: Server): () => void {
     Object.assign(postgres, { end, standbySignal, source, syncNodeIds });
     postgres.slots.clear();
     for (const name of slots) postgres.slots.add(name);
-    Object.assign(server, { isPromotedByHand, isDiverged, disturbedMs: world.time.nowMs });
+    Object.assign(server, { isPromotedByHand, isDiverged, wasSetBack: true, disturbedMs: world.time.nowMs });
     if (!isLossUnknown(world, server)) return;
     world.forgivenRecord = world.protectedRecord;
     world.protectedRecord = null;

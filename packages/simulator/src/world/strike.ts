@@ -28,6 +28,7 @@ const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
     'pressed',
     'placement',
     'small_wal_disks',
+    'confirmed_off',
   ] as const),
 ]);
 
@@ -35,7 +36,7 @@ const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
 const LOCAL: ReadonlySet<Fault['kind']> = new Set([
   ...(['panel_killed', 'panel_restarted', 'panel_hung', 'suspended', 'power_cut', 'database_killed'] as const),
   ...(['disk_hangs', 'disk_full', 'receives_slowly', 'replay_paused', 'promoted_by_hand', 'limits_raised'] as const),
-  'backend_killed',
+  ...(['backend_killed', 'shut_down', 'shutdown_cancelled'] as const),
 ]);
 
 export function strike(world: World, fault: Fault): void {
@@ -165,6 +166,9 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
       return;
     case 'unplugged':
       unplug(world, fault);
+      return;
+    case 'unreachable':
+      world.surroundings.unreachable.set(server.id, { untilMs: time.nowMs + fault.forMs, hasMoved: fault.hasMoved });
       return;
     case 'set_back':
       setBack(world, server, fault.afterMs);

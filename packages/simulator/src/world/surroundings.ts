@@ -9,6 +9,15 @@ export function otherAddressOf({ id }: Server): string {
   return `198.51.100.${String(id)}`;
 }
 
+export function isUnreachable({ surroundings, time }: World, { id }: Server): boolean {
+  return time.nowMs < (surroundings.unreachable.get(id)?.untilMs ?? 0);
+}
+
+export function sourceAddressOf(world: World, server: Server): string {
+  const hasMoved = isUnreachable(world, server) && world.surroundings.unreachable.get(server.id)?.hasMoved === true;
+  return hasMoved ? otherAddressOf(server) : server.address;
+}
+
 /** Returns since when this server has not reached this witness. null: it does now. */
 export function unreachedSinceMs({ surroundings, time }: World, { id }: Server, witness: string): number | null {
   const open = [surroundings.outages.get(id), surroundings.silences.get(witness)].flatMap((outage) =>
@@ -55,6 +64,7 @@ export function silenceWitnesses(
 export function fixSurroundings({ surroundings, time }: World): void {
   surroundings.otherPath.fixAll();
   surroundings.silences.clear();
+  surroundings.unreachable.clear();
   for (const [id, outage] of surroundings.outages) {
     surroundings.outages.set(id, { ...outage, untilMs: Math.min(outage.untilMs, time.nowMs) });
   }

@@ -114,6 +114,8 @@ export interface Server {
   disturbedMs: number;
   /** When this server last got a new secret. Before that, it could not answer a caller who signs with it. */
   gotSecretMs: number;
+  /** Somebody has set it back to a snapshot. */
+  wasSetBack?: true;
   /** This server has said that it has diverged. */
   isDiverged: boolean;
   /** When somebody removed standby.signal. */
@@ -177,6 +179,8 @@ export type Trace = (atMs: number, who: string, what: string) => void;
 interface Surroundings {
   /** Carries the calls to the servers' other addresses. */
   readonly otherPath: Network;
+  /** By server: until when no connection reaches its usual address. */
+  readonly unreachable: Map<number, { readonly untilMs: number; readonly hasMoved: boolean }>;
   /** By server: when it last lost its network, and until when. */
   readonly outages: Map<number, Outage>;
   /** By witness: when it last fell silent for everybody, and until when. */

@@ -1,0 +1,168 @@
+/** Reboots of two servers without an arbiter, at the default timers. The invariants say what must not happen; these say what must. */
+import { readVerdict } from '@proxpanel/cluster/status/status-verdict';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
+import { stepNames } from '@proxpanel/failover/operations/plans';
+import { expect, test } from 'vitest';
+import { isSettled } from './invariants.ts';
+import { takesWrites } from './postgres/traffic.ts';
+import { at, cut, HOUR_MS, MINUTE_MS, SECOND_MS } from './schedule/example.ts';
+import { runFaults } from './simulate.ts';
+import { membershipOf } from './world/read-membership.ts';
+import type { WorldConfig } from './world/world.ts';
+import { configOf } from './write-transcript.ts';
+
+const LIMIT = { timeout: 120_000 };
+const shutDown = (node: number, forMs = HOUR_MS) => ({ kind: 'shut_down', node, forMs }) as const;
+const powerCut = (node: number, forMs = HOUR_MS) => ({ kind: 'power_cut', node, forMs }) as const;
+const confirm = { kind: 'confirmed_off', node: 1 } as const;
+
+async function run(faults: ReturnType<typeof at>[], seconds: number, settings = {}, more: Partial<WorldConfig> = {}) {
+  const config = {
+    ...configOf({ nodes: 2, hasArbiter: false, isolation: { hasOtherPath: false } }),
+    settings: { ...defaultClusterSettings, hand_over_on_shutdown: true, ...settings },
+    canStart: true,
+    wakesLateMs: 150,
+    ...more,
+  };
+  const lines: { second: number; text: string }[] = [];
+  const world = await runFaults(1, { config, faults, peaceMs: seconds * SECOND_MS }, (atMs, who, what) => {
+    lines.push({ second: atMs / SECOND_MS, text: `${who} ${what}` });
+  });
+  expect(world.violation).toBeNull();
+  return {
+    world,
+    writers: world.servers.filter(takesWrites).map(({ name }) => name),
+    /** The last second in which this was logged. */
+    when: (text: string) => lines.findLast((line) => line.text.includes(text))?.second,
+    verdicts: world.servers.map(({ panel }) => panel && readVerdict(panel.context)),
+  };
+}
+
+test.each([false, true])(
+  'main hands over before its reboot, and the role returns (arbiter: %s)',
+  LIMIT,
+  async (hasArbiter) => {
+    const { writers, when, world } = await run([at(40, shutDown(1, MINUTE_MS))], 740, {}, { hasArbiter });
+    expect(when('Tripoli takes writes')).toBeLessThan(43);
+    expect(when('Beirut takes writes')).toBeGreaterThan(700);
+    expect(writers).toEqual(['Beirut']);
+    expect(isSettled(world)).toBe(true);
+    expect(world.servers.map((server) => membershipOf(server)?.last_failover)).toEqual([null, null]);
+  },
+);
+
+test.each([
+  ['the setting is off', [], { hand_over_on_shutdown: false }],
+  ['automatic failover is off', [], { auto_failover: false }],
+  ['commits wait for the secondary', [], { durability: 'sync' }],
+  ['failover is paused', [at(30, { kind: 'hold', node: 2, forMs: HOUR_MS })], {}],
+  ['a check warns', [at(30, { kind: 'updated', node: 2, version: '1.1.0' })], {}],
+  ['the secondary shuts down too', [at(39, { kind: 'shutdown_cancelled', node: 2, forMs: HOUR_MS })], {}],
+])('main keeps its role, and does not delay its shutdown, if %s', LIMIT, async (_, before, settings) => {
+  const { writers, when } = await run([...before, at(40, shutDown(1))], 50, settings);
+  expect(writers).toEqual([]);
+  expect(when('server 1 loses its power')).toBeLessThan(42);
+});
+
+test.each(stepNames('switchover_main'))(
+  'the secondary takes over if the hand-over is cut off at %s',
+  LIMIT,
+  async (step) => {
+    const trap = at(39, { kind: 'trap', node: 1, step, then: 'power_cut', forMs: HOUR_MS });
+    expect((await run([trap, at(40, shutDown(1))], 170)).writers).toEqual(['Tripoli']);
+  },
+);
+
+test('a main whose hand-over fails is not promoted again, and is replaced', LIMIT, async () => {
+  const trap = at(39, { kind: 'trap', node: 2, step: 'reach_end', then: 'panel_killed', forMs: SECOND_MS });
+  const { writers, world } = await run([trap, at(40, shutDown(1))], 200);
+  expect(writers).toEqual(['Tripoli']);
+  expect(world.servers[0]?.postgres.end.timeline.number).toBe(1);
+});
+
+test('a slow checkpoint cancels the hand-over before writes pause', LIMIT, async () => {
+  const { when } = await run([at(40, shutDown(1))], 70, {}, { checkpointMs: 25_000 });
+  expect(when('cancelled before writes paused')).toBeLessThan(62);
+});
+
+test.each([5_000, HOUR_MS])(
+  'a server that stays up after all follows again (told after %i ms)',
+  LIMIT,
+  async (forMs) => {
+    const { writers, verdicts } = await run([at(40, { kind: 'shutdown_cancelled', node: 1, forMs })], 200);
+    expect(writers).toEqual(['Tripoli']);
+    expect(verdicts.map((verdict) => verdict?.code)).toEqual(['protected', 'protected']);
+  },
+);
+
+test.each([-10, -1, 0, 0.2, 1, 10].flatMap((gap) => [1, 2].map((late) => [gap, late] as const)))(
+  'a UPS stops the secondary %d s after main, and server %i boots 5 min late',
+  LIMIT,
+  async (gap, late) => {
+    const offMs = (node: number) => (node === late ? 315 : 15) * SECOND_MS;
+    const { world, when } = await run([at(40, shutDown(1, offMs(1))), at(40 + gap, shutDown(2, offMs(2)))], 410);
+    expect(isSettled(world)).toBe(true);
+    expect(when('[61]')).toBeUndefined();
+  },
+);
+
+test.each([
+  ['announced its shutdown', [at(40, shutDown(1))]],
+  ['was confirmed to be off', [at(40, powerCut(1)), at(180, confirm)]],
+])('the survivor resumes after each restart if the former main %s', LIMIT, async (_, before) => {
+  const { writers, when } = await run([...before, at(200, powerCut(2, 10_000)), at(290, powerCut(2, 10_000))], 360);
+  expect(writers).toEqual(['Tripoli']);
+  expect(when('Tripoli takes writes')).toBeGreaterThan(330);
+});
+
+test.each([
+  ['nobody has confirmed', [at(40, powerCut(1))]],
+  ['the former main was back', [at(40, shutDown(1, MINUTE_MS)), at(150, powerCut(1))]],
+  ['it was back before the confirmation', [at(40, powerCut(1, 130_000)), at(180, powerCut(1)), at(190, confirm)]],
+  ['an admin has shut its writes', [at(40, shutDown(1)), at(100, { kind: 'demoted', forMs: HOUR_MS })]],
+  [
+    'no witness answers',
+    [at(40, shutDown(1)), at(200, { kind: 'witnesses_silent', onlyGateway: false, forMs: HOUR_MS })],
+  ],
+])('the survivor stays read-only if %s', LIMIT, async (_, before) => {
+  expect((await run([...before, at(200, powerCut(2, 10_000))], 280)).writers).toEqual([]);
+});
+
+test('of three servers, none resumes alone', LIMIT, async () => {
+  const faults = [at(40, shutDown(1)), at(60, powerCut(3)), at(60, powerCut(2, 10_000))];
+  expect((await run(faults, 140, {}, { nodes: 3 })).writers).toEqual([]);
+});
+
+test('a server that has caught up after its reboot takes over again', LIMIT, async () => {
+  expect((await run([at(40, shutDown(1, 20_000)), at(80, powerCut(2))], 210)).writers).toEqual(['Beirut']);
+});
+
+test.each([false, true])(
+  'a main that only calls keeps its role, and both pages say Act now (moved: %s)',
+  LIMIT,
+  async (hasMoved) => {
+    const { writers, verdicts } = await run([at(40, { kind: 'unreachable', node: 1, hasMoved, forMs: HOUR_MS })], 240);
+    expect(writers).toEqual(['Beirut']);
+    const verdict = { code: 'link_cut', level: 'act_now' };
+    expect(verdicts).toMatchObject([verdict, verdict]);
+  },
+);
+
+test('if that main dies later, the secondary knows what it lacks', LIMIT, async () => {
+  const { verdicts } = await run(
+    [at(40, { kind: 'unreachable', node: 1, hasMoved: false, forMs: HOUR_MS }), at(140, powerCut(1))],
+    280,
+  );
+  expect(verdicts[1]).toMatchObject({ code: 'main_lost_blocked', params: { blocker: 'stale' } });
+});
+
+test('a main that calls while its commits wait is replaced', LIMIT, async () => {
+  const faults = [at(40, { kind: 'unreachable', node: 1, hasMoved: false, forMs: HOUR_MS })];
+  expect((await run(faults, 200, { durability: 'sync' })).writers).toEqual(['Tripoli']);
+});
+
+test('the countdown restarts once when a pause ends', LIMIT, async () => {
+  const { when } = await run([at(40, cut(1, 2, 3_600)), at(60, { kind: 'hold', node: 2, forMs: 140_000 })], 330);
+  expect(when('the countdown starts again')).toBeCloseTo(200, 0);
+  expect(when('[61]')).toBeCloseTo(320.5, 0);
+});
