@@ -14,6 +14,7 @@ import { measureResources } from '../observing/measure-resources.ts';
 import { watchReceiver } from '../observing/watch-receiver.ts';
 import { waitForMemberList } from '../peers/hear-who-left.ts';
 import { probeRegularly } from '../peers/probe-peers.ts';
+import { watchSilentMain } from '../peers/watch-silent-main.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { closeSilentSessions } from '../radius/close-silent-sessions.ts';
 import { fetchRadiusReports, measureRadius } from '../radius/watch-radius.ts';
@@ -171,6 +172,7 @@ export const LOOPS: readonly Loop[] = [
   // Short, because a main that cannot renew its lease has only 1 s to end its writes.
   { name: 'decide', intervalMs: 100, tick: decideNow },
   { name: 'urgent probe', intervalMs: 1_000, tick: withMemberList(probeWhenUrgent) },
+  { name: 'silent main', intervalMs: 1_000, tick: watchSilentMain, restsWhile: notSecondary },
   { name: 'durability', intervalMs: 500, tick: watchDurability, restsWhile: notMain },
   { name: 'arbiter', intervalMs: arbiterPauseMs, tick: readArbiter, runsIf: hasArbiter },
   { name: 'arbiter watch', run: watchArbiter, runsIf: hasArbiter },

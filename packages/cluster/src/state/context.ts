@@ -55,6 +55,8 @@ export interface PeerContact {
   databaseFailedMs: BootMs | null;
   /** When the member's database was last known to take writes. Only for reports: no decision reads it. */
   writableMs?: BootMs;
+  /** What main's PostgreSQL last said while its panel was silent. `readOnlySinceMs` is null if it took writes. Only for reports. */
+  databaseAnswer?: { readonly askedMs: BootMs; readonly readOnlySinceMs: BootMs | null } | undefined;
   /** The connection of the last failed call to the member's PostgreSQL port was refused. */
   isDatabaseRefused: boolean;
   /** The member's promise not to be promoted: when this server asked for it, and for how long it is valid. */

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { decide } from '@proxpanel/failover/decision/decide';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
+import { watchSilentMain } from '../peers/watch-silent-main.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import { contactWith } from '../state/peer-contact.ts';
@@ -92,4 +93,26 @@ test('WAL from a main that waits read-only is no protection', async () => {
   context.memory.probes.set(1, { lastGoodAtMs: outside.wallMs, lastFailedAtMs: null, lastFailure: null, reply });
   decideNow(context);
   expect(readVerdict(context)).toMatchObject({ code: 'main_waiting', level: 'act_now' });
+});
+
+test.each([
+  ['is read-only', true, ['main_waiting changing', 'main_waiting act_now'], 'systemctl restart proxpanel'],
+  ['takes writes', false, ['protected protected', 'protected protected'], undefined],
+  ['does not say', null, ['starting no_news', 'starting no_news'], undefined],
+])('the verdict after 29 and 30 s of WAL from a main without a panel that %s', async (_, answer, expected, command) => {
+  await using second = await whoseMainIsSilent();
+  const { context, outside } = second;
+  Object.assign(context.replication, { upstreamInRecovery: () => Promise.resolve(answer) });
+  context.memory.probes.set(1, { lastGoodAtMs: null, lastFailedAtMs: outside.wallMs, lastFailure: null, reply: null });
+  const verdicts = [];
+  for (const ms of [0, 29_000, 1_000]) {
+    second.pass(ms);
+    second.receives();
+    await observeReplication(context);
+    await watchSilentMain(context);
+    decideNow(context);
+    verdicts.push(readVerdict(context));
+  }
+  expect(verdicts.slice(1).map(({ code, level }) => `${code} ${level}`)).toEqual(expected);
+  expect(verdicts.at(-1)?.params['command']).toBe(command);
 });

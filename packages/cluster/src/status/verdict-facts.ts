@@ -10,6 +10,7 @@ import type {
   ChecklistFacts,
   MainLossFacts,
   OperationFacts,
+  SilentMainFacts,
   StandingFacts,
   TakeOverFacts,
   VerdictFacts,
@@ -24,6 +25,9 @@ import { fenceFaultOf } from '../peers/fence-database.ts';
 import { evaluateLeave } from '../membership/leave-cluster.ts';
 import { evaluateOwnPromotion } from '../promotion/evaluate-promotion.ts';
 import { readEnd } from '../peers/end-membership.ts';
+import { answerOfSilentMain } from '../peers/watch-silent-main.ts';
+import { commandsOfMember } from '../ports/host-commands.ts';
+import { bootMs } from '../state/peer-contact.ts';
 import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, isMainRemoved, mainPeer, otherPeers } from '../state/membership.ts';
@@ -72,6 +76,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     isStarting: decision === null || state === 'starting',
     mainsDatabase: role === 'main' ? state : mainsDatabaseAsHeard(context, membership),
     mainTakesWrites: takesWrites(context, membership, membership.main_node_id),
+    silentMain: silentMainFacts(context, membership),
     decision: decision ?? '',
     standing: standingFacts(context, membership, copies[0]?.joining === 'copying'),
     operation: operationFacts(context, membership),
@@ -126,6 +131,15 @@ function mainsDatabaseAsHeard({ memory }: StatusContext, membership: Membership)
   if (probe?.reply?.role !== 'main' || probe.lastFailedAtMs !== null) return null;
   const { database_state: state } = probe.reply;
   return receiverStreams(memory.positions) && state !== 'recovery' ? null : state;
+}
+
+function silentMainFacts(context: StatusContext, { main_node_id: mainId }: Membership): SilentMainFacts | undefined {
+  const probe = context.memory.probes.get(mainId);
+  if (probe?.lastFailedAtMs == null) return undefined;
+  const sinceMs = answerOfSilentMain(context, mainId)?.readOnlySinceMs;
+  if (sinceMs === undefined) return undefined;
+  const commands = commandsOfMember(probe.reply?.installation) ?? context.own.commands;
+  return { readOnlyMs: sinceMs === null ? null : bootMs(context) - sinceMs, startCommand: commands.restart_panel };
 }
 
 const withoutFaults: StandingFacts = {

@@ -26,6 +26,8 @@ export interface VerdictFacts {
   readonly startCommand?: string | null | undefined;
   /** The server that this one regards as main says that it takes writes as main. null: it is not heard now. */
   readonly mainTakesWrites: boolean | null;
+  /** Set on a secondary while main's PostgreSQL answers, and its panel does not. */
+  readonly silentMain?: SilentMainFacts | undefined;
   /** The sentence of the last decision: what this server does now, and why. */
   readonly decision: Phrase;
   readonly standing: StandingFacts;
@@ -75,6 +77,13 @@ export interface VerdictFacts {
  * secondary, unless main is read-only.
  */
 export type MainsDatabase = DatabaseState | null;
+
+export interface SilentMainFacts {
+  /** For how long its PostgreSQL has said that it is read-only. null: it takes writes. */
+  readonly readOnlyMs: number | null;
+  /** The command that starts its panel. */
+  readonly startCommand: string;
+}
 
 /** Problems of this server: its data may differ from main's, or its writes are stopped. */
 export interface StandingFacts {

@@ -8,6 +8,7 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { ROW_OF_CUT_LINK } from './link-rules.ts';
 import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
+import { PANEL_START_MS, sayPanelIsMissing } from './silent-main.ts';
 import { waitsForChecklist } from './switchover-rules.ts';
 import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
 import { row, type VerdictRow } from './rule.ts';
@@ -268,19 +269,29 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     incident: 'availability',
     node: 'main',
     notice: ({ role }) => (role === 'main' ? 'main_waiting' : null),
-    level: 'act_now',
+    level: 'changing',
     topic: 'main',
     act: ({ role }) => (role === 'main' ? 'claim_main' : null),
     when: (facts) => {
-      const { role, mainsDatabase, main, standing, decision } = facts;
-      if (role === 'standalone' || mainsDatabase !== 'recovery' || standing.fence !== null || isRunning(facts))
-        return null;
-      return { main, decision: role === 'main' ? inTurn(decision) : null };
+      const { role, mainsDatabase, main, standing, decision, silentMain } = facts;
+      if (role === 'standalone' || standing.fence !== null || isRunning(facts)) return null;
+      const readOnlyMs = silentMain?.readOnlyMs ?? null;
+      if (mainsDatabase !== 'recovery' && readOnlyMs === null) return null;
+      return {
+        main,
+        decision: role === 'main' ? inTurn(decision) : null,
+        has_panel: Number(readOnlyMs === null),
+        command: silentMain !== undefined && (readOnlyMs ?? 0) >= PANEL_START_MS ? silentMain.startCommand : null,
+      };
     },
-    words: (params) => [
-      say('{main} is read-only since its restart, until it knows that it is still main.', params),
-      inTurn(say('Nobody can save until then.'), params.decision),
-    ],
+    isUrgent: (params) => params.has_panel === 1 || params.command !== null,
+    words: (params) => {
+      if (params.has_panel === 0) return sayPanelIsMissing(params.main, params.command);
+      return [
+        say('{main} is read-only since its restart, until it knows that it is still main.', params),
+        inTurn(say('Nobody can save until then.'), params.decision),
+      ];
+    },
   }),
   ROW_OF_FENCE,
   row({

@@ -23,11 +23,16 @@ function manualOnlyOf(facts: VerdictFacts): { main: string; other: string; if_ah
   return other === undefined ? null : { main: facts.main, other, if_ahead: 1 };
 }
 
+/** WAL that arrives is no evidence: a read-only main sends it too. */
+function isMainWritable({ mainTakesWrites, silentMain }: VerdictFacts): boolean {
+  return mainTakesWrites === true || silentMain?.readOnlyMs === null;
+}
+
 function outlookOf(facts: VerdictFacts, code: Outlook) {
   const { isStarting, main, takeOver, durability, arbiter, rehearsal } = facts;
   const copy = goodCopy(facts);
   if (isStarting || copy === undefined || takeOver.blockers.length > 0 || isTakeoverInDoubt(facts)) return null;
-  if (manualOnlyOf(facts) !== null) return null;
+  if (!isMainWritable(facts) || manualOnlyOf(facts) !== null) return null;
   // If the arbiter does not answer or has lost data, no secondary takes over now. But a secondary reports this only in its
   // next reply. Do not promise a failover before that reply.
   if (arbiter !== null && arbiter.state !== 'ok') return null;
@@ -227,10 +232,11 @@ export const ROWS_OF_OUTLOOK: readonly VerdictRow[] = [
   }),
 ];
 
-/** What this server still waits for: its own PostgreSQL, its first look at the others, or news of a copy. */
-function waitsFor({ isStarting, databaseState, copies }: VerdictFacts): 'database' | 'others' | 'copy' {
-  if (databaseState === 'starting') return 'database';
-  return isStarting || copies.length === 0 ? 'others' : 'copy';
+/** What this server still waits for: its own PostgreSQL, its first look at the others, or news of main or a copy. */
+function waitsFor(facts: VerdictFacts): 'database' | 'others' | 'main' | 'copy' {
+  if (facts.databaseState === 'starting') return 'database';
+  if (facts.isStarting || facts.copies.length === 0) return 'others';
+  return isMainWritable(facts) ? 'copy' : 'main';
 }
 
 /** Used if no other row applies. It never says "protected", because too little is known for that. */
@@ -260,6 +266,12 @@ export const ROW_OF_START: VerdictRow = row({
       return [
         say('{self} has just started, and asks the other servers how they are.', params),
         say('This takes a few seconds. Only then is it known whether the cluster is protected.'),
+      ];
+    }
+    if (params.waits_for === 'main') {
+      return [
+        say('It is not known yet whether {main} takes writes.', params),
+        say('If this lasts longer than a minute, look at {main}.', params),
       ];
     }
     if (params.waits_for === 'copy') {

@@ -51,10 +51,11 @@ const NOW: Readonly<Record<string, Telling>> = {
   commits_hang: shut(you, say('Bring the disk back, or switch main off.')),
   commits_wait: shut(you, say('Bring the second server back, or allow writes without it.')),
   demoted_by_admin: shut(you, say('No server opens them again by itself.')),
-  main_waiting: shut(
-    say('The other servers, or you'),
-    say('They confirm that it is still main. If none can, you may say so.'),
-  ),
+  main_waiting: (finding, facts) => {
+    if (finding.params['has_panel'] === 0) return shut(you, consequenceOf(finding))(finding, facts);
+    const how = say('They confirm that it is still main. If none can, you may say so.');
+    return shut(say('The other servers, or you'), how)(finding, facts);
+  },
   database_down: shut(you, say('Main tries to start it, or to hand over. If neither helps, promote another server.')),
   diverged_here: byHand,
   promoted_outside: byHand,
