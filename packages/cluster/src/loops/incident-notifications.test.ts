@@ -13,7 +13,7 @@ import {
   mainFacts,
   secondaryFacts,
 } from '@proxpanel/failover/testing/test-verdict-facts';
-import { MINUTE, notifyingPair, TELEGRAM, WEBHOOK } from '../testing/notifying-pair.ts';
+import { DOWN, MINUTE, notifyingPair, TELEGRAM, UP, WEBHOOK } from '../testing/notifying-pair.ts';
 
 const NAMES = ['', 'Beirut', 'Tripoli'];
 const { takeOver, standing } = mainFacts();
@@ -233,4 +233,91 @@ test('the removal of a lost secondary is the last notification of its incident',
     { title: 'Node 2 is no longer in the cluster.', text: expect.stringContaining('nobody can take over') },
   ]);
   expect(one.context.memory.outbox.ledger.incident?.ended_ms).toEqual(expect.any(Number));
+});
+
+test.each([
+  ['main', 1, { durability: 'stalled' }],
+  ['the spare', 2, { databaseState: 'down' }],
+] as const)('no all-clear follows when %s dies with the fault that only it saw', async (_, self, facts) => {
+  const { one, two, see, titles } = await aCluster();
+  see(self, 1, facts);
+  expect(await titles(MINUTE)).toHaveLength(1);
+  await (self === 1 ? one : two).stop();
+  expect(await titles(MINUTE)).toEqual([]);
+});
+
+test.each([true, false])('"The outage is over" needs main to say that it takes writes: %s', async (isBack) => {
+  const { one, see, told, events } = await aCluster();
+  await one.stop();
+  see(2, 1, LOST);
+  await told(MINUTE);
+  if (isBack) one.start();
+  see(2, 1, {}, { lagSeconds: 9 });
+  expect((await told(2 * MINUTE)).map(({ text }) => text.includes('The outage is over'))).toEqual([isBack]);
+  expect(events.filter(({ type }) => type === 'condition.ended')).toMatchObject([{ data: { key: 'main_lost' } }]);
+});
+
+test.each([
+  [[2], true],
+  [[2, 1], false],
+])('after failovers to %j, a proof about the last one gives "Nothing was lost": %s', async (mains, isSaid) => {
+  const { one, clock, bothSee, promote, setLink, told } = await aCluster();
+  for (const main of mains) {
+    const takeover = { proved_lost_bytes: 0, writing_at: new Date(clock.nowMs()).toISOString() };
+    Object.assign(one.context.memory, { newestChecklist: { takeover } });
+    promote(main, 'failover_completed');
+    setLink(true);
+    bothSee(main, TOOK_OVER, AWAY);
+    await told(MINUTE);
+  }
+  bothSee(mains.at(-1) ?? 1);
+  expect((await told(MINUTE)).map(({ text }) => text.includes('Nothing was lost'))).toEqual([isSaid]);
+});
+
+/** The spare has had no network for 3 min, and its verdict follows 6 s after that ends. */
+async function afterUnpluggedSpare() {
+  const cluster = await aCluster();
+  const { two, see, bothSee, setLink, titles } = cluster;
+  setLink(false);
+  two.outside.result = DOWN;
+  see(1, 1, {}, AWAY);
+  see(2, 1, LOST);
+  await titles(MINUTE);
+  see(2, 1, { loss: lossFacts({ blockers: [{ code: 'isolated', sentence: 'No network.' }] }) });
+  await titles(2 * MINUTE);
+  setLink(true);
+  two.outside.result = UP;
+  expect(await titles(6_000)).toEqual([]);
+  bothSee(1);
+  return cluster;
+}
+
+test('what ended before its delivery is one message for people, and each event once for programs', async () => {
+  const { told, events } = await afterUnpluggedSpare();
+  expect(await told(10 * MINUTE)).toMatchObject([
+    {
+      title: 'Protected again: Tripoli follows Beirut.',
+      text: expect.stringMatching(/message was: “Critical: Is Beirut.*message was: “Critical: Beirut is silent/),
+    },
+  ]);
+  expect(events.filter(({ data }) => data['key'] === 'main_lost').map(({ type }) => type)).toEqual([
+    ...['condition.began', 'condition.began', 'condition.ended'],
+  ]);
+});
+
+test('a loss of main soon after a split is told at once, without the outdated all-clear', async () => {
+  const { one, see, titles } = await afterUnpluggedSpare();
+  expect(await titles(20_000)).toEqual([]);
+  await one.stop();
+  see(2, 1, LOST);
+  expect(await titles(3_000)).toEqual([expect.stringMatching(/^Earlier:/), QUESTION]);
+});
+
+test('a late alert is sent as it is while its end is unknown', async () => {
+  const { one, see, titles } = await aCluster();
+  one.outside.result = DOWN;
+  see(1, 1, { mainsDatabase: 'down' });
+  await titles(20_000);
+  await one.stop();
+  expect(await titles(MINUTE)).toEqual([expect.stringMatching(/^Critical: Beirut's PostgreSQL/)]);
 });

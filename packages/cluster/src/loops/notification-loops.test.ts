@@ -3,12 +3,11 @@ import { expect, test } from 'vitest';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { listDeliveries } from '../notifications/ledger.ts';
 import type { SendResult } from '../ports/notifier-ports.ts';
-import { MINUTE, notifyingPair, UP, WEBHOOK } from '../testing/notifying-pair.ts';
+import { DOWN, MINUTE, notifyingPair, TELEGRAM, UP, WEBHOOK } from '../testing/notifying-pair.ts';
 import { NOW_MS } from '../testing/seen-cluster.ts';
 
 const AT = new Date(NOW_MS).toISOString();
-const cause = { code: 'down', sentence: 'Down.' };
-const DOWN: SendResult = { outcome: 'retry', cause, afterMs: null };
+const { cause } = DOWN;
 const aPair = () => notifyingPair([WEBHOOK]);
 
 const condition = (code: Condition['code'], changes: Partial<Condition> = {}) =>
@@ -218,4 +217,39 @@ test('a deferred recipient holds up no other notification, and gets all of them 
   const late = { nodeId: 2, reached: ['day@isp.test'] };
   expect(await notificationsIn(6 * MINUTE)).toMatchObject([late, late]);
   expect(listDeliveries(two.context)).toMatchObject([{ state: 'delivered' }, { state: 'delivered' }]);
+});
+
+test.each([
+  ['ends the pause between attempts', null, ['1 Warning: disk_full', '1 Critical: split_brain']],
+  ['obeys Retry-After', 10 * MINUTE, []],
+])('a new Critical %s', async (_, afterMs, expected) => {
+  const { one, two, sentIn } = await aPair();
+  await two.stop();
+  one.outside.result = { ...DOWN, afterMs };
+  one.see(DISK);
+  await sentIn(5 * MINUTE);
+  one.outside.result = UP;
+  one.see(DISK, critical('split_brain'));
+  expect(await sentIn(3_000)).toEqual(expected);
+});
+
+test('a Critical that fails is retried with the usual pauses', async () => {
+  const { one, two, sentIn } = await aPair();
+  await two.stop();
+  one.outside.result = DOWN;
+  one.see(critical('split_brain'));
+  await sentIn(MINUTE);
+  expect(listDeliveries(one.context)).toMatchObject([{ attempts: 5 }]);
+});
+
+test('people get late warnings and their ends as one message, and a lasting warning as it is', async () => {
+  const { one, two, sentIn } = await notifyingPair([TELEGRAM]);
+  await two.stop();
+  one.outside.result = DOWN;
+  one.see(condition('radius_off'), condition('redis_down'));
+  await sentIn(MINUTE);
+  one.see(DISK);
+  await sentIn(MINUTE);
+  one.outside.result = UP;
+  expect(await sentIn(5 * MINUTE)).toEqual([expect.stringMatching(/^1 Earlier:/), '1 Warning: disk_full']);
 });

@@ -18,6 +18,10 @@ export interface NotificationsMemory {
   heartbeatUrl: ComponentFacts['heartbeatUrl'];
   /** By node id, of the members that answered the last call. */
   readonly notificationReports: Map<number, NotificationReport>;
+  /** By node id: when its reports stopped (boot clock). */
+  readonly reportsLostMs: Map<number, number>;
+  /** When a member's reports began again (boot clock). */
+  reunitedMs: number;
 }
 
 export function createNotificationsMemory(): NotificationsMemory {
@@ -33,6 +37,8 @@ export function createNotificationsMemory(): NotificationsMemory {
     },
     heartbeatUrl: { lastCall: null, isUnused: false },
     notificationReports: new Map(),
+    reportsLostMs: new Map(),
+    reunitedMs: -Infinity,
   };
 }
 

@@ -2,19 +2,14 @@
 import type { StoredDelivery } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import {
-  expireDeliveries,
-  hasDelivered,
-  nextDelivery,
-  retryPauseMs,
-  whyChannelFails,
-} from '@proxpanel/failover/notifications/outbox';
+import { batchForPeople, batchOf } from '@proxpanel/failover/notifications/late-news';
+import { expireDeliveries, hasDelivered, whyChannelFails } from '@proxpanel/failover/notifications/outbox';
 import type { OutgoingNotification } from '../ports/notifier-ports.ts';
 import { ownEndpoints } from '../state/membership.ts';
-import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationPorts, NotificationsContext } from './context.ts';
-import { isSender } from './exchange-reports.ts';
-import { identityOf, putDeliveries } from './ledger.ts';
+import { dueDelivery, pauseAfter, waitingCritical, type Pause } from './delivery-timing.ts';
+import { audienceOf, identityOf, putDeliveries } from './ledger.ts';
+import { readPresent } from './raise-alerts.ts';
 
 const STATES = { delivered: 'delivered', retry: 'pending', final: 'failed' } as const;
 
@@ -27,37 +22,36 @@ interface Courier {
 
 export function createCourier(context: NotificationsContext, ports: NotificationPorts): Courier {
   const running = new Map<string, Promise<unknown>>();
-  const pauses = new Map<string, { untilMs: number; updatedAt: string }>();
-  const next = ({ id, updated_at: updatedAt }: Channel): StoredDelivery | undefined => {
-    const pause = pauses.get(id);
-    // A corrected channel is tried at once.
-    if (running.has(id) || (pause?.updatedAt === updatedAt && bootMs(context) < pause.untilMs)) return undefined;
-    const facts = { ...identityOf(context), isSender: isSender(context), nowMs: context.clock.nowMs() };
-    return nextDelivery(context.memory.outbox.ledger.entries, id, facts);
-  };
+  const pauses = new Map<string, Pause>();
+  const next = (channel: Channel): StoredDelivery | undefined =>
+    running.has(channel.id) ? undefined : dueDelivery(context, channel, pauses.get(channel.id));
   const attempt = async (channel: Channel, delivery: StoredDelivery, signal: AbortSignal): Promise<void> => {
-    const result = await ports.notifier.send(channel.id, await render(context, ports, channel, delivery), signal);
+    const { notification, deliveries } =
+      audienceOf(channel) === 'people'
+        ? batchForPeople(delivery, context.memory.outbox.ledger.entries, readPresent(context))
+        : batchOf(delivery);
+    const criticalId = waitingCritical(context, channel)?.message.id;
+    const outgoing = await render(context, ports, channel, { ...delivery, message: notification });
+    const result = await ports.notifier.send(channel.id, outgoing, signal);
     if (signal.aborted && result.outcome !== 'delivered') return;
     const { nodeId, name } = identityOf(context);
     const attempts = delivery.attempts + 1;
     context.memory.deliveryCounts[result.outcome] += 1;
     const reached = result.outcome === 'delivered' ? [] : [...(delivery.reached ?? []), ...(result.reached ?? [])];
     // A deferred recipient must not keep the next notifications from the others.
-    if (result.outcome === 'retry' && reached.length === 0) {
-      const untilMs = bootMs(context) + retryPauseMs(attempts, result.afterMs);
-      pauses.set(channel.id, { untilMs, updatedAt: channel.updated_at });
-    }
-    const tried: StoredDelivery = {
-      ...delivery,
-      attempts,
+    if (result.outcome === 'retry' && reached.length === 0)
+      pauses.set(channel.id, pauseAfter(context, channel, delivery, { afterMs: result.afterMs, criticalId }));
+    const tried = (each: StoredDelivery): StoredDelivery => ({
+      ...each,
+      attempts: Math.max(attempts, each.attempts + 1),
       server_name: name,
       state: STATES[result.outcome],
       last_attempt_ms: context.clock.nowMs(),
       cause: result.outcome === 'delivered' ? null : result.cause,
       refused: result.outcome === 'final' ? [...delivery.refused, nodeId] : delivery.refused,
       ...(reached.length === 0 ? {} : { reached }),
-    };
-    putDeliveries(context, [tried]);
+    });
+    putDeliveries(context, deliveries.map(tried));
   };
   return {
     hasWork: (channel) => next(channel) !== undefined,

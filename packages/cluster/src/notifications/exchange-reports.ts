@@ -4,12 +4,15 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { mergeAlerts } from '@proxpanel/failover/notifications/alerts';
 import { mergeIncidents } from '@proxpanel/failover/notifications/incident';
 import { otherPeers, targetOf } from '../state/membership.ts';
+import { bootMs } from '../state/peer-contact.ts';
 import type { NotificationsContext } from './context.ts';
 import { changeLedger, identityOf, putDeliveries } from './ledger.ts';
 
 /** Short, because the notification about a lost main waits for the call to it. */
 const REPORT_LIMIT_MS = 1_500;
 const LEDGER_LIMIT_MS = 5_000;
+/** Members that hear each other again know within this time which alerts have ended. */
+export const REUNION_MS = 30_000;
 
 export function ownNotificationReport({ memory, own }: NotificationsContext): NotificationReport {
   const revision = `${own.startId} ${String(memory.outbox.revision)}`;
@@ -44,12 +47,18 @@ export async function exchangeReports(context: NotificationsContext, signal: Abo
             putDeliveries(context, body.entries);
           }
         }
+        if (!reports.has(peer.node_id)) noteReunion(context);
         reports.set(peer.node_id, report.body);
       } catch (error) {
         // The member is away, or its older panel sends no notifications.
-        reports.delete(peer.node_id);
+        if (reports.delete(peer.node_id)) context.memory.reportsLostMs.set(peer.node_id, bootMs(context));
         if (!(error instanceof Fault)) throw error;
       }
     }),
   );
+}
+
+/** Late notifications wait after a reunion. A flapping link must not hold them for ever. */
+function noteReunion(context: NotificationsContext): void {
+  if (bootMs(context) - context.memory.reunitedMs > 2 * REUNION_MS) context.memory.reunitedMs = bootMs(context);
 }

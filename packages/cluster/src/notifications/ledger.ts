@@ -49,7 +49,7 @@ export function isQueued({ memory }: NotificationsContext, notificationId: strin
   return memory.outbox.ledger.entries.some(({ message: notification }) => notification.id === notificationId);
 }
 
-function audienceOf(channel: Channel): Audience {
+export function audienceOf(channel: Channel): Audience {
   return channel.kind === 'webhook' && channel.format === 'standard' ? 'programs' : 'people';
 }
 

@@ -1,11 +1,16 @@
 /** Feeds the conditions to the alert decisions, and queues their notifications. */
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { planNotifications } from '@proxpanel/failover/notifications/plan-notifications';
+import type { Present } from '@proxpanel/failover/notifications/late-news';
+import {
+  planNotifications,
+  provenSituation,
+  type NotificationFacts,
+} from '@proxpanel/failover/notifications/plan-notifications';
 import { situationOf } from '@proxpanel/failover/notifications/situation';
 import { viewConditions } from '@proxpanel/failover/notifications/report-conditions';
 import { otherPeers } from '../state/membership.ts';
-import { bootMs } from '../state/peer-contact.ts';
+import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { NotificationsContext } from './context.ts';
 import { changeLedger, enqueue, identityOf, scopeOf } from './ledger.ts';
 
@@ -18,14 +23,33 @@ export function observeConditions(context: NotificationsContext): void {
   const { view, since } = viewConditions(conditions, before.since, { uptimeMs, isHeld });
   const last = { situation: before.view.situation ?? null, agoMs: uptimeMs - before.uptimeMs };
   memory.ownConditions = {
-    view: { ...view, situation: situationOf(conditions, membership?.term ?? 0, last) },
+    view: {
+      ...view,
+      situation: situationOf(conditions, membership?.term ?? 0, last),
+      takes_writes: takesWrites(context),
+    },
     since,
     uptimeMs,
   };
 }
 
+function takesWrites({ roles, database, memory }: NotificationsContext): boolean {
+  const isOpen = roles.view().writesAllowed && database.view().state === 'writable';
+  return isOpen && !memory.conditions.some(({ rank }) => rank === 'no_writer');
+}
+
 export function planAlerts(context: NotificationsContext): ReturnType<typeof planNotifications> {
-  const { ownConditions, notificationReports: reports, outbox, probes } = context.memory;
+  return planNotifications(context.memory.outbox.ledger, readFacts(context));
+}
+
+export function readPresent(context: NotificationsContext): Present {
+  const facts = readFacts(context);
+  const goodStage = facts.mainTakesWrites ? (provenSituation(facts)?.stage ?? null) : null;
+  return { nowMs: facts.nowMs, alerts: context.memory.outbox.ledger.alarms, goodStage };
+}
+
+function readFacts(context: NotificationsContext): NotificationFacts {
+  const { ownConditions, notificationReports: reports } = context.memory;
   const { membership } = context.nodeFile.get();
   const self = identityOf(context);
   const peers = membership?.is_active === true ? otherPeers(membership) : [];
@@ -34,15 +58,30 @@ export function planAlerts(context: NotificationsContext): ReturnType<typeof pla
     const report = reports.get(nodeId);
     return report === undefined ? [] : [{ ...report, nodeId, name }];
   });
-  return planNotifications(outbox.ledger, {
+  const mainId = membership?.is_active === true ? membership.main_node_id : self.nodeId;
+  return {
     scope: scopeOf(context),
     losslessFailoverMs: losslessFailoverMs(context),
     nowMs: context.clock.nowMs(),
     views: [{ ...ownConditions.view, ...self }, ...views],
     memberIds: [self.nodeId, ...peerIds],
-    // An older panel gives no report, but answers probes.
-    silentIds: peerIds.filter((id) => !reports.has(id) && probes.get(id)?.lastFailedAtMs !== null),
-  });
+    silentIds: peerIds.filter((id) => !isHeard(context, id)),
+    mainTakesWrites: mainId === self.nodeId ? takesWrites(context) : saysItTakesWrites(context, mainId),
+  };
+}
+
+/** An older panel gives no report, but answers probes. A probe from before the end of its reports is outdated. */
+function isHeard(context: NotificationsContext, nodeId: number): boolean {
+  const { notificationReports: reports, reportsLostMs, probes } = context.memory;
+  const isProbeNewer = (contactWith(context, nodeId).probedMs ?? 0) >= (reportsLostMs.get(nodeId) ?? 0);
+  return reports.has(nodeId) || (isProbeNewer && probes.get(nodeId)?.lastFailedAtMs === null);
+}
+
+function saysItTakesWrites(context: NotificationsContext, nodeId: number): boolean {
+  const { notificationReports: reports, probes } = context.memory;
+  const probe = probes.get(nodeId);
+  const reply = isHeard(context, nodeId) && probe?.lastFailedAtMs === null ? probe.reply : null;
+  return reports.get(nodeId)?.takes_writes ?? (reply?.database_state === 'writable' && reply.gate_open);
 }
 
 function losslessFailoverMs({ memory: { newestChecklist: list } }: NotificationsContext): number | null {

@@ -15,6 +15,7 @@ import { BOOT_MS, NOW_MS, seenByMain } from './seen-cluster.ts';
 
 export const MINUTE = 60_000;
 export const UP: SendResult = { outcome: 'delivered' };
+export const DOWN = { outcome: 'retry', cause: { code: 'down', sentence: 'Down.' }, afterMs: null } as const;
 const DEFERRED = { outcome: 'retry', cause: { code: 'smtp_status', sentence: 'Deferred.' }, afterMs: null } as const;
 const CLUSTER_ID = randomUUID();
 

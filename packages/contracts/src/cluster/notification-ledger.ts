@@ -65,6 +65,8 @@ const incidentSchema = z.object({
   flaps: z.int(),
   /** What the last notification to people has said. null: there was none yet. */
   told: z.object({ stage: z.string(), rank: rankSchema, term: z.int() }).nullable(),
+  /** The time of its first failover. Missing: it has none, or an older panel has copied this. */
+  first_failover_ms: z.number().optional(),
 });
 export type Incident = z.infer<typeof incidentSchema>;
 
@@ -117,6 +119,8 @@ export const notificationReportSchema = z.object({
   pending: z.array(z.string()).readonly().optional(),
   /** null: too little is known. */
   situation: situationSchema.nullable().optional().catch(undefined),
+  /** It is main, and nothing stops its writes. Missing: an older panel. */
+  takes_writes: z.boolean().optional(),
   /** The members whose reports this server gets. */
   hears: nodeIdsSchema,
   /** Changes with the ledger. */

@@ -78,8 +78,9 @@ export function afterFailover(
   term: number,
   facts: Pick<IncidentFacts, 'nowMs' | 'scope'>,
 ): Incident {
-  if (before?.told != null && before.told.term >= term) return before;
-  const incident = opened(before, facts);
+  const first = { first_failover_ms: facts.nowMs };
+  if (before?.told != null && before.told.term >= term) return { ...first, ...before };
+  const incident = { ...first, ...opened(before, facts) };
   const told = { stage: STAGE_AFTER_FAILOVER, rank: 'no_spare', term } as const;
   return { ...incident, version: incident.version + 1, flaps: 0, told };
 }

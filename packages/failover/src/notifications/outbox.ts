@@ -7,7 +7,7 @@ export const MAX_NOTIFICATION_AGE_MS = 3 * 86_400_000;
 const MAX_PENDING_PER_CHANNEL = 100;
 const MAX_FINISHED = 200;
 /** After this time every server tries, because the sender alone may be unable to reach the receiver. */
-const HELP_AFTER_MS = 30_000;
+export const HELP_AFTER_MS = 30_000;
 const MAX_BACKOFF_MS = 300_000;
 const MAX_RETRY_AFTER_MS = 3_600_000;
 const MIN_FAILURES = 5;

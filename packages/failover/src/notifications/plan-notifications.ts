@@ -24,16 +24,31 @@ export interface NotificationFacts extends AlertFacts {
   readonly scope: string;
   /** When the last failover was made, if the old main has proved to have no row that main lacks. */
   readonly losslessFailoverMs: number | null;
+  /** Main has just said so. */
+  readonly mainTakesWrites: boolean;
 }
 
 type Plan = Pick<Ledger, 'alarms' | 'incident'> & { readonly notifications: PlannedNotification[] };
 
 const isAboutWrites = (condition: ReportedCondition): boolean => groupOf(condition) === 'availability';
 
+/** The end of a bad condition proves nothing: the server that saw it may have died. So good news needs main and a spare. */
+export function provenSituation(
+  facts: NotificationFacts,
+): ReturnType<typeof commonSituation<AlertFacts['views'][number]>> {
+  const situation = commonSituation(facts.views);
+  if (situation === null || !hasSpare(situation)) return situation;
+  return facts.mainTakesWrites && facts.memberIds.length - facts.silentIds.length > 1 ? situation : null;
+}
+
+function hasSpare({ state, level }: Situation): boolean {
+  return state === 'paused' || (state === 'calm' && level !== 'unprotected');
+}
+
 export function planNotifications(ledger: Pick<Ledger, 'alarms' | 'incident'>, facts: NotificationFacts): Plan {
   const { nowMs, scope, views } = facts;
   const { changes, ...decided } = decideAlerts(ledger.alarms, facts);
-  const situation = commonSituation(views);
+  const situation = provenSituation(facts);
   const due = views.flatMap((view) => view.due);
   const isOwn = ({ key, code }: ReportedCondition): boolean => key === situation?.key && code === situation.code;
   const { incident, tells } = decideIncident(ledger.incident, {
@@ -70,7 +85,13 @@ export function planNotifications(ledger: Pick<Ledger, 'alarms' | 'incident'>, f
       at_ms: nowMs,
       title: words.title,
       text,
-      data: { incident_id: incident.id },
+      // No channel for people shows these. They tell whether the notification is urgent, and whether it is still true.
+      data: {
+        incident_id: incident.id,
+        key: situation.key,
+        severity: situation.severity,
+        good_stage: words.isGood ? situation.stage : null,
+      },
     });
   }
   return { alarms: alerts, incident, notifications };
@@ -115,20 +136,22 @@ function turnedInto(title: Sentence, { sighting: condition }: Alert): Omit<Words
 function tell(
   situation: Situation,
   incident: Incident,
-  { losslessFailoverMs }: NotificationFacts,
-): Omit<Words, 'audience'> {
+  { losslessFailoverMs, mainTakesWrites }: NotificationFacts,
+): Omit<Words, 'audience'> & { readonly isGood: boolean } {
   const { state, level, title, text } = situation;
   const { told } = incident;
   const isBetter = told !== null && compareRanks(situation, told) > 0;
   if (state === 'paused' || level === 'protected') {
-    const isLossless = (losslessFailoverMs ?? 0) >= incident.began_ms && told?.rank !== 'paused';
-    return { title, text: inTurn(isLossless ? say('Nothing was lost.') : null, text) };
+    // The proof is about the last failover. An earlier one of this incident may have lost rows.
+    const isLossless = losslessFailoverMs === incident.first_failover_ms && told?.rank !== 'paused';
+    return { title, text: inTurn(isLossless ? say('Nothing was lost.') : null, text), isGood: true };
   }
   if (state === 'trouble' && (!isBetter || level === 'act_now'))
-    return { title: sayAlert(situation), text: inTurn(text, sayFlapping(incident)) };
-  const isWritable = isBetter && told.rank === 'no_writer';
+    return { title: sayAlert(situation), text: inTurn(text, sayFlapping(incident)), isGood: false };
+  const isWritable = mainTakesWrites && isBetter && told.rank === 'no_writer';
   return {
     title: say('Update: {title}', { title }),
     text: inTurn(isWritable ? say('The outage is over.') : null, text),
+    isGood: isWritable || hasSpare(situation),
   };
 }
