@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RadiusReport } from '@proxpanel/contracts/radius/status';
 import type { RadiusPort } from '../ports/radius-ports.ts';
+import { changeMembership } from '../state/change-membership.ts';
 import { readHealth } from '../status/status-verdict.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { closeSilentSessions } from './close-silent-sessions.ts';
@@ -102,4 +103,22 @@ test('a departed server is told that RADIUS is off once it takes writes', async 
 
 test('a cluster without RADIUS says nothing of it', async () => {
   expect(readRadiusStatus((await watched(absent, null)).context)).toEqual([]);
+});
+
+test.for([
+  ['answering', 'silent', true, ['warning']],
+  ['answering', 'no_database', true, ['warning']],
+  ['answering', 'silent', false, ['critical']],
+  ['silent', 'answering', true, ['critical']],
+  ['silent', 'silent', true, ['critical', 'critical']],
+] as const)('severity of RADIUS that is %s on main and %s on the spare, paused: %s', async (row) => {
+  const [main, spare, isPaused, severities] = row;
+  const { context, clock } = await watched({ ...healthy, state: main }, { ...healthy, state: spare });
+  const at = (ms: number): string => new Date(clock.nowMs() + ms).toISOString();
+  const hold = { set_at: at(0), until: at(3_600_000), actor: 'root', reason: "Debian's updates" };
+  if (isPaused) await changeMembership(context, (now) => ({ ...now, hold }));
+  // The update has stopped the spare's PostgreSQL.
+  Object.assign(context.memory.positions ?? {}, { senders: [] });
+  const conditions = readHealth(context).conditions.filter(({ code }) => code.startsWith('radius'));
+  expect(conditions.map(({ severity }) => severity)).toEqual(severities);
 });

@@ -23,14 +23,23 @@ function radiusCheck(
   });
 }
 
+/** An update restarts a secondary's services while failover is paused. Routers lose nothing as long as main answers them. */
+function severityOfOutage({ takeOver, nodeIds, components }: VerdictFacts): 'warning' | 'critical' {
+  const main = components?.radius.find(({ node_id: nodeId }) => nodeId === nodeIds?.main);
+  return takeOver.hold !== null && main?.state === 'answering' ? 'warning' : 'critical';
+}
+
 export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
-  radiusCheck('radius_silent', (server) => {
+  radiusCheck('radius_silent', (server, facts) => {
     const { restart, log } = server.commands;
-    return server.state === 'silent' && { severity: 'critical', message: server, command: `${restart}; ${log}` };
+    return (
+      server.state === 'silent' && { severity: severityOfOutage(facts), message: server, command: `${restart}; ${log}` }
+    );
   }),
   radiusCheck(
     'radius_no_database',
-    (server, { copies, mainTakesWrites, nodeIds, databaseState }) => {
+    (server, facts) => {
+      const { copies, mainTakesWrites, nodeIds, databaseState } = facts;
       // A switchover or a clone restarts PostgreSQL, and the last report may still be from that moment.
       const isUp =
         server.node_id === nodeIds?.main
@@ -39,7 +48,7 @@ export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
       const isDelayed = isUp === true && databaseState !== 'down';
       return (
         server.state === 'no_database' && {
-          severity: 'critical',
+          severity: severityOfOutage(facts),
           isDelayed,
           message: server,
           command: server.commands.log,
