@@ -68,8 +68,9 @@ function findOldMain(
   const peer = nodeId === null ? null : peerById(membership, nodeId);
   if (peer === null || peer.status === 'removed') return null;
   const state = stateOfOldMain(context, membership, peer);
-  const lastGoodMs = context.memory.probes.get(peer.node_id)?.lastGoodAtMs ?? null;
-  const lastHeardAt = lastGoodMs === null ? heardAt : new Date(lastGoodMs).toISOString();
+  const lastGoodMs = context.memory.probes.get(peer.node_id)?.lastGoodAtMs ?? 0;
+  const isProbeLater = lastGoodMs > (heardAt === null ? 0 : Date.parse(heardAt));
+  const lastHeardAt = isProbeLater ? new Date(lastGoodMs).toISOString() : heardAt;
   // Report the time of the last contact only for a silent server. While the old main answers, this time changes at every
   // check, and each change would write the list again.
   const silentSince = state !== 'silent' || lastHeardAt === null ? null : withoutMs(lastHeardAt);

@@ -153,11 +153,16 @@ export function isFedByMain(receiver: WalPositions['receiver'], membership: Memb
 export function noteReceiver(context: Known, { receiver, askedMs }: WalPositions): void {
   const { membership } = context.nodeFile.get();
   if (receiver?.lastMessageAgeMs == null || membership === null || !isFedByMain(receiver, membership)) return;
-  const said = context.memory.probes.get(membership.main_node_id)?.reply?.database_state ?? 'writable';
-  if (context.memory.upstreamInRecovery === true || said !== 'writable') return;
   // PostgreSQL on main reads the position when it sends a message to the receiver. So the position is as old as the last
   // message.
   const atMs = askedMs - receiver.lastMessageAgeMs;
+  const contact = contactWith(context, membership.main_node_id);
+  contact.streamedMs = atMs;
+  const probe = context.memory.probes.get(membership.main_node_id);
+  const said = probe?.reply?.database_state ?? 'writable';
+  if (context.memory.upstreamInRecovery === true || said !== 'writable') return;
+  // Only a restart makes main read-only. That breaks the stream, and so starts a new probe.
+  if (probe?.lastFailedAtMs === null) recordWritable(contact, atMs);
   const end = endInReign(
     context,
     { nodeId: membership.main_node_id, timeline: receiver.timeline, forkLsn: null },

@@ -30,7 +30,7 @@ import { lastMainsPosition, mainsEndOf } from '../observing/note-mains-end.ts';
 import { replayFacts } from '../observing/replay-remedy.ts';
 import { ownLag, receiverStreams } from '../observing/observe-replication.ts';
 import { standingForDecision } from '../observing/own-standing.ts';
-import { bootMs, contactWith, lastHeardAtMs } from '../state/peer-contact.ts';
+import { bootMs, contactWith, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import { candidateView, whatBlocksHere } from '../observing/what-blocks-here.ts';
 
 export interface Evaluation extends PromotionEvaluation {
@@ -151,7 +151,7 @@ function promotionFacts(
     lossForecast: forecastLoss({
       mainWriteLsn: end?.lsn ?? null,
       mainKnownAt: positionKnownAt(context, membership),
-      mainHeardAt: instant(lastHeardAtMs(context, membership.main_node_id) ?? answeredAtMs),
+      mainHeardAt: instant(lastSignOfLifeAtMs(context, membership.main_node_id) ?? answeredAtMs),
       receivedLsn: memory.positions?.receiveLsn ?? null,
       replayedLsn: memory.positions?.replayLsn ?? null,
       ahead: endElsewhere(view),

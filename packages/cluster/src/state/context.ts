@@ -55,6 +55,8 @@ export interface PeerContact {
   databaseFailedMs: BootMs | null;
   /** When the member's database was last known to take writes. Only for reports: no decision reads it. */
   writableMs?: BootMs;
+  /** When the last message of its WAL stream arrived. Only for reports. */
+  streamedMs?: BootMs;
   /** What main's PostgreSQL last said while its panel was silent. `readOnlySinceMs` is null if it took writes. Only for reports. */
   databaseAnswer?: { readonly askedMs: BootMs; readonly readOnlySinceMs: BootMs | null } | undefined;
   /** The connection of the last failed call to the member's PostgreSQL port was refused. */

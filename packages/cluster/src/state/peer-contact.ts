@@ -54,6 +54,14 @@ export function lastHeardAtMs(context: Pick<StateContext, 'clock' | 'memory'>, n
   return context.clock.nowMs() - (bootMs(context) - Math.max(heardMs, databaseAnsweredMs ?? 0, heardElsewhereMs));
 }
 
+/** Like `lastHeardAtMs`, but WAL counts too: it may have arrived for a whole probe interval longer. For reports. */
+export function lastSignOfLifeAtMs(context: Pick<StateContext, 'clock' | 'memory'>, nodeId: number): WallMs | null {
+  const { streamedMs } = contactWith(context, nodeId);
+  const heardAtMs = lastHeardAtMs(context, nodeId);
+  if (streamedMs === undefined) return heardAtMs;
+  return Math.max(heardAtMs ?? 0, context.clock.nowMs() - (bootMs(context) - streamedMs));
+}
+
 /**
  * Records that a call got no answer. `askedMs` is when the call began. If the member called or answered after that time, the
  * later contact counts.

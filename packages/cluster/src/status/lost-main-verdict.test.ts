@@ -8,6 +8,9 @@ import type { Membership } from '../ports/node-file.ts';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import { contactWith } from '../state/peer-contact.ts';
 import { aSecondaryInMemory } from '../testing/secondary-in-memory.ts';
+import { describeReplacedMain } from '../promotion/evaluate-promotion.ts';
+import { requireMembership } from '../state/membership.ts';
+import { readNodes } from './status-nodes.ts';
 import { readVerdict } from './status-verdict.ts';
 
 /**
@@ -26,11 +29,14 @@ async function whoseMainIsSilent(changes: Partial<Membership> = {}, walMs = 0) {
   second.receives();
   await observeReplication(context);
   const heardMs = outside.bootMs;
+  const probe = { lastGoodAtMs: outside.wallMs, lastFailedAtMs: null, lastFailure: null, reply: outside.status };
+  context.memory.probes.set(1, probe);
   second.pass(walMs);
   await observeReplication(context);
   second.pass(41_000 - walMs);
   Object.assign(contactWith(context, 1), { heardMs, databaseAnsweredMs: heardMs });
   Object.assign(contactWith(context, 1), { failedMs: heardMs + 1_000, databaseFailedMs: heardMs + 1_000 });
+  context.memory.probes.set(1, { ...probe, lastFailedAtMs: outside.wallMs });
   outside.positions = { ...outside.positions, receiver: null };
   await observeReplication(context);
   return { ...second, context };
@@ -59,12 +65,15 @@ test('the countdown of the decision is the countdown of the verdict', async () =
   });
 });
 
-test('the verdict shows the silence that the decision counts', async () => {
+test('main was last heard with its last WAL, although the countdown began earlier', async () => {
   await using second = await whoseMainIsSilent({}, 32_000);
   decideNow(second.context);
   const { params, since } = readVerdict(second.context);
   expect(params['silent_ms']).toBe(41_000);
-  expect(Date.parse(since ?? '')).toBe(Math.floor((second.outside.wallMs - 41_000) / 1_000) * 1_000);
+  expect(Date.parse(since ?? '')).toBe(Math.floor((second.outside.wallMs - 9_000) / 1_000) * 1_000);
+  const [main] = readNodes(second.context, requireMembership(second.context.nodeFile.get()), []);
+  const times = [main?.last_seen_at, describeReplacedMain(second.context).heard_at];
+  expect(times.map((at) => at?.slice(0, 19))).toEqual([since?.slice(0, 19), since?.slice(0, 19)]);
   expect(second.context.memory.decision?.sentence).toContain('silent for 41 s; in 79 s');
 });
 

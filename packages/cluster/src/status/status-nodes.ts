@@ -15,7 +15,7 @@ import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { ownReplication } from '../observing/own-replication.ts';
 import { isAttaching } from '../peers/settling.ts';
-import { lastHeardAtMs } from '../state/peer-contact.ts';
+import { lastHeardAtMs, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import type { ProbeMemory } from '../state/context.ts';
 import {
   lagSeenByMain,
@@ -191,7 +191,8 @@ function lagOf(context: StatusContext, membership: Membership, row: ClusterNodeR
 
 function lastSeen(context: StatusContext, row: ClusterNodeRow, isSelf: boolean): string | null {
   if (isSelf) return new Date(context.clock.nowMs()).toISOString();
-  const heardAtMs = lastHeardAtMs(context, row.id);
+  // WAL that still flows must not hide a silent panel from the heartbeat's indicator.
+  const heardAtMs = (receiverStreams(context.memory.positions) ? lastHeardAtMs : lastSignOfLifeAtMs)(context, row.id);
   // Only main hears the heartbeats of another secondary.
   const { membership } = context.nodeFile.get();
   const isOwnPath = membership?.main_node_id === row.id || configuredRole(membership) === 'main';

@@ -27,7 +27,7 @@ import { evaluateOwnPromotion } from '../promotion/evaluate-promotion.ts';
 import { readEnd } from '../peers/end-membership.ts';
 import { answerOfSilentMain } from '../peers/watch-silent-main.ts';
 import { commandsOfMember } from '../ports/host-commands.ts';
-import { bootMs } from '../state/peer-contact.ts';
+import { bootMs, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, isMainRemoved, mainPeer, otherPeers } from '../state/membership.ts';
@@ -269,10 +269,11 @@ function lossFacts(context: StatusContext, membership: Membership): MainLossFact
   const { silentMs } = silenceOf(seen, policyOf(context, membership));
   const { countdownMs, blockers } = decision;
   const obstacles = readinessObstacles(context);
+  const heardAtMs = lastSignOfLifeAtMs(context, main.nodeId);
   const leftMs = countdownMs ?? (blockers.length === 0 ? 0 : null);
   return {
     silentMs,
-    heardAt: main.heardMs === null ? null : inFuture(context, -silentMs),
+    heardAt: heardAtMs === null ? null : inFuture(context, heardAtMs - context.clock.nowMs()),
     takesOverAt: leftMs === null || obstacles.length > 0 ? null : inFuture(context, leftMs),
     blockers: [...blockers.filter((blocker) => !isSignOfLife(blocker)), ...obstacles],
     forecast: evaluateOwnPromotion(context).forecast,
