@@ -267,16 +267,17 @@ export async function restoreSource(context: ReplicationContext): Promise<boolea
 
 async function tellReturn(context: ReplicationContext, before: Membership): Promise<void> {
   const { join_script: script } = context.nodeFile.get();
+  // After a repair, the data that were compared are no longer those of the former main.
+  const isCompared = script === null || script.phases.length === 0;
+  const names = { name: before.display_name, main: mainPeer(before)?.display_name ?? 'main' };
   await recordEvent(context, {
     type: 'rejoin_completed',
     actor: 'system',
     nodeId: before.node_id,
-    message: say('"{name}" follows "{main}" again by itself. Nothing was lost.', {
-      name: before.display_name,
-      main: mainPeer(before)?.display_name ?? 'main',
-    }),
-    // After a repair, the data that were compared are no longer those of the former main.
-    details: { bytes_past_fork: 0, term: before.term, is_compared: script === null || script.phases.length === 0 },
+    message: isCompared
+      ? say('"{name}" follows "{main}" again by itself. Nothing was lost.', names)
+      : say('"{name}" follows "{main}" again by itself.', names),
+    details: { bytes_past_fork: 0, term: before.term, is_compared: isCompared },
   });
 }
 

@@ -247,7 +247,9 @@ test('a repaired former main does not say that its own data were compared', asyn
   await using former = await aFollower({ membership: { fence, peers: [peerOf(1), peerOf(2)] } });
   await former.context.nodeFile.update((file) => ({ ...file, join_script: { ...begun, finished: true } }));
   expect(await former.follow()).toBe('attached');
-  expect(former.events()).toMatchObject([{ details: { is_compared: false } }]);
+  expect(former.events()).toMatchObject([
+    { message: expect.not.stringContaining('Nothing was lost'), details: { is_compared: false } },
+  ]);
 });
 
 test('safety.md#fence: writes stay shut if this server was fenced again since the comparison began', async () => {
