@@ -56,6 +56,7 @@ import { createOwnEndTask, createSaveEndTask } from './save-end-service.ts';
 
 const OF_THE_PANEL = 'It keeps accounts and sessions, which no loop of the cluster reads.';
 const ONLY_SENDS = 'It sends messages about the cluster, and changes nothing in it.';
+const IN_NEWS_WORLDS = "No decision reads its results. The simulator's news-services.ts starts it in some worlds.";
 const ONLY_DELAYS = 'It needs real programs. A failed check only delays a return or a scheduled switchover.';
 const ONLY_TIDIES = "It deletes or indexes old rows. Here, that would be one more client's write.";
 
@@ -150,8 +151,7 @@ export const LOOPS: readonly Loop[] = [
     name: 'checklist',
     intervalMs: 5_000,
     tick: patient(updateChecklist),
-    notSimulated:
-      'It asks DNS, and keeps the list of what an admin must do after a failover. No decision reads that list.',
+    notSimulated: IN_NEWS_WORLDS,
   },
   // Each tick without WAL is one more connection to main, and some lines in the logs of both servers.
   { name: 'receiver', intervalMs: 5_000, tick: patient(watchReceiver) },
@@ -194,14 +194,14 @@ export const LOOPS: readonly Loop[] = [
     name: 'notifications',
     intervalMs: 1_000,
     create: (context, { notifications }) => createSendTask(context, notifications),
-    notSimulated: ONLY_SENDS,
+    notSimulated: IN_NEWS_WORLDS,
   },
   // Apart from the alerts, which must not wait for the database.
   {
     name: 'promotion messages',
     intervalMs: 2_000,
     tick: (context, _, { notifications }) => sendPromotionNotifications(context, notifications),
-    notSimulated: ONLY_SENDS,
+    notSimulated: IN_NEWS_WORLDS,
   },
   {
     name: 'heartbeat URL',

@@ -54,9 +54,20 @@ export function createRowsPort(world: World, { postgres, machine }: Server, proc
       });
       return result;
     },
-    skipInvoiceNumbers: () => Promise.reject(new Error('The simulator keeps no events, so it finds no failover.')),
+    skipInvoiceNumbers: () => Promise.reject(new Error('Only the news read events here, so no failover is found.')),
     listEvents: () => Promise.resolve({ events: [], next_before: null }),
   };
+}
+
+export function listStoredEvents(
+  postgres: Postgres,
+  { type, node, from = '', limit }: Parameters<ClusterRowsPort['listEvents']>[0],
+): Awaited<ReturnType<ClusterRowsPort['listEvents']>> {
+  requireUp(postgres);
+  const found = (postgres.replayed.tables.events ?? []).filter(
+    (event) => event.type === type && (node === undefined || event.node_id === node) && event.at >= from,
+  );
+  return { events: found.toReversed().slice(0, limit), next_before: null };
 }
 
 export function requireWritable({ isInRecovery }: Postgres): void {
@@ -98,8 +109,7 @@ function rowsOf({ read, change }: Store, nowText: () => string): ClusterRows {
       }),
     clearCluster: () => change((tables) => ({ ...tables, ...NO_CLUSTER })),
     moveHeartbeatUrl: () => change((tables) => tables),
-    // Nobody reads the events here. But a write of them must fail when any other write would.
-    appendEvents: () => change((tables) => tables),
+    appendEvents: (events) => change((tables) => ({ ...tables, events: [...(tables.events ?? []), ...events] })),
     insertPromotion: (promotion) =>
       change((tables) => {
         const isThere = tables.promotions.some(({ promotion_id: id }) => id === promotion.promotion_id);

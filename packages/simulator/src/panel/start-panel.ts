@@ -34,6 +34,7 @@ import { createControlPort, STOP_LIMIT_MS } from './control-port.ts';
 import { createDatabaseWatch } from './database-watch.ts';
 import { createLostRowsPorts } from './lost-rows-ports.ts';
 import { createNetworkPort } from './network-port.ts';
+import { createNewsServices } from './news-services.ts';
 import { createPanelClock, createPanelProcess, type PanelProcess } from './panel-process.ts';
 import { createAnswer, createPeerAuth, createPeerPort } from './peer-port.ts';
 import { createQuietPorts } from './quiet-ports.ts';
@@ -45,7 +46,7 @@ import { runRejoinScript } from './run-rejoin-script.ts';
 /** How soon a disk works again after it has hung. */
 const DISK_POLL_MS = 100;
 /** Safety must hold without `exchange`. No decision reads what the others write, and they take a quarter of a run's time. */
-const IN_SOME_WORLDS: ReadonlySet<string> = new Set(['exchange', 'verdict', 'figures']);
+const IN_SOME_WORLDS: ReadonlySet<string> = new Set(['exchange', 'verdict', 'figures', 'silent main']);
 
 /** Starts the panel. It knows only what is on the disk. Does nothing if it runs, or if its machine does not. */
 export function startPanel(world: World, server: Server): void {
@@ -53,7 +54,8 @@ export function startPanel(world: World, server: Server): void {
   const { panel, databaseService } = createPanel(world, server);
   server.panel = panel;
   const loops = LOOPS.filter(({ name }) => !IN_SOME_WORLDS.has(name) || world.config.exchangesState === true);
-  startServices([databaseService, ...createLoops(loops, panel.context, null)], panel.context);
+  const news = world.config.exchangesState === true ? createNewsServices(world, server, panel) : [];
+  startServices([databaseService, ...createLoops(loops, panel.context, null), ...news], panel.context);
 }
 
 /** Creates a panel whose loops do not run yet. */

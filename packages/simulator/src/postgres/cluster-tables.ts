@@ -1,6 +1,7 @@
 /** The tables of the cluster. They never change: a write makes new ones, and the WAL keeps the old ones. */
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { AddedRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
 import type { MemberRow, RotationRow } from '@proxpanel/cluster/ports/member-ports';
@@ -15,6 +16,8 @@ export interface ClusterTables {
   readonly promotions: readonly Promotion[];
   readonly rotations: readonly RotationRow[];
   readonly checklists: readonly Checklist[];
+  /** Oldest first. Missing: none yet. */
+  readonly events?: readonly ClusterEvent[];
   /** The rows of old mains that an admin has added, oldest first. */
   readonly additions: readonly Addition[];
 }

@@ -5,6 +5,7 @@ import { checkClaimOfSync } from '../check-durability.ts';
 import { watchGrounds } from '../check-fence.ts';
 import { watchWalDisk } from '../check-slots.ts';
 import { isUnreachable } from '../world/surroundings.ts';
+import { recordTruth } from '../truth.ts';
 import { hasRecord, recordAt, wouldStream } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from '../world/read-membership.ts';
@@ -31,6 +32,7 @@ export function startTraffic(world: World): void {
       if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, writeBytesOf(world));
       if (isInPlannedRestart(world, server)) world.restartWrites.add(server.postgres.end);
       checkClaimOfSync(world, server);
+      recordTruth(world, server);
       acknowledge(world, server);
     }
     world.time.after(ROUND_MS, next);
