@@ -14,6 +14,7 @@ import { configOf } from './write-transcript.ts';
 const LIMIT = { timeout: 120_000 };
 const shutDown = (node: number, forMs = HOUR_MS) => ({ kind: 'shut_down', node, forMs }) as const;
 const powerCut = (node: number, forMs = HOUR_MS) => ({ kind: 'power_cut', node, forMs }) as const;
+const NOTIFIES = { exchangesState: true };
 const confirm = { kind: 'confirmed_off', node: 1 } as const;
 
 async function run(faults: ReturnType<typeof at>[], seconds: number, settings = {}, more: Partial<WorldConfig> = {}) {
@@ -34,6 +35,7 @@ async function run(faults: ReturnType<typeof at>[], seconds: number, settings = 
     writers: world.servers.filter(takesWrites).map(({ name }) => name),
     /** The last second in which this was logged. */
     when: (text: string) => lines.findLast((line) => line.text.includes(text))?.second,
+    messages: lines.flatMap(({ text }) => text.split(' sends: ').slice(1)),
     verdicts: world.servers.map(({ panel }) => panel && readVerdict(panel.context)),
   };
 }
@@ -42,14 +44,32 @@ test.each([false, true])(
   'main hands over before its reboot, and the role returns (arbiter: %s)',
   LIMIT,
   async (hasArbiter) => {
-    const { writers, when, world } = await run([at(40, shutDown(1, MINUTE_MS))], 740, {}, { hasArbiter });
+    const { writers, when, world, messages } = await run(
+      [at(40, shutDown(1, MINUTE_MS))],
+      740,
+      {},
+      { hasArbiter, ...NOTIFIES },
+    );
     expect(when('Tripoli takes writes')).toBeLessThan(43);
     expect(when('Beirut takes writes')).toBeGreaterThan(700);
     expect(writers).toEqual(['Beirut']);
     expect(isSettled(world)).toBe(true);
     expect(world.servers.map((server) => membershipOf(server)?.last_failover)).toEqual([null, null]);
+    expect(messages).toEqual([
+      expect.stringMatching(/^Switchover: "Tripoli".*address 10\.0\.0\.2/),
+      expect.stringMatching(/^Protected again: Beirut follows Tripoli/),
+      expect.stringMatching(/^Switchover: "Beirut".*role back/),
+    ]);
   },
 );
+
+test('a server that stays away after its hand-over causes one warning', LIMIT, async () => {
+  const { messages } = await run([at(40, shutDown(1))], 740, {}, NOTIFIES);
+  expect(messages).toEqual([
+    expect.stringMatching(/^Switchover/),
+    expect.stringMatching(/^Warning: Nobody can take over/),
+  ]);
+});
 
 test.each([
   ['the setting is off', [], { hand_over_on_shutdown: false }],
@@ -89,7 +109,12 @@ test.each([5_000, HOUR_MS])(
   'a server that stays up after all follows again (told after %i ms)',
   LIMIT,
   async (forMs) => {
-    const { writers, verdicts } = await run([at(40, { kind: 'shutdown_cancelled', node: 1, forMs })], 200);
+    const { writers, verdicts } = await run(
+      [at(40, { kind: 'shutdown_cancelled', node: 1, forMs })],
+      200,
+      {},
+      NOTIFIES,
+    );
     expect(writers).toEqual(['Tripoli']);
     expect(verdicts.map((verdict) => verdict?.code)).toEqual(['protected', 'protected']);
   },
@@ -162,7 +187,13 @@ test('a main that calls while its commits wait is replaced', LIMIT, async () => 
 });
 
 test('the countdown restarts once when a pause ends', LIMIT, async () => {
-  const { when } = await run([at(40, cut(1, 2, 3_600)), at(60, { kind: 'hold', node: 2, forMs: 140_000 })], 330);
+  const { when } = await run(
+    [at(40, cut(1, 2, 3_600)), at(60, { kind: 'hold', node: 2, forMs: 140_000 })],
+    330,
+    {},
+    NOTIFIES,
+  );
+  expect(when('sends: Critical: Is Beirut still serving')).toBeCloseTo(202, -1);
   expect(when('the countdown starts again')).toBeCloseTo(200, 0);
   expect(when('[61]')).toBeCloseTo(320.5, 0);
 });

@@ -3,11 +3,11 @@ import type { Notification } from '@proxpanel/contracts/cluster/notification-led
 import { z } from 'zod';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
-import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
-import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
+import { SCHEDULED_REASON, SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
+import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { saidSchema } from '@proxpanel/contracts/primitives';
 import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/own-blockers';
-import { afterFailover, afterSwitchover, isOpen } from '@proxpanel/failover/notifications/incident';
+import { afterFailover, afterShutdown, afterSwitchover, isOpen } from '@proxpanel/failover/notifications/incident';
 import { MAX_NOTIFICATION_AGE_MS } from '@proxpanel/failover/notifications/outbox';
 import { ownPromotions } from '../observing/promotions.ts';
 import type { NotificationsContext } from './context.ts';
@@ -58,15 +58,17 @@ function announce(
   const { term } = details;
   const { incident: before } = context.memory.outbox.ledger;
   const isPlanned = event.type === 'switchover_completed';
-  const { incident, tells } = isPlanned
-    ? afterSwitchover(before, term)
-    : { incident: afterFailover(before, term, { nowMs: Date.parse(event.at), scope: scopeOf(context) }), tells: true };
+  const facts = { nowMs: Date.parse(event.at), scope: scopeOf(context) };
+  const { incident, tells } =
+    isPlanned && details.reason !== SHUTDOWN_REASON
+      ? afterSwitchover(before, term)
+      : { incident: (isPlanned ? afterShutdown : afterFailover)(before, term, facts), tells: true };
   changeLedger(context, { incident });
   const notification: Notification = {
     id: event.id,
     type: isPlanned ? 'switchover.completed' : 'failover.completed',
     at_ms: Date.parse(event.at),
-    ...(isPlanned ? saySwitchover(event, details) : sayFailover(context, event, details)),
+    ...(isPlanned ? saySwitchover(context, event, details) : sayFailover(context, event, details)),
     data: {
       node_id: event.node_id,
       term,
@@ -79,14 +81,27 @@ function announce(
 
 type Words = Pick<Notification, 'title' | 'text'>;
 
-function saySwitchover({ message, actor }: ClusterEvent, { said, reason, goes_back: goesBack }: Details): Words {
-  const [title] = headlineAndRest({ sentence: message, said });
-  const who =
-    reason === SCHEDULED_REASON
-      ? say('{actor} had scheduled it.', { actor })
-      : actor === 'system'
-        ? say('It is the preferred main.')
-        : say('{actor} started it.', { actor });
+function sayCause(
+  { nodeFile }: NotificationsContext,
+  { actor, node_id: nodeId }: ClusterEvent,
+  reason: string,
+): Sentence {
+  const { peers, placement } = nodeFile.get().membership ?? {};
+  if (reason === SCHEDULED_REASON) return say('{actor} had scheduled it.', { actor });
+  if (actor !== 'system') return say('{actor} started it.', { actor });
+  if (reason !== SHUTDOWN_REASON)
+    return say(placement?.preferred_node_id === nodeId ? 'It is the preferred main.' : 'It has its role back.');
+  const address = peers?.find((peer) => peer.node_id === nodeId)?.address ?? '';
+  return say('The former main was shut down. Main now has the address {address}.', { address });
+}
+
+function saySwitchover(
+  context: NotificationsContext,
+  event: ClusterEvent,
+  { said, reason, goes_back: goesBack }: Details,
+): Words {
+  const [title] = headlineAndRest({ sentence: event.message, said });
+  const who = sayCause(context, event, reason);
   const loss = goesBack ? say("The other server's own rows are kept in a list.") : say('Nothing was lost.');
   return { title: say('Switchover: {title}', { title }), text: inTurn(who, loss) };
 }

@@ -13,11 +13,13 @@ import { isAttaching } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 import { scriptCommand } from '../scripts/join-script.ts';
+import { formerMainOf } from '../state/absences.ts';
 import { isScriptUnderway, rejoinFailureOf } from '../state/script-progress.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, otherPeers, peerById, slotNameOf } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import { rowOfPeer } from './status-nodes.ts';
+import { departedMember } from './status-reboot.ts';
 
 /** A copy that attaches to main is neither good nor faulty yet. */
 const ATTACHING = { streams: null, isCatchingUp: true, lagSeconds: null, lagBytes: null } as const;
@@ -55,7 +57,10 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
     standing: standingOfPeer(context, peer),
     isRejoining: !isLost && streams !== true && memory.heartbeats.get(peer.node_id)?.isRejoining === true,
     missing: memory.sharedVerdict.missing_rows?.find(({ node_id: nodeId }) => nodeId === peer.node_id),
-    wasMain: memory.probes.get(peer.node_id)?.reply?.role === 'main',
+    wasMain:
+      memory.probes.get(peer.node_id)?.reply?.role === 'main' ||
+      formerMainOf(membership) !== null ||
+      departedMember(context, membership)?.nodeId === peer.node_id,
     isInDoubt: isInDoubt(context, peer.node_id, streams) && answers,
     isCatchingUp: sender?.state === 'catchup',
     lagSeconds: lag.seconds,

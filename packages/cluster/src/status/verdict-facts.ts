@@ -27,6 +27,7 @@ import { evaluateOwnPromotion } from '../promotion/evaluate-promotion.ts';
 import { readEnd } from '../peers/end-membership.ts';
 import { answerOfSilentMain } from '../peers/watch-silent-main.ts';
 import { commandsOfMember } from '../ports/host-commands.ts';
+import { formerMainOf } from '../state/absences.ts';
 import { bootMs, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
 import type { StatusContext } from './context.ts';
@@ -35,6 +36,7 @@ import { isShutTwin, reasonOf } from '../state/change-membership.ts';
 import { readArbiterStatus, readDurability } from './status-failover.ts';
 import { arbiterNeighbour } from './component-facts.ts';
 import { currentOperation, mergedChange } from './read-change.ts';
+import { rebootingNodeId } from './status-reboot.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
 import { readCutLink } from './status-isolation.ts';
 import { takesWrites } from './status-nodes.ts';
@@ -84,6 +86,8 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     rehearsal: rehearsalFacts(context),
     loss: role === 'main' || mainPeer(membership) === null ? null : lossFacts(context, membership),
     cutLink: readCutLink(context, membership),
+    rebootingNodeId: rebootingNodeId(context, membership),
+    isFormerMainOff: context.arbiter.configured ? undefined : formerMainOf(membership)?.is_off,
     copies,
     openLists: openListFacts(context, membership),
     readiness: readinessFacts(context, membership.main_node_id),

@@ -81,6 +81,7 @@ export const conditionCodeSchema = z.enum([
   'radius_unknown',
   'readiness_unknown',
   'readiness_unsupported',
+  'rebooting',
   'receiver_error',
   'recovery_setting',
   'redis_alert',

@@ -3,6 +3,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { ROWS_OF_BACKUPS } from './backup-rules.ts';
 import type { VerdictFacts } from './facts.ts';
 import { compareHarm, compareRanks } from './harm.ts';
+import { ROW_OF_REBOOT } from './reboot-rules.ts';
 import type { Traits } from './traits.ts';
 import { ROWS_OF_CHANGES } from './switchover-rules.ts';
 import { ROWS_OF_COPIES, ROWS_OF_JOINING } from './secondary-rules.ts';
@@ -25,6 +26,7 @@ const ROWS: readonly VerdictRow[] = [
   ROW_OF_FAILING_TAKEOVER,
   ...ROWS_ABOUT_MAIN,
   ...ROWS_OF_CHANGES,
+  ROW_OF_REBOOT,
   ...ROWS_OF_COPIES,
   ...ROWS_OF_SERVICES,
   ...ROWS_OF_READINESS,
@@ -90,6 +92,8 @@ function outranks(cause: Topic, effect: Topic): boolean {
 
 function explains({ row, condition }: Match, effect: Match): boolean {
   const { suppressedBy = [] } = effect.row;
+  if (row.explainsItsServer === true && effect.row !== row && effect.condition.node_id === condition.node_id)
+    return true;
   if (row.topic === 'main') return suppressedBy.includes('main') || suppressedBy.includes(row.code);
   return suppressedBy.includes(row.code) && [null, effect.condition.node_id].includes(condition.node_id);
 }

@@ -48,6 +48,10 @@ export interface VerdictFacts {
   readonly loss: MainLossFacts | null;
   /** Missing or null: no link is known to be cut. */
   readonly cutLink?: CutLinkFacts | null;
+  /** The server that has lately handed over at its shutdown, and does not follow yet. */
+  readonly rebootingNodeId?: number | undefined;
+  /** On a main that has not heard the server that it replaced: whether that one is known to be off. */
+  readonly isFormerMainOff?: boolean | undefined;
   /** On main: every secondary. On a secondary: only itself. */
   readonly copies: readonly CopyFacts[];
   /** The lists of old mains with rows that are neither on main nor given up. */

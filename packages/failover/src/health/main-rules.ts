@@ -4,7 +4,7 @@
  */
 import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { ROW_OF_CUT_LINK } from './link-rules.ts';
 import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
@@ -280,6 +280,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       return {
         main,
         decision: role === 'main' ? inTurn(decision) : null,
+        remedy: sayHowToResume(facts),
         has_panel: Number(readOnlyMs === null),
         command: silentMain !== undefined && (readOnlyMs ?? 0) >= PANEL_START_MS ? silentMain.startCommand : null,
       };
@@ -289,7 +290,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       if (params.has_panel === 0) return sayPanelIsMissing(params.main, params.command);
       return [
         say('{main} is read-only since its restart, until it knows that it is still main.', params),
-        inTurn(say('Nobody can save until then.'), params.decision),
+        inTurn(say('Nobody can save until then.'), params.remedy, params.decision),
       ];
     },
   }),
@@ -348,6 +349,16 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     ],
   }),
 ];
+
+/** null: main needs no admin, or another server is the one to ask. */
+function sayHowToResume({ role, arbiter, copies, isFormerMainOff, main }: VerdictFacts): Sentence | null {
+  if (role !== 'main' || arbiter !== null || isFormerMainOff === true) return null;
+  if (copies.length === 0 || copies.some(({ answers }) => answers)) return null;
+  const values = { main, others: copies.map(({ name }) => name) };
+  return isFormerMainOff === false
+    ? say("If {others} is off, confirm that on {main}'s page.", values)
+    : say("Start {others}. If no other server runs, press “I am the only main” on {main}'s page.", values);
+}
 
 /** Returns the next act against what keeps this server from taking over. The button "Promote to Main" always stands beside it. */
 function actAgainst(blocker: Reason | undefined): VerdictAct {

@@ -19,6 +19,8 @@ export interface VerdictRow extends Traits {
   readonly topic: Topic;
   /** Codes that explain this condition, unless they are about another secondary. `main` stands for that whole topic. */
   readonly suppressedBy?: readonly (ConditionCode | 'main')[] | undefined;
+  /** Suppresses every condition about the same server. */
+  readonly explainsItsServer?: true;
   readonly find: (facts: VerdictFacts, firstSeen: FirstSeen) => Condition[];
 }
 

@@ -158,7 +158,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
       if (checklist === null) return null;
       const { promotionId, to, from, at, withoutWritesMs, left, total, awaitedNodeId } = checklist;
       // With an arbiter, the old main shut its writes before its lease had ended.
-      const mayWrite = awaitedNodeId !== null && arbiter === null ? 1 : 0;
+      const mayWrite = awaitedNodeId !== null && arbiter === null && facts.isFormerMainOff !== true ? 1 : 0;
       return {
         promotion_id: promotionId,
         to,

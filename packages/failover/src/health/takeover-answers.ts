@@ -100,6 +100,7 @@ const NOW: Readonly<Record<string, Telling>> = {
   no_candidate_diverged: nobody,
   nobody_can_take_over: nobody,
   copy_down: nobody,
+  rebooting: nobody,
   cloning: nobody,
   script_waits: nobody,
   restart_needed: nobody,

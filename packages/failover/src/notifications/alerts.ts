@@ -38,7 +38,7 @@ export function decideAlerts(before: readonly Alert[], facts: AlertFacts): { ale
   for (const { due, name } of facts.views) {
     for (const condition of due) apply(begin(alerts.get(condition.key), condition, name, facts.nowMs));
   }
-  for (const step of [rearm, follow]) {
+  for (const step of [rearm, rearmCountdown, follow]) {
     for (const alert of alerts.values()) if (alert.ended_ms === null) apply(step(alert, facts));
   }
   return { alerts: mergeAlerts([...alerts.values()], []), changes };
@@ -77,6 +77,14 @@ function rearm(alert: Alert, facts: AlertFacts): Step | null {
     key === alert.sighting.key && severity === 'critical';
   if (!alert.announced.some(isOutage) || facts.views.some(({ due }) => due.some(isCritical))) return null;
   return viewsOfObservers(alert, facts).length === 0 ? null : { alert: { ...alert, announced: [] } };
+}
+
+/** The countdown restarts when a pause ends, and people must hear its new time at once. */
+function rearmCountdown(alert: Alert, { views }: AlertFacts): Step | null {
+  const codes = views.flatMap(({ due }) => due.map(({ code }) => code));
+  const isPaused = codes.includes('main_lost_by_hand') && !codes.includes('main_lost_counting');
+  if (!isPaused || !alert.announced.includes('main_lost_counting')) return null;
+  return { alert: { ...alert, announced: alert.announced.filter((code) => code !== 'main_lost_counting') } };
 }
 
 function follow(alert: Alert, facts: AlertFacts): Step | null {

@@ -2,7 +2,7 @@
 import type { Incident, Situation } from '@proxpanel/contracts/cluster/notification-ledger';
 import { compareRanks } from '../health/harm.ts';
 import { FLAP_WINDOW_MS, flapsAfter, isFlapping } from './flapping.ts';
-import { STAGE_AFTER_FAILOVER, STAGE_OF_SPLIT } from './situation.ts';
+import { STAGE_AFTER_FAILOVER, STAGE_OF_REBOOT, STAGE_OF_SPLIT } from './situation.ts';
 
 export interface IncidentFacts {
   readonly nowMs: number;
@@ -83,6 +83,22 @@ export function afterFailover(
   const incident = { ...first, ...opened(before, facts) };
   const told = { stage: STAGE_AFTER_FAILOVER, rank: 'no_spare', term } as const;
   return { ...incident, version: incident.version + 1, flaps: 0, told };
+}
+
+/** A hand-over at a shutdown leaves no spare, so people also hear when one is back. */
+export function afterShutdown(
+  before: Incident | undefined,
+  term: number,
+  facts: Pick<IncidentFacts, 'nowMs' | 'scope'>,
+): Incident {
+  if (before?.told != null && before.told.term >= term) return before;
+  const incident = opened(before, facts);
+  return {
+    ...incident,
+    version: incident.version + 1,
+    flaps: 0,
+    told: { stage: STAGE_OF_REBOOT, rank: 'no_spare', term },
+  };
 }
 
 /** `tells` is false for going back to an old main: that is one step of a repair, and the next notification names the new main. */

@@ -9,6 +9,8 @@ import { reportCondition } from './report-conditions.ts';
 /** What the notification about a failover has told. */
 export const STAGE_AFTER_FAILOVER = stageOf('no_spare', 'spare_away', null);
 
+/** What the notification about a hand-over at a shutdown has told. */
+export const STAGE_OF_REBOOT = stageOf('no_spare', 'rebooting', null);
 /** Begins the stage in which a diverged server has rows that main lacks. */
 export const STAGE_OF_SPLIT = stageOf('missing_data', 'rows_differ', null);
 

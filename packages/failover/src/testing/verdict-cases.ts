@@ -93,6 +93,11 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     act: 'look_at_server',
     says: /^The link between Beirut DC1 and Tripoli DC2 is cut.*10\.0\.0\.2.*203\.0\.113\.11.*does not take over/,
   },
+  rebooting: {
+    facts: mainFacts({ ...copy({ ...away, wasMain: true }), rebootingNodeId: 2 }),
+    level: 'changing',
+    says: /^Tripoli DC2 has handed over to Beirut DC1 for its shutdown/,
+  },
   main_alone_cut_off: {
     facts: mainFacts(copy(away)),
     level: 'at_risk',

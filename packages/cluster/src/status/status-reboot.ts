@@ -1,0 +1,40 @@
+/** Finds the server whose absence is expected, because it has handed over at its shutdown (docs/failover.md#reboots). */
+import { SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
+import type { Membership } from '../ports/node-file.ts';
+import { isDeparting } from '../state/handover.ts';
+import { configuredRole } from '../state/membership.ts';
+import { bootMs } from '../state/peer-contact.ts';
+import type { StatusContext } from './context.ts';
+
+/** A server with a slow firmware needs minutes to boot. */
+const REBOOT_MS = 10 * 60_000;
+/** After its panel's start, a fault is no part of the boot any more. */
+const ATTACH_MS = 60_000;
+
+/** On main: the member that has not followed since that hand-over, however long ago. */
+export function departedMember(
+  { memory: { operation } }: StatusContext,
+  membership: Membership,
+): { nodeId: number; at: string } | null {
+  const { placement, node_id: self } = membership;
+  if (placement?.main_node_id === self) {
+    const { shutdown } = placement;
+    return shutdown?.is_away === true ? { nodeId: shutdown.node_id, at: shutdown.at } : null;
+  }
+  // The placement follows some seconds after the promotion.
+  if (operation?.reason !== SHUTDOWN_REASON || operation.to_node_id !== self || operation.from_node_id === null)
+    return null;
+  return { nodeId: operation.from_node_id, at: operation.started_at };
+}
+
+export function rebootingNodeId(context: StatusContext, membership: Membership): number | undefined {
+  if (configuredRole(membership) === 'main') {
+    const departed = departedMember(context, membership);
+    const isRecent = departed !== null && Math.abs(context.clock.nowMs() - Date.parse(departed.at)) < REBOOT_MS;
+    return isRecent ? departed.nodeId : undefined;
+  }
+  const { must_catch_up: isBehind, placement, node_id: self } = membership;
+  const isAwaited = placement?.shutdown?.is_away === true && placement.shutdown.node_id === self;
+  const isBooting = isBehind === true && isAwaited && bootMs(context) - context.own.startedMs < ATTACH_MS;
+  return isDeparting(context) || isBooting ? self : undefined;
+}

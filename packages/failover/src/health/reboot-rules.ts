@@ -1,0 +1,25 @@
+/** A server that has handed over at its shutdown is expected to be away (docs/failover.md#reboots). */
+import { say } from '@proxpanel/contracts/messages/say';
+import { row, type VerdictRow } from './rule.ts';
+import { goodCopy } from './secondary-rules.ts';
+
+export const ROW_OF_REBOOT: VerdictRow = row({
+  code: 'rebooting',
+  rank: 'no_spare',
+  incident: 'availability',
+  hidesFacts: true,
+  explainsItsServer: true,
+  level: 'changing',
+  topic: 'main',
+  act: null,
+  when: (facts) => {
+    const { copies, rebootingNodeId, main } = facts;
+    const copy = copies.find(({ nodeId }) => nodeId === rebootingNodeId);
+    if (copy === undefined || copy.standing === 'diverged' || goodCopy(facts) !== undefined) return null;
+    return { main, other: copy.name, node_id: copy.nodeId };
+  },
+  words: (params) => [
+    say('{other} has handed over to {main} for its shutdown.', params),
+    say('Nobody can take over until {other} is back.', params),
+  ],
+});
