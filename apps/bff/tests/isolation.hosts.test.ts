@@ -100,6 +100,25 @@ test(
   },
 );
 
+test("if main's firewall drops the secondary's calls, its own calls keep it main", { timeout: LIMIT_MS }, async () => {
+  const setFirewall = async (drops: boolean) => {
+    for (const port of [Number(new URL(main.url).port), main.postgres.port]) await main.host?.setPortCut(port, drops);
+  };
+  await otherPath.setCut(true);
+  await setFirewall(true);
+  for (const panel of [onMain, onSecondary]) {
+    const { verdict } = await waitForStatus(panel, 'the one-way link', (now) => now.verdict.code === 'link_cut');
+    expect(verdict).toMatchObject({ level: 'act_now', params: { address: main.address, other_address: main.address } });
+  }
+  await waitForStatus(
+    onSecondary,
+    'the block',
+    (now) => blockersOf(now) === 'main_answers_elsewhere,main_not_silent_long_enough',
+  );
+  await setFirewall(false);
+  expect((await waitUntilProtected()).cluster).toMatchObject({ main_node_id: 1, term: 1 });
+});
+
 test('if main dies with both witnesses, a router that never was one unblocks', { timeout: LIMIT_MS }, async () => {
   const spare = await testbed.network.addHost('spare');
   await spare.setCableCut(true);
@@ -113,3 +132,18 @@ test('if main dies with both witnesses, a router that never was one unblocks', {
   await spare.setCableCut(false);
   await waitForWrites(secondary);
 });
+
+test(
+  'the survivor resumes after its restart, once an admin has confirmed that main is off',
+  { timeout: LIMIT_MS },
+  async () => {
+    await waitForStatus(onSecondary, 'the end of the failover', (now) => now.operation?.state === 'completed');
+    await secondary.postgres.stop();
+    await secondary.postgres.start();
+    const { failover } = await waitForStatus(onSecondary, 'the wait', (now) => now.verdict.code === 'main_waiting');
+    expect(failover?.former_main).toEqual({ node_id: 1, is_off: false });
+    await onSecondary.expectOk(onSecondary.post('/api/cluster/former-main-off', {}));
+    await waitForStatus(onSecondary, 'the resume', (now) => now.operation?.kind === 'resume_main');
+    await waitForWrites(secondary);
+  },
+);

@@ -153,6 +153,24 @@ test.each([
   expect((await run([...before, at(200, powerCut(2, 10_000))], 280)).writers).toEqual([]);
 });
 
+test(
+  'a secondary that has rebooted takes over, although it has only heard the PostgreSQL of main since',
+  LIMIT,
+  async () => {
+    const faults = [
+      at(40, shutDown(2, 40_000)),
+      at(50, { kind: 'panel_killed', node: 1, forMs: HOUR_MS }),
+      at(100, powerCut(1)),
+    ];
+    expect((await run(faults, 230)).writers).toEqual(['Tripoli']);
+  },
+);
+
+test('a secondary that was shut down before main calls the loss unknown', LIMIT, async () => {
+  const { verdicts } = await run([at(40, shutDown(2, 15_000)), at(50, shutDown(1))], 80);
+  expect(verdicts[1]?.consequence).toContain('after the shutdown of this server is not known');
+});
+
 test('of three servers, none resumes alone', LIMIT, async () => {
   const faults = [at(40, shutDown(1)), at(60, powerCut(3)), at(60, powerCut(2, 10_000))];
   expect((await run(faults, 140, {}, { nodes: 3 })).writers).toEqual([]);

@@ -40,7 +40,7 @@ test('where a hold keeps a server from taking over, it can be ended, and nobody 
   openPanel('/settings/cluster');
   const state = await stateOfCluster();
   const names = state.getAllByRole('button').map(({ textContent }) => textContent);
-  expect(names).toEqual(['Promote to Main', 'Resume']);
+  expect(names).toEqual(['Promote to Main', 'Resume…']);
   expect(state.getByRole('button', { name: 'Promote to Main' }).className).toContain('bg-ink');
   expect(screen.getByText('If it still serves customers, do not take over')).toBeTruthy();
   // The verdict has said the first reason, and main's card the second.

@@ -1,7 +1,7 @@
 /** After a restart, main is read-only. It then asks every other member: "Am I still main?" (docs/safety.md#terms) */
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
-import { formerMainOf, withoutFormerMain } from '../state/absences.ts';
+import { withoutFormerMain } from '../state/absences.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import type { LeaseContext } from './context.ts';
 import { otherPeers, requireMembership, targetOf } from '../state/membership.ts';
@@ -9,6 +9,7 @@ import { ownPromotions, readPromotionRows } from '../observing/promotions.ts';
 import { bootMs, recordContact, recordNoAnswer, contactWith } from '../state/peer-contact.ts';
 
 const TIMEOUT_MS = 3_000;
+const NO_ANSWER: ReadonlySet<Fault['code']> = new Set(['MAIN_UNRESOLVABLE', 'MAIN_UNREACHABLE', 'MAIN_TIMEOUT']);
 
 export interface Confirmation {
   readonly asked: number;
@@ -34,6 +35,8 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
   const confirmed: string[] = [];
   let denied: string | null = null;
   let removals = 0;
+  // A server that has left the cluster only refuses the call. It is not off, and may take writes on its own.
+  let isRefused = false;
   const peers = otherPeers(membership);
   await Promise.all(
     peers.map(async (peer) => {
@@ -52,14 +55,13 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
         recordNoAnswer(context, peer.node_id, askedMs, error);
         contact.confirmsMain = null;
         if (error instanceof Fault && error.code === 'NODE_REMOVED') removals += 1;
+        if (error instanceof Fault && !NO_ANSWER.has(error.code)) isRefused = true;
         context.log.info({ node_id: peer.node_id, ...errorFields(error) }, 'did not say whether this is still main');
       }
     }),
   );
   // A denial stands, also if that member falls silent afterwards.
-  if (denied !== null || removals > 0) {
-    context.memory.lastWritable = null;
-    if (formerMainOf(membership) !== null) await changeMembership(context, withoutFormerMain);
-  }
+  if (denied !== null || removals > 0) context.memory.lastWritable = null;
+  if (denied !== null || isRefused) await changeMembership(context, withoutFormerMain);
   return { asked: peers.length, confirmed, denied, isRemoved: removals > 0 && removals === peers.length };
 }

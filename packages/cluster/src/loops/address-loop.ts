@@ -12,10 +12,15 @@ export async function tellNewAddress(context: ClusterContext): Promise<void> {
   if (membership === null || configuredRole(membership) !== 'main' || lock.running() !== null) return;
   if (!roles.view().writesAllowed || database.view().state !== 'writable') return;
   const address = addressOfMain(context);
-  const isMisled = ({ reply, lastFailedAtMs }: ProbeMemory): boolean =>
-    lastFailedAtMs === null &&
-    reply?.main_node_id === membership.node_id &&
-    (reply.main_address ?? address) !== address;
+  const isMisled = ({ reply, lastFailedAtMs }: ProbeMemory): boolean => {
+    if (lastFailedAtMs !== null || reply?.main_node_id !== membership.node_id) return false;
+    if (reply.main_address !== undefined) return reply.main_address !== address;
+    // An older panel says only that it does not reach main.
+    return (
+      reply.sees?.members.some((seen) => seen.node_id === membership.node_id && !seen.answers && seen.wal === false) ===
+      true
+    );
+  };
   if (![...memory.probes.values()].some(isMisled)) return;
   // First, or the reply to the next heartbeat would bring the old address back.
   await writeOwnRow(context);

@@ -4,6 +4,7 @@ import type { NodeFilePort } from '../ports/ports.ts';
 import type { OwnServer } from '../ports/own-server.ts';
 import { ownEndpoints } from '../state/membership.ts';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
+import { twoServersInMemory } from '../testing/two-servers.ts';
 import { changeAddress } from './change-address.ts';
 
 const own = { address: '192.0.2.1', apiUrl: 'http://192.0.2.1' } as OwnServer;
@@ -16,8 +17,12 @@ function change(
   atOldAddress: Fault['code'] | null = 'MAIN_TIMEOUT',
 ) {
   const call = () => (atOldAddress === null ? Promise.resolve({}) : Promise.reject(new Fault(atOldAddress, 'No.')));
-  const ports = { network: { ownUrls: () => urls } as never, peers: { call } as never };
-  return changeAddress({ nodeFile, own, log: recordingLog(), ...ports }, address, 'admin');
+  const ports = { network: { ownUrls: () => urls }, peers: { call }, clock: { timeout: () => AbortSignal.abort() } };
+  return changeAddress(
+    { nodeFile, own, log: recordingLog(), memory: { positions: null }, ...ports } as never,
+    address,
+    'admin',
+  );
 }
 
 test.each([
@@ -52,4 +57,14 @@ test('a main takes a new address once nothing answers at its old one', async () 
     await expect(change(temporary.file, '192.0.2.9', urls, answer)).rejects.toMatchObject({ code: 'NOT_AVAILABLE' });
   await change(temporary.file, '192.0.2.9', urls);
   expect(temporary.file.get().address).toBe('192.0.2.9');
+});
+
+test('a main behind NAT, which cannot call itself, keeps its address while WAL flows', async () => {
+  await using two = await twoServersInMemory();
+  const { context, clock } = two.main;
+  Object.assign(context, { network: { ownUrls: () => [] } });
+  await expect(changeAddress(context, '192.0.2.9', 'admin')).rejects.toMatchObject({ code: 'NOT_AVAILABLE' });
+  clock.startTimer(1_000, () => Object.assign(context.memory, { positions: null }));
+  await changeAddress(context, '192.0.2.9', 'admin');
+  expect(context.nodeFile.get().address).toBe('192.0.2.9');
 });

@@ -1,5 +1,7 @@
 /** Changes the address at which other servers reach this one (docs/joining.md#another-address-for-a-server). */
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
+import { sharesWal } from '../observing/isolation-facts.ts';
 import { hostOf } from '../observing/witness-addresses.ts';
 import { PROBE_TIMEOUT_MS } from '../peers/probe-peers.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -8,7 +10,9 @@ import { configuredRole, otherPeers, ownEndpoints, ownPeer, requireMembership, t
 import type { MembershipContext } from './context.ts';
 import { checkedHost } from './setup-main.ts';
 
-type AddressContext = Pick<MembershipContext, 'nodeFile' | 'own' | 'log' | 'network' | 'peers'>;
+const POLL_MS = 250;
+/** The panel reads PostgreSQL's senders once a second. */
+const OBSERVED_WITHIN_MS = 2_000;
 
 /**
  * Stores the address in node.json, where it overrides NODE_ADDRESS. A secondary's next heartbeat tells it, and so does main's
@@ -16,7 +20,7 @@ type AddressContext = Pick<MembershipContext, 'nodeFile' | 'own' | 'log' | 'netw
  *
  * @throws Fault NOT_AVAILABLE for another member's address, and on a main that others can still follow at its present one.
  */
-export async function changeAddress(context: AddressContext, wanted: string, actor: string): Promise<void> {
+export async function changeAddress(context: MembershipContext, wanted: string, actor: string): Promise<void> {
   const { nodeFile, own, log } = context;
   const address = checkedHost(wanted);
   if (ownEndpoints(context).address === address) return;
@@ -41,17 +45,31 @@ function isFollowed(membership: Membership | null): boolean {
   return membership !== null && configuredRole(membership) === 'main' && otherPeers(membership).length > 0;
 }
 
-/** A host name or NAT may lead here although the machine lacks the address. If this disk is a copy, the original answers. */
-async function hasLostAddress(context: AddressContext): Promise<boolean> {
+/** A host name or NAT may lead here although the machine lacks the address. */
+async function hasLostAddress(context: MembershipContext): Promise<boolean> {
   const file = context.nodeFile.get();
   const membership = requireMembership(file);
   const self = ownPeer(file, membership, context.own, 'main');
   if (context.network.ownUrls().map(hostOf).includes(self.address)) return false;
+  const signs = await Promise.all([answersAt(context, membership, self), keepsSendingWal(context, membership)]);
+  return !signs.includes(true);
+}
+
+/** A sender outlives its address until its time-out, and a script runs this command at once. */
+async function keepsSendingWal(context: MembershipContext, membership: Membership): Promise<boolean> {
+  const limit = context.clock.timeout(context.own.walTimeoutMs + OBSERVED_WITHIN_MS);
+  const sends = (): boolean => otherPeers(membership).some(({ node_id: id }) => sharesWal(context, membership, id));
+  while (sends() && !limit.aborted) await context.clock.sleep(POLL_MS, limit);
+  return sends();
+}
+
+/** If this disk is a copy, the original answers. */
+async function answersAt(context: MembershipContext, membership: Membership, self: Peer): Promise<boolean> {
   try {
     await context.peers.call('peerStatus', targetOf(membership, self), undefined, { timeoutMs: PROBE_TIMEOUT_MS });
-    return false;
+    return true;
   } catch (error) {
-    if (error instanceof Fault) return error.code !== 'COPIED_SERVER';
+    if (error instanceof Fault) return error.code === 'COPIED_SERVER';
     throw error;
   }
 }

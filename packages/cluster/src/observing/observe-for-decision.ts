@@ -95,7 +95,7 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     cloning: script !== null && (leavesDataIncomplete(script) || (context.memory.isScriptRunning && !script.finished)),
     operation: context.lock.running(),
     shutdown: context.memory.shutdown === null ? undefined : isDeparting(context) ? 'departing' : 'announced',
-    mustCatchUp: membership.must_catch_up,
+    mustCatchUp: membership.must_catch_up !== undefined,
     isFormerMainOff: formerMainOf(membership)?.is_off,
     gateOpen: context.roles.view().gateShutBy === null,
     promisedUntilMs: promisedUntilMs(context, membership),

@@ -145,7 +145,7 @@ const membershipFieldsSchema = z.object({
   handover: handoverSchema.nullable().default(null),
   former_main: formerMainSchema.optional(),
   /** This server was shut down while main went on, and has not caught up since (docs/safety.md#shutdown). */
-  must_catch_up: z.literal(true).optional(),
+  must_catch_up: z.enum(['as_former_main', 'as_secondary']).optional(),
   /**
    * The lease that this server holds or held. With it, the panel can continue to renew the lease after a restart. The arbiter's
    * id shows then whether the arbiter has lost data meanwhile. An older version did not write it.

@@ -1,5 +1,4 @@
 /** An admin confirms that the former main is off, so that the survivor resumes after its own restarts (docs/safety.md#survivor). */
-import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { probePeer } from '../peers/probe-peers.ts';
@@ -8,6 +7,7 @@ import { changeMembership } from '../state/change-membership.ts';
 import { peerById, requireMembership } from '../state/membership.ts';
 import { recordEvent } from '../state/record-event.ts';
 import type { PromotionContext } from './context.ts';
+import { postgresAnswers } from './probe-former-main.ts';
 
 /**
  * A repeated call changes nothing.
@@ -38,14 +38,4 @@ export async function confirmMainOff(context: PromotionContext, actor: string): 
   if (before === after) return;
   const message = say('{actor} confirmed that "{name}" is off.', { actor, name });
   await recordEvent(context, { type: 'settings_changed', actor, nodeId: peer.node_id, message });
-}
-
-async function postgresAnswers({ portProbes }: PromotionContext, peer: Peer): Promise<boolean> {
-  try {
-    await portProbes.postgresAnswers(peer.address, peer.postgres_port);
-    return true;
-  } catch (error) {
-    if (error instanceof Fault) return false;
-    throw error;
-  }
 }

@@ -12,10 +12,12 @@ import { say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { observeForDecision } from '../observing/observe-for-decision.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
+import { formerMainOf } from '../state/absences.ts';
 import type { PromotionContext } from './context.ts';
 import { requireGuard } from '../lease/hold-lease.ts';
 import { otherPeers, requireMembership } from '../state/membership.ts';
 import { beginOperation, startOperation } from '../operations/operation-record.ts';
+import { mayOtherWrite } from './probe-former-main.ts';
 import { promotionSteps } from './promotion-steps.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { runPlan, type PlanRun, type RunStep } from '../operations/run-plan.ts';
@@ -94,8 +96,12 @@ const confirmMain: RunStep<PromotionContext> = async (context) => {
       detail: say('The lease is good for another {left} ms.', { left: Math.round(deadlineMs - bootMs(context)) }),
     };
   }
-  const { settings } = requireMembership(context.nodeFile.get());
-  const answers = await askConfirmation(context);
+  const membership = requireMembership(context.nodeFile.get());
+  const { settings } = membership;
+  const [answers, mayHaveRival] = await Promise.all([
+    askConfirmation(context),
+    formerMainOf(membership)?.is_off === true && mayOtherWrite(context, membership),
+  ]);
   if (answers.denied !== null) throw new Fault('BLOCKED', answers.denied);
   if (answers.confirmed.length > 0)
     return { detail: say('{names}: still main.', { names: answers.confirmed.join(', ') }) };
@@ -105,8 +111,10 @@ const confirmMain: RunStep<PromotionContext> = async (context) => {
   // The question may have taken seconds, so look at PostgreSQL again.
   await observeReplication(context);
   const observation = observeForDecision(context, requireMembership(context.nodeFile.get()));
-  if (survivorWaitMs(observation) === 0)
+  if (survivorWaitMs(observation) === 0) {
+    if (mayHaveRival) throw new Fault('BLOCKED', say("The former main's PostgreSQL runs, and may take writes."));
     return { detail: say('The former main is known to be off, so this server resumes alone.') };
+  }
   if (survivedBackendCrash(observation)) {
     return {
       detail: say('Nobody answered. Only one process of PostgreSQL crashed, a moment ago, so this server goes on.'),

@@ -3,7 +3,7 @@ import type { FormerMain, Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers, standingOf } from './membership.ts';
 
 export function withCatchUpDue(membership: Membership): Membership {
-  return { ...membership, must_catch_up: true };
+  return { ...membership, must_catch_up: membership.must_catch_up ?? 'as_secondary' };
 }
 
 export function withCaughtUp({ must_catch_up: _due, ...membership }: Membership): Membership {

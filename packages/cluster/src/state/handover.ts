@@ -109,7 +109,7 @@ export async function changeHandover<S extends Side>(
 /** Main: gives the candidate the grant, the permission to promote itself until `goodUntil`. */
 export function grantGiven(handover: MainsHandover, goodUntil: BootInstant, departs = false): HandoverPatch {
   const granted = { ...handover, state: 'granted', good_until: goodUntil } as const;
-  return departs ? { handover: granted, must_catch_up: true } : { handover: granted };
+  return departs ? { handover: granted, must_catch_up: 'as_former_main' } : { handover: granted };
 }
 
 /** Main: rolls the change back before the grant. Changes nothing if main has given the grant: see `rolledBackAfterGrant`. */

@@ -151,11 +151,15 @@ export function applicationNameOf(nodeId: number): string {
 /** Returns null if this server is main itself, or does not know its main. */
 export function standbySourceOf(membership: Membership): StandbySource | null {
   const main = mainPeer(membership);
-  if (main === null || main.node_id === membership.node_id) return null;
+  return main === null || main.node_id === membership.node_id ? null : sourceAt(membership, main);
+}
+
+/** Returns how this server's replication connects to a member. */
+export function sourceAt(membership: Membership, peer: Peer): StandbySource {
   const { settings, secret } = membership;
   return {
-    host: main.address,
-    port: main.postgres_port,
+    host: peer.address,
+    port: peer.postgres_port,
     nodeId: membership.node_id,
     slotName: membership.slot_name ?? slotNameOf(membership.node_id),
     login: membership.replication,

@@ -33,8 +33,7 @@ export function rebootingNodeId(context: StatusContext, membership: Membership):
     const isRecent = departed !== null && Math.abs(context.clock.nowMs() - Date.parse(departed.at)) < REBOOT_MS;
     return isRecent ? departed.nodeId : undefined;
   }
-  const { must_catch_up: isBehind, placement, node_id: self } = membership;
-  const isAwaited = placement?.shutdown?.is_away === true && placement.shutdown.node_id === self;
-  const isBooting = isBehind === true && isAwaited && bootMs(context) - context.own.startedMs < ATTACH_MS;
+  const { must_catch_up: due, node_id: self } = membership;
+  const isBooting = due === 'as_former_main' && bootMs(context) - context.own.startedMs < ATTACH_MS;
   return isDeparting(context) || isBooting ? self : undefined;
 }

@@ -36,7 +36,7 @@ export async function answerGrant(
     context.log.warn({ operation_id: id, received_lsn: received, reason }, 'a grant was refused');
     return refused(reason);
   }
-  const departs = isDeparting(context) && context.nodeFile.get().membership?.must_catch_up === true;
+  const departs = isDeparting(context) && context.nodeFile.get().membership?.must_catch_up === 'as_former_main';
   const granted = { granted: true, valid_ms: GRANT_VALID_MS, reason: null };
   return departs ? { ...granted, departing_start_id: context.own.startId } : granted;
 }

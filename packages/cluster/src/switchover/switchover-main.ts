@@ -177,6 +177,8 @@ export const handOverStep: RunStep<SwitchoverContext> = async (context, operatio
       // After a lost reply ask again: the candidate may have begun. A refusal or the time limit ends the step.
       const isLost = isReplyLost(error) && !signal.aborted;
       if (isLost) await context.clock.sleep(PAUSE_MS, signal);
+      else if (error === signal.reason)
+        return withdrawUnlessGranted(context, operation, say('The candidate did not answer in time.'));
       else return withdrawUnlessGranted(context, operation, messageOf(error));
     }
   }

@@ -66,6 +66,7 @@ export const ROWS_OF_DATA: readonly BlockRow[] = [
  * the end of main's WAL or of its own.
  */
 export function whyMainMayHaveMore(view: CandidateView): Sentence | null {
+  if (view.self.mustCatchUp === true) return say('What main wrote after the shutdown of this server is not known.');
   const fresh = freshnessOf(view);
   if (fresh?.state !== 'unknown') return null;
   return fresh.cause === 'went_on_unheard' || fresh.cause === 'own_absence' ? fresh.why : null;

@@ -92,8 +92,8 @@ function outranks(cause: Topic, effect: Topic): boolean {
 
 function explains({ row, condition }: Match, effect: Match): boolean {
   const { suppressedBy = [] } = effect.row;
-  if (row.explainsItsServer === true && effect.row !== row && effect.condition.node_id === condition.node_id)
-    return true;
+  if (row.explainsItsServer === true && effect.condition.node_id !== null)
+    return effect.row !== row && effect.condition.node_id === condition.node_id;
   if (row.topic === 'main') return suppressedBy.includes('main') || suppressedBy.includes(row.code);
   return suppressedBy.includes(row.code) && [null, effect.condition.node_id].includes(condition.node_id);
 }

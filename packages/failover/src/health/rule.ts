@@ -19,7 +19,7 @@ export interface VerdictRow extends Traits {
   readonly topic: Topic;
   /** Codes that explain this condition, unless they are about another secondary. `main` stands for that whole topic. */
   readonly suppressedBy?: readonly (ConditionCode | 'main')[] | undefined;
-  /** Suppresses every condition about the same server. */
+  /** Suppresses every condition about the same server, and none about another. */
   readonly explainsItsServer?: true;
   readonly find: (facts: VerdictFacts, firstSeen: FirstSeen) => Condition[];
 }
