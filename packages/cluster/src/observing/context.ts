@@ -57,6 +57,8 @@ export interface ArbiterMemory {
    * position there, and no other server trusts this arbiter.
    */
   isRecordOld: boolean;
+  /** The revision of the durability record that this panel wrote last. `view` may be older. Only for reports. */
+  writtenRevision?: number;
   /**
    * The arbiter's id and revision, as node.json had them when this panel started. If the arbiter's next answer has another
    * id or a lower revision, it has lost data.

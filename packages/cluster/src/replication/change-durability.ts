@@ -221,6 +221,7 @@ async function record(
     durability.modRevision,
   );
   if (revision === null) throw new Fault('LEASE_HELD', 'The durability record was not written: the lease has changed.');
+  context.memory.arbiter.writtenRevision = revision;
 }
 
 async function refresh(context: ReplicationContext): Promise<void> {

@@ -136,9 +136,10 @@ function durabilityNow(context: StatusContext, membership: Membership): Pick<Dur
     return { state: 'stalled', since };
   }
   const since = record?.since ?? written;
+  const isReplaced = (arbiter.writtenRevision ?? 0) > (arbiter.view?.durability.modRevision ?? 0);
   // A server that was promoted while the arbiter is away has no record of its own. It opens its gate only once commits wait.
   const keepsOldRecord = arbiter.silent && record?.state === 'sync' && context.roles.view().gateShutBy === null;
-  const isProved = isSyncRecorded(membership) || keepsOldRecord;
+  const isProved = isSyncRecorded(membership) || (keepsOldRecord && !isReplaced);
   if (synchronous.nodeIds.length === 0 || !isProved) return { state: wantsSync ? 'degraded' : 'async', since };
   const streams = synchronous.nodeIds.some((id) => isStreaming(context, id));
   return { state: streams ? 'sync' : 'stalled', since };
