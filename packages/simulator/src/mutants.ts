@@ -6,6 +6,7 @@ import { MUTANTS_OF_LIFECYCLE } from './mutants-of-lifecycle.ts';
 import { MUTANTS_OF_LOST_ROWS } from './mutants-of-lost-rows.ts';
 import { MUTANTS_OF_ISOLATION } from './mutants-of-isolation.ts';
 import { MUTANTS_OF_REBOOTS } from './mutants-of-reboots.ts';
+import { MUTANTS_OF_NEWS } from './mutants-of-news.ts';
 import { MUTANTS_OF_REDIS } from './mutants-of-redis.ts';
 import { MUTANTS_OF_UPKEEP } from './mutants-of-upkeep.ts';
 import { MUTANTS_OF_ARBITER } from './mutants-of-arbiter.ts';
@@ -13,6 +14,7 @@ import { MUTANTS_OF_CANDIDATES } from './mutants-of-candidates.ts';
 
 export const MUTANTS: Readonly<Record<string, Mutant>> = {
   ...MUTANTS_OF_ARBITER,
+  ...MUTANTS_OF_NEWS,
   ...MUTANTS_OF_REDIS,
   ...MUTANTS_OF_ISOLATION,
   ...MUTANTS_OF_REBOOTS,

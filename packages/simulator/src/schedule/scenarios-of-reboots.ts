@@ -44,7 +44,7 @@ function survivorRestarts(random: Random): Scenario {
   ];
   if (random.chance(0.3))
     faults.push(at(START_MS + awayMs, { kind: 'disk_full', node: 2, hitsDatabase: false, forMs: 9_000 }));
-  if (random.chance(0.2)) faults.push(at(restartMs, { kind: 'witnesses_silent', onlyGateway: false, forMs: LONG_MS }));
+  if (random.chance(0.4)) faults.push(at(restartMs, { kind: 'witnesses_silent', onlyGateway: false, forMs: LONG_MS }));
   return {
     config: { hasArbiter: false, nodes: 2, canStart: true, checkpointMs: 0, isolation: { hasOtherPath: false } },
     settings: { ...HANDS_OVER, durability: 'async' },

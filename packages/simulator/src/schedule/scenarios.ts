@@ -8,6 +8,7 @@ import { SCENARIOS_OF_CANDIDATES } from './scenarios-of-candidates.ts';
 import { SCENARIOS_OF_GOING_BACK } from './scenarios-of-going-back.ts';
 import { SCENARIOS_OF_ISOLATION } from './scenarios-of-isolation.ts';
 import { SCENARIOS_OF_LIFECYCLE } from './scenarios-of-lifecycle.ts';
+import { SCENARIOS_OF_NEWS } from './scenarios-of-news.ts';
 import { SCENARIOS_OF_PROMOTIONS } from './scenarios-of-promotions.ts';
 import { SCENARIOS_OF_REBOOTS } from './scenarios-of-reboots.ts';
 import { SCENARIOS_OF_REJOINS } from './scenarios-of-rejoins.ts';
@@ -286,6 +287,7 @@ export const SCENARIOS = {
   diskHadLied,
   ...SCENARIOS_OF_ADMINS,
   ...SCENARIOS_OF_LIFECYCLE,
+  ...SCENARIOS_OF_NEWS,
   ...SCENARIOS_OF_UPKEEP,
   ...SCENARIOS_OF_GOING_BACK,
 } as const satisfies Readonly<Record<string, (random: Random) => Scenario>>;

@@ -37,7 +37,7 @@ export interface WorldConfig {
   readonly wakesLateMs: number;
   /** The servers make the isolation checks. Missing: ISOLATION_CHECKS=false. */
   readonly isolation?: { readonly hasOtherPath: boolean } | undefined;
-  /** The panels also run the loops `exchange`, `verdict` and `figures` (start-panel.ts). */
+  /** The panels also run the loop `exchange`, and those of verdicts and notifications (start-panel.ts). */
   readonly exchangesState?: boolean;
   /** How long each CHECKPOINT takes. Missing: no time. */
   readonly checkpointMs?: number;
