@@ -125,3 +125,14 @@ test.each([
   expect(verdicts.slice(1).map(({ code, level }) => `${code} ${level}`)).toEqual(expected);
   expect(verdicts.at(-1)?.params['command']).toBe(command);
 });
+
+test('a silent main explains why Redis does not follow it', async () => {
+  await using second = await whoseMainIsSilent();
+  const { context } = second;
+  context.memory.standingFaults.set('redis_follow', 'Redis does not follow main.');
+  decideNow(context);
+  readVerdict(context);
+  expect(context.memory.conditions).toContainEqual(
+    expect.objectContaining({ code: 'redis_task_failed', suppressed_by: 'main_lost_counting' }),
+  );
+});

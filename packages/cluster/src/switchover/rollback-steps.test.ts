@@ -4,6 +4,7 @@ import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { expect, test } from 'vitest';
 import { probePeers } from '../peers/probe-peers.ts';
 import { changeMembership } from '../state/change-membership.ts';
+import { changeHandover } from '../state/handover.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { supersededFence } from '../testing/old-main-in-memory.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
@@ -57,6 +58,19 @@ test('safety.md#terms: a main whose machine was paused goes back only if another
   main.cutOff();
   expect(await main.goBack()).toBe(false);
   main.members.forEach((member) => (member.askMs = 10));
+  expect(await main.goBack()).toBe(true);
+});
+
+test('safety.md#grant: a main that has rebooted since it took its grant back needs an answer or an admin', async () => {
+  await using main = await aShutMain();
+  const { context } = main;
+  await changeHandover(context, 'main', operation.id, (handover) => ({
+    handover: { ...handover, good_until: { boot_id: 'an earlier boot', boot_ms: 1 } },
+  }));
+  context.memory.handover.shut = null;
+  main.cutOff();
+  expect(await main.goBack()).toBe(false);
+  context.memory.handover.endedByAdminId = operation.id;
   expect(await main.goBack()).toBe(true);
 });
 

@@ -17,6 +17,14 @@ const PARITY_REMEDIES: Readonly<Record<string, Sentence>> = {
 /** `update_pending` and the set-up list report these differences. */
 const TOLD_ELSEWHERE: readonly string[] = ['panel_version', 'backups', 'hooks'];
 
+const MAIN_IS_UNREACHABLE = [
+  'main_lost_counting',
+  'main_lost_blocked',
+  'main_lost_by_hand',
+  'main_lost_arbiter',
+  'link_cut',
+] as const;
+
 export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
   check({
     code: 'text_order',
@@ -63,7 +71,14 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
     code: 'redis_task_failed',
     incident: 'redis',
     doctorTopic: 'redis',
-    suppressedBy: ['redis_down', 'redis_alert', 'split_brain', 'switching', 'switching_granted'],
+    suppressedBy: [
+      'redis_down',
+      'redis_alert',
+      'split_brain',
+      'switching',
+      'switching_granted',
+      ...MAIN_IS_UNREACHABLE,
+    ],
     when: failedTasks((name) => name.startsWith('redis')),
   }),
   check({

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { probePeers } from '../peers/probe-peers.ts';
+import { withAddress } from '../state/begin-and-end.ts';
+import { addressOfMain } from '../state/membership.ts';
+import { rowOfPeer } from '../status/status-nodes.ts';
+import { peerOf } from '../testing/node-file.ts';
+import { twoServersInMemory } from '../testing/two-servers.ts';
+import { tellNewAddress } from './address-loop.ts';
+
+test.each([
+  ['a present', {}],
+  ['an older', { main_address: undefined, sees: { members: [{ node_id: 1, answers: false, wal: false }] } }],
+])('main tells its new address once to %s panel', async (_, reply) => {
+  await using two = await twoServersInMemory({ main: { timelineHistory: () => ({ timeline: 1, forks: [] }) } });
+  const { context } = two.main;
+  const rows: unknown[] = [];
+  Object.assign(context.rows, { patchNode: (_id: number, row: unknown) => rows.push(row) });
+  Object.assign(context.rows, {
+    listNodes: () => [1, 2].map((id) => ({ ...rowOfPeer(peerOf(id)), removed_at: null })),
+  });
+  Object.assign(context.redis, { pushMetric: () => undefined });
+  await probePeers(context, context.ending);
+  Object.assign(context.memory.probes.get(2)?.reply ?? {}, reply);
+  await context.nodeFile.update((file) => withAddress(file, '192.0.2.9'));
+  await tellNewAddress(context);
+  await tellNewAddress(context);
+  expect(rows).toMatchObject([{ address: '192.0.2.9' }]);
+  expect(two.said.map(({ name }) => name)).toEqual(['announce']);
+  expect(addressOfMain(two.second.context)).toBe('192.0.2.9');
+});
