@@ -9,6 +9,8 @@ import type { AdapterClock, RandomPort } from '@proxpanel/cluster/ports/ports';
 import { createCoarseSleep } from './coarse-sleep.ts';
 import { isFileError } from './state/state-directory.ts';
 
+/** The Debian package's unit makes the copy, because its sandbox can hide a container's own boot id. */
+const BOOT_ID_PATHS = ['/run/proxpanel-boot-id', '/proc/sys/kernel/random/boot_id'];
 const withoutProc = randomUUID();
 /** Stays open, because the loops read it about a hundred times a second. Each read from its start gives the present time. */
 let uptimeFile: number | undefined;
@@ -18,12 +20,12 @@ const uptimeBytes = Buffer.alloc(64);
  * Creates the clock. `bootSeconds` reads /proc/uptime, which also counts the time while a virtual machine is suspended.
  * Node's own clock does not count that time. So it is used only on systems without /proc.
  */
-export function createClock(): AdapterClock {
+export function createClock(bootIdPaths: readonly string[] = BOOT_ID_PATHS): AdapterClock {
   let bootId: string | undefined;
   return {
     nowMs: () => Date.now(),
     bootSeconds,
-    bootId: () => (bootId ??= readBootId()),
+    bootId: () => (bootId ??= readBootId(bootIdPaths)),
     steadyMs: () => performance.now(),
     sleep,
     sleepCoarsely: createCoarseSleep(),
@@ -60,11 +62,15 @@ function bootSeconds(): number {
   return performance.now() / 1000;
 }
 
-function readBootId(): string {
-  try {
-    return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-  } catch (error) {
-    if (!isFileError(error, 'ENOENT')) throw error;
+function readBootId(paths: readonly string[]): string {
+  for (const path of paths) {
+    try {
+      const id = readFileSync(path, 'utf8').trim();
+      if (id !== '') return id;
+    } catch (error) {
+      // A copy that is unfinished, or found no space, is empty or only root's.
+      if (!isFileError(error, 'ENOENT') && !isFileError(error, 'EACCES')) throw error;
+    }
   }
   // Without /proc, `bootSeconds` counts from the start of this process. So each process needs its own boot id.
   return withoutProc;
