@@ -30,6 +30,8 @@ put 0644 system/needrestart.conf etc/needrestart/conf.d/proxpanel.conf
 put 0644 system/apt-preferences etc/apt/preferences.d/proxpanel
 put 0755 system/pg_upgradecluster-hook.sh etc/postgresql-common/pg_upgradecluster.d/proxpanel
 put 0755 root-agent.sh usr/lib/proxpanel/root-agent
+put 0755 watch-shutdown.sh usr/lib/proxpanel/watch-shutdown
+put 0644 system/logind.conf usr/lib/systemd/logind.conf.d/20-proxpanel.conf
 put 0755 pg_ctlcluster.sh usr/lib/proxpanel/bin/pg_ctlcluster
 # Elsewhere, PostgreSQL starts the same guard (packages/adapters/src/postgres/fencing/guard.ts).
 postgres_adapter=../../packages/adapters/src/postgres
@@ -38,7 +40,8 @@ postgres_adapter=../../packages/adapters/src/postgres
   echo "write_standby_signal() { $(cat "$postgres_adapter/server/write-standby-signal.sh"); }"
   cat "$postgres_adapter/fencing/sh/guard.sh"
 } | put 0755 /dev/stdin usr/lib/proxpanel/proxpanel-guard
-for unit in proxpanel.service proxpanel-agent.socket proxpanel-agent@.service proxpanel-guard@.service; do
+for unit in proxpanel.service proxpanel-agent.socket proxpanel-agent@.service proxpanel-guard@.service \
+  proxpanel-inhibitor.socket proxpanel-inhibitor@.service; do
   put 0644 "system/$unit" "lib/systemd/system/$unit"
 done
 put 0644 dpkg/copyright usr/share/doc/proxpanel/copyright

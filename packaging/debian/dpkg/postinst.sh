@@ -43,6 +43,8 @@ for unit in proxpanel-agent.socket proxpanel.service; do
 done
 [ -d /run/systemd/system ] || exit 0
 systemctl daemon-reload
+# logind reads our InhibitDelayMaxSec, if it runs. Its unit in Debian 12 has no reload.
+systemctl kill --kill-whom=main --signal=HUP systemd-logind.service 2>/dev/null || true
 deb-systemd-invoke restart proxpanel-agent.socket
 # A guard that runs gets its new program. Its deadline is in a file, so nothing is lost.
 systemctl try-restart --no-block 'proxpanel-guard@*.service'
