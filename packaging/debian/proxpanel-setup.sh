@@ -181,6 +181,7 @@ correct_address() {
 
 # Prints why this member cannot have the address; nothing if it can. It reads node.json, because the panel may be stopped. A main
 # that once joined has its address only in NODE_ADDRESS: with a wrong one, the others would lose it, and might take over.
+# Prints "moved" for a main whose machine has the wanted address in place of the present one.
 ADDRESS_REFUSAL='
   const [, wanted, variable] = process.argv;
   const { address, membership } = JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json"));
@@ -190,7 +191,15 @@ ADDRESS_REFUSAL='
   if (others.some((peer) => peer.address === wanted)) {
     console.log("%s is the address of another member. This server has %s.", wanted, present);
   } else if (others.length > 0 && membership.main_node_id === membership.node_id) {
-    console.log("The other servers follow this one at %s. To change its address, first switch over, or remove them.", present);
+    const own = Object.values(os.networkInterfaces()).flat().map((card) => card.address);
+    const followed = "The other servers follow this one at " + present;
+    if (own.includes(present)) {
+      console.log("%s. To change its address, first switch over, or remove them.", followed);
+    } else if (!own.includes(wanted)) {
+      console.log("%s, and no network card has %s. If it is right, first run: proxpanel-cluster set-address %s", followed, wanted, wanted);
+    } else {
+      console.log("moved");
+    }
   }'
 
 protect_address() {
@@ -199,14 +208,26 @@ protect_address() {
   if [[ -z $variable || $variable == "$ADDRESS" ]]; then return; fi
   # Before the panel's first start, there is no node.json.
   refusal=$(as_panel /usr/lib/proxpanel/bin/node -e "$ADDRESS_REFUSAL" "$ADDRESS" "$variable" 2>/dev/null) || return 0
-  [[ -z $refusal ]] || fail "$refusal"
+  case $refusal in
+    '') ;;
+    # The panel refuses if main still answers at its former address: through NAT, or because this disk is a copy.
+    moved) change "Main's new address: $ADDRESS" proxpanel-cluster set-address "$ADDRESS" ;;
+    *) fail "$refusal" ;;
+  esac
+}
+
+# The variable is only the first value of a new cluster's setting. A member's file stays as it is, which saves it a restart.
+lacks_hand_over() {
+  local read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).membership?.is_active'
+  [[ ${HAS_INHIBITOR:-no} == yes && -z $(known HAND_OVER_ON_SHUTDOWN) ]] &&
+    [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) != true ]]
 }
 
 write_variables() {
   ENCRYPTION_KEY=${ENCRYPTION_KEY:-$(known PANEL_ENCRYPTION_KEY)}
   ENCRYPTION_KEY=${ENCRYPTION_KEY:-$(random 32)}
   if [[ $(known NODE_ADDRESS) == "$ADDRESS" && $(known PANEL_ENCRYPTION_KEY) == "$ENCRYPTION_KEY" &&
-    $(known POSTGRES_CONTROL) == "$CONTROL" ]]; then return; fi
+    $(known POSTGRES_CONTROL) == "$CONTROL" ]] && ! lacks_hand_over; then return; fi
   CHANGED=yes
   change "The panel's variables ($ENV_FILE)" create_variables
 }
@@ -225,12 +246,28 @@ create_variables() {
   mv "$ENV_FILE.new" "$ENV_FILE"
 }
 
+as_url_host() { if [[ $1 == *:* ]]; then echo "[$1]"; else echo "$1"; fi; }
+
+# Prints the admin's own variables that name the former address, with the new one.
+print_moved_variables() {
+  local former
+  former=$(known NODE_ADDRESS)
+  if [[ -z $former || $former == "$ADDRESS" ]]; then return; fi
+  if [[ $(known HOST) == "$former" ]]; then echo "HOST=$ADDRESS"; fi
+  if [[ $(known NODE_API_URL) =~ ^(https?://)"$(as_url_host "$former")"([:/].*)?$ ]]; then
+    echo "NODE_API_URL=${BASH_REMATCH[1]}$(as_url_host "$ADDRESS")${BASH_REMATCH[2]}"
+  fi
+}
+
 # Prints panel.env as it should be.
 print_variables() {
   if [[ -e $ENV_FILE ]]; then
     # The key is no argument of a program: every user can read arguments.
-    printf '%s\n' "NODE_ADDRESS=$ADDRESS" "PANEL_ENCRYPTION_KEY=$ENCRYPTION_KEY" "POSTGRES_CONTROL=$CONTROL" |
-      /usr/lib/proxpanel/env-file set "$ENV_FILE"
+    {
+      printf '%s\n' "NODE_ADDRESS=$ADDRESS" "PANEL_ENCRYPTION_KEY=$ENCRYPTION_KEY" "POSTGRES_CONTROL=$CONTROL"
+      print_moved_variables
+      if lacks_hand_over; then echo HAND_OVER_ON_SHUTDOWN=true; fi
+    } | /usr/lib/proxpanel/env-file set "$ENV_FILE"
     return
   fi
   cat <<VARIABLES
@@ -245,6 +282,7 @@ RUN_SCRIPTS=true
 SCRIPT_DIR=/var/lib/proxpanel-scripts
 SCRIPT_RUNNER=/usr/bin/proxpanel-script
 VARIABLES
+  if lacks_hand_over; then echo HAND_OVER_ON_SHUTDOWN=true; fi
 }
 
 # Says whether the panel runs with the present variables. An earlier set-up may have ended before the restart. The panel writes this
