@@ -13,7 +13,7 @@ import type { Workspace } from './workspace.ts';
 export class Host implements Placement {
   readonly name: string;
   readonly namespace: string;
-  readonly address: string;
+  address: string;
   /** The address at which the test always reaches this host, also during a cut. Other hosts cannot use it. */
   readonly managementAddress: string;
   readonly listenAddresses = ['*'];
@@ -31,6 +31,18 @@ export class Host implements Placement {
     this.managementAddress = `${subnet}.${managementNetwork(index) + 2}`;
     const test = [`${subnet}.1/32`, `${subnet}.${managementNetwork(index) + 1}/32`];
     this.trustedAddresses = [`${this.address}/32`, ...test];
+  }
+
+  /** An unused address of the bridge's network, for `changeAddress`. After the change, it is the former address. */
+  get spareAddress(): string {
+    return this.address.replace(/\d+$/, (last) => String((Number(last) + 40) % 80));
+  }
+
+  /** Replaces the address of `eth0` with the spare one. The host loses its gateway. */
+  async changeAddress(): Promise<void> {
+    const lines = [`address delete ${this.address}/25 dev eth0`, `address add ${this.spareAddress}/25 dev eth0`];
+    await ipBatch(lines, this.namespace);
+    this.address = this.spareAddress;
   }
 
   wrap(command: readonly string[]): string[] {

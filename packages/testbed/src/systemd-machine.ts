@@ -73,13 +73,13 @@ export class SystemdMachine {
 
   /** Runs `poweroff` on the machine, and waits until it is off. */
   powerOff(): Promise<void> {
-    return this.#shutDown('poweroff');
+    return this.shutDown(['poweroff']);
   }
 
   /** Runs `reboot` on the machine, and waits until it has booted. */
   async reboot(): Promise<void> {
     // With --keep-unit, systemd-nspawn exits and leaves the next boot to its caller.
-    await this.#shutDown('reboot');
+    await this.shutDown(['reboot']);
     await this.powerOn();
   }
 
@@ -111,11 +111,22 @@ export class SystemdMachine {
     });
   }
 
-  async #shutDown(command: 'poweroff' | 'reboot'): Promise<void> {
+  /** Kills all processes of the machine at once. Unlike a real power cut, this loses no writes to files. */
+  async cutPower(): Promise<void> {
+    process.kill(Number(await this.#leader()), 'SIGKILL');
+    await waitFor(() => !this.isOn(), { describe: `${this.host.name} to be off` });
+  }
+
+  isOn(): boolean {
+    return this.#daemon?.isRunning() === true;
+  }
+
+  /** Runs a command that shuts the machine down, and waits until it is off. It stays off, also after `reboot`. */
+  async shutDown(command: readonly string[]): Promise<void> {
     // The shutdown may kill the command, so its exit code says nothing.
-    const { stderr } = await this.run([command]);
-    const describe = `${this.host.name} to shut down after ${command} ${stderr}`.trim();
-    await waitFor(() => this.#daemon?.isRunning() === false, { describe, deadlineMs: 180_000 });
+    const { stderr } = await this.run(command);
+    const describe = `${this.host.name} to shut down after ${command.join(' ')} ${stderr}`.trim();
+    await waitFor(() => !this.isOn(), { describe, deadlineMs: 180_000 });
   }
 
   /** Returns the process id of the machine's init, which is the only child of systemd-nspawn. */

@@ -121,10 +121,10 @@ export async function waitUntilProtected([one, other]: readonly [Member, Member]
   return first === 'main' ? [one, other] : [other, one];
 }
 
-/** Starts one client, whose libpq finds main among these machines. */
-export function startWriter(workspace: Workspace, members: readonly Member[]): Writers {
+/** Starts one client, whose libpq finds main among these machines. Each client needs its own prefix. */
+export function startWriter(workspace: Workspace, members: readonly Member[], prefix = 'w'): Writers {
   const targets = members.map(({ machine: { host } }) => ({ name: host.name, host: host.address, port: 5432 }));
-  return startWriters({ workspace, psql: PSQL, config: { ...WRITER_DEFAULTS, targets, clients: 1, prefix: 'w' } });
+  return startWriters({ workspace, psql: PSQL, config: { ...WRITER_DEFAULTS, targets, clients: 1, prefix } });
 }
 
 export async function readWrittenIds(machine: SystemdMachine): Promise<Set<string>> {

@@ -37,7 +37,8 @@ export const switchoverOfPackage: Scenario = {
   },
 };
 
-async function switchOnce(from: Member, { machine, panel }: Member, writers: Writers): Promise<Round> {
+/** Makes the second member main, as a click on its page does. */
+export async function switchOnce(from: Member, { machine, panel }: Member, writers: Writers): Promise<Round> {
   const { promote } = await waitFor(() => panel.expectOk(panel.get<StatusView>('/api/cluster/status')), {
     describe: `${machine.host.name} to be ready`,
     intervalMs: 500,
