@@ -1,12 +1,16 @@
 /** Restarts and reboots on Debian machines with an arbiter, at the default timers. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { findLostRows, findWriteGap } from '@proxpanel/testbed/ha/evaluate';
 import {
   addArbiter,
   installPair,
   readStatus,
+  readWrittenIds,
+  startWriter,
   waitUntilProtected,
   type Member,
 } from '@proxpanel/testbed/ha/package-cluster';
+import { whileWriting } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -96,6 +100,18 @@ test('safety.md#planned-restart: a stop extends the lease, and the start restore
   expect((await readStatus(main)).server.effective_role).toBe('main');
 });
 
+test('a reboot of main hands over its role and its lease', async () => {
+  const [main, secondary] = await waitUntilProtected(pair);
+  const writer = startWriter(workspace, pair);
+  const atMs = await whileWriting([writer], async () => {
+    await main.machine.reboot();
+    expect((await waitUntilProtected(pair))[0].machine).toBe(secondary.machine);
+  });
+  process.stdout.write(`reboot with an arbiter: write gap ${findWriteGap(writer.acks, atMs).gapMs.toFixed(0)} ms\n`);
+  expect((await readStatus(secondary.machine)).failover).toMatchObject({ last_failover: null });
+  expect(findLostRows(writer.acks, await readWrittenIds(secondary.machine))).toEqual([]);
+});
+
 test('safety.md#arbiter-login: slow logins do not pile up when all three reboot', async () => {
   await bash(
     arbiter,
@@ -107,6 +123,8 @@ test('safety.md#arbiter-login: slow logins do not pile up when all three reboot'
      done`,
   );
   const [{ machine: main }] = await waitUntilProtected(pair);
+  // Otherwise a race would decide whether main still has its lease when its panel stops.
+  await bash(main, 'proxpanel-cluster hand-over off');
   const startMs = performance.now();
   await Promise.all([...pair.map(({ machine }) => machine), arbiter].map((machine) => machine.reboot()));
   const bootedMs = performance.now();

@@ -51,6 +51,8 @@ export const restartsOfPackage: Scenario = {
     await addArbiter(workspace, network, pair);
     const writers = startWriter(workspace, pair);
     let [main] = await waitUntilProtected(pair);
+    // This measures the lease's end. apps/bff/tests/reboots.machines.test.ts measures the hand-over.
+    await main.machine.check(['proxpanel-cluster', 'hand-over', 'off'], LIMIT);
     for (let number = 1; number <= run.rounds; number += 1) {
       for (const { name, cause } of INTERRUPTIONS) {
         run.signal.throwIfAborted();
