@@ -1,5 +1,6 @@
 /** A cluster of booted machines with the Debian package, set up by the commands of the manual. */
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { runChecked } from '../command.ts';
 import { installPackages } from '../debian-tree.ts';
 import type { HostNetwork } from '../hosts.ts';
@@ -119,6 +120,15 @@ export async function waitUntilProtected([one, other]: readonly [Member, Member]
     deadlineMs: 180_000,
   });
   return first === 'main' ? [one, other] : [other, one];
+}
+
+/** Strikes both machines `gapMs` apart, as a UPS does. The gap is part of the fault, and waits for no state. */
+export async function stagger(
+  [earlier, later]: readonly [Member, Member],
+  gapMs: number,
+  act: (member: Member) => Promise<void>,
+): Promise<void> {
+  await Promise.all([act(earlier), delay(gapMs).then(() => act(later))]);
 }
 
 /** Starts one client, whose libpq finds main among these machines. Each client needs its own prefix. */

@@ -1,0 +1,135 @@
+/** Two booted machines with the package as installed, at the default timers and without an arbiter, used as a provider does. */
+import { randomUUID } from 'node:crypto';
+import { expect } from 'vitest';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
+import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import { installPair, readWrittenIds, startWriter, type Member } from '@proxpanel/testbed/ha/package-cluster';
+import type { Writers } from '@proxpanel/testbed/ha/writers';
+import { openHostNetwork, type Host } from '@proxpanel/testbed/hosts';
+import { startHttpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
+import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import type { Workspace } from '@proxpanel/testbed/workspace';
+import { readStatus } from './panel-status.ts';
+
+const SECRET = 'a-secret-of-the-router';
+const SUBSCRIBER = { username: 'anna', password: 'anna-password' };
+
+export interface ProviderPair {
+  readonly members: readonly [Member, Member];
+  /** The members' gateway, and so their witness. */
+  readonly gateway: Host;
+  readonly writer: Writers;
+  /** Gets the messages for people. */
+  readonly receiver: HttpReceiver;
+}
+
+export async function installProviderPair(workspace: Workspace): Promise<ProviderPair> {
+  const network = await openHostNetwork(workspace);
+  const gateway = await network.addHost('gateway');
+  const members = await installPair(workspace, network, { hasRadius: true });
+  for (const { machine } of members) await machine.host.setGateway(gateway);
+  const receiver = await startHttpReceiver(undefined, network.gatewayAddress);
+  const [{ panel }] = members;
+  const add = (path: string, body: object): Promise<{ id: number }> =>
+    panel.expectOk(panel.post<{ id: number }>(path, body));
+  await add('/api/nas', { name: 'router', address: network.gatewayAddress, secret: SECRET });
+  const { id } = await add('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 });
+  await add('/api/subscribers', { ...SUBSCRIBER, service_id: id });
+  await add('/api/cluster/notifications/channels', {
+    kind: 'webhook',
+    name: 'NOC',
+    format: 'slack',
+    url: receiver.url,
+  });
+  await waitFor(() => bash(members[1], 'grep NOC /var/lib/proxpanel/notification-targets.json'), {
+    describe: 'the secondary to know the channel',
+    intervalMs: 500,
+  });
+  return { members, gateway, receiver, writer: startWriter(workspace, members) };
+}
+
+export async function bash({ machine }: Member, script: string): Promise<string> {
+  return (await machine.check(['bash', '-ec', script], { timeoutMs: 240_000 })).trim();
+}
+
+export const report = (line: string): void => void process.stdout.write(`${line}\n`);
+
+export const secondsSince = (startMs: number): string => `${((monotonicMs() - startMs) / 1_000).toFixed(1)} s`;
+
+/** Also pulls the cable, because the virtual host would answer with refusals, which a machine without power does not. */
+export async function shutDown({ machine }: Member, command: string): Promise<void> {
+  await machine.shutDown(command.split(' '));
+  await machine.host.setCableCut(true);
+}
+
+export async function cutPower({ machine }: Member): Promise<void> {
+  await machine.host.setCableCut(true);
+  await machine.cutPower();
+}
+
+export async function boot({ machine }: Member): Promise<void> {
+  await machine.host.setCableCut(false);
+  await machine.powerOn();
+}
+
+/** Returns the messages that have arrived since the current test began. */
+export function messagesOf({ receiver }: ProviderPair): string[] {
+  return receiver.requests.map(({ body }) => (JSON.parse(body) as { text: string }).text);
+}
+
+export async function waitForMessage(pair: ProviderPair, text: string): Promise<void> {
+  await expect.poll(() => messagesOf(pair).join('\n'), { timeout: 120_000 }).toContain(text);
+}
+
+/** Waits until both pages say "Protected". Returns main, then the secondary. */
+export async function waitUntilBothProtected({ members: [one, other] }: ProviderPair): Promise<[Member, Member]> {
+  const isMain = ({ server, writes }: ClusterStatus): boolean => server.effective_role === 'main' && writes.allowed;
+  const [first] = await waitFor(() => Promise.all([readStatus(one.panel), readStatus(other.panel)]), {
+    describe: 'one main, and protection',
+    until: (both) => both.filter(isMain).length === 1 && both.every(({ verdict }) => verdict.level === 'protected'),
+    summarise: (both) =>
+      both.map(({ verdict }) => [verdict, ...verdict.also].map(({ code, sentence }) => `${code}: ${sentence}`)),
+    intervalMs: 1_000,
+    deadlineMs: 240_000,
+  });
+  return isMain(first) ? [one, other] : [other, one];
+}
+
+/** Expects that each member has, or gets, every row that the writer has had acknowledged. */
+export async function expectEveryRow(members: readonly Member[], writer: Writers): Promise<void> {
+  const acks = [...writer.acks];
+  for (const { machine } of members) {
+    const countLost = async (): Promise<number> => findLostRows(acks, await readWrittenIds(machine)).length;
+    await expect.poll(countLost, { timeout: 30_000, interval: 1_000 }).toBe(0);
+  }
+}
+
+/** Expects that the member signs the subscriber in, and that the session comes back to its database by way of main. */
+export async function expectRadius(member: Member): Promise<void> {
+  const entries = [{ address: member.machine.host.address, port: 1812, accountingPort: 1813 }];
+  const client = new RadiusClient({ entries, secret: SECRET });
+  const session = randomUUID();
+  try {
+    const user = { 'User-Name': SUBSCRIBER.username };
+    const reply = await client.request('Access-Request', { ...user, 'User-Password': SUBSCRIBER.password });
+    expect(reply?.code).toBe('Access-Accept');
+    await client.request('Accounting-Request', {
+      ...user,
+      'Acct-Status-Type': 'Stop',
+      'Acct-Session-Id': session,
+      'Acct-Session-Time': 1,
+    });
+  } finally {
+    client.close();
+  }
+  const count = `runuser -u postgres -- psql -XAt proxpanel -c "SELECT count(*) FROM radacct WHERE acctsessionid = '${session}'"`;
+  await expect.poll(() => bash(member, count), { timeout: 120_000, interval: 1_000 }).toBe('1');
+}
+
+/** Prints the messages of the test that has ended, and forgets them. */
+export function reportMessages(pair: ProviderPair): void {
+  for (const text of messagesOf(pair)) report(`  message: ${text.replaceAll('\n', ' ')}`);
+  pair.receiver.requests.length = 0;
+}
