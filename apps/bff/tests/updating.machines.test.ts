@@ -141,6 +141,8 @@ test('one command on each server updates the pair from the first release; anothe
   expect(promotions).toEqual(['switchover_completed', 'switchover_completed']);
   expect(await versionOf(main)).toBe(await versionOf(secondary));
   expect(await sql(main, 'SELECT pg_is_in_recovery()')).toBe('f');
+  expect(await bash(main, 'systemd-inhibit --list')).toContain('ProxPanel');
+  expect(await bash(main, 'proxpanel-cluster setup-list')).toMatch(/open +reboots/);
   // May be repeated, and then changes nothing.
   expect(await bash(main, commands.update)).toContain('All servers have version');
 });
