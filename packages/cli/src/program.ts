@@ -43,6 +43,7 @@ import { addUser, changeUser, listUsers, turnOffSecondFactor } from './commands/
 import { addTokenCommands } from './commands/tokens.ts';
 import { addPlacementCommands } from './cluster/placement.ts';
 import { switchArgument } from './cluster/switch-argument.ts';
+import { runCloneAgain, type CloneOptions } from './cluster/clone-again.ts';
 
 /** Exit code when a command was refused or failed. `status` and `doctor` have their own codes: 0, 1 and 2. */
 const REFUSED = 1;
@@ -218,6 +219,24 @@ program
   .action((options: RejoinOptions) =>
     withPanel('rejoin', (panel, environment) => runRejoin(panel, terminal, environment, options)),
   );
+
+program
+  .command('clone-again')
+  .description("replace this secondary's data by a new clone of main; with RUN_SCRIPTS, that begins at once")
+  .option('--confirm <name>', 'the name of this server')
+  .option('--run', 'also without RUN_SCRIPTS, run rejoin.sh instead of only writing it; wait until it has ended')
+  .option('--no-list', 'also if this server cannot be compared with main')
+  .option('--let-commits-wait', 'also if nobody can save until the clone has ended')
+  .action((options: CloneOptions) =>
+    withPanel('clone-again', (panel, environment) => runCloneAgain(panel, terminal, environment, options)),
+  );
+
+program
+  .command('dismiss-damage')
+  .description("dismiss the report that this server's data are damaged; the next error raises it again")
+  .action(async () => {
+    await withPanel('dismiss-damage', (panel) => panel.api.call('dismissDamage'));
+  });
 
 program
   .command('set-address <address>')

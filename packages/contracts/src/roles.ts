@@ -64,8 +64,11 @@ export const eventTypeSchema = z.enum([
   'nightly_backup',
   /** Never written to a journal, for the same reason. */
   'node_renamed',
-  /** A journal has it under an older type, for the same reason. */
+  /** A journal has the rest under an older type, for the same reason. */
   'hook_ran',
+  'damage_found',
+  'damage_dismissed',
+  'clone_requested',
 ]);
 export type EventType = z.infer<typeof eventTypeSchema>;
 

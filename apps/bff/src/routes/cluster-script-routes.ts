@@ -3,9 +3,11 @@
  * calls two of these routes itself.
  */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
+import { dismissDamage } from '@proxpanel/cluster/observing/damage';
 import { issueScriptCredential } from '@proxpanel/cluster/scripts/issue-script-credential';
 import { SETUP_SCRIPT_NAME, refuseWhileScriptRuns, startScript } from '@proxpanel/cluster/scripts/join-script';
 import { makeSetupScript } from '@proxpanel/cluster/scripts/make-script';
+import { cloneAgain, confirmClone } from '@proxpanel/cluster/replication/clone-again';
 import { rejoinNode } from '@proxpanel/cluster/replication/rejoin-node';
 import { reportScriptPhase } from '@proxpanel/cluster/membership/report-script-phase';
 import { isRejoinScript, REJOIN_SCRIPT_NAME } from '@proxpanel/cluster/state/script-progress';
@@ -32,6 +34,11 @@ export function registerClusterScriptRoutes(register: Register, context: Cluster
     return scriptReply(context, REJOIN_SCRIPT_NAME, script);
   });
   register('rejoin', ({ body }) => status.after(() => rejoinNode(context, body)));
+  register('cloneAgain', ({ body, user }) => status.after(() => cloneAgain(context, body, user.username)));
+  register('dismissDamage', async ({ user }) => {
+    await status.after(() => dismissDamage(context, user.username));
+    return { ok: true as const };
+  });
   register('renewScript', () =>
     status.after(async () => {
       refuseWhileScriptRuns(context);
@@ -42,7 +49,7 @@ export function registerClusterScriptRoutes(register: Register, context: Cluster
     }),
   );
   register('scriptCredential', async ({ scriptToken }) =>
-    RawReply.text(await issueScriptCredential(context, scriptToken)),
+    RawReply.text(await issueScriptCredential(context, scriptToken, () => confirmClone(context))),
   );
   register('scriptPhase', async ({ body, scriptToken }) => {
     await status.after(() => reportScriptPhase(context, scriptToken, body));

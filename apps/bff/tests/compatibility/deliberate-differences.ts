@@ -68,6 +68,11 @@ export const deliberateDifferences: readonly Difference[] = [
     reason: 'A journal has this event under a type that every release knows.',
   },
   {
+    until: '0334a928',
+    pattern: /journal\[\]\.type: "(damage_found|damage_dismissed|clone_requested)"/,
+    reason: 'A journal has these events under a type that every release knows.',
+  },
+  {
     until: '4e597faa',
     pattern: /journal\[\]\.type: "nightly_backup"/,
     reason: 'This event goes only to the database.',

@@ -10,6 +10,7 @@ import { HoldDialog } from '../features/cluster/failover/hold-dialog.tsx';
 import { WitnessesDialog } from '../features/cluster/failover/witnesses-dialog.tsx';
 import { DisbandDialog } from '../features/cluster/membership/disband-dialog.tsx';
 import { LeaveDialog } from '../features/cluster/membership/leave-dialog.tsx';
+import { CloneAgainDialog } from '../features/cluster/nodes/clone-again-dialog.tsx';
 import { RemoveNodeDialog } from '../features/cluster/nodes/remove-node-dialog.tsx';
 import { RenameDialog } from '../features/cluster/nodes/rename-dialog.tsx';
 import { PromoteDrawer } from '../features/cluster/promote/promote-drawer.tsx';
@@ -37,6 +38,8 @@ export function ClusterDialog({ kind }: Pick<Dialog, 'kind'>) {
       return <AllowAsyncDialog status={status} />;
     case 'rejoin':
       return <RejoinDialog status={status} />;
+    case 'clone_again':
+      return <CloneAgainDialog status={status} />;
     case 'leave':
       return <LeaveDialog />;
     case 'disband':

@@ -1,5 +1,6 @@
 import { Navigate, useParams } from 'react-router';
 import { haveVersionsThatDiffer, membersOf } from '../api/members.ts';
+import { DataCard } from '../features/cluster/nodes/data-card.tsx';
 import { ForeignSlots } from '../features/cluster/nodes/foreign-slots.tsx';
 import { NodeCard } from '../features/cluster/nodes/node-card.tsx';
 import { ServerFacts } from '../features/cluster/nodes/server-facts.tsx';
@@ -24,6 +25,7 @@ export function ClusterServerPage() {
     <ClusterContent>
       <NodeCard node={node} isSilent={isSilent(node, status)} versionsDiffer={haveVersionsThatDiffer(status)} />
       <WhyNoWal node={node} status={status} />
+      <DataCard node={node} status={status} />
       <ForeignSlots node={node} status={status} />
       <LastHour node={node} />
       <SixHours node={node} />

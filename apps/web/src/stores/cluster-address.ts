@@ -58,6 +58,7 @@ export type ClusterDialog =
   | { kind: 'demote' }
   | { kind: 'allow_async' }
   | { kind: 'rejoin' }
+  | { kind: 'clone_again' }
   | { kind: 'leave' }
   | { kind: 'disband' }
   | { kind: 'rotate_secret' }
@@ -78,6 +79,7 @@ export const dialogPaths: Readonly<Record<ClusterDialog['kind'], string>> = {
   demote: 'shut-writes',
   allow_async: 'allow-async',
   rejoin: 'rejoin',
+  clone_again: 'clone-again',
   leave: 'leave',
   disband: 'disband',
   rotate_secret: 'secret',
@@ -108,7 +110,7 @@ function addressOn(page: string, dialog: ClusterDialog): string {
   if (dialog.kind === 'remove_node')
     return `${page === CLUSTER_TAB ? page : `${CLUSTER_TAB}/configure`}/remove/${String(dialog.nodeId)}`;
   // The overview shows the script's command and its progress afterwards.
-  if (dialog.kind === 'rejoin') return `${CLUSTER_TAB}/${dialogPaths.rejoin}`;
+  if (dialog.kind === 'rejoin' || dialog.kind === 'clone_again') return `${CLUSTER_TAB}/${dialogPaths[dialog.kind]}`;
   // The recovery page shows a checklist also without its id in the address.
   const base = dialog.kind === 'leave_out' ? afterAddress(dialog.promotionId) : page;
   return `${base}/${dialogPaths[dialog.kind]}${queryOf(dialog)}`;

@@ -9,6 +9,7 @@ import { askPatiently } from './retry.ts';
 import type { OpenPanel } from './panel.ts';
 import { followsMain } from './join.ts';
 import { confirmYes, type Terminal } from '../terminal.ts';
+import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 
 /** A new base backup over a slow link takes hours. */
 const SCRIPT_LIMIT_MS = 24 * 3_600_000;
@@ -46,13 +47,31 @@ export async function runRejoin(
     );
   if (options.run === true || warning !== null)
     await confirmYes(terminal, 'Repair this server now? A copy of its data directory is kept.', options.yes === true);
-  if (options.run === true) {
-    // The script calls the panel's own address: it fetches its login there and reports its progress.
-    await panel.serveToOthers();
-    panel.act();
-  }
+  if (options.run === true) await serveScript(panel);
   const reply = await panel.api.call('rejoin', { body: { without_list: options.list === false } });
   if (list === undefined) await sayOwnRows(panel, terminal, status);
+  await followScript(panel, terminal, { status, reply, runScripts }, options);
+}
+
+/** The script calls the panel's own address: it fetches its login there and reports its progress. */
+export async function serveScript(panel: OpenPanel): Promise<void> {
+  await panel.serveToOthers();
+  panel.act();
+}
+
+interface WrittenScript {
+  readonly status: ClusterStatus;
+  readonly reply: SetupSecondaryReply;
+  readonly runScripts: boolean;
+}
+
+/** Says who runs rejoin.sh. With --run, resolves when this server follows main again. */
+export async function followScript(
+  panel: OpenPanel,
+  terminal: Terminal,
+  { status, reply, runScripts }: WrittenScript,
+  options: Pick<RejoinOptions, 'run'>,
+): Promise<void> {
   terminal.say(`The script is ${reply.script_path}.`);
   if (runScripts && panel.runs && options.run !== true) {
     terminal.say('The panel runs it now (RUN_SCRIPTS); its page and the status say how far it is.');
@@ -73,7 +92,7 @@ export async function runRejoin(
 }
 
 /** Says how many rows only this server has, by table. Returns their list, if there is one yet. */
-async function sayOwnRows(
+export async function sayOwnRows(
   panel: OpenPanel,
   terminal: Terminal,
   { divergence }: ClusterStatus,
@@ -126,7 +145,11 @@ async function waitUntilFollowing(panel: OpenPanel, limitMs: number): Promise<vo
   const ask = askPatiently(panel.clock, () => panel.api.call('clusterStatus'));
   const follows = async (): Promise<boolean> => {
     const status = await ask();
-    return status !== null && followsMain(status);
+    // A running script also rolls back what an interrupted one has left.
+    const last = status?.join?.runs === 'running' ? undefined : status?.join?.phases.at(-1);
+    if (last?.phase === 'failed' || last?.phase === 'rolled_back') throw new Fault('BLOCKED', last.detail);
+    // Before a new clone, the old data may stream too.
+    return status !== null && status.join?.finished !== false && followsMain(status);
   };
   if (await panel.pollUntil(follows, { limitMs, pauseMs: PAUSE_MS })) return;
   throw new Fault('BLOCKED', 'The script is done, and this server does not follow main yet; the status says why.');

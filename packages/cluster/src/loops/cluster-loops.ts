@@ -24,6 +24,7 @@ import type { Task } from './service.ts';
 import { measureParity } from '../parity/compare-parity.ts';
 import { watchTimeZone } from '../parity/watch-time-zone.ts';
 import { pullUploads } from '../parity/pull-uploads.ts';
+import { checkDatabaseFiles } from './database-files-loop.ts';
 
 /**
  * Interval while the join script runs. It is short, because main's replies to the heartbeats say how much is copied, and the
@@ -73,6 +74,7 @@ export async function checkDisks(context: ClusterContext): Promise<void> {
 
 /** Measures what PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). */
 export async function checkParity(context: ClusterContext): Promise<void> {
+  await ignoringFaults(context, () => checkDatabaseFiles(context));
   await measureParity(context);
   await watchTimeZone(context);
 }

@@ -36,6 +36,7 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.sees?.members.map(({ node_id: id, wal }) => [wal, memory.probes.get(id)?.lastFailedAtMs === null]),
     status.receiver_error !== undefined,
     status.recovery_settings,
+    status.damage,
     status.foreign_slots?.map(({ name }) => name),
     status.parity?.keyed_by,
     status.parity?.environment,

@@ -9,6 +9,7 @@ import type { MembershipContext } from './context.ts';
 import { completeRejoin } from '../replication/rejoin-node.ts';
 import { matchesHash } from '../scripts/issue-script-credential.ts';
 import { isDone, withScriptPhase } from '../state/script-progress.ts';
+import { settleClone } from '../replication/settle-clone.ts';
 
 /**
  * Records a phase that the newest script reports.
@@ -24,12 +25,15 @@ export async function reportScriptPhase(
   if (script === null || !matchesHash(token, script.phase_token_sha256)) {
     throw new Fault('BAD_TOKEN', 'The token is not that of the newest script.');
   }
+  // A last error of the old data must not count for the clone.
+  if (script.clone_again !== undefined && isDone(body)) context.database.takeCorruption();
   await context.nodeFile.update((file) => withScriptPhase(file, body, context.clock.nowMs()));
   // The script has just replaced the database or put it back. So read its state at once, and do not wait for the next
   // regular check.
   if (body.phase === 'streaming' || body.phase === 'done' || body.phase === 'rolled_back')
     await context.database.look();
   if (isDone(body)) await completeRepair(context);
+  else await settleClone(context, null);
 }
 
 /**

@@ -64,6 +64,8 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     is_staying_up: context.memory.shutdown === null,
     isolation: isolationReport(context, membership),
     ...ownReplication(context.memory),
+    damage: file.damage,
+    sync_node_ids: context.memory.synchronous?.nodeIds.slice(),
     ...context.memory.sharedVerdict,
     offers_journal: true,
     offers_serving_report: true,

@@ -30,6 +30,7 @@ import { clusterSettingsSchema } from '@proxpanel/contracts/cluster/settings';
 import { fenceSchema } from './fence-schema.ts';
 import { bootInstantSchema, handoverSchema } from './handover-schema.ts';
 import { placementSchema } from '@proxpanel/contracts/cluster/placement';
+import { damageSchema } from '@proxpanel/contracts/cluster/damage';
 
 /** This server has promised not to be promoted before this time (docs/safety.md#arbiter-away). */
 export const promiseSchema = bootInstantSchema.extend({
@@ -232,6 +233,10 @@ export const joinScriptSchema = z.object({
    * The panel itself has begun this repair: which attempt this is since the server diverged. Missing: an admin has begun it.
    */
   attempt: z.int().positive().optional(),
+  /** "Clone again" of a server that has not diverged, with the admin's consents (docs/safety.md#clone-again). */
+  clone_again: z
+    .object({ asked_at: timestampSchema, term: termSchema, without_list: z.boolean(), let_commits_wait: z.boolean() })
+    .optional(),
   phases: z.array(scriptRunPhaseSchema),
   finished: z.boolean(),
 });
@@ -285,6 +290,9 @@ export const nodeFileSchema = z.object({
    * start.
    */
   restarting_postgres_since: timestampSchema.nullable().optional(),
+  damage: damageSchema.optional(),
+  /** PostgreSQL keeps reporting its last checksum failure. An admin has dismissed this one. */
+  checksum_failed_at: timestampSchema.optional(),
   /** Events that are not in the database yet. */
   journal: z.array(clusterEventSchema),
 });

@@ -24,6 +24,7 @@ import type { PanelTlsPort } from './shared/panel-tls.ts';
 import type { UploadFilesPort } from './upload-ports.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { ReplicationPort, PostgresControlPort } from './postgres-ports.ts';
+import type { DatabaseFilesPort } from './database-files.ts';
 
 export interface LogPort {
   info(fields: object, sentence: string): void;
@@ -136,7 +137,7 @@ export interface DatabaseView extends Sentence {
   readonly lookedAtMs: WallMs;
 }
 
-export interface DatabaseWatchPort {
+export interface DatabaseWatchPort extends DatabaseFilesPort {
   /** Returns the last view, without a query. */
   view(): DatabaseView;
   /**

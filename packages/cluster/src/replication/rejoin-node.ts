@@ -29,6 +29,8 @@ import { recordEvent } from '../state/record-event.ts';
 import { reasonOf, withRepairedData } from '../state/change-membership.ts';
 import { refuseWhileScriptRuns, startScript } from '../scripts/join-script.ts';
 import { isRejoinScript, leavesDataIncomplete, withScriptFinished } from '../state/script-progress.ts';
+import type { WalPositions } from '../ports/postgres-ports.ts';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 
 /** The admin waits for this. A longer list is made in the background, and the admin may try again. */
 const LIST_LIMIT_MS = 25_000;
@@ -38,13 +40,25 @@ const LIST_LIMIT_MS = 25_000;
  * disabled button.
  */
 export function evaluateRejoin(context: ReplicationContext): Reason[] {
+  const { membership, damage } = context.nodeFile.get();
+  const follows = membership !== null && membership.node_id !== membership.main_node_id && !needsRepair(membership);
+  if (!follows || (isAttached(membership) && isWalRemoved(context.memory))) return whyDataMustStay(context);
+  const { state } = context.database.view();
+  const why =
+    damage !== undefined || state === 'down' || state === 'starting'
+      ? say('This server has not parted from main. To replace its data, clone it again: {command}', {
+          command: panelCommand(context.own.commands, 'clone-again'),
+        })
+      : say('This server has not parted from main: there is nothing to repair.');
+  return [{ code: 'not_diverged', ...why }];
+}
+
+/** Returns why no script may replace this server's data now. */
+export function whyDataMustStay(context: ReplicationContext): Reason[] {
   const { membership } = context.nodeFile.get();
   if (membership === null) return [{ code: 'not_configured', ...say('This server belongs to no cluster.') }];
   if (membership.node_id === membership.main_node_id) {
     return [{ code: 'is_main', ...say('This server is main; the others follow it.') }];
-  }
-  if (!needsRepair(membership) && !(isAttached(membership) && isWalRemoved(context.memory))) {
-    return [{ code: 'not_diverged', ...say('This server has not parted from main: there is nothing to repair.') }];
   }
   if (isGoingBack(context)) {
     return [{ code: 'going_back', ...say('This server is about to become main again. Wait until that has ended.') }];
@@ -98,7 +112,7 @@ export function beginRejoin(context: ReplicationContext, attempt: number): Promi
   return context.lock.run(say('a rejoin'), async () => {
     requireRepairable(context);
     const { databaseSinceMs } = context.memory;
-    const { script_path: path } = await makeRejoinScript(context, attempt);
+    const { script_path: path } = await makeRejoinScript(context, { attempt });
     // The disk may be slow. If somebody has promoted this PostgreSQL meanwhile, it has rows that are in no list.
     if (context.memory.databaseSinceMs !== databaseSinceMs) {
       throw new Fault('BUSY', 'PostgreSQL has changed its state, so the repair was not begun.');
@@ -122,16 +136,32 @@ async function requireMainsHistory(context: ReplicationContext): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (membership === null || needsRepair(membership)) return;
   const mains = await askMain(context, membership, context.ending);
+  if ((await isOnMainsHistory(context, mains)) !== true) throw unprovedFault();
+}
+
+/** Returns null if the two servers cannot be compared. */
+export async function isOnMainsHistory(
+  context: ReplicationContext,
+  mains: readonly Promotion[] | null,
+): Promise<boolean | null> {
   const history = await readOwnHistory(context);
-  const { receiveLsn } = await context.replication.positions();
-  const isKnown = mains !== null && history !== null && receiveLsn !== null;
-  if (isKnown && compareWithMain(context, mains, receiveLsn, history).mayFollow) return;
+  const end = endOf(await context.replication.positions());
+  if (mains === null || history === null || end === null) return null;
+  return compareWithMain(context, mains, end, history).mayFollow;
+}
+
+/** After a restart, PostgreSQL may have replayed more than it has received. */
+export function endOf({ receiveLsn, replayLsn }: WalPositions): bigint | null {
+  return (replayLsn ?? 0n) > (receiveLsn ?? 0n) ? replayLsn : receiveLsn;
+}
+
+export function unprovedFault(): Fault {
   const why = say('This server may hold writes that main does not have. Try again when it was compared with main.');
-  throw new Fault('BLOCKED', why, { reasons: [{ code: 'unproved', ...why }] });
+  return new Fault('BLOCKED', why, { reasons: [{ code: 'unproved', ...why }] });
 }
 
 /** The repair removes the rows that only this server has. So they must be in a list first. */
-async function requireKeptRows(context: ReplicationContext): Promise<void> {
+export async function requireKeptRows(context: ReplicationContext): Promise<void> {
   const signal = AbortSignal.any([context.ending, context.clock.timeout(LIST_LIMIT_MS)]);
   try {
     // The attempt goes on if the admin does not wait any longer.

@@ -17,8 +17,14 @@ const WHERE_TO_GET_ONE = 'Make a new script in Settings → Cluster and run that
 /**
  * Returns a line for PostgreSQL's password file, with the replication login. Throws TOKEN_SPENT, TOKEN_EXPIRED or BAD_TOKEN
  * when the token is not accepted. The message says how to get a new script.
+ *
+ * @param confirm runs for a valid token. If it throws, the script ends before it changes anything.
  */
-export async function issueScriptCredential(context: ScriptsContext, token: string): Promise<string> {
+export async function issueScriptCredential(
+  context: ScriptsContext,
+  token: string,
+  confirm?: () => Promise<void>,
+): Promise<string> {
   const file = context.nodeFile.get();
   const membership = requireMembership(file);
   const script = file.join_script;
@@ -37,5 +43,6 @@ export async function issueScriptCredential(context: ScriptsContext, token: stri
   // Mark the token as used before the answer is sent. If the answer is lost, the admin needs a new script, but the token
   // cannot be used twice.
   await context.nodeFile.update(withCredentialSpent);
+  await confirm?.();
   return pgpassLine({ host: main.address, port: main.postgres_port, login: membership.replication });
 }

@@ -13,28 +13,39 @@ import { renderScript, type ScriptInput } from './render-script.ts';
 import headingRejoin from './sh/heading-rejoin.sh';
 import stepsRejoin from './sh/steps-rejoin.sh';
 import usageRejoin from './sh/usage-rejoin.sh';
+import type { JoinScript } from '../ports/node-file.ts';
 
-/**
- * Makes rejoin.sh. Throws NOT_SECONDARY on main, and PREFLIGHT_FAILED when POSTGRES_CONTROL is not set.
- *
- * @param attempt set if the panel itself repairs this server. Of the old data, the script then keeps only the WAL, unless the setting `keep_old_data` is on.
- */
-export async function makeRejoinScript(context: ScriptsContext, attempt?: number): Promise<SetupSecondaryReply> {
-  const { membership } = context.nodeFile.get();
+interface RejoinOptions {
+  /** Set if the panel itself repairs this server. Of the old data, the script then keeps only the WAL, unless `keep_old_data` is on. */
+  readonly attempt?: number;
+  readonly mustClone?: boolean;
+  readonly cloneAgain?: JoinScript['clone_again'];
+}
+
+/** Makes rejoin.sh. Throws NOT_SECONDARY on main, and PREFLIGHT_FAILED when POSTGRES_CONTROL is not set. */
+export async function makeRejoinScript(
+  context: ScriptsContext,
+  { attempt, mustClone = false, cloneAgain }: RejoinOptions = {},
+): Promise<SetupSecondaryReply> {
+  const { membership, damage } = context.nodeFile.get();
   // A fenced server (the panel stopped its writes) may have no `divergence` in node.json yet. Then nobody knows whether it
   // wrote WAL after the new main's promotion. So the script tries pg_rewind first, which finds this out.
   // A server with neither only lacks WAL that main has removed, and has nothing to rewind.
-  const repair = membership?.divergence?.repair ?? (membership?.fence === null ? 'base_backup' : 'rewind');
+  const usual = membership?.divergence?.repair ?? (membership?.fence === null ? 'base_backup' : 'rewind');
+  // A rewind would keep the damaged pages.
+  const repair = mustClone || damage !== undefined ? 'base_backup' : usual;
+  const isCloneAgain = cloneAgain !== undefined;
   const keepWalFrom = attempt === undefined ? null : (membership?.divergence?.fork_lsn ?? null);
   // Another secondary may have been off, and may later need this WAL from this server.
   const keepsOldWal = membership !== null && otherPeers(membership).length > 1;
   const keepsOldData = membership?.settings.keep_old_data === true;
   return makeScript(context, {
     attempt,
+    cloneAgain,
     name: REJOIN_SCRIPT_NAME,
     databaseBytes: await ownDatabaseBytes(context),
     follows: false,
-    render: (input) => renderRejoinScript({ ...input, repair, keepWalFrom, keepsOldData, keepsOldWal }),
+    render: (input) => renderRejoinScript({ ...input, repair, keepWalFrom, keepsOldData, keepsOldWal, isCloneAgain }),
   });
 }
 
@@ -47,7 +58,7 @@ async function ownDatabaseBytes(context: ScriptsContext): Promise<number> {
     return await context.replication.databaseBytes();
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    // This server's database is down, so use the size from the last script, or 0. For `rewind`, the script also measures
+    // This server's database is down, so use the size from the last script, or 0. The script also measures
     // the data directory.
     return context.nodeFile.get().join_script?.database_bytes ?? 0;
   }
@@ -65,6 +76,8 @@ export interface RejoinScriptInput extends ScriptInput {
   readonly keepsOldData?: boolean;
   /** Of the new data, keep also the WAL that this server itself does not need. */
   readonly keepsOldWal?: boolean;
+  /** The old data are a copy of main's too, so a clone that has started is never rolled back. */
+  readonly isCloneAgain?: boolean;
 }
 
 /** Returns the text of rejoin.sh; see renderScript. */
@@ -79,6 +92,7 @@ export function renderRejoinScript(input: RejoinScriptInput): string {
         KEEP_WAL_FROM: input.keepWalFrom ?? '',
         KEEP_OLD_DATA: input.keepsOldData === true ? 'yes' : 'no',
         KEEP_OLD_WAL: input.keepsOldWal === true ? 'yes' : 'no',
+        CLONE_AGAIN: input.isCloneAgain === true ? 'yes' : 'no',
         NO_SLOT_REMEDY,
       },
       usage: usageRejoin,

@@ -25,6 +25,7 @@ export interface ScriptToMake {
   readonly follows: boolean;
   /** See `attempt` in `ports/node-file.ts`. */
   readonly attempt?: number | undefined;
+  readonly cloneAgain?: JoinScript['clone_again'];
   readonly render: (input: ScriptInput) => string;
 }
 
@@ -76,7 +77,7 @@ export async function makeScript(context: ScriptsContext, making: ScriptToMake):
     authorities: tls?.isRequired === true ? await authoritiesOf(tls.trustedSecrets) : undefined,
     mainDisplayName: main.display_name,
     ownDisplayName: membership.display_name,
-    postgresMajor: majorVersionOf(view.versionNum),
+    postgresMajor: view.versionNum === null ? null : majorVersionOf(view.versionNum),
     control,
     dataDirectory: view.dataDirectory,
     localApiUrl: context.own.localApiUrl,
@@ -98,6 +99,7 @@ export async function makeScript(context: ScriptsContext, making: ScriptToMake):
     phase_token_sha256: sha256Of(phaseToken),
     database_bytes: making.databaseBytes,
     ...(making.attempt === undefined ? {} : { attempt: making.attempt }),
+    ...(making.cloneAgain === undefined ? {} : { clone_again: making.cloneAgain }),
     phases: [],
     finished: making.follows,
   };

@@ -270,3 +270,17 @@ test(
     await expect(stat(join(programs, 'begun'))).rejects.toThrow('ENOENT');
   },
 );
+
+test('"Clone again" of a stopped server keeps a complete clone if main dies before it streams', async ({ parted }) => {
+  const { fixture, own } = parted;
+  const stopMain = `"$(dirname "$real")/pg_ctl" stop -m immediate -D '${fixture.main.dataDirectory}'`;
+  const programs = await programsWith(
+    fixture,
+    'pg_basebackup',
+    `"$real" "$@" || exit\n[[ $1 == --version ]] || ${stopMain}\n`,
+  );
+  await own.stop();
+  const script = await parted.write({ repair: 'base_backup', isCloneAgain: true, postgresMajor: null });
+  expect(await fixture.run(script, { environment: { PROXPANEL_PG_BINDIR: programs } })).toMatchObject({ exitCode: 0 });
+  expect(await subscribersOf(own)).toEqual(['before the fork', 'on main']);
+});

@@ -45,7 +45,8 @@ export interface ScriptInput {
   readonly mainDisplayName: string;
   readonly ownDisplayName: string;
   /** Main's major version, e.g. 15. */
-  readonly postgresMajor: number;
+  /** null: PostgreSQL is down, and the script reads the version from its files. */
+  readonly postgresMajor: number | null;
   readonly control: PostgresControl;
   /**
    * `data_directory` as the local database reports it (with docker: inside the container); null when the database does not
@@ -119,7 +120,7 @@ function assignments(kind: ScriptKind, input: ScriptInput): string {
       STANDBY_TLS: input.authorities === undefined ? '' : TLS_WORDS.map((word) => word.join('=')).join(' '),
       MAIN_NAME: displayable(input.mainDisplayName),
       OWN_NAME: displayable(input.ownDisplayName),
-      MAJOR: String(input.postgresMajor),
+      MAJOR: String(input.postgresMajor ?? ''),
       DATABASE_SAYS: input.dataDirectory ?? '',
       DATABASE_USER: input.databaseUser ?? 'postgres',
       PANEL_URL: input.panelUrl ?? input.localApiUrl,
@@ -186,7 +187,10 @@ function assertForms(name: string, input: ScriptInput): void {
     ['mainHost', /^[A-Za-z0-9.:_-]{1,253}$/u.test(input.mainHost)],
     ['mainPort', Number.isSafeInteger(input.mainPort) && input.mainPort > 0 && input.mainPort < 65_536],
     ['replicationUser', /^[a-z0-9_]{1,63}$/u.test(input.replicationUser)],
-    ['postgresMajor', Number.isSafeInteger(input.postgresMajor) && input.postgresMajor >= 15],
+    [
+      'postgresMajor',
+      input.postgresMajor === null || (Number.isSafeInteger(input.postgresMajor) && input.postgresMajor >= 15),
+    ],
     ['requiredBytes', Number.isFinite(input.requiredBytes) && input.requiredBytes >= 0],
     ['localApiUrl', url.test(input.localApiUrl)],
     ['credentialToken', token.test(input.credentialToken)],

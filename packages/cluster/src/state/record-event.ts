@@ -8,7 +8,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { withoutCommand, type Phrase } from '@proxpanel/contracts/messages/say';
 import type { NodeFile } from '../ports/node-file.ts';
 import type { Ports } from '../ports/ports.ts';
-import { toJournalEvent } from '../ports/shared/journal-event.ts';
+import { RENAMED_IN_JOURNAL, toJournalEvent } from '../ports/shared/journal-event.ts';
 
 /**
  * Maximum number of events in the journal. If there are more, the oldest are dropped, so that node.json stays small. 500
@@ -23,7 +23,7 @@ const JOURNAL_LIMIT = 500;
 export const ONLY_IN_DATABASE: ReadonlySet<EventType> = new Set([
   'checklist_changed',
   'rehearsed',
-  'hook_ran',
+  ...RENAMED_IN_JOURNAL,
   'backup_done',
   'nightly_backup',
   'node_renamed',

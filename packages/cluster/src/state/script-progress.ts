@@ -7,6 +7,7 @@ import type { ScriptPhaseBody } from '@proxpanel/contracts/cluster/script';
 import type { WallMs } from '../ports/clocks.ts';
 import type { JoinScript, NodeFile } from '../ports/node-file.ts';
 import { withMainsAccounts, withOwnAccountsRestored } from './member-keys.ts';
+import { withoutDamage } from './saved-damage.ts';
 
 export const REJOIN_SCRIPT_NAME = 'rejoin.sh';
 
@@ -39,7 +40,9 @@ export function leavesDataIncomplete(script: JoinScript): boolean {
   const reported = script.phases.map(({ phase }) => phase);
   // The script also reports `failed` if it could not put the old data back.
   const isHalfDone = reported.at(-1) === 'failed' && reported.includes('move_aside');
-  return !isRejoinScript(script) || (isScriptUnderway(script) && reported.includes('stop')) || isHalfDone;
+  // A server that is cloned again may still stream. It must not become main just before the script stops it.
+  const mayBeStopped = reported.includes('stop') || script.clone_again !== undefined;
+  return !isRejoinScript(script) || (isScriptUnderway(script) && mayBeStopped) || isHalfDone;
 }
 
 /** Forgets a repair that did not succeed, and that is not wanted in this form any more. */
@@ -59,6 +62,15 @@ export function withCredentialSpent(file: NodeFile): NodeFile {
 
 export function withScriptFinished(file: NodeFile): NodeFile {
   return file.join_script === null ? file : { ...file, join_script: { ...file.join_script, finished: true } };
+}
+
+/** Records the success of "Clone again". Damage and own writes have gone with the old data; a doubt stays until the comparison. */
+export function withNewClone(file: NodeFile): NodeFile {
+  const { membership } = file;
+  const cloned = withoutDamage(withScriptFinished(file));
+  if (membership?.unproved == null) return cloned;
+  const unproved = { ...membership.unproved, took_writes: false };
+  return { ...cloned, membership: { ...membership, divergence: null, proved_line: null, unproved } };
 }
 
 /** Returns whether the script reports its successful end. */
@@ -84,10 +96,13 @@ export function withScriptPhase(file: NodeFile, body: ScriptPhaseBody, nowMs: Wa
   // If the script runs a second time and fails in its first checks, this server's copy is still good. So `finished` stays
   // true until the script replaces the data, or puts the old data back.
   const isReplaced = body.phase === 'move_aside' || body.phase === 'rolled_back';
-  const finished = isDone(body) || (script.finished && !isReplaced);
+  // A clone that has failed before it used its token may be run again.
+  const isRetry = script.clone_again !== undefined && script.credential_sha256 !== null;
+  const finished = isDone(body) || (script.finished && !isReplaced && !isRetry);
   const phases = [...kept, { ...body, at: new Date(nowMs).toISOString() }].slice(-PHASE_LIMIT);
-  return {
+  const next = {
     ...(isJoin && isNews ? withMainsAccounts(file, nowMs) : isUndone ? withOwnAccountsRestored(file, nowMs) : file),
     join_script: { ...script, finished, phases },
   };
+  return isNews && script.clone_again !== undefined ? withNewClone(next) : next;
 }

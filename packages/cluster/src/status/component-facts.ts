@@ -27,6 +27,8 @@ import { readPaths } from './status-paths.ts';
 import { readPromote } from './status-promote.ts';
 import { nameOf } from './verdict-copies.ts';
 import { placementFacts } from './status-placement.ts';
+import { damageOf } from '../observing/damage.ts';
+import { cloneFailureOf } from '../replication/settle-clone.ts';
 
 const LOOPBACKS: readonly string[] = ['localhost', '127.0.0.1', '::1', '[::1]'];
 /** If few programs write, there are pauses between the waiting commits. The condition must outlast such a pause. */
@@ -39,7 +41,9 @@ export function readEvidence(context: StatusContext): Evidence {
   const { membership } = context.nodeFile.get();
   // After a disbanding, the old members are in node.json until they leave.
   const isMember = membership?.is_active === true;
-  const nodes = isMember ? readNodes(context, membership, context.memory.nodeRows) : [];
+  const nodes = isMember
+    ? readNodes(context, membership, context.memory.nodeRows).map((node) => withDatabase(context, node))
+    : [];
   return {
     nodes,
     paths: isMember ? readPaths(context, membership) : [],
@@ -49,12 +53,19 @@ export function readEvidence(context: StatusContext): Evidence {
   };
 }
 
+function withDatabase(context: StatusContext, node: StatusNode): StatusNode {
+  const probe = context.memory.probes.get(node.id);
+  const told = probe?.lastFailedAtMs === null ? probe.reply?.database_state : undefined;
+  const state = node.is_self ? context.database.view().state : told;
+  return { ...node, damage: damageOf(context, node.id), database_state: state };
+}
+
 export function readComponentFacts(
   context: StatusContext,
   { nodes, radius = [], ...evidence }: Evidence,
 ): ComponentFacts {
   const { memory, own } = context;
-  const { membership } = context.nodeFile.get();
+  const { membership, damage, join_script: script } = context.nodeFile.get();
   const isArbiterExposed =
     nodes.length > 0 && context.arbiter.configured && own.arbiterHosts.some((host) => !LOOPBACKS.includes(host));
   return {
@@ -67,6 +78,8 @@ export function readComponentFacts(
       const [turnOn, replay] = [panelCommand(host, 'radius --on'), panelCommand(host, 'radius-replay')];
       return { ...server, commands: { ...radiusCommands(host), turnOn, replay } };
     }),
+    ownDamage: damage,
+    cloneFailure: cloneFailureOf(script, context.clock.nowMs()),
     disks: memory.disks,
     freeForWalBytes: freeForWal(memory),
     failedTasks: memory.standingFaults,

@@ -32,6 +32,7 @@ import { restartCommand } from './pending-restart.ts';
 import { readHealth, refreshHealthFacts } from './status-verdict.ts';
 import { readPlacement } from './status-placement.ts';
 import { readSetup } from './status-setup.ts';
+import { evaluateClone } from '../replication/clone-again.ts';
 
 const IDLE_POLL_MS = 5_000;
 const BUSY_POLL_MS = 1_000;
@@ -75,6 +76,7 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
     operation,
     rehearsal: rows.rehearsal,
     actions: readActions(context),
+    clone_again: evaluateClone(context),
     promote: readPromote(context),
     ...change,
     events: [...rows.events],

@@ -31,6 +31,7 @@ export function readJoinProgress(context: StatusContext): JoinProgress | null {
     phases: script.phases,
     clone: context.memory.cloneOfThisServer,
     finished: script.finished,
+    is_clone_again: script.clone_again === undefined ? undefined : true,
   };
 }
 

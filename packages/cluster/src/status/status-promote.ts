@@ -13,6 +13,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { ownLag } from '../observing/observe-replication.ts';
 import { warnOfTextOrder } from '../parity/watch-text-order.ts';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
+import { warnOfDamage } from '../observing/damage.ts';
 
 type Promote = ClusterStatus['promote'];
 
@@ -58,7 +59,11 @@ function promoteSelfPlanned(context: StatusContext, membership: Membership): Pro
   const why = say('This server is {seconds} s behind: writes are shut until it has caught up.', {
     seconds: (seconds ?? 0).toFixed(0),
   });
-  const warnings = [...(isLate ? [{ code: 'lag_over_5_s', ...why }] : []), ...warnOfTextOrder(context, membership)];
+  const warnings = [
+    ...warnOfDamage(context, membership),
+    ...(isLate ? [{ code: 'lag_over_5_s', ...why }] : []),
+    ...warnOfTextOrder(context, membership),
+  ];
   return planned(membership.node_id, membership.display_name, blockers, warnings);
 }
 

@@ -13,6 +13,7 @@ import { isOpenHandover } from '../state/handover.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { lagSeenByMain, senderOf } from '../observing/observe-replication.ts';
+import { damageOf, warnOfDamage } from '../observing/damage.ts';
 
 /** If the candidate's lag is longer, the admin has to type the candidate's name (docs/failover.md#at-3-am). */
 const WARN_LAG_SECONDS = 5;
@@ -60,8 +61,9 @@ function choose(context: SwitchoverContext, membership: Membership, nodeId: numb
   const lagOf = ({ node_id: id }: Peer): number => {
     const { bytes } = lagSeenByMain(context, context.memory.positions, id);
     if (bytes === null) return Number.MAX_SAFE_INTEGER;
-    // A member that is never promoted automatically comes after all that are ready.
-    return membership.placement?.manual_only_node_ids.includes(id) === true ? bytes + MAX_LAG_BYTES + 1 : bytes;
+    // A member that is damaged, or never promoted automatically, comes after all that are ready.
+    const isManual = membership.placement?.manual_only_node_ids.includes(id) === true;
+    return isManual || damageOf(context, id) !== undefined ? bytes + MAX_LAG_BYTES + 1 : bytes;
   };
   return peers.toSorted((left, right) => lagOf(left) - lagOf(right))[0] ?? null;
 }
@@ -130,7 +132,7 @@ export function sayVersions(context: SwitchoverContext, name: string, version: s
 }
 
 function warningsOf(context: SwitchoverContext, candidate: Peer): Reason[] {
-  const warnings: Reason[] = [];
+  const warnings = warnOfDamage(context, candidate);
   const name = candidate.display_name;
   const reply = context.memory.probes.get(candidate.node_id)?.reply;
   const version = reply?.version ?? null;

@@ -33,7 +33,12 @@ export async function rehearseSwitchover(
   const name = evaluation.candidate?.display_name ?? '';
   add('state', evaluation.blockers, say('"{name}" follows main and could take over.', { name }));
   for (const warning of evaluation.warnings)
-    checks.push({ name: 'lag', ok: true, warning: true, ...inFields('detail', warning) });
+    checks.push({
+      name: warning.code === 'data_damaged' ? 'candidate' : 'lag',
+      ok: true,
+      warning: true,
+      ...inFields('detail', warning),
+    });
   if (shutdown !== null) {
     add('settings', shutdown.refusals, say("Main's PostgreSQL can be shut and made a standby."));
     for (const warning of shutdown.warnings) {

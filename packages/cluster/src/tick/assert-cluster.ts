@@ -198,6 +198,8 @@ async function ensureOwnRoles({ replication, nodeFile }: TickContext): Promise<v
 async function ensureSource(context: TickContext): Promise<void> {
   const { membership, join_script: script } = context.nodeFile.get();
   if (script !== null && !script.finished) {
+    // The old data may stream too, so `settleClone` ends this script.
+    if (script.clone_again !== undefined) return;
     // The panel may have been away when the join script reported its end. If this server receives WAL, the script has ended.
     // But before the script, it may still follow the main of a disbanded cluster.
     const { positions } = context.memory;

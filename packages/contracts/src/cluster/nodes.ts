@@ -12,8 +12,9 @@ import {
   uuidSchema,
   saidSchema,
 } from '../primitives.ts';
-import { nodeStatusSchema, roleSchema } from '../roles.ts';
+import { databaseStateSchema, nodeStatusSchema, roleSchema } from '../roles.ts';
 import { cloneProgressSchema } from './script.ts';
+import { damageSchema } from './damage.ts';
 
 /** Has the same names as the columns of cluster_nodes. */
 export const clusterNodeRowSchema = z.object({
@@ -68,5 +69,9 @@ export const statusNodeSchema = clusterNodeRowSchema.extend({
   /** What an admin can run on this node. Missing: it has not said that. */
   commands: hostCommandsSchema.optional(),
   ...ownReplicationSchema.shape,
+  /** Of a silent member: what it said last. */
+  damage: damageSchema.optional(),
+  /** Missing: the member is silent. */
+  database_state: databaseStateSchema.optional(),
 });
 export type StatusNode = z.infer<typeof statusNodeSchema>;

@@ -31,6 +31,7 @@ import { sharedVerdictSchema } from '../health/shared-verdict.ts';
 import { rotationIdSchema } from './signed-calls.ts';
 import { isolationReportSchema } from './isolation.ts';
 import { placementSchema } from './placement.ts';
+import { damageSchema } from './damage.ts';
 
 /** Also the addresses of members that joined before `hostSchema` existed. A refusal here would part them from main. */
 const hostShape = z.string().trim().min(1).max(255);
@@ -295,6 +296,9 @@ export const peerStatusReplySchema = z.object({
   /** Missing: it makes no isolation checks, or is an older panel. */
   isolation: isolationReportSchema.optional().catch(undefined),
   ...ownReplicationSchema.shape,
+  damage: damageSchema.optional().catch(undefined),
+  /** On main: each commit waits for one of these members. Missing: not known, or an older panel. */
+  sync_node_ids: z.array(nodeIdSchema).optional(),
   ...sharedVerdictSchema.shape,
   /** It answers `noteServing`. Missing: an older panel. */
   offers_serving_report: z.boolean().optional(),

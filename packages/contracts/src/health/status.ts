@@ -115,6 +115,8 @@ export const joinProgressSchema = z.object({
   phases: z.array(scriptRunPhaseSchema),
   clone: cloneProgressSchema.nullable(),
   finished: z.boolean(),
+  /** Renew this script with `cloneAgain`, not with `rejoin`. */
+  is_clone_again: z.literal(true).optional(),
 });
 export type JoinProgress = z.infer<typeof joinProgressSchema>;
 
@@ -258,6 +260,8 @@ export const clusterStatusSchema = z.object({
   rehearsal: rehearsalSchema.nullable().default(null),
   notices: z.array(noticeSchema),
   actions: z.record(z.enum(actionNames), availabilitySchema),
+  /** Each warning needs its own consent. Missing: an older panel. */
+  clone_again: availabilitySchema.extend({ warnings: availabilitySchema.shape.reasons }).optional(),
   promote: promoteAvailabilitySchema,
   failover: failoverStatusSchema.nullable(),
   arbiter: arbiterStatusSchema.nullable(),

@@ -8,6 +8,8 @@ import type {
   RecoverySetting,
 } from '@proxpanel/contracts/cluster/own-replication';
 import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
+import type { Damage } from '@proxpanel/contracts/cluster/damage';
+import type { DatabaseState } from '@proxpanel/contracts/roles';
 
 export interface ComponentFacts {
   /** The instant `late_after_ms` ago, in the form of `FirstSeen`, so that both compare as text. */
@@ -17,6 +19,10 @@ export interface ComponentFacts {
   readonly indicators: readonly (Sentence & { name: string; node_id: number | null; ok: boolean | null })[];
   readonly parity: readonly { node_id: number; lines: readonly (Sentence & { name: string; state: string })[] }[];
   readonly paths: readonly { node_id: number; kind: 'api' | 'wal' | 'redis'; state: string }[];
+  /** Also outside a cluster, where `nodes` is empty. */
+  readonly ownDamage: Damage | undefined;
+  /** Why the last "Clone again" has failed. */
+  readonly cloneFailure: string | null;
   readonly disks: readonly DiskSpace[];
   readonly freeForWalBytes: number | null;
   /** The last error of each background task that fails now. */
@@ -69,6 +75,8 @@ export interface NodeFacts {
   readonly disk_percent: number | null;
   readonly recovery_settings?: readonly RecoverySetting[] | undefined;
   readonly receiver_error?: ReceiverError | undefined;
+  readonly damage?: Damage | undefined;
+  readonly database_state?: DatabaseState | undefined;
   readonly foreignSlots: readonly ForeignSlot[];
   readonly offlineReason: Phrase | null;
   /** Why this panel calls the node without TLS, although TLS is on. */

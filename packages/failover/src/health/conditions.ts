@@ -20,6 +20,7 @@ import { ROWS_OF_CONFIGURATION } from './configuration-rules.ts';
 import { ROWS_OF_SECURITY } from './security-rules.ts';
 import type { FirstSeen, Topic, VerdictRow } from './rule.ts';
 import { ROWS_OF_PLACEMENT } from './placement-rules.ts';
+import { ROW_OF_NOT_STARTING, ROWS_OF_DAMAGE } from './damage-rules.ts';
 
 /** Within one rank, in order of urgency. */
 const ROWS: readonly VerdictRow[] = [
@@ -27,7 +28,9 @@ const ROWS: readonly VerdictRow[] = [
   ...ROWS_ABOUT_MAIN,
   ...ROWS_OF_CHANGES,
   ROW_OF_REBOOT,
+  ...ROWS_OF_DAMAGE,
   ...ROWS_OF_COPIES,
+  ROW_OF_NOT_STARTING,
   ...ROWS_OF_SERVICES,
   ...ROWS_OF_READINESS,
   ROW_OF_ARBITER_BESIDE,

@@ -4,6 +4,7 @@ import type { VerdictFacts } from './facts.ts';
 import type { SecondaryReadiness } from './readiness.ts';
 import { row, type VerdictRow } from './rule.ts';
 import { goodCopy } from './secondary-rules.ts';
+import { isAnyMemberDamaged } from './damage-rules.ts';
 
 const MIN_CERTIFICATE_MS = 14 * 86_400_000;
 
@@ -17,9 +18,9 @@ function candidates({ readiness, copies }: VerdictFacts, state: SecondaryReadine
   });
 }
 
-/** Any secondary may be the one that tries, because the choice ignores readiness. */
+/** Any secondary may be the one that tries, because the choice ignores readiness and damage. */
 export function isTakeoverInDoubt(facts: VerdictFacts): boolean {
-  return candidates(facts, 'not_ready').length > 0;
+  return candidates(facts, 'not_ready').length > 0 || isAnyMemberDamaged(facts);
 }
 
 export const ROW_OF_FAILING_TAKEOVER: VerdictRow = row({

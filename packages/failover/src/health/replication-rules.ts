@@ -93,7 +93,17 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
     doctorTopic: 'ports',
     isDelayed: true,
     notice: null,
-    suppressedBy: ['main', ...AWAY, ...JOINING, 'node_offline', 'receiver_error', 'redis_down', 'redis_alert'],
+    suppressedBy: [
+      'main',
+      ...AWAY,
+      ...JOINING,
+      'data_damaged',
+      'copy_not_starting',
+      'node_offline',
+      'receiver_error',
+      'redis_down',
+      'redis_alert',
+    ],
     when: eachNode(({ id, name }, { main, components }) =>
       (components?.paths ?? [])
         .filter((path) => path.node_id === id && (path.state === 'dead' || path.state === 'one_way'))
@@ -113,7 +123,17 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
     doctorTopic: 'replication',
     isDelayed: true,
     notice: null,
-    suppressedBy: ['main', ...AWAY, ...JOINING, 'no_wal', 'behind', 'node_offline', 'main_silent', 'path_down'],
+    suppressedBy: [
+      'main',
+      ...AWAY,
+      ...JOINING,
+      'copy_not_starting',
+      'no_wal',
+      'behind',
+      'node_offline',
+      'main_silent',
+      'path_down',
+    ],
     when: ({ indicators }) =>
       indicators
         .filter(({ ok, name }) => ok === false && name !== 'versions_equal')

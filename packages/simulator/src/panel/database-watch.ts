@@ -52,6 +52,8 @@ export function createDatabaseWatch(
   return {
     view: () => view,
     look,
+    takeCorruption: () => null,
+    inspectFiles: () => Promise.resolve({ createdAt: new Date(0).toISOString(), checksumFailure: null }),
     suspendConnections() {
       isSuspended = true;
       return Promise.resolve(() => {

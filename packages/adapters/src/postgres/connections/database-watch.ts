@@ -10,6 +10,9 @@ import type { Connections } from './connection.ts';
 import { downSentence, isLoginRefused, isNotRunning, isStarting } from './faults.ts';
 import { BEING_STOPPED_SENTENCE, clientConfig } from './pool.ts';
 import pTimeout from 'p-timeout';
+import type { DatabaseFiles } from '@proxpanel/cluster/ports/database-files';
+import type { Damage } from '@proxpanel/contracts/cluster/damage';
+import { inspectFiles } from './inspect-files.ts';
 
 export interface DatabaseWatch extends DatabaseWatchPort {
   /**
@@ -105,6 +108,16 @@ class Watch implements DatabaseWatch {
       return this.#start();
     });
     return this.#queued;
+  }
+
+  takeCorruption(): Damage | null {
+    const { cluster, panel } = this.#options.connections;
+    const [ofCluster, ofPanel] = [cluster.takeCorruption(), panel.takeCorruption()];
+    return ofCluster ?? ofPanel;
+  }
+
+  inspectFiles(): Promise<DatabaseFiles> {
+    return inspectFiles(this.#options.connections.cluster);
   }
 
   async suspendConnections(): Promise<() => void> {

@@ -16,6 +16,12 @@ export function isLoginRefused(error: unknown): boolean {
   return state === '28P01' || state === '28000';
 }
 
+/** Returns true for `data_corrupted` and `index_corrupted`. */
+export function isCorruption(error: unknown): boolean {
+  const state = sqlState(error);
+  return state === 'XX001' || state === 'XX002';
+}
+
 /**
  * With one of these codes no query is possible now: PostgreSQL ended the connection, has too many clients, refuses the
  * login, or does not have the database.

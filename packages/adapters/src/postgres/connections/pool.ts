@@ -9,11 +9,12 @@ import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { letsIn } from '../server/probe-upstream.ts';
 import pTimeout from 'p-timeout';
-import { isConnectionFault, isLoginRefused, sqlState, toFault } from './faults.ts';
+import { isConnectionFault, isCorruption, isLoginRefused, sqlState, toFault } from './faults.ts';
 import { ownSettings } from './own-settings.ts';
 import { CLIENT_GRACE_MS, processIdOf, sessionOf, type Session, type StatementOptions } from './session.ts';
 import { sqlTypes } from './sql-types.ts';
 import type { Tables } from './tables.ts';
+import { DAMAGE_MESSAGE_LENGTH, type Damage } from '@proxpanel/contracts/cluster/damage';
 
 /** A server and a login for it. Several targets are tried in their order. */
 export type Target = Pick<pg.ClientConfig, 'host' | 'port' | 'database' | 'user' | 'password' | 'ssl'>;
@@ -61,6 +62,8 @@ export interface DatabasePool {
   letsIn(target: Partial<Target>): Promise<boolean>;
   /** Calls `listener` at error 25006 (read-only) and when a connection is lost. Returns a function that removes it. */
   onTrouble(listener: () => void): () => void;
+  /** Returns the last corruption error, once. */
+  takeCorruption(): Damage | null;
   /** Ends the connections of logins that are no longer in `targets`. Busy connections end when they are done. */
   refresh(): void;
   /** Ends idle connections now and busy ones when they are done; resolves when all have ended, or after `limitMs`. */
@@ -118,6 +121,7 @@ class SwitchingPool implements DatabasePool {
   /** Keys of all targets at the last `refresh`. */
   #known = '';
   #closed = false;
+  #corruption: Damage | null = null;
 
   constructor(options: PoolOptions) {
     this.#options = options;
@@ -188,6 +192,12 @@ class SwitchingPool implements DatabasePool {
   onTrouble(listener: () => void): () => void {
     this.#troubleListeners.add(listener);
     return () => this.#troubleListeners.delete(listener);
+  }
+
+  takeCorruption(): Damage | null {
+    const found = this.#corruption;
+    this.#corruption = null;
+    return found;
   }
 
   refresh(): void {
@@ -286,6 +296,10 @@ class SwitchingPool implements DatabasePool {
   }
 
   #notice(error: unknown): void {
+    if (isCorruption(error)) {
+      const message = messageOf(error).slice(0, DAMAGE_MESSAGE_LENGTH);
+      this.#corruption = { at: new Date(this.clock.nowMs()).toISOString(), message };
+    }
     if (sqlState(error) !== '25006' && !isConnectionFault(error)) return;
     for (const listener of this.#troubleListeners) listener();
   }

@@ -27,6 +27,9 @@ inspect_disk() {
       mark_log) LOG_FILE=${value:-$LOG_FILE} ;;
     esac
   done <<<"$facts"
+  # The panel does not know the version of a PostgreSQL that is down. An interrupted run may have moved the files.
+  MAJOR=${MAJOR:-$LOCAL_VERSION}
+  if [[ -z $MAJOR && -n $MARK_ASIDE ]]; then MAJOR=$(tool_mover show "$MARK_ASIDE" PG_VERSION 2>/dev/null) || MAJOR=''; fi
 }
 
 take_lock() {

@@ -29,14 +29,19 @@ check_own_server() {
     give_up_rewind 'This database has tablespaces outside its data directory, and a rewind would change the old ones.'
   fi
   if [[ $REPAIR == base_backup && $NO_BASE_BACKUP == yes ]]; then
-    fail 2 "This server's history has the same timeline number as main's under another promotion, or main has removed WAL that it needs: only a whole clone repairs it."
+    fail 2 "This server's history has the same timeline number as main's under another promotion, main has removed WAL that it needs, or its data are to be replaced: only a whole clone repairs it."
   fi
 }
 
 # Prints the disk space that is needed: for the copy that is rewound or for the clone, whichever is larger.
 needed_kb() {
   local own=0 clone=$(((REQUIRED_BYTES / 1024) * 12 / 10))
-  if [[ $REPAIR == rewind ]]; then own=$(tool_mover size "$DATA_DIR") || own=0; fi
+  if [[ $REPAIR == rewind ]]; then
+    own=$(tool_mover size "$DATA_DIR") || own=0
+  else
+    # While PostgreSQL is down, the panel knows only the size at the last clone.
+    own=$(tool_mover tables_size "$DATA_DIR") || own=0
+  fi
   own=$((own * 11 / 10))
   printf '%s' "$((own > clone ? own : clone))"
 }
@@ -222,6 +227,14 @@ keep_only_wal() {
   fi
 }
 
+# A clone that takes connections has all rows of the copy before it, and may have confirmed newer commits. So it
+# stays even if main dies before it streams.
+wait_for_clone() {
+  begin_phase streaming 'waiting until the clone takes connections'
+  wait_until_ready || fail_with_log 'PostgreSQL takes no connections on the clone'
+  end_phase 'the clone takes connections'
+}
+
 run_steps() {
   fetch_credential
   prove_login
@@ -236,7 +249,7 @@ run_steps() {
   if [[ $REPAIR == base_backup ]]; then base_backup; fi
   configure_clone
   start_server
-  wait_for_streaming
+  if [[ $CLONE_AGAIN == yes ]]; then wait_for_clone; else wait_for_streaming; fi
   finish
   keep_only_wal
 }

@@ -12,6 +12,7 @@ import * as settings from '../../cluster/settings.ts';
 import * as status from '../../health/status.ts';
 import { emptyBodySchema, okReplySchema } from '../../primitives.ts';
 import * as placement from '../../cluster/placement.ts';
+import { cloneAgainBodySchema } from '../../cluster/damage.ts';
 
 const people = { access: 'admin', runsOn: 'any' } as const;
 const viewers = { access: 'viewer', runsOn: 'any' } as const;
@@ -279,6 +280,21 @@ export const clusterEndpoints = {
     summary: 'Make the repair script of an old main',
     body: membership.rejoinBodySchema,
     reply: membership.setupSecondaryReplySchema,
+  },
+  cloneAgain: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/clone-again',
+    summary: "Replace this secondary's data by a new clone of main",
+    body: cloneAgainBodySchema,
+    reply: membership.setupSecondaryReplySchema,
+  },
+  dismissDamage: {
+    ...people,
+    method: 'DELETE',
+    path: '/api/cluster/damage',
+    summary: "Dismiss the report that this server's data are damaged",
+    reply: okReplySchema,
   },
   changeSettings: {
     ...onMain,

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { JoinProgress } from '@proxpanel/contracts/health/status';
 import { useApiAction } from '../../../api/use-api-action.ts';
+import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { PhaseList } from '../../../ui/phase-list.tsx';
@@ -19,8 +20,12 @@ interface RejoinCardProps {
 /** The script that repairs an old main, and its progress (docs/failover.md#the-old-main-returns). */
 export function RejoinCard({ join, runsAgain }: RejoinCardProps) {
   const renew = useApiAction('rejoin');
-  // The admin has decided about this server's rows already.
-  const onRenew = (): void => renew.mutate({ body: { without_list: true } });
+  const open = useOpenDialog();
+  const onRenew = (): void => {
+    if (join.is_clone_again === true) open({ kind: 'clone_again' });
+    // The admin has decided about this server's rows already.
+    else renew.mutate({ body: { without_list: true } });
+  };
   const started = join.phases.length > 0;
   const failure = failedRun(join);
   const isByPanel = join.runs === 'running';

@@ -9,11 +9,13 @@ import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { Said } from '../said.tsx';
-import { isJoining, isSilent, shownServers } from './node-words.ts';
+import { isDatabaseAway, isJoining, isSilent, shownServers } from './node-words.ts';
 
 /** Says whether this secondary runs, but gets none of main's WAL. */
 function isWithoutWal(node: StatusNode, status: ClusterStatus): boolean {
   if (node.is_main || isSilent(node, status) || isJoining(node, status) || node.wal.measured_at === null) return false;
+  // `DataCard` shows these causes.
+  if (isDatabaseAway(node) || node.damage !== undefined) return false;
   // A secondary itself does not know what main sends. It knows only that nothing arrives.
   return node.wal.state === 'none' || (node.is_self && node.wal.state === 'unknown');
 }

@@ -1,0 +1,10 @@
+import { noteDamage, readDatabaseFiles } from '../observing/damage.ts';
+import { settleClone } from '../replication/settle-clone.ts';
+import type { ClusterContext } from './cluster-context.ts';
+
+/** Notices that PostgreSQL's files are damaged, or were replaced. */
+export async function checkDatabaseFiles(context: ClusterContext): Promise<void> {
+  const files = await readDatabaseFiles(context);
+  await noteDamage(context, files);
+  await settleClone(context, files);
+}

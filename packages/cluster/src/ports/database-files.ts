@@ -1,0 +1,18 @@
+/** What the local PostgreSQL says about its own files. */
+import type { Damage } from '@proxpanel/contracts/cluster/damage';
+
+export interface DatabaseFiles {
+  /** When initdb or a clone made this data directory, in whole seconds. */
+  readonly createdAt: string;
+  /** The last one in any session, also of other programs. */
+  readonly checksumFailure: Damage | null;
+  /** A standby cannot read a WAL file that a power cut has left short, and says so only in its log. */
+  readonly shortWalFile?: Damage | undefined;
+}
+
+export interface DatabaseFilesPort {
+  /** Returns the last corruption error of the panel's own statements, once. */
+  takeCorruption(): Damage | null;
+  /** Throws the faults of the database. */
+  inspectFiles(): Promise<DatabaseFiles>;
+}
