@@ -26,14 +26,51 @@ find_cluster() { # version, name
 
 data_directory() { as_postgres pg_conftool -s "$1" "$2" show data_directory; }
 
-# Prints how many processes of PostgreSQL itself work in the data directory.
-count_processes() { # version, name
-  local directory link count=0
-  directory=$(data_directory "$1" "$2") || return 1
+# Stores in PIDS the processes of PostgreSQL itself that work in the data directory.
+find_processes() { # version, name
+  local directory link
+  directory=$(data_directory "$1" "$2") && directory=$(as_postgres realpath -m -- "$directory") || return 1
+  PIDS=()
   while read -r link; do
-    [[ $(readlink "${link%cwd}exe") =~ /postgres(\ \(deleted\))?$ ]] && count=$((count + 1))
+    if [[ $(readlink "${link%cwd}exe") =~ /postgres(\ \(deleted\))?$ ]]; then PIDS+=("${link//[^0-9]/}"); fi
   done < <(find /proc -mindepth 2 -maxdepth 2 -name cwd -lname "$directory" 2>/dev/null)
-  printf '%s\n' "$count"
+}
+
+# Sets PARENT, and STARTED, which tells the process from a later one with its id. Fails if it has ended.
+read_process() { # process id
+  local line fields
+  read -r line 2>/dev/null <"/proc/$1/stat" || return 1
+  read -r -a fields <<<"${line##*) }"
+  PARENT=${fields[1]:-} STARTED=${fields[19]:-}
+  [[ ${fields[0]:-Z} != Z ]]
+}
+
+is_alive() { read_process "${1%:*}" && [[ $STARTED == "${1#*:}" ]]; } # id:start
+
+# Prints "id:start" of each process that has outlived its postmaster. Only a postmaster's children have such a title.
+list_orphans() { # version, name
+  local pid
+  find_processes "$1" "$2" || return 1
+  for pid in "${PIDS[@]}"; do
+    if ! read_process "$pid" || [[ " ${PIDS[*]} " == *" $PARENT "* ]]; then continue; fi
+    if grep -qsz '^postgres: ' "/proc/$pid/cmdline"; then printf '%s:%s\n' "$pid" "${STARTED//[^0-9]/}"; fi
+  done
+}
+
+# No PostgreSQL starts beside them, and systemd would wait an hour for their end. PostgreSQL's user sends the signal, so it reaches
+# nobody else's process.
+end_orphans() { # version, name
+  local orphans orphan deadline=$((SECONDS + 5))
+  orphans=$(list_orphans "$1" "$2") || return 1
+  for orphan in $orphans; do
+    if is_alive "$orphan"; then as_postgres sh -c "kill -KILL ${orphan%:*}"; fi
+  done
+  for orphan in $orphans; do
+    while is_alive "$orphan"; do
+      ((SECONDS < deadline)) || refuse "PostgreSQL's process ${orphan%:*} does not end."
+      sleep 0.02
+    done
+  done
 }
 
 # Prints the settings that are lower than main's. With such a setting, a standby does not start. On every member, PostgreSQL
@@ -150,7 +187,15 @@ case $verb in
     ;;
   processes)
     find_cluster "$object" "$name"
-    count_processes "$object" "$name"
+    find_processes "$object" "$name" && printf '%s\n' "${#PIDS[@]}"
+    ;;
+  orphans)
+    find_cluster "$object" "$name"
+    list_orphans "$object" "$name"
+    ;;
+  end-orphans)
+    find_cluster "$object" "$name"
+    end_orphans "$object" "$name" 2>&1
     ;;
   script)
     [[ $object =~ ^(setup_replica|rejoin)$ ]] || refuse 'There is no such script.'

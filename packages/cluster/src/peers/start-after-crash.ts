@@ -4,6 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { PeersContext } from './context.ts';
+import { endOrphans } from './orphans.ts';
 
 const START_LIMIT_MS = 20_000;
 /** The pause after a start doubles with each start within `FORGET_START_AFTER_MS`. */
@@ -17,7 +18,9 @@ const FORGET_START_AFTER_MS = 600_000;
  *
  * @throws Fault HOST_FAULT.
  */
-export async function startDatabase({ postgresControl, nodeFile, lock, clock }: PeersContext): Promise<void> {
+export async function startDatabase(context: PeersContext): Promise<void> {
+  const { postgresControl, nodeFile, lock, clock } = context;
+  await endOrphans(context);
   const { membership } = nodeFile.get();
   // A secondary without the file was promoted by hand. With it, PostgreSQL would follow main before any comparison.
   if (membership !== null && configuredRole(membership) === 'main' && otherPeers(membership).length > 0) {

@@ -324,4 +324,8 @@ export interface PostgresControlPort {
   endStop(signal: AbortSignal): Promise<void>;
   /** Counts the processes of a PostgreSQL that no longer answers; null if the panel cannot see them. */
   livingProcesses(): Promise<number | null>;
+  /** Returns the ids of visible processes that have outlived their postmaster. Needs no control. Throws HOST_FAULT. */
+  findOrphans(dataDirectory: string | null, signal: AbortSignal): Promise<number[]>;
+  /** Kills those processes, because no PostgreSQL starts beside them. Does nothing without control. Throws HOST_FAULT. */
+  endOrphans(signal: AbortSignal): Promise<void>;
 }

@@ -78,6 +78,7 @@ export function readComponentFacts(
       const [turnOn, replay] = [panelCommand(host, 'radius --on'), panelCommand(host, 'radius-replay')];
       return { ...server, commands: { ...radiusCommands(host), turnOn, replay } };
     }),
+    orphans: orphanFacts(context),
     ownDamage: damage,
     cloneFailure: cloneFailureOf(script, context.clock.nowMs()),
     disks: memory.disks,
@@ -98,6 +99,11 @@ export function readComponentFacts(
     https: httpsFacts(context),
     arbiterGap: isArbiterExposed ? own.arbiterGap : null,
   };
+}
+
+function orphanFacts({ memory: { orphans }, own }: StatusContext): ComponentFacts['orphans'] {
+  const pids = orphans.join(' ');
+  return pids === '' ? null : { pids, command: `${own.commands.in_postgres}kill -KILL ${pids}` };
 }
 
 function httpsFacts({ memory: { https }, clock }: StatusContext): ComponentFacts['https'] {

@@ -57,6 +57,8 @@ export interface StatusMemory {
   failedHooks: ComponentFacts['failedHooks'];
   readonly defects: DefectCounts;
   pendingRestart: readonly SettingPending[];
+  /** The ids of PostgreSQL's processes that have outlived their postmaster. */
+  orphans: readonly number[];
   /** The last evaluation. A loop renews it every second. */
   conditions: readonly Condition[];
   /** Earlier findings, which the verdict (the headline of the page) needs (docs/verdict.md). */
@@ -100,6 +102,7 @@ export function createStatusMemory(): StatusMemory {
     failedHooks: [],
     defects: new Map(),
     pendingRestart: [],
+    orphans: [],
     conditions: [],
     verdict: {
       seen: new Map(),

@@ -17,6 +17,7 @@ import { requireMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { awaitGrant, handOverStep, shutGate, tellFailure } from './switchover-main.ts';
 import { rollbackSteps } from './rollback-steps.ts';
+import { endOrphans } from '../peers/orphans.ts';
 
 const POLL_MS = 50;
 /**
@@ -83,8 +84,8 @@ export function handOverRun(candidateNodeId: number): PlanRun<SwitchoverContext>
 }
 
 /**
- * If PostgreSQL's main process dies, one of its other processes may live on and still commit. So main waits until all of
- * them have ended, if the panel can see them. Then it hands over.
+ * If PostgreSQL's main process dies, one of its other processes may live on and still commit. So main ends them, and
+ * waits until all have ended, if the panel can see them. Then it hands over.
  */
 const handOverWhenDead: RunStep<SwitchoverContext> = async (context, operation, signal) => {
   while (((await context.postgresControl.livingProcesses()) ?? 0) > 0) {
@@ -92,6 +93,7 @@ const handOverWhenDead: RunStep<SwitchoverContext> = async (context, operation, 
     if (state === 'writable') throw new Fault('BLOCKED', say("Main's PostgreSQL takes writes again."));
     // PostgreSQL has started again in recovery, so it takes no writes.
     if (state === 'recovery') break;
+    await endOrphans(context);
     signal.throwIfAborted();
     await context.clock.sleep(POLL_MS, signal);
   }

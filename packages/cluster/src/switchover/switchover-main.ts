@@ -72,9 +72,10 @@ export async function tellFailure(
   operation: Operation,
   { step, reason, pause }: FailedRun,
 ): Promise<void> {
-  const what = say(
-    pause === null ? 'The switchover was cancelled before writes paused.' : 'The switchover was rolled back.',
-  );
+  const what =
+    operation.kind === 'hand_over'
+      ? say('The failover was cancelled.')
+      : say(pause === null ? 'The switchover was cancelled before writes paused.' : 'The switchover was rolled back.');
   await recordEvent(context, {
     type: 'switchover_failed',
     message: inTurn(what, reason, pause),

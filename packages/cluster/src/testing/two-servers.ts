@@ -218,6 +218,7 @@ function equip(server: Server, kind: 'pg_ctl' | null): void {
       start: call('start', () => enterRecovery(server)),
       endStop: call('endStop', () => undefined),
       latestCheckpoint: call('latestCheckpoint', () => LAST_LSN),
+      endOrphans: async () => undefined,
       livingProcesses: async () => 0,
     },
     redis: {

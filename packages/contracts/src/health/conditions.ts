@@ -68,6 +68,7 @@ export const conditionCodeSchema = z.enum([
   'backup_failed',
   'backup_overdue',
   'placement_failed',
+  'postgres_orphans',
   'promote_offered',
   'promoted_outside',
   'protected',

@@ -23,6 +23,8 @@ export interface ComponentFacts {
   readonly ownDamage: Damage | undefined;
   /** Why the last "Clone again" has failed. */
   readonly cloneFailure: string | null;
+  /** PostgreSQL's processes that have outlived their postmaster, and the command that ends them. */
+  readonly orphans: { readonly pids: string; readonly command: string } | null;
   readonly disks: readonly DiskSpace[];
   readonly freeForWalBytes: number | null;
   /** The last error of each background task that fails now. */

@@ -21,6 +21,7 @@ import { ROWS_OF_SECURITY } from './security-rules.ts';
 import type { FirstSeen, Topic, VerdictRow } from './rule.ts';
 import { ROWS_OF_PLACEMENT } from './placement-rules.ts';
 import { ROW_OF_NOT_STARTING, ROWS_OF_DAMAGE } from './damage-rules.ts';
+import { ROWS_OF_PROCESSES } from './process-rules.ts';
 
 /** Within one rank, in order of urgency. */
 const ROWS: readonly VerdictRow[] = [
@@ -28,6 +29,7 @@ const ROWS: readonly VerdictRow[] = [
   ...ROWS_ABOUT_MAIN,
   ...ROWS_OF_CHANGES,
   ROW_OF_REBOOT,
+  ...ROWS_OF_PROCESSES,
   ...ROWS_OF_DAMAGE,
   ...ROWS_OF_COPIES,
   ROW_OF_NOT_STARTING,

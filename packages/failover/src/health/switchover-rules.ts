@@ -121,9 +121,15 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'rest',
     act: 'promote',
-    when: (facts) => ended(facts, 'rolled_back'),
+    when: (facts) => {
+      const report = ended(facts, 'rolled_back');
+      return report && { ...report, is_switchover: Number(facts.operation?.kind === 'switchover') };
+    },
     since: startedAt,
-    words: ({ outcome }) => [say('The last switchover was rolled back.'), outcome],
+    words: ({ outcome, is_switchover: isSwitchover }) => [
+      say(isSwitchover === 1 ? 'The last switchover was rolled back.' : 'The failover was cancelled.'),
+      outcome,
+    ],
   }),
   row({
     code: 'change_failed',

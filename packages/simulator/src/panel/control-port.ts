@@ -48,6 +48,8 @@ export function createControlPort(
         return postgres.isShutDown ? { lsn: shutdownLsnOf(postgres), timeline, systemIdentifier: SYSTEM_ID } : null;
       }),
     endStop: () => ask(() => postgres.kill()),
+    findOrphans: () => Promise.resolve([]),
+    endOrphans: () => Promise.resolve(),
     livingProcesses: () => Promise.resolve(postgres.process === 'down' ? 0 : 10),
   };
 }

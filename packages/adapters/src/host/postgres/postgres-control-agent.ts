@@ -39,6 +39,18 @@ export function createAgentWay(agent: string, version: string, name: string): Po
     async endStop(signal) {
       await ask('end-stop', signal);
     },
+    async endOrphans(signal) {
+      await ask('end-orphans', signal);
+    },
     livingProcesses: async () => Number(await ask('processes', new AbortController().signal)),
   };
+}
+
+export async function askForOrphans(
+  agent: string,
+  { version, name }: { readonly version: string; readonly name: string },
+  signal: AbortSignal,
+): Promise<number[]> {
+  const text = await runChecked([agent, 'orphans', version, name], { timeoutMs: ASK_LIMIT_MS, signal });
+  return (text.match(/^\d+/gm) ?? []).map(Number);
 }

@@ -17,6 +17,7 @@ import {
 import { homeOf } from '../account-files.ts';
 import { endOf, runChecked, runProgram } from '../run-program.ts';
 import { isFileError } from '../state/state-directory.ts';
+import { endOrphans } from './orphans.ts';
 
 const PROGRAM_LIMIT_MS = 70_000;
 const STOP_LIMIT_MS = 300_000;
@@ -53,6 +54,7 @@ export function createPgCtlWay(dataDirectory: string): PostgresControlMethod {
     shutdownRecord: async (signal) => shutdownRecordIn(await readControlData(dataDirectory, signal)),
     ensureStandbySignal: (signal) => ensureStandbySignal(dataDirectory, signal),
     endStop: (signal) => endStop(dataDirectory, signal),
+    endOrphans: (signal) => endOrphans(dataDirectory, signal),
     livingProcesses: () => countPostgresProcesses(dataDirectory),
   };
 }
@@ -97,6 +99,7 @@ export function createPgCtlClusterWay(version: string, name: string): PostgresCo
     shutdownRecord: async (signal) => shutdownRecordIn(await readControlData(await locate(signal), signal)),
     ensureStandbySignal: async (signal) => ensureStandbySignal(await locate(signal), signal),
     endStop: async (signal) => endStop(await locate(signal), signal),
+    endOrphans: async (signal) => endOrphans(await locate(signal), signal),
     livingProcesses: async () => countPostgresProcesses(await locate(new AbortController().signal)),
   };
 }

@@ -2,10 +2,11 @@
 import type { PostgresControlPort } from '@proxpanel/cluster/ports/postgres-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { PostgresControlMethod } from './control-way.ts';
-import { createAgentWay } from './postgres-control-agent.ts';
+import { askForOrphans, createAgentWay } from './postgres-control-agent.ts';
 import { createDockerWay } from './postgres-control-docker.ts';
 import { createPgCtlClusterWay, createPgCtlWay, locateDebianCluster } from './postgres-control-local.ts';
 import { raiseSettingsAtStart } from './raise-at-start.ts';
+import { findOrphans } from './orphans.ts';
 
 /** The parsed value of POSTGRES_CONTROL. */
 export type ControlMethod =
@@ -32,7 +33,7 @@ export interface PostgresControlOptions {
  * Creates the port that starts and stops PostgreSQL.
  *
  * If no method is known, or if the method needs RUN_SCRIPTS and that is off, the panel cannot control PostgreSQL. In this
- * case, `kind` and `livingProcesses` return null, and all other calls fail with HOST_FAULT.
+ * case, `kind` and `livingProcesses` return null, and all other calls but those about orphans fail with HOST_FAULT.
  */
 export function createPostgresControl(options: PostgresControlOptions): PostgresControlPort {
   const method = (): ControlMethod | null => {
@@ -58,6 +59,12 @@ export function createPostgresControl(options: PostgresControlOptions): Postgres
     latestCheckpoint: async (signal) => way().latestCheckpoint(signal),
     shutdownRecord: async (signal) => way().shutdownRecord(signal),
     endStop: async (signal) => way().endStop(signal),
+    endOrphans: async (signal) => (method() === null ? undefined : way().endOrphans?.(signal)),
+    async findOrphans(dataDirectory, signal) {
+      const found = options.method();
+      if (found?.kind === 'pg_ctlcluster' && options.agent != null) return askForOrphans(options.agent, found, signal);
+      return dataDirectory === null ? [] : (await findOrphans(dataDirectory)).map(({ pid }) => pid);
+    },
     livingProcesses: async () => (method() === null ? null : way().livingProcesses()),
   };
 }

@@ -6,7 +6,7 @@ import { readPlainFile } from '../state/plain-file.ts';
 import { orNull } from '../state/state-directory.ts';
 
 /** Returns the result of `work`. null: the file does not exist, or this process may not see it. */
-const ifVisible = <Result>(work: Promise<Result>): Promise<Result | null> =>
+export const ifVisible = <Result>(work: Promise<Result>): Promise<Result | null> =>
   orNull(work, 'ENOENT', 'ENOTDIR', 'EACCES', 'EPERM', 'ESRCH');
 
 /**
@@ -49,12 +49,17 @@ async function readPostmaster(dataDirectory: string): Promise<{ pid: number; sta
  * not run as root.
  */
 export async function countPostgresProcesses(dataDirectory: string): Promise<number | null> {
+  return (await listPostgresProcesses(dataDirectory))?.length ?? null;
+}
+
+/** Returns the ids of the processes that `countPostgresProcesses` counts. */
+export async function listPostgresProcesses(dataDirectory: string): Promise<number[] | null> {
   const owner = await ownerOf(dataDirectory);
   const directory = await ifVisible(realpath(dataDirectory));
   if (owner === null || directory === null || ![0, owner.uid].includes(process.getuid?.() ?? -1)) return null;
   const pids = (await readdir('/proc')).filter((entry) => /^\d+$/.test(entry)).map(Number);
   const found = await Promise.all(pids.map((pid) => isPostgresIn(directory, pid)));
-  return found.filter(Boolean).length;
+  return pids.filter((_, index) => found[index] === true);
 }
 
 async function isPostgresIn(directory: string, pid: number): Promise<boolean> {

@@ -1,0 +1,33 @@
+/** A busy backend does not notice the death of its postmaster, and keeps a new one from starting (docs/safety.md#database-down). */
+import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
+import type { PeersContext } from './context.ts';
+
+const LIMIT_MS = 10_000;
+
+/** Only logs a failure, because there are usually none, and an older agent does not know this request. */
+export async function endOrphans({ postgresControl, clock, log }: PeersContext): Promise<void> {
+  try {
+    await postgresControl.endOrphans(clock.timeout(LIMIT_MS));
+  } catch (error) {
+    log.warn(errorFields(error), "could not end the orphans of PostgreSQL's postmaster");
+  }
+}
+
+/** Returns their process ids. Empty also if that is not known. */
+export async function findOrphans({
+  postgresControl,
+  database,
+  nodeFile,
+  memory,
+  clock,
+}: PeersContext): Promise<number[]> {
+  if (!database.view().refused || memory.wasStoppedInOrder || memory.isScriptRunning) return [];
+  const signal = clock.timeout(LIMIT_MS);
+  try {
+    return await postgresControl.findOrphans(nodeFile.get().postgres_data_directory, signal);
+  } catch (error) {
+    if (!(error instanceof Fault) && !signal.aborted) throw error;
+    return [];
+  }
+}
