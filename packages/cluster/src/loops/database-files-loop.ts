@@ -6,6 +6,7 @@ import type { ClusterContext } from './cluster-context.ts';
 /** Notices that PostgreSQL's files are damaged, were replaced, or are held by orphans. */
 export async function checkDatabaseFiles(context: ClusterContext): Promise<void> {
   const files = await readDatabaseFiles(context);
+  context.memory.isProgramReplaced = files?.isProgramReplaced === true;
   await noteDamage(context, files);
   await settleClone(context, files);
   context.memory.orphans = await findOrphans(context);

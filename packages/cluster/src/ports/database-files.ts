@@ -6,6 +6,8 @@ export interface DatabaseFiles {
   readonly createdAt: string;
   /** The last one in any session, also of other programs. */
   readonly checksumFailure: Damage | null;
+  /** The running `postgres` was replaced on disk, by whatever version. */
+  readonly isProgramReplaced?: boolean;
   /** A standby cannot read a WAL file that a power cut has left short, and says so only in its log. */
   readonly shortWalFile?: Damage | undefined;
 }

@@ -19,7 +19,7 @@ import { bootMs } from '../state/peer-contact.ts';
 import { nodeIdsWithoutNewestSecret } from '../state/shared-values.ts';
 import type { StatusContext } from './context.ts';
 import { hasRepeatedDefect } from './defects.ts';
-import { loweredSettings } from './pending-restart.ts';
+import { loweredSettings, safeRestartCommand } from './pending-restart.ts';
 import { readIndicators } from './status-indicators.ts';
 import { readNodes } from './status-nodes.ts';
 import { readParity } from './status-parity.ts';
@@ -93,6 +93,7 @@ export function readComponentFacts(
     heartbeatUrl: memory.heartbeatUrl,
     unknownTimeZone: memory.unknownTimeZone,
     pendingRestart: memory.pendingRestart.map(({ name }) => name),
+    replacedProgram: memory.isProgramReplaced ? { command: safeRestartCommand(context) } : null,
     loweredSettings: loweredProblem(own.commands, loweredSettings(context)),
     textOrder: textOrderProblem(context),
     promoteCommand: membership === null ? null : promoteCommand(context, membership),

@@ -57,6 +57,7 @@ export interface StatusMemory {
   failedHooks: ComponentFacts['failedHooks'];
   readonly defects: DefectCounts;
   pendingRestart: readonly SettingPending[];
+  isProgramReplaced: boolean;
   /** The ids of PostgreSQL's processes that have outlived their postmaster. */
   orphans: readonly number[];
   /** The last evaluation. A loop renews it every second. */
@@ -102,6 +103,7 @@ export function createStatusMemory(): StatusMemory {
     failedHooks: [],
     defects: new Map(),
     pendingRestart: [],
+    isProgramReplaced: false,
     orphans: [],
     conditions: [],
     verdict: {

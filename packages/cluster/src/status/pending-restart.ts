@@ -12,7 +12,11 @@ export function loweredSettings({ memory }: StatusContext): SettingPending[] {
 
 /** Returns null if no setting waits. */
 export function restartCommand(context: StatusContext): string | null {
-  if (context.memory.pendingRestart.length === 0) return null;
+  return context.memory.pendingRestart.length === 0 ? null : safeRestartCommand(context);
+}
+
+/** Returns a restart that causes no failover. */
+export function safeRestartCommand(context: StatusContext): string {
   const { commands } = context.own;
   const { membership } = context.nodeFile.get();
   // A main without a secondary needs no hold: no server could take over.

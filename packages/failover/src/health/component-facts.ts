@@ -43,6 +43,8 @@ export interface ComponentFacts {
     readonly unaware: readonly { nodeId: number; name: string }[];
   };
   readonly pendingRestart: readonly string[];
+  /** PostgreSQL runs a program that was replaced on disk. `command` restarts it. */
+  readonly replacedProgram: { readonly command: string } | null;
   readonly loweredSettings: Problem | null;
   readonly textOrder: Problem | null;
   /** Commits wait for these standbys, which are not the panel's. */

@@ -132,8 +132,17 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
     severity: 'info',
     // A clone replaces the settings.
     suppressedBy: ['restart_needed', 'script_waits', 'cloning'],
-    when: ({ pendingRestart: names }, { restart }) =>
+    when: ({ pendingRestart: names, replacedProgram }, { restart }) => [
       restart && { message: say('Restart PostgreSQL to apply: {names}.', { names }), command: restart.command },
+      replacedProgram && {
+        subject: 'program',
+        severity: 'warning',
+        // An update usually restarts PostgreSQL itself.
+        isDelayed: true,
+        message: say('PostgreSQL was installed anew, but its old program still runs. Restart it.'),
+        command: replacedProgram.command,
+      },
+    ],
   }),
 ];
 
