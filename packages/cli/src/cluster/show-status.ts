@@ -3,7 +3,7 @@ import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { isOnlyLost, verdictLevelWords } from '@proxpanel/contracts/health/verdict-levels';
-import { bytesInWords, durationInWords } from '@proxpanel/contracts/messages/say';
+import { bytesInWords, durationInWords, timeLeftInWords } from '@proxpanel/contracts/messages/say';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
@@ -113,7 +113,7 @@ function lagOf({ replication_lag_bytes: bytes, replication_lag_seconds: seconds 
   if (bytes === null && seconds === null) return 'unknown';
   const shown = [
     bytes === null ? null : bytesInWords(bytes),
-    seconds === null ? null : `${seconds.toFixed(seconds < 10 ? 1 : 0)} s`,
+    seconds === null ? null : seconds < 10 ? `${seconds.toFixed(1)} s` : durationInWords(seconds * 1_000),
   ];
   return shown.filter((part) => part !== null).join(', ');
 }
@@ -121,7 +121,7 @@ function lagOf({ replication_lag_bytes: bytes, replication_lag_seconds: seconds 
 function seenOf({ last_seen_at: seen }: StatusNode, asOfMs: number): string {
   if (seen === null) return 'never';
   const seconds = Math.max(0, Math.round((asOfMs - Date.parse(seen)) / 1_000));
-  return seconds < 120 ? `${String(seconds)} s ago` : `${String(Math.round(seconds / 60))} min ago`;
+  return `${timeLeftInWords(seconds * 1_000)} ago`;
 }
 
 function failoverLines({ failover, cluster, as_of: asOf }: ClusterStatus): string[] {

@@ -226,6 +226,6 @@ async function tellBack(context: LeaseContext, nowMs: number): Promise<void> {
   const { arbiter, standingFaults } = context.memory;
   if (!standingFaults.delete('arbiter')) return;
   const seconds = Math.round((nowMs - (arbiter.heardMs ?? context.own.startedMs)) / 1_000);
-  const message = say('The arbiter answers again, after {seconds} s.', { seconds });
+  const message = say('The arbiter answers again, after {duration_ms}.', { duration_ms: seconds * 1_000 });
   await recordEvent(context, { type: 'arbiter_back', message, actor: 'system' });
 }

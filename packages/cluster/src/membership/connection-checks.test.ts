@@ -61,8 +61,11 @@ test('a version that nobody tried is refused; the admin may allow exactly this o
 test('clocks a second apart pass, half a minute warns, an hour fails and says which way', () => {
   expect(checkClock(900)).toMatchObject({ ok: true, warning: false });
   expect(checkClock(-30_000)).toMatchObject({ ok: true, warning: true });
-  expect(checkClock(3_600_000)).toMatchObject({ ok: false, detail: "This server's clock is 3600 s behind main's." });
-  expect(checkClock(-3_600_000)).toMatchObject({ ok: false, detail: "This server's clock is 3600 s ahead of main's." });
+  expect(checkClock(3_600_000)).toMatchObject({ ok: false, detail: "This server's clock is 60 min behind main's." });
+  expect(checkClock(-34_560_000_000)).toMatchObject({
+    ok: false,
+    detail: "This server's clock is 400 days ahead of main's.",
+  });
 });
 
 test('the disk must hold main’s database and a fifth more; an unknown disk warns', () => {

@@ -126,13 +126,12 @@ export function withTextOrder(check: ConnectionCheck, own: TextOrder | null, mai
 
 /** `aheadMs`: main's clock minus this server's clock, corrected by half the round trip. */
 export function checkClock(aheadMs: number): ConnectionCheck {
-  const seconds = Math.round(Math.abs(aheadMs) / 100) / 10;
   if (Math.abs(aheadMs) < 1_000) return passed('clock', say('The clocks agree to within a second.'));
   const detail = say(
     aheadMs > 0
-      ? "This server's clock is {seconds} s behind main's."
-      : "This server's clock is {seconds} s ahead of main's.",
-    { seconds },
+      ? "This server's clock is {duration_ms} behind main's."
+      : "This server's clock is {duration_ms} ahead of main's.",
+    { duration_ms: Math.abs(aheadMs) },
   );
   const fix = say('Set both clocks by NTP (timedatectl set-ntp true).');
   return Math.abs(aheadMs) > SKEW_LIMIT_MS ? failed('clock', detail, fix) : warned('clock', detail, fix);

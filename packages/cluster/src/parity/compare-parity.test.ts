@@ -84,7 +84,7 @@ test('clocks are compared with each other, whoever looks at them', () => {
   ]);
   expect(lineOf('clock', side('A', { clockAheadMs: 40_000 }), side('B'))).toEqual([
     'differs',
-    'The clock of "B" is 40.0 s behind main\'s.',
+    'The clock of "B" is 40 s behind main\'s.',
   ]);
 });
 

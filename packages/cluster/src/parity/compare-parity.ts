@@ -158,11 +158,11 @@ function compareClocks(main: ParitySide, other: ParitySide, line: Line): ParityL
   }
   const aheadMs = other.clockAheadMs - main.clockAheadMs;
   if (Math.abs(aheadMs) < CLOCK_WARN_MS) return line('same', say('The clocks agree.'));
-  const values = { name: other.name, seconds: (Math.abs(aheadMs) / 1_000).toFixed(1) };
+  const values = { name: other.name, duration_ms: Math.abs(aheadMs) };
   const difference = say(
     aheadMs > 0
-      ? 'The clock of "{name}" is {seconds} s ahead of main\'s.'
-      : 'The clock of "{name}" is {seconds} s behind main\'s.',
+      ? 'The clock of "{name}" is {duration_ms} ahead of main\'s.'
+      : 'The clock of "{name}" is {duration_ms} behind main\'s.',
     values,
   );
   return line('differs', difference);

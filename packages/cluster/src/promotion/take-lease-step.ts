@@ -57,7 +57,10 @@ function refuseWhilePromised(context: PromotionContext): void {
   const leftMs = untilMs - bootMs(context);
   if (leftMs <= 0) return;
   const seconds = Math.ceil(leftMs / 1_000);
-  throw new Fault('BLOCKED', say('This server promised main not to be promoted for another {seconds} s.', { seconds }));
+  throw new Fault(
+    'BLOCKED',
+    say('This server promised main not to be promoted for another {duration_ms}.', { duration_ms: seconds * 1_000 }),
+  );
 }
 
 /**

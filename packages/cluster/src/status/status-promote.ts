@@ -56,8 +56,8 @@ function promoteSelfPlanned(context: StatusContext, membership: Membership): Pro
   const blockers = whatBlocksHere(context, 'planned');
   const { seconds } = ownLag(context, context.memory.positions);
   const isLate = seconds !== null && seconds > WARN_LAG_SECONDS;
-  const why = say('This server is {seconds} s behind: writes are shut until it has caught up.', {
-    seconds: (seconds ?? 0).toFixed(0),
+  const why = say('This server is {duration_ms} behind: writes are shut until it has caught up.', {
+    duration_ms: Math.round(seconds ?? 0) * 1_000,
   });
   const warnings = [
     ...warnOfDamage(context, membership),

@@ -143,9 +143,9 @@ function warningsOf(context: SwitchoverContext, candidate: Peer): Reason[] {
   const { seconds } = lagSeenByMain(context, context.memory.positions, candidate.node_id);
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (seconds !== null && seconds > WARN_LAG_SECONDS) {
-    const why = say('"{name}" is {seconds} s behind: writes are shut until it has caught up.', {
+    const why = say('"{name}" is {duration_ms} behind: writes are shut until it has caught up.', {
       name,
-      seconds: seconds.toFixed(0),
+      duration_ms: Math.round(seconds) * 1_000,
     });
     warnings.push({ code: 'lag_over_5_s', ...why });
   }
