@@ -61,6 +61,23 @@ enter_directory() { # directory
   [[ $(stat --format=%u .) == "$owner" ]] || fail "$1 belongs to another user. Name a new directory below it."
 }
 
+# Prints the file system's number, and the disks below it: two partitions or logical volumes may share one.
+disks_of() { # path
+  local device
+  timeout 60 stat --dereference --format=%d "$1" || return 0
+  device=$(timeout 60 findmnt --noheadings --first-only --nofsroot --output SOURCE --target "$1") || return 0
+  timeout 60 lsblk --inverse --noheadings --raw --output TYPE,NAME "$device" | grep '^disk ' || true
+} 2>/dev/null
+
+# Only a remark, because the admin may copy the files elsewhere.
+remark_on_shared_disk() {
+  local data
+  data=$(data_path </dev/null) || return 0
+  if grep -qxFf <(disks_of "$data") <(disks_of "$DIRECTORY"); then
+    say "$DIRECTORY is on the same disk as the database, and would be lost with it. Copy the backups to another machine."
+  fi
+}
+
 # Enters DIRECTORY, and sets KEEP. The marker follows the cluster's RECIPIENT, and never decides it: another machine may own it.
 open_directory() {
   read_marker "$DIRECTORY"

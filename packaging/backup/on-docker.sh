@@ -28,6 +28,12 @@ test_restore() {
     timeout "$MAX_STEP_SECONDS" bash -c "$(<"$LIBRARY/test-restore.sh")" test-restore "$VERSION" "$@"
 }
 
+# Where this host keeps the database's volume.
+data_path() {
+  timeout 60 docker inspect --format '{{range .Mounts}}{{println .Destination .Source}}{{end}}' proxpanel-db |
+    sed -n 's|^/var/lib/postgresql[^ ]* ||p'
+}
+
 # The timer runs a copy, because the unpacked directory may move, or belong to another user.
 install_program() {
   PROGRAM=$INSTALLED/proxpanel-backup

@@ -100,6 +100,7 @@ turn_on() { # directory
   else
     note_schedule own
   fi
+  remark_on_shared_disk
   say_recipient
   say 'Run "proxpanel-backup on" on each server, so that backups continue after a failover.'
   if [[ -e /etc/cron.daily/proxpanel-backup ]]; then say 'You no longer need /etc/cron.daily/proxpanel-backup.'; fi
