@@ -12,8 +12,7 @@ test("main's page shows a secondary's damage and log, and no advice about firewa
   statusIs(() => mainStatus({ nodes: [mainNode(), { ...node, wal: { ...node.wal, state: 'none' } }] }));
   openPanel('/settings/cluster/servers/2');
   const card = await screen.findByRole('region', { name: /^Data on/ });
-  expect(card.textContent).toMatch(/invalid page.*Its log says why/);
-  expect(within(card).getByRole('link').getAttribute('href')).toBe(`${node.api_url}/settings/cluster/servers/2`);
+  expect(card.textContent).toMatch(/invalid page.*Its log says why.*proxpanel-cluster clone-again/);
   expect(screen.queryByText(/firewall/)).toBeNull();
 });
 

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
@@ -22,6 +23,7 @@ interface DataCardProps {
 export function DataCard({ node, status }: DataCardProps) {
   const { damage, display_name: name } = node;
   const isAway = !node.is_main && isDatabaseAway(node);
+  const commands = node.commands ?? status.server.commands;
   const isOwnCopy = node.is_self && !node.is_main;
   if (isJoining(node, status) || (damage === undefined && !isAway && !isOwnCopy)) return null;
   return (
@@ -40,7 +42,7 @@ export function DataCard({ node, status }: DataCardProps) {
         {isAway ? (
           <>
             <p>{t`PostgreSQL takes no connections. Its log says why:`}</p>
-            <CommandLine command={(node.commands ?? status.server.commands).postgres_log} />
+            <CommandLine command={commands.postgres_log} />
           </>
         ) : null}
         {node.is_main ? null : (
@@ -48,6 +50,12 @@ export function DataCard({ node, status }: DataCardProps) {
         )}
         {node.is_self ? (
           <OwnActs node={node} status={status} />
+        ) : isAway ? (
+          // Nobody can sign in there without its database.
+          <>
+            <p>{t`Run this on ${name}:`}</p>
+            <CommandLine command={panelCommand(commands, 'clone-again')} />
+          </>
         ) : (
           <div>
             <a href={`${node.api_url}${serverAddress(node.id)}`} className={buttonClass('plain')}>{t`Open ${name}`}</a>
