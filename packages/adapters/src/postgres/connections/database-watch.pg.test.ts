@@ -263,3 +263,21 @@ test('in recovery nothing is migrated and no role is made', async () => {
   expect(await pair.secondary.server.query("SELECT to_regclass('cluster_config') AS name")).toEqual([{ name: null }]);
   await expect(connections.panel.query('SELECT 1')).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
 });
+
+test('a server that is slow at the first looks is starting, and only later down', async () => {
+  await using server = await startPostgres();
+  await using connections = connect(server);
+  await using watch = watchOf(connections);
+  const postmaster = Number(readFileSync(join(server.dataDirectory, 'postmaster.pid'), 'utf8').split('\n')[0]);
+  const stop = new AbortController();
+  await pauseProcess(postmaster);
+  const running = watch.run(stop.signal);
+  try {
+    expect(await watch.look()).toMatchObject({ state: 'starting', sentence: 'PostgreSQL did not answer in time.' });
+    await until(watch, 'down');
+  } finally {
+    process.kill(postmaster, 'SIGCONT');
+    stop.abort();
+    await running;
+  }
+});

@@ -7,7 +7,7 @@ import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Connections } from './connection.ts';
-import { downSentence, isLoginRefused, isNotRunning, isStarting } from './faults.ts';
+import { downSentence, isLoginRefused, isNotRunning, isStarting, isTooSlow } from './faults.ts';
 import { BEING_STOPPED_SENTENCE, clientConfig } from './pool.ts';
 import pTimeout from 'p-timeout';
 import type { DatabaseFiles } from '@proxpanel/cluster/ports/database-files';
@@ -37,6 +37,8 @@ export interface DatabaseWatchOptions {
 const CLOSE_LIMIT_MS = 500;
 /** Time limit of one look, including the connection. */
 const LOOK_LIMIT_MS = 2_000;
+/** While a machine boots, the first login may take longer than a look. That is no sign that PostgreSQL is down. */
+const FIRST_ANSWER_LIMIT_MS = 15_000;
 
 // Outside recovery, the name of the present WAL file contains the timeline. In recovery, the timeline is the highest
 // one that was replayed or received.
@@ -82,6 +84,7 @@ class Watch implements DatabaseWatch {
   #running: Promise<DatabaseView> | null = null;
   #queued: Promise<DatabaseView> | null = null;
   #closed = false;
+  #firstAnswerDueMs = -Infinity;
 
   constructor(options: DatabaseWatchOptions) {
     this.#options = options;
@@ -132,6 +135,7 @@ class Watch implements DatabaseWatch {
 
   async run(signal: AbortSignal): Promise<void> {
     const intervalMs = this.#options.intervalMs ?? 1_000;
+    this.#firstAnswerDueMs = this.#options.clock.steadyMs() + FIRST_ANSWER_LIMIT_MS;
     while (!signal.aborted) {
       const { state } = await this.look();
       const up = state === 'writable' || state === 'recovery';
@@ -183,7 +187,8 @@ class Watch implements DatabaseWatch {
       // The open connection may have ended with the old PostgreSQL, while a new one already answers. So try again with a new
       // connection.
       if (kept !== null && !/timeout/i.test(messageOf(error))) return this.#ask();
-      return faultView(error);
+      const isAwaited = this.#view.state === 'starting' && deadlineMs < this.#firstAnswerDueMs;
+      return isAwaited && isTooSlow(error) ? { ...faultView(error), state: 'starting' } : faultView(error);
     }
   }
 

@@ -70,6 +70,10 @@ const tooSlow = say('PostgreSQL did not answer in time.');
 const closed = say('PostgreSQL closed the connection.');
 const shuttingDown = say('PostgreSQL is shutting down and takes no connections.');
 
+export function isTooSlow(error: unknown): boolean {
+  return toldFault(error) === tooSlow;
+}
+
 function toldFault(error: unknown): string | Sentence {
   const message = firstMessage(error);
   switch (sqlState(error)) {
