@@ -51,6 +51,7 @@ test(
     const confirm = nameOfOther(pair);
     for (const status of await damageOther(pair)) {
       expect(codesOf(status)).not.toContain('protected');
+      expect(status.answers[0]).toMatchObject({ question: 'data_lost', code: 'damaged' });
       expect(status.promote.warnings).toMatchObject([{ code: 'data_damaged' }]);
       expect(status.nodes[1]?.damage?.message).toContain('invalid page in block 0');
     }

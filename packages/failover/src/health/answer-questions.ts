@@ -59,6 +59,8 @@ function canDataBeLost(evaluated: Evaluated): Reply {
     const reason = say('No second server holds a whole copy.');
     return reply('no_copy', {}, say('Yes, everything since the last backup'), reason);
   }
+  const damaged = findings.find(({ code }) => code === 'data_damaged');
+  if (damaged !== undefined) return reply('damaged', damaged.params, say('Yes, the damaged rows'), damaged);
   if (durability === 'stalled') {
     const reason = say('Writes wait until a second server has them. Nobody can save meanwhile.');
     return reply('commits_wait', {}, say('No'), reason);
