@@ -33,3 +33,8 @@ export function wasReplaced({ id, last_seen_at: seenAt }: StatusNode, { operatio
   if (!isLost || operation.from_node_id !== id || seenAt === null) return false;
   return Date.parse(seenAt) <= Date.parse(operation.started_at);
 }
+
+/** Says whether the server's panel answers, and its PostgreSQL does not. */
+export function isDatabaseAway({ database_state: state }: StatusNode): boolean {
+  return state === 'down' || state === 'starting';
+}

@@ -3,6 +3,7 @@ import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { shownFault } from '../../../api/faults.ts';
+import { isDatabaseAway } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { serverAddress, useOpenDialog } from '../../../stores/cluster-address.ts';
@@ -12,7 +13,6 @@ import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
-import { isDatabaseAway, isJoining } from '../overview/node-words.ts';
 
 interface DataCardProps {
   node: StatusNode;
@@ -25,7 +25,8 @@ export function DataCard({ node, status }: DataCardProps) {
   const isAway = !node.is_main && isDatabaseAway(node);
   const commands = node.commands ?? status.server.commands;
   const isOwnCopy = node.is_self && !node.is_main;
-  if (isJoining(node, status) || (damage === undefined && !isAway && !isOwnCopy)) return null;
+  const isCloning = node.status === 'joining' || node.clone !== null;
+  if (isCloning || (damage === undefined && !isAway && !isOwnCopy)) return null;
   return (
     <Card title={t`Data on ${name}`}>
       <div className="flex flex-col gap-3">

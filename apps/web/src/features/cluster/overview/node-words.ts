@@ -73,8 +73,3 @@ export function doingOf(
   if (node.takes_writes === null) return { kind: 'unknown', words: t`Unknown` };
   return node.is_main ? { kind: 'shut', words: t`Writes are shut` } : { kind: 'read_only', words: t`Read-only` };
 }
-
-/** Says whether the server's panel answers, and its PostgreSQL does not. */
-export function isDatabaseAway({ database_state: state }: StatusNode): boolean {
-  return state === 'down' || state === 'starting';
-}

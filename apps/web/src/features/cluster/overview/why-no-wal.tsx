@@ -3,13 +3,14 @@ import { quoted, sqlCommand } from '@proxpanel/contracts/messages/host-commands'
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { runningChange } from '../../../api/cluster-status.ts';
+import { isDatabaseAway } from '../../../api/members.ts';
 import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { Said } from '../said.tsx';
-import { isDatabaseAway, isJoining, isSilent, shownServers } from './node-words.ts';
+import { isJoining, isSilent, shownServers } from './node-words.ts';
 
 /** Says whether this secondary runs, but gets none of main's WAL. */
 function isWithoutWal(node: StatusNode, status: ClusterStatus): boolean {
