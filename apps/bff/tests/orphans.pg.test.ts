@@ -23,6 +23,7 @@ afterAll(() => pair.testbed.dispose());
 
 /** Returns the orphan's process id. */
 async function leaveOrphan({ postgres }: TestServer): Promise<string> {
+  // The query fails when its backend is killed.
   void postgres.query(JOB, [], { timeoutMs: 160_000 }).catch(() => undefined);
   const [job] = await waitFor(
     () => postgres.query<{ pid: number }>('SELECT pid FROM pg_stat_activity WHERE query = $1', [JOB]),

@@ -19,6 +19,7 @@ async function aSecondaryThatIsDown(wasShutDown: () => boolean, other: object = 
       look: () => Promise.resolve(null),
     },
     postgresControl: {
+      endOrphans: () => Promise.resolve(),
       kind: 'pg_ctl',
       latestCheckpoint: () =>
         wasShutDown() ? Promise.resolve(0n) : Promise.reject(new Fault('HOST_FAULT', 'It was not shut down in order.')),
@@ -128,7 +129,11 @@ test.each([
   await startDatabase(
     Object.assign(server.context, {
       lock,
-      postgresControl: { ensureStandbySignal: note('signal'), start: note('start') },
+      postgresControl: {
+        endOrphans: () => Promise.resolve(),
+        ensureStandbySignal: note('signal'),
+        start: note('start'),
+      },
     }),
   );
   expect(done).toEqual(expected);

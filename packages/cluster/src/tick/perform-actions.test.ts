@@ -91,7 +91,9 @@ test.each<Action>([{ kind: 'ask_promises' }, { kind: 'fence', cause: 'lease', wh
 test('safety.md#database-down: main remembers that it has tried to start PostgreSQL, also if that fails', async () => {
   await using main = await aServerInMemory();
   const start = () => Promise.reject(new Fault('HOST_FAULT', 'It does not start.'));
-  Object.assign(main.context, { postgresControl: { start, ensureStandbySignal: () => Promise.resolve() } });
+  Object.assign(main.context, {
+    postgresControl: { endOrphans: () => Promise.resolve(), start, ensureStandbySignal: () => Promise.resolve() },
+  });
   main.outside.seeDatabase('down');
   await perform(main, { kind: 'start_database' });
   expect(main.context.memory.startTried).toBe(true);
