@@ -24,7 +24,6 @@ import type { Task } from './service.ts';
 import { measureParity } from '../parity/compare-parity.ts';
 import { watchTimeZone } from '../parity/watch-time-zone.ts';
 import { pullUploads } from '../parity/pull-uploads.ts';
-import { checkDatabaseFiles } from './database-files-loop.ts';
 
 /**
  * Interval while the join script runs. It is short, because main's replies to the heartbeats say how much is copied, and the
@@ -74,7 +73,6 @@ export async function checkDisks(context: ClusterContext): Promise<void> {
 
 /** Measures what PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). */
 export async function checkParity(context: ClusterContext): Promise<void> {
-  await ignoringFaults(context, () => checkDatabaseFiles(context));
   await measureParity(context);
   await watchTimeZone(context);
 }

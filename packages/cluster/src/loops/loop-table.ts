@@ -40,6 +40,7 @@ import {
   settingsOf,
   withMemberList,
 } from './cluster-loops.ts';
+import { checkDatabaseFiles } from './database-files-loop.ts';
 import { arbiterPauseMs, decideNow, followDatabase, probeWhenUrgent, tellGuard, watchArbiter } from './decide-loop.ts';
 import { createExchangeTask } from './exchange-loop.ts';
 import { watchFence } from './fence-service.ts';
@@ -138,6 +139,12 @@ export const LOOPS: readonly Loop[] = [
     tick: checkParity,
     notSimulated:
       'All servers have the same files and locales here. A difference would only be a warning before a promotion.',
+  },
+  {
+    name: 'database files',
+    intervalMs: bySetting('heartbeat_interval_ms', 5_000),
+    tick: patient(checkDatabaseFiles),
+    notSimulated: 'No file is damaged or replaced here, and no process outlives its postmaster.',
   },
   // Short, because a tick calls main only if main's uploads differ from this server's.
   {
