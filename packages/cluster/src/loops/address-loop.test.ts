@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { probePeers } from '../peers/probe-peers.ts';
 import { withAddress } from '../state/begin-and-end.ts';
-import { addressOfMain } from '../state/membership.ts';
+import { withMainsEntry } from '../state/member-list.ts';
+import { addressOfMain, hbaLinesFor } from '../state/membership.ts';
 import { rowOfPeer } from '../status/status-nodes.ts';
-import { peerOf } from '../testing/node-file.ts';
+import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { tellNewAddress } from './address-loop.ts';
 
@@ -27,4 +28,12 @@ test.each([
   expect(rows).toMatchObject([{ address: '192.0.2.9' }]);
   expect(two.said.map(({ name }) => name)).toEqual(['announce']);
   expect(addressOfMain(two.second.context)).toBe('192.0.2.9');
+});
+
+test("main's former address leaves the secondary's pg_hba.conf", () => {
+  const main = { ...peerOf(1), role: 'main', address: '192.0.2.1' } as const;
+  const before = membershipOf({ node_id: 2, peers: [{ ...main, seen_address: main.address }, peerOf(2)] });
+  const lines = hbaLinesFor(withMainsEntry(before, { ...main, address: '192.0.2.9' }), 'proxpanel').join();
+  expect(lines).toContain('192.0.2.9/32');
+  expect(lines).not.toContain('192.0.2.1/32');
 });

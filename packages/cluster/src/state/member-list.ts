@@ -96,7 +96,7 @@ function withKnownKey(peer: Peer, known: Peer | null): Peer {
  */
 export function withMainsEntry(membership: Membership, main: Peer): Membership {
   if (membership.main_node_id !== main.node_id) return membership;
-  const peer = { ...main, ...seenAddressAndKeyOf(peerById(membership, main.node_id)) };
+  const peer = { ...main, ...seenAddressAndKeyOf(peerById(membership, main.node_id), main) };
   return { ...membership, peers: withPeer(membership.peers, peer) };
 }
 

@@ -181,7 +181,7 @@ export function peerOfRow(row: ClusterNodeRow, known: Peer | null): Peer {
     api_url: row.api_url,
     postgres_port: row.postgres_port,
     redis_port: row.redis_port,
-    ...seenAddressAndKeyOf(known),
+    ...seenAddressAndKeyOf(known, row),
   };
 }
 
@@ -189,8 +189,13 @@ export function peerOfRow(row: ClusterNodeRow, known: Peer | null): Peer {
  * Returns the two facts that are not in the peer's row, and that other members do not send: the address from which the peer
  * connects, and its key.
  */
-export function seenAddressAndKeyOf(known: Peer | null): Pick<Peer, 'seen_address' | 'public_key'> {
-  const { seen_address: seen, public_key: key } = known ?? {};
+export function seenAddressAndKeyOf(
+  known: Peer | null,
+  now: Pick<ClusterNodeRow, 'address' | 'role'>,
+): Pick<Peer, 'seen_address' | 'public_key'> {
+  // Main sends no heartbeats, so nothing else would take its former address out of pg_hba.conf.
+  const seen = now.role === 'main' && now.address !== known?.address ? undefined : known?.seen_address;
+  const key = known?.public_key;
   return { ...(seen === undefined ? {} : { seen_address: seen }), ...(key === undefined ? {} : { public_key: key }) };
 }
 
