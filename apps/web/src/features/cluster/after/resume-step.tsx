@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import { isInForce, WAITS_FOR_ADMIN_MS } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Card } from '../../../ui/card.tsx';
-import { ResumeButton } from '../failover/resume-button.tsx';
+import { ResumeButton } from '../resume-button.tsx';
 import { localTime } from '../said.tsx';
 
 /** Ends the pause after a failover and an admin's pause, with one click. Not shown while automatic failover is not paused. */

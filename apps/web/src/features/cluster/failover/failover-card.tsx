@@ -13,7 +13,7 @@ import { Said } from '../said.tsx';
 import { InvoiceNumbersRow } from './invoice-numbers-row.tsx';
 import { OldDataRow, OldMainRow } from './old-main-row.tsx';
 import { RebootsRow } from './reboots-row.tsx';
-import { ResumeButton } from './resume-button.tsx';
+import { ResumeButton } from '../resume-button.tsx';
 
 /** Reasons that only mean that main is alive. If there are no others, automatic failover is ready. */
 const signsOfLife: ReadonlySet<string> = new Set([

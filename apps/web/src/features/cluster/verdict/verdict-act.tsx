@@ -7,7 +7,7 @@ import { blockedBy } from '../../../api/reasons.ts';
 import { CLUSTER_TAB, useOpenDialog, type ClusterDialog } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
-import { ResumeButton } from '../failover/resume-button.tsx';
+import { ResumeButton } from '../resume-button.tsx';
 import { PauseButton } from './pause-button.tsx';
 import { commandOf, isShutByAdmin } from '../shown-findings.ts';
 import { pageOfFinding } from './page-of-finding.ts';

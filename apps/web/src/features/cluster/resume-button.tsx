@@ -1,15 +1,14 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
-import { useStatus } from '../../../api/cluster-status.ts';
-import { shownFault } from '../../../api/faults.ts';
-import { blockedBy } from '../../../api/reasons.ts';
-import { useApiAction } from '../../../api/use-api-action.ts';
-import { ReasonedButton } from '../../../ui/button.tsx';
-import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
-import { FormFault } from '../../../ui/form-fault.tsx';
-import { durationText } from '../../../ui/format.ts';
-import { isSilent } from '../overview/node-words.ts';
+import { useStatus } from '../../api/cluster-status.ts';
+import { shownFault } from '../../api/faults.ts';
+import { blockedBy } from '../../api/reasons.ts';
+import { useApiAction } from '../../api/use-api-action.ts';
+import { ReasonedButton } from '../../ui/button.tsx';
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
+import { FormFault } from '../../ui/form-fault.tsx';
+import { durationText } from '../../ui/format.ts';
 
 interface ResumeButtonProps {
   /** Which pauses it ends: an admin's, and the hour after a failover. */
@@ -18,13 +17,21 @@ interface ResumeButtonProps {
   align?: 'start' | 'end';
 }
 
+const SIGNS_OF_MAIN: ReadonlySet<string> = new Set([
+  'wal_flows',
+  'main_answers',
+  'main_database_answers',
+  'main_answers_elsewhere',
+]);
+
 /** null: Resume starts no countdown against a main that may still take writes. */
 function riskOf(status: ClusterStatus): { main: string; self: string; afterMs: number } | null {
   const { arbiter, cluster, nodes, verdict } = status;
   const [main, self] = [nodes.find((node) => node.is_main), nodes.find((node) => node.is_self)];
   if (arbiter !== null || cluster?.settings.auto_failover !== true || main === undefined || self === undefined)
     return null;
-  if (!verdict.code.startsWith('main_lost') && !isSilent(main, status)) return null;
+  const isHeard = main.is_self || status.failover?.blockers.some(({ code }) => SIGNS_OF_MAIN.has(code)) === true;
+  if (isHeard && !verdict.code.startsWith('main_lost')) return null;
   return { main: main.display_name, self: self.display_name, afterMs: cluster.settings.failover_after_ms };
 }
 
