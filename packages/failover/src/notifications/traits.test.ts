@@ -47,18 +47,18 @@ test('an alert waits 10 s if critical and 30 s otherwise, with these exceptions'
 test('a pause delays no critical alert, and all warnings but these', () => {
   expect(codesWhere((code) => isDue(code, 'critical', HOUR_MS, true) !== isDue(code, 'critical', HOUR_MS))).toBe('');
   expect(codesWhere((code) => isDue(code, 'warning', HOUR_MS, true))).toMatchInlineSnapshot(
-    `"arbiter_certificate_expires channel_failing disk_full diverged_here foreign_slot heartbeat_url_failing hook_failed https_failing no_candidate_diverged promoted_outside rows_missing slot_keeps_wal slot_released wal_fills_disk"`,
+    `"arbiter_certificate_expires channel_failing data_damaged disk_full diverged_here foreign_slot heartbeat_url_failing hook_failed https_failing no_candidate_diverged promoted_outside rows_missing slot_keeps_wal slot_released wal_fills_disk"`,
   );
 });
 
 test('while one of these holds, no alert ends', () => {
   expect(codesWhere((code) => !viewOf(code, 'info', 0).is_complete)).toMatchInlineSnapshot(
-    `"commits_hang copy_down database_down main_lost_arbiter main_lost_blocked main_lost_by_hand main_lost_counting readiness_unknown resuming starting switching switching_granted taking_over"`,
+    `"commits_hang copy_down database_down main_lost_arbiter main_lost_blocked main_lost_by_hand main_lost_counting readiness_unknown rebooting resuming starting switching switching_granted taking_over"`,
   );
 });
 
 test('these are risks, and no outages', () => {
   expect(codesWhere((code) => !isOutage(code))).toMatchInlineSnapshot(
-    `"disk_full diverged_here foreign_slot link_cut no_candidate_diverged recovery_setting rotation_blocked setting_lowered text_order wal_fills_disk"`,
+    `"data_damaged disk_full diverged_here foreign_slot link_cut no_candidate_diverged recovery_setting rotation_blocked setting_lowered text_order wal_fills_disk"`,
   );
 });
