@@ -32,6 +32,7 @@ export const pagePaths = [
   '/settings/cluster/allow-async',
   '/settings/cluster/settings',
   '/settings/cluster/rejoin',
+  '/settings/cluster/clone-again',
   '/settings/cluster/leave',
   '/settings/cluster/remove/:id',
   '/settings/cluster/change/:id',
