@@ -102,7 +102,7 @@ test(
 
 test("if main's firewall drops the secondary's calls, its own calls keep it main", { timeout: LIMIT_MS }, async () => {
   const setFirewall = async (drops: boolean) => {
-    for (const port of [Number(new URL(main.url).port), main.postgres.port]) await main.host?.setPortCut(port, drops);
+    for (const port of [main.ports.bff, main.postgres.port]) await main.host?.setPortCut(port, drops);
   };
   await otherPath.setCut(true);
   await setFirewall(true);
