@@ -104,6 +104,12 @@ test("if main's firewall drops the secondary's calls, its own calls keep it main
   const setFirewall = async (drops: boolean) => {
     for (const port of [main.ports.bff, main.postgres.port]) await main.host?.setPortCut(port, drops);
   };
+  const setFailoverTime = async (ms: number) => {
+    await onMain.expectOk(onMain.patch('/api/cluster/settings', { failover_after_ms: ms }));
+    await waitForStatus(onSecondary, 'the setting', (now) => now.cluster?.settings.failover_after_ms === ms);
+  };
+  // Main reports once its WAL sender has timed out, which takes longer than the short failover time.
+  await setFailoverTime(30_000);
   await otherPath.setCut(true);
   await setFirewall(true);
   for (const panel of [onMain, onSecondary]) {
@@ -117,6 +123,7 @@ test("if main's firewall drops the secondary's calls, its own calls keep it main
   );
   await setFirewall(false);
   expect((await waitUntilProtected()).cluster).toMatchObject({ main_node_id: 1, term: 1 });
+  await setFailoverTime(6_000);
 });
 
 test('if main dies with both witnesses, a router that never was one unblocks', { timeout: LIMIT_MS }, async () => {

@@ -209,7 +209,7 @@ test('a main of another PostgreSQL major, or with a clock an hour off, is refuse
   {
     const hourAhead = () => new Date(Date.now() + 3_600_000).toISOString();
     await using fast = await startFalseMain(secret, () => preflight({ server_time: hourAhead() }));
-    expectRefusal(await join({ main_address: fast.address }), 'CLOCK_SKEW', /1 h|3[56]\d\d.* s/, 'behind');
+    expectRefusal(await join({ main_address: fast.address }), 'CLOCK_SKEW', /(59|60) min/, 'behind');
   }
   const strict: readonly [Partial<PreflightReply>, string][] = [
     [{ limits: { ...preflight({}).limits, max_connections: 999 } }, 'max_connections is 100 here and 999 on main'],
