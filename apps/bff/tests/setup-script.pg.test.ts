@@ -56,7 +56,7 @@ afterAll(() => testbed.dispose());
 async function setUpWith(line: string, ...options: string[]): Promise<CommandResult> {
   const { PANEL_ENCRYPTION_KEY: _, ...others } = server.bff.environment;
   await writeFile(at('panel.env'), formatEnvFile(others) + line);
-  return run([at('setup'), '127.0.0.1', ...options], { timeoutMs: 110_000 });
+  return run([at('setup'), new URL(server.url).hostname, ...options], { timeoutMs: 110_000 });
 }
 
 test('set-up makes no new key for a database with secrets, and refuses a wrong one', async () => {
