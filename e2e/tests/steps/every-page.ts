@@ -28,12 +28,12 @@ const afterChange: ReadonlySet<Path> = new Set<Path>([
 /** Returns the server on which this path shows something. */
 function placeOf(path: Path): Place {
   if (path.startsWith('/settings/cluster/set-up')) return 'alone';
-  return /\/(?:switch|rejoin|only-main|leave)$/.test(path) ? 'secondary' : 'main';
+  return /\/(?:switch|rejoin|clone-again|only-main|leave)$/.test(path) ? 'secondary' : 'main';
 }
 
 /** The ends of the addresses of dialogs (apps/web/src/stores/cluster-address.ts). */
 const dialogEnd =
-  /\/cluster.*\/(?:switch|rehearse|hold|only-main|shut-writes|allow-async|witnesses|settings|rejoin|leave|secret|disband|remove\/\d+|rename|leave-out)(?:\?.*)?$/;
+  /\/cluster.*\/(?:switch|rehearse|hold|only-main|shut-writes|allow-async|witnesses|settings|rejoin|clone-again|leave|secret|disband|remove\/\d+|rename|leave-out)(?:\?.*)?$/;
 
 /** The addresses to open on this server. The first server, subscriber and so on have the id 1. */
 export function addressesOn(place: Place): readonly string[] {
