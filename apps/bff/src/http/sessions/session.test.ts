@@ -1,6 +1,6 @@
 import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { SignJWT } from 'jose';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { makeServerKeys, privateKeyOf } from '@proxpanel/cluster/ports/server-keys';
 import { signAsServer } from '@proxpanel/panel/sessions/session-token';
 import { startTestApp } from '../testing/test-app.ts';
@@ -133,16 +133,12 @@ test.each([
   expect([await isTaken(60, longest), await isTaken(61, longest)]).toEqual([true, false]);
 });
 
-test('a token that was seen before costs microseconds', async () => {
+test('the signature of a token is checked only once', async () => {
   const { sessions } = sessionsWith();
   const { token } = await sessions.issue(ann);
-  await sessions.verify(token);
-  const rounds = 20_000;
-  const start = process.cpuUsage();
-  for (let round = 0; round < rounds; round += 1) await sessions.verify(token);
-  const { user, system } = process.cpuUsage(start);
-  // A signature costs about 200 µs; processor time does not see what else the machine does.
-  expect((user + system) / rounds).toBeLessThan(25);
+  using verify = vi.spyOn(crypto.subtle, 'verify');
+  expect(await sessions.verify(token)).toEqual(await sessions.verify(token));
+  expect(verify).toHaveBeenCalledOnce();
 });
 
 test('signing out ends the session here, clears both cookies and is stored until its end; a second one is refused', async () => {
