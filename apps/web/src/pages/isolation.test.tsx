@@ -2,7 +2,7 @@ import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { mainStatus } from '../testing/status-fixtures.ts';
+import { mainStatus, secondaryStatus } from '../testing/status-fixtures.ts';
 import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
 
 serveInTests();
@@ -68,4 +68,19 @@ test('while only the link is cut, the Overview does not say that the other serve
   openPanel('/settings/cluster');
   await screen.findByText('Answers at another address');
   expect(screen.queryByText(/dead/)).toBeNull();
+});
+
+test('a main that only calls is not said to answer', async () => {
+  const status = secondaryStatus();
+  const nodes = status.nodes.map((node) => (node.is_self ? node : { ...node, status: 'offline' as const }));
+  const paths = status.paths.map((path) => ({
+    ...path,
+    state: 'dead' as const,
+    secondary: { ...path.secondary, works: false },
+  }));
+  const verdict = { ...status.verdict, code: 'link_cut', params: { is_one_way: 1 } };
+  statusIs(() => ({ ...status, nodes, paths, verdict }));
+  openPanel('/settings/cluster');
+  await screen.findByText('Runs, but cannot be reached');
+  expect(screen.queryByText('Answers at another address')).toBeNull();
 });

@@ -62,9 +62,14 @@ function isBesideMain({ takes_writes: takesWrites, is_main: isMain }: Pick<Statu
 
 /** What the server does now. Nobody knows what a silent server does. */
 export function doingOf(
-  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { commitsHang: boolean; answersElsewhere: boolean },
+  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & {
+    commitsHang: boolean;
+    answersElsewhere: boolean;
+    onlyCalls: boolean;
+  },
   silent: boolean,
 ): { kind: Doing; words: string } {
+  if (silent && node.onlyCalls) return { kind: 'unknown', words: t`Runs, but cannot be reached` };
   if (silent && node.answersElsewhere) return { kind: 'unknown', words: t`Answers at another address` };
   if (silent) return { kind: 'unknown', words: t`Unknown: dead, or only cut off` };
   if (node.commitsHang) return { kind: 'hangs', words: t`Commits hang` };

@@ -52,6 +52,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
     subscriber_count,
     commitsHang: is_main && status.verdict.code === 'commits_hang',
     answersElsewhere: status.verdict.code === 'link_cut' && (is_main || status.verdict.params['node_id'] === nodeId),
+    onlyCalls: is_main && status.verdict.params['is_one_way'] === 1,
     badge: statusBadgeOf(node),
     silent,
     turn: turnOf(node, status),
