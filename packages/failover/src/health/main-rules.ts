@@ -290,7 +290,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       if (params.has_panel === 0) return sayPanelIsMissing(params.main, params.command);
       return [
         say('{main} is read-only since its restart, until it knows that it is still main.', params),
-        inTurn(say('Nobody can save until then.'), params.remedy, params.decision),
+        inTurn(say('Nobody can save until then.'), params.decision, params.remedy),
       ];
     },
   }),
