@@ -32,3 +32,10 @@ test('while too little is known of the copy, no failover is promised, whatever e
   const facts = mainFacts({ copies: [copyFacts({ lagSeconds: null })], redis: { isDown: true, alert: null } });
   expect(answerTo('who_decides', facts)).toBe('unknown');
 });
+
+test('a damaged copy still takes over by itself', () => {
+  const facts = mainFacts();
+  const verdict = { ...evaluateVerdict(facts, () => null), code: 'data_damaged', params: {}, also: [] };
+  const answer = answerQuestions(facts, verdict).find(({ question }) => question === 'who_decides');
+  expect(answer).toMatchObject({ code: 'by_itself', params: { other: copyFacts().name } });
+});

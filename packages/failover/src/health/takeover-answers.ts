@@ -4,6 +4,7 @@ import type { Evaluated, Reply } from './answer.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
 import { consequenceOf } from './rule.ts';
+import { goodCopy } from './secondary-rules.ts';
 
 type Words = readonly [answer: Sentence, reason: Sentence];
 
@@ -113,6 +114,13 @@ const OF_A_COPY: ReadonlySet<string> = new Set([
   ...['behind', 'no_wal', 'catching_up'],
 ]);
 
+function nameOfSuccessor({ facts, findings }: Evaluated): string | undefined {
+  const copy = findings.find(({ code }) => OF_A_COPY.has(code));
+  if (copy !== undefined) return String(copy.params['other']);
+  // Damage ends "Protected", but blocks no failover.
+  return findings.some(({ code }) => code === 'data_damaged') ? goodCopy(facts)?.name : undefined;
+}
+
 function takeOverOf({ facts, findings }: Evaluated): Both & Pick<Reply, 'code' | 'params'> {
   for (const finding of findings) {
     const telling = NOW[finding.code];
@@ -127,12 +135,11 @@ function takeOverOf({ facts, findings }: Evaluated): Both & Pick<Reply, 'code' |
       ...byHand(blocker),
     };
   }
-  const copy = findings.find(({ code }) => OF_A_COPY.has(code));
-  if (isStarting || copy === undefined) {
+  const other = nameOfSuccessor({ facts, findings });
+  if (isStarting || other === undefined) {
     const unknown = [say('Not known yet'), say('This server has not seen enough of the others.')] as const;
     return { code: 'unknown', params: {}, withoutWrites: unknown, whoDecides: unknown };
   }
-  const other = String(copy.params['other']);
   const params: VerdictParams = { main, other, after_ms: takeOver.afterMs, has_arbiter: arbiter === null ? 0 : 1 };
   const why =
     arbiter === null
