@@ -3,6 +3,7 @@ import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { Fault } from '@proxpanel/contracts/fault';
 import { sharesWal } from '../observing/isolation-facts.ts';
 import { hostOf } from '../observing/witness-addresses.ts';
+import { waitBeforeRetry } from '../operations/run-plan.ts';
 import { PROBE_TIMEOUT_MS } from '../peers/probe-peers.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { withAddress } from '../state/begin-and-end.ts';
@@ -59,7 +60,7 @@ async function hasLostAddress(context: MembershipContext): Promise<boolean> {
 async function keepsSendingWal(context: MembershipContext, membership: Membership): Promise<boolean> {
   const limit = context.clock.timeout(context.own.walTimeoutMs + OBSERVED_WITHIN_MS);
   const sends = (): boolean => otherPeers(membership).some(({ node_id: id }) => sharesWal(context, membership, id));
-  while (sends() && !limit.aborted) await context.clock.sleep(POLL_MS, limit);
+  while (sends() && !limit.aborted) await waitBeforeRetry(context, POLL_MS);
   return sends();
 }
 
