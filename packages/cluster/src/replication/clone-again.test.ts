@@ -1,4 +1,5 @@
 /** "Clone again" removes no row unasked, and never leaves a server unable to take over (docs/safety.md#clone-again). */
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import type { JoinScript } from '../ports/node-file.ts';
 import { leavesDataIncomplete, withScriptPhase } from '../state/script-progress.ts';
@@ -12,6 +13,7 @@ type Follower = Awaited<ReturnType<typeof aFollower>>;
 type Phase = JoinScript['phases'][number]['phase'];
 
 const attached = { main_node_id: 1, term: 2 };
+const settings = { ...defaultClusterSettings, durability: 'sync' } as const;
 const unproved = { since: AT, reason: 'It took writes.', took_writes: true };
 
 async function aCopy(given: Given = {}, main: object = {}): Promise<Follower> {
@@ -34,6 +36,8 @@ test.each<[string, Given, object, boolean, string]>([
   ['it was promoted by hand', { timeline: 3 }, {}, true, 'unproved'],
   ['it took writes', { membership: { attached, unproved } }, {}, false, 'no_list'],
   ['main has less WAL', {}, { write_lsn: '0/3FFFFFF' }, false, 'no_list'],
+  ['commits wait for it', { membership: { attached, settings } }, {}, true, 'commits_wait'],
+  ['main has given up its role', {}, { role: 'secondary' }, true, 'main_away'],
   ['main is read-only', {}, { database_state: 'recovery' }, true, 'main_away'],
   ['main has shut its gate', {}, { gate_open: false }, true, 'main_away'],
   ['main is damaged', {}, { damage: { at: AT, message: '' } }, true, 'main_damaged'],
@@ -45,6 +49,20 @@ test.each<[string, Given, object, boolean, string]>([
   expect(copy.context.nodeFile.get().join_script).toBeNull();
   await orderClone(copy);
   await expect(confirmClone(copy.context)).rejects.toMatchObject(refusal);
+});
+
+test("refuses another server's name", async () => {
+  await using copy = await aCopy();
+  const body = { confirm: 'another', without_list: true, let_commits_wait: true };
+  await expect(cloneAgain(copy.context, body, 'admin')).rejects.toMatchObject({ details: { field: 'confirm' } });
+});
+
+test('a waiting script is refused when main has died since', async () => {
+  await using copy = await aCopy();
+  await orderClone(copy);
+  await confirmClone(copy.context);
+  Object.assign(copy.server.members.get(1) ?? {}, { askMs: Infinity });
+  await expect(confirmClone(copy.context)).rejects.toMatchObject({ details: { reasons: [{ code: 'main_away' }] } });
 });
 
 test('a script is valid only in its term', async () => {

@@ -101,3 +101,16 @@ test('safety.md#grant: main repeats no grant from the moment at which the candid
     expect((await answerGrant(main.context, question, 2)).granted).toBe(untilMs > 102_010);
   }
 });
+
+test.each([
+  ['before the grant', false, ['leaving', 'as_former_main']],
+  ['after the grant', true, [undefined, undefined]],
+])('safety.md#shutdown: the grant announces a shutdown %s only with its record', async (_, isLate, expected) => {
+  await using main = await aShutMain();
+  const { context } = main;
+  Object.assign(context.own, { startId: 'leaving' });
+  if (isLate) await answerGrant(context, question, 2);
+  context.memory.shutdown = { isDeparting: true, prepared: Promise.resolve() };
+  const reply = await answerGrant(context, question, 2);
+  expect([reply.departing_start_id, context.nodeFile.get().membership?.must_catch_up]).toEqual(expected);
+});

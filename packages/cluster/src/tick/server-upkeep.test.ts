@@ -136,6 +136,17 @@ test('a join script has ended when its server receives WAL, also if its last rep
   expect(context.nodeFile.get().accounts_from_main_since).toBe(since);
 });
 
+test('"Clone again" has not ended just because the old data receive WAL', async () => {
+  await using server = await aServer({ node_id: 2 });
+  const { context, outside, disk } = server;
+  const order = { asked_at: new Date(0).toISOString(), term: 1, without_list: false, let_commits_wait: false };
+  await server.write({ join_script: rejoinScriptOf({ clone_again: order }) });
+  disk.receives();
+  context.memory.positions = outside.positions;
+  await server.round();
+  expect(context.nodeFile.get().join_script?.finished).toBe(false);
+});
+
 test.each([
   ['does not stream yet', { status: 'starting' }, null],
   ['asks for WAL that main has removed', {}, { kind: 'slot_lost' }],
