@@ -28,6 +28,7 @@ export function createNewsCheck(world: World, server: Server, context: ClusterCo
   const fail = (what: string): void => void (world.violation ??= `${server.name} ${what}.`);
   const mainOf = (): Server => serverOf(world, context.nodeFile.get().membership?.main_node_id ?? server.id);
   let attendedMs = time.nowMs;
+  let losslessMs = -Infinity;
   return {
     checkVerdict() {
       ticksMs.push(time.nowMs);
@@ -36,8 +37,11 @@ export function createNewsCheck(world: World, server: Server, context: ClusterCo
       if (conditions.some(({ code }) => code.startsWith('protected')) && isOlder(truth.followedMs, silenceMs))
         fail('shows "Protected", although no standby follows a server that takes writes');
       const own = conditions.find(({ code }) => code === 'diverged_here');
-      if (own?.sentence.includes('Nothing was lost') === true && lacksRows(world, main, server.postgres.end))
-        fail('shows "Nothing was lost", although main lacks its rows');
+      if (own?.sentence.includes('Nothing was lost') === true) {
+        // A snapshot can take added rows from main again, and that news needs its time too.
+        if (!lacksRows(world, main, server.postgres.end)) losslessMs = time.nowMs;
+        if (isOlder(losslessMs, silenceMs)) fail('shows "Nothing was lost", although main lacks its rows');
+      } else losslessMs = -Infinity;
       const isUnattended = main.panel === null && main.postgres.isInRecovery && streamsFrom(server, main);
       if (!isUnattended || context.lock.running() !== null) attendedMs = time.nowMs;
       if (isOlder(attendedMs, ACT_NOW_AFTER_MS + silenceMs) && conditions[0]?.level !== 'act_now')

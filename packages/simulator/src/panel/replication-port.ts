@@ -86,7 +86,9 @@ export function createReplicationPort(
       const upstream = reachPostgres(world, id, host);
       if (upstream === 'silent') await clock.sleep(ASK_UPSTREAM_LIMIT_MS, new AbortController().signal);
       if (typeof upstream === 'string') return null;
-      return ask(() => (upstream.postgres.process === 'up' ? upstream.postgres.isInRecovery : null));
+      const { postgres: main } = upstream;
+      // A PostgreSQL that shuts down refuses every login.
+      return ask(() => (main.process === 'up' && !main.isStopping ? main.isInRecovery : null));
     },
     setSynchronousNodes: (nodeIds) => ask(() => void (postgres.syncNodeIds = nodeIds)),
     synchronousState: (beyond) => ask(() => synchronousStateOf(postgres, beyond ?? null)),

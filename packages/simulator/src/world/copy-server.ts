@@ -19,6 +19,7 @@ export function copyServer(world: World, original: Server): void {
   const copy: Server = {
     ...made,
     endedClusters: original.endedClusters,
+    isDiverged: original.isDiverged,
     name: 'copy',
     address: `10.0.1.${String(id)}`,
   };
