@@ -59,14 +59,17 @@ test('an admin types witnesses, and learns what is wrong with one', async () => 
   await expect.poll(() => bodies).toEqual([{ witness_addresses: ['192.0.2.9', '2001:db8::1'] }]);
 });
 
-test('while only the link is cut, the Overview does not say that the other server may be dead', async () => {
+test.each([
+  ['link_cut', 'Answers at another address'],
+  ['rebooting', 'Was shut down'],
+])('%s: the Overview does not say that the other server may be dead', async (code, words) => {
   const status = mainStatus();
   const nodes = status.nodes.map((node) => (node.is_self ? node : { ...node, status: 'offline' as const }));
   const paths = status.paths.map((path) => ({ ...path, state: 'dead' as const, main: { ...path.main, works: false } }));
   const params = { node_id: nodes[1]?.id ?? 0 };
-  statusIs(() => ({ ...status, nodes, paths, verdict: { ...status.verdict, code: 'link_cut', params } }));
+  statusIs(() => ({ ...status, nodes, paths, verdict: { ...status.verdict, code, params } }));
   openPanel('/settings/cluster');
-  await screen.findByText('Answers at another address');
+  await screen.findByText(words);
   expect(screen.queryByText(/dead/)).toBeNull();
 });
 

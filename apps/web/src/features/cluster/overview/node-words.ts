@@ -60,18 +60,20 @@ function isBesideMain({ takes_writes: takesWrites, is_main: isMain }: Pick<Statu
   return takesWrites === true && !isMain;
 }
 
+/** Says why a silent server does not answer, if the verdict knows it. */
+export function absenceOf(node: StatusNode, { verdict: { code, params } }: ClusterStatus): string | null {
+  const isNamed = params['node_id'] === node.id;
+  if (code === 'rebooting' && isNamed) return t`Was shut down`;
+  if (code !== 'link_cut' || !(node.is_main || isNamed)) return null;
+  return params['is_one_way'] === 1 ? t`Runs, but cannot be reached` : t`Answers at another address`;
+}
+
 /** What the server does now. Nobody knows what a silent server does. */
 export function doingOf(
-  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & {
-    commitsHang: boolean;
-    answersElsewhere: boolean;
-    onlyCalls: boolean;
-  },
+  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { commitsHang: boolean; absence: string | null },
   silent: boolean,
 ): { kind: Doing; words: string } {
-  if (silent && node.onlyCalls) return { kind: 'unknown', words: t`Runs, but cannot be reached` };
-  if (silent && node.answersElsewhere) return { kind: 'unknown', words: t`Answers at another address` };
-  if (silent) return { kind: 'unknown', words: t`Unknown: dead, or only cut off` };
+  if (silent) return { kind: 'unknown', words: node.absence ?? t`Unknown: dead, or only cut off` };
   if (node.commitsHang) return { kind: 'hangs', words: t`Commits hang` };
   if (isBesideMain(node)) return { kind: 'writes_too', words: t`Takes writes, but must not` };
   if (node.takes_writes === true) return { kind: 'writes', words: t`Takes writes` };

@@ -16,7 +16,7 @@ import { StatusBadge, statusBadgeOf, VersionBadge } from '../node-badges.tsx';
 import { RemoveButton } from '../remove-button.tsx';
 import { PromoteButton } from '../promote-buttons.tsx';
 import { subscribersText } from '../words.ts';
-import { doingOf, isSilent } from './node-words.ts';
+import { absenceOf, doingOf, isSilent } from './node-words.ts';
 import { promotePlace } from './promote-place.ts';
 import { Lag, LastSeen, Radius } from './server-lines.tsx';
 
@@ -51,8 +51,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
     takes_writes,
     subscriber_count,
     commitsHang: is_main && status.verdict.code === 'commits_hang',
-    answersElsewhere: status.verdict.code === 'link_cut' && (is_main || status.verdict.params['node_id'] === nodeId),
-    onlyCalls: is_main && status.verdict.params['is_one_way'] === 1,
+    absence: absenceOf(node, status),
     badge: statusBadgeOf(node),
     silent,
     turn: turnOf(node, status),

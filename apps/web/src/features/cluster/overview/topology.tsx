@@ -5,7 +5,7 @@ import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { joinAddress } from '../../../api/members.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
-import { isSilent, shownServers } from './node-words.ts';
+import { absenceOf, isSilent, shownServers } from './node-words.ts';
 import { Paths } from './paths.tsx';
 import { ServerCard } from './server-card.tsx';
 
@@ -60,7 +60,7 @@ function Arbiter() {
 function arbiterText(status: ClusterStatus): string {
   const { arbiter, nodes } = status;
   if (arbiter === null) {
-    return status.verdict.code !== 'link_cut' && nodes.some((node) => isSilent(node, status))
+    return nodes.some((node) => isSilent(node, status) && absenceOf(node, status) === null)
       ? t`No arbiter: a cut link looks the same as a dead server`
       : t`No arbiter`;
   }
