@@ -7,8 +7,8 @@ import { makePostgresCluster, type PostgresFiles } from './postgres-files.ts';
 import { reservePort } from './free-port.ts';
 import { loopback, postgresAccount, type Account, type Placement } from './placement.ts';
 import { TEMPLATE_VARIABLE } from './postgres-template.ts';
-import { findPostmaster, waitUntilPidIsFree } from './postmaster.ts';
-import { isAlive, signalProcess, withDescendants } from './processes.ts';
+import { findPostmaster, readPostmasterFile, waitUntilPidIsFree } from './postmaster.ts';
+import { isAlive, readProcess, signalProcess, withDescendants } from './processes.ts';
 import { QueryConnections } from './query-connections.ts';
 import { waitFor } from './wait-for.ts';
 import { openWorkspace, type Workspace } from './workspace.ts';
@@ -123,6 +123,9 @@ export class PostgresServer {
   async start(timeoutMs = 60_000): Promise<void> {
     this.#workspace.assertOpen();
     if (this.isRunning()) return;
+    const file = readPostmasterFile(this.dataDirectory);
+    const former = file && readProcess(file.pid);
+    if (former?.state === 'Z') await waitUntilPidIsFree(this.dataDirectory, former);
     try {
       if (this.#startCommand !== undefined) await runChecked(this.#startCommand, { cwd: '/', timeoutMs });
       else await this.#pgCtl(['start', '--wait', `--timeout=${timeoutMs / 1000}`, `--log=${this.logPath}`], timeoutMs);

@@ -1,5 +1,6 @@
+import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
 import { expect, test } from 'vitest';
@@ -117,6 +118,32 @@ test('what a killed postmaster left behind is counted, until the last one is gon
     deadlineMs: 60_000,
   });
   expect(await findPostmaster(server.dataDirectory)).toBeNull();
+});
+
+test('safety.md#database-down: a start is prepared only once the killed postmaster has been reaped', async () => {
+  await using server = await startPostgres();
+  await server.stop();
+  const control = controlOf(server);
+  const { uid, gid } = await stat(server.dataDirectory);
+  const postgres = [join(server.binDirectory, 'postgres'), '-D', server.dataDirectory];
+  const parent = spawn('sh', ['-c', '"$@" & wait', 'sh', ...postgres], { uid, gid, cwd: '/', stdio: 'ignore' });
+  await answers(server);
+  const postmaster = (await findPostmaster(server.dataDirectory)) ?? NaN;
+  // A running postmaster is not waited for.
+  await control.endOrphans(signal);
+
+  parent.kill('SIGSTOP');
+  try {
+    await waitFor(() => readProcess(parent.pid ?? NaN)?.state === 'T', { describe: 'its parent to pause' });
+    process.kill(postmaster, 'SIGKILL');
+    await waitFor(() => readProcess(postmaster)?.state === 'Z', { describe: 'a zombie' });
+    await expect(control.endOrphans(signal)).rejects.toThrow(`${String(postmaster)} has ended, but its parent`);
+  } finally {
+    parent.kill('SIGCONT');
+  }
+  await control.endOrphans(signal);
+  await control.start(signal);
+  await answers(server);
 });
 
 test('safety.md#stop: supervised, PostgreSQL is asked to stop itself, and is seen to have ended also when it is back at once', async () => {

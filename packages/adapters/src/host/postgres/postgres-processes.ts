@@ -32,13 +32,19 @@ async function readState(dataDirectory: string, name: string): Promise<string | 
   return bytes?.toString('utf8') ?? null;
 }
 
-async function readPostmaster(dataDirectory: string): Promise<{ pid: number; status: string } | null> {
+/** Reads postmaster.pid, which a crash leaves behind. */
+export async function readPidFile(dataDirectory: string): Promise<{ pid: number; status: string } | null> {
   const lines = (await readState(dataDirectory, 'postmaster.pid'))?.split('\n') ?? [];
   const pid = Number(lines[0]);
   if (!Number.isInteger(pid) || pid <= 0) return null;
-  const directory = await ifVisible(realpath(dataDirectory));
-  if (directory === null || !(await isPostgresIn(directory, pid))) return null;
   return { pid, status: lines[STATUS_LINE - 1] ?? '' };
+}
+
+async function readPostmaster(dataDirectory: string): Promise<{ pid: number; status: string } | null> {
+  const file = await readPidFile(dataDirectory);
+  if (file === null) return null;
+  const directory = await ifVisible(realpath(dataDirectory));
+  return directory !== null && (await isPostgresIn(directory, file.pid)) ? file : null;
 }
 
 /**
