@@ -189,7 +189,7 @@ const MUST_REJOIN = /must rejoin/;
 const asksAbout = ({ name }: Member): RegExp => new RegExp(`Is ${name} still serving customers\\?`);
 const tookOver = ({ name }: Member): RegExp => new RegExp(`${name} took over`);
 const becameMain = ({ name }: Member): RegExp => new RegExp(`"${name}" became the main server[^]*failover is paused`);
-const onlyOn = ({ name }: Member): RegExp => new RegExp(`\\d subscribers?.* only on ${name}`);
+const onlyOn = ({ name }: Member): RegExp => new RegExp(`\\d new subscribers?.* only on ${name}`);
 const follows = (spare: Member, main: Member): RegExp => new RegExp(`${spare.name} follows ${main.name}[^]*paused`);
 
 function headlineOf(page: Page): Locator {

@@ -62,9 +62,7 @@ test('with async, an old main waits for an admin; with "always", it rejoins and 
       () => other.panel.expectOk(other.panel.get<ReplyOf<'events'>>('/api/cluster/events?type=rejoin_completed')),
       { describe: 'the event on main', until: (reply) => reply.events.length > 0 },
     );
-    expect(events.events[0]?.message).toMatch(
-      /rejoined by itself in .* (One row that only it had is|\d+ rows that only it had are) in a list\.$/,
-    );
+    expect(events.events[0]?.message).toMatch(/rejoined by itself in .* Saved in a list: \d.*\.$/);
     const { dataDirectory } = old.server.postgres;
     const kept = await waitFor(() => readdir(dirname(dataDirectory)), {
       describe: 'the old data',

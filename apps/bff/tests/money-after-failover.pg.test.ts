@@ -122,7 +122,7 @@ test('repeated requests are not missing, and the headline names the rest in true
   ])
     await panel.expectOk(reply());
   path = `/api/cluster/lost-rows/${(await listAfterReturn(pair, old, main)).id}`;
-  const sentence = '1 subscriber, 3 invoices, 4 payments, 1 change and 21 sessions exist only on DC2 Standby.';
+  const sentence = '1 new subscriber, 3 invoices, 4 payments, 1 change and 21 sessions exist only on DC2 Standby.';
   for (const each of [panel, before]) await waitForHeadline(each, sentence);
   expect(await panel.expectOk(panel.get(`${path}/go-back`))).toEqual({ reasons: [] });
   expect(JSON.stringify(await panel.expectOk(panel.get(`${path}/rows`)))).not.toContain('fingerprint');
@@ -140,7 +140,7 @@ test('the SQL file leaves out each row that main may have', async () => {
 test('the command line asks before a rejoin ends going back, and points to Recovery', async () => {
   const { other: old } = pair;
   const { exitCode, stdout } = await cliOnTerminal(old, 'n', 'rejoin');
-  expect(stdout).toContain('Main still lacks 30 of these rows.');
+  expect(stdout).toContain('Main still lacks 1 new subscriber, 3 invoices, 4 payments, 1 change and 21 sessions.');
   expect(exitCode).not.toBe(0);
   expect(readNodeFile(old).join_script?.finished).not.toBe(false);
   expect(stdout).toContain('Nothing was done.');

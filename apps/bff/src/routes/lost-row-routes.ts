@@ -35,7 +35,11 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   register('listOwnRows', (call) => memberAnswers.listOwnRows(context, call));
   register('compareJournals', (call) => memberAnswers.compareJournals(context, call));
   register('lostRowLists', () =>
-    Promise.resolve({ lists: [...context.lostRowFiles.list()], parting: findParting(context) }),
+    Promise.resolve({
+      lists: [...context.lostRowFiles.list()],
+      open_ids: [...context.memory.openListIds],
+      parting: findParting(context),
+    }),
   );
   register('compareSides', async () => {
     await compareSides(context);

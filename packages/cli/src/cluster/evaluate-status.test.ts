@@ -29,7 +29,7 @@ test('if only the verdict asks for something, the next step says what, and where
   const params = { promotion_id: 'p1', left: 5, total: 9 };
   const list = { ...verdict, code: 'took_over', act: { code: 'go_on_with_list' }, params } as const;
   const address = 'http://10.0.0.1/settings/cluster';
-  const open = `Go through the list after the failover, 5 open: ${address}/after/p1`;
+  const open = `Open Recovery: ${address}/after/p1`;
   expect(next({ also: [list] })).toBe(open);
   expect(next({ ...list, level: 'at_risk' })).toBe(open);
   expect(next({ code: 'failover_unseen', level: 'at_risk', also: [list] })).toBe(`Open Settings → Cluster: ${address}`);

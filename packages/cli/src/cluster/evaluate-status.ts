@@ -77,8 +77,7 @@ function verdictsNext(status: ClusterStatus): string {
   if (act?.code === 'compare') return `Open Recovery: ${recoveryPageOf(status)}`;
   const list = [verdict, ...also].find((finding) => finding.act?.code === 'go_on_with_list');
   if (list !== undefined && (list === verdict || level === 'protected')) {
-    const { left, promotion_id: id } = list.params;
-    return `Go through the list after the failover, ${String(left)} open: ${page}/after/${String(id)}`;
+    return `Open Recovery: ${page}/after/${String(list.params['promotion_id'])}`;
   }
   if (level === 'at_risk' || level === 'act_now') return `Open Settings → Cluster: ${page}`;
   return level === 'changing' || level === 'no_news' ? 'Wait, and ask again.' : 'Nothing.';

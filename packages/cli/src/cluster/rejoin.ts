@@ -3,6 +3,8 @@ import { spawn } from 'node:child_process';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf } from '@proxpanel/contracts/cluster/missing-rows';
+import { sayRows, tallyOfList } from '@proxpanel/contracts/cluster/row-tally';
+import { namesInWords } from '@proxpanel/contracts/messages/say';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { recoveryPageOf } from './evaluate-status.ts';
 import { askPatiently } from './retry.ts';
@@ -114,9 +116,8 @@ async function warnOfMissingRows(panel: OpenPanel, list: LostRowList | undefined
   if (list === undefined || list.gaps.length > 0) return 'Main may lack rows of this server that are in no list.';
   if (totalOf(countMissingRows(list)) === 0) return null;
   try {
-    const { counts, given_up_counts: givenUp } = await panel.api.call('addedRows', { params: { id: list.id } });
-    const count = totalOf(countMissingRows(list, counts, givenUp));
-    return count === 0 ? null : `Main still lacks ${String(count)} of these rows.`;
+    const rows = sayRows(tallyOfList(list, await panel.api.call('addedRows', { params: { id: list.id } })));
+    return rows.length === 0 ? null : `Main still lacks ${namesInWords(rows.map(({ sentence }) => sentence))}.`;
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     return `Main does not say which of these rows it has: ${error.message}`;

@@ -175,7 +175,7 @@ test('the verdict counts what is left, and tells no false alarm of the old main'
   const { code, sentence, params } = readVerdict(context);
   expect([code, params['promotion_id']]).toEqual(['took_over', PROMOTION]);
   expect(sentence).toBe(
-    'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; any outage lasted about 2 min 2 s. 3 tasks open.',
+    'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; any outage lasted about 2 min 2 s. Recovery is not finished.',
   );
 });
 

@@ -31,7 +31,7 @@ export function withFound(list: Checklist, found: readonly FoundLine[], now: Mom
 export function withProvedLoss(
   list: Checklist,
   lostBytes: number | null,
-  missing: Pick<Takeover, 'missing_rows' | 'missing_changes'> | null,
+  missing: Pick<Takeover, 'missing_rows' | 'missing_changes' | 'missing_renewals'> | null,
 ): Checklist {
   const takeover = {
     ...list.takeover,

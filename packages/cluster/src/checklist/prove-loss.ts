@@ -7,7 +7,7 @@ import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf } from '@proxpanel/contracts/cluster/missing-rows';
-import { countByTable, countChanges, readOutcomes } from '../replication/lost-rows/read-added-rows.ts';
+import { countByTable, countChanges, countRenewals, readOutcomes } from '../replication/lost-rows/read-added-rows.ts';
 import type { ChecklistContext } from './context.ts';
 
 /**
@@ -61,12 +61,22 @@ export function hasUncountedRows(
 export async function readMissingRows(
   context: ChecklistContext,
   rows: LostRowList | undefined,
-): Promise<{ readonly missing: Pick<Takeover, 'missing_rows' | 'missing_changes'>; readonly openCount: number }> {
+): Promise<{
+  readonly missing: Pick<Takeover, 'missing_rows' | 'missing_changes' | 'missing_renewals'>;
+  readonly openCount: number;
+}> {
   if (rows === undefined || totalOf(countMissingRows(rows)) === 0)
     return { missing: { missing_rows: {} }, openCount: 0 };
   const { open, givenUp } = await readOutcomes(context, rows);
   const all = [...open, ...givenUp];
-  return { missing: { missing_rows: countByTable(all), missing_changes: countChanges(all) }, openCount: open.length };
+  return {
+    missing: {
+      missing_rows: countByTable(all),
+      missing_changes: countChanges(all),
+      missing_renewals: countRenewals(all),
+    },
+    openCount: open.length,
+  };
 }
 
 function provedBy({ type, details }: ClusterEvent): number | null {

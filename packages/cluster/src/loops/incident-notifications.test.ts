@@ -132,7 +132,7 @@ test.each([
   // The old main learns the new term a moment before its conditions change.
   expect(await titles(7_000)).toEqual([]);
   diverge(2, 3);
-  expect(await titles(10 * MINUTE)).toEqual(['Critical: 3 subscribers exist only on Beirut.']);
+  expect(await titles(10 * MINUTE)).toEqual(['Critical: 3 new subscribers exist only on Beirut.']);
   if (main === 1) {
     promote(1, 'switchover_completed');
     setLink(true);

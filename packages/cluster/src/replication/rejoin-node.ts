@@ -4,6 +4,7 @@
  * fence (the stop of its writes) and its "diverged" mark are removed.
  */
 import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
+import { sayRows, tallyOfList } from '@proxpanel/contracts/cluster/row-tally';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import type { Reason } from '@proxpanel/contracts/primitives';
@@ -14,7 +15,6 @@ import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { ReplicationContext } from './context.ts';
 import { askMain } from './attach-to-main.ts';
 import { keepLostRows, listOf } from './lost-rows/keep-lost-rows.ts';
-import { countOf } from './lost-rows/lost-row.ts';
 import { sayWhyOutdated, whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { makeRejoinScript } from '../scripts/make-rejoin-script.ts';
 import { isGoingBack } from '../state/handover.ts';
@@ -255,13 +255,8 @@ function sayReturn(names: { name: string; main: string; took_ms: number }, list:
   if (list === undefined) return rejoined;
   // Main has merged the rows of a harmless list.
   if (summarizeList(list).isHarmless) return inTurn(rejoined, say('Nothing was lost.'));
-  const values = { ...names, rows: countOf(list) };
-  return say(
-    values.rows === 1
-      ? '"{name}" rejoined by itself in {took_ms}, and follows "{main}" again. One row that only it had is in a list.'
-      : '"{name}" rejoined by itself in {took_ms}, and follows "{main}" again. {rows} rows that only it had are in a list.',
-    values,
-  );
+  const rows = sayRows(tallyOfList(list));
+  return inTurn(rejoined, rows.length === 0 ? null : say('Saved in a list: {rows}.', { rows }));
 }
 
 /**

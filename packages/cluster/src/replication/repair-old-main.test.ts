@@ -150,8 +150,8 @@ test('safety.md#rejoin: the repair counts as ended once WAL arrives from main, a
 
 test.each([
   [0, /rejoined by itself in 60 s, and follows "Node 1" again\. Nothing was lost\.$/],
-  [1, /One row that only it had is in a list\.$/],
-  [2, /2 rows that only it had are in a list\.$/],
+  [1, /Saved in a list: 1 new subscriber\.$/],
+  [2, /Saved in a list: 2 new subscribers\.$/],
 ])('an old main that rejoined by itself says how many of its rows are in a list: %i', async (count, message) => {
   await using old = await anOldMain();
   const { context, server, world } = old;

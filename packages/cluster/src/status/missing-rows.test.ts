@@ -2,10 +2,11 @@
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault } from '@proxpanel/contracts/fault';
-import { sayRows } from '@proxpanel/failover/health/missing-rows';
+import { sayRows } from '@proxpanel/contracts/cluster/row-tally';
 import { expect, test, vi } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { giveUpRows } from '../replication/lost-rows/give-up-rows.ts';
+import { readAddedRows } from '../replication/lost-rows/read-added-rows.ts';
 import { changeMembership } from '../state/change-membership.ts';
 import { requireMembership } from '../state/membership.ts';
 import { aMainWithLists, created, FORK_LSN } from '../testing/main-with-lists.ts';
@@ -37,7 +38,7 @@ test('invoices, payments and sessions have their own names, also in a list with 
   ];
   main.receive([...rows, changed('radacct'), changed('invoices')], { gaps: [{ code: 'structure', sentence: '' }] });
   expect(await main.named()).toEqual([
-    '1 subscriber',
+    '1 new subscriber',
     '1 invoice',
     '1 payment',
     '1 change',
@@ -46,16 +47,36 @@ test('invoices, payments and sessions have their own names, also in a list with 
   ]);
 });
 
+test('the verdict and the page get the same count of renewals', async () => {
+  await using main = await aServer();
+  const earlier = { expires_at: '2040-01-01 12:00:00+00' };
+  const renewal = created('subscribers', { expires_at: '2040-02-01 12:00:00+00' }, { act: 'changed', earlier });
+  const id = main.receive([
+    renewal,
+    renewal,
+    renewal,
+    created('users', {}),
+    created('invoices', {}, { act: 'deleted' }),
+  ]);
+  await giveUpRows(main.context, id, { number: 4 }, 'rania');
+  expect(await main.named()).toEqual(['2 renewals', '1 change', '1 other row']);
+  expect(await readAddedRows(main.context, id)).toMatchObject({
+    open_renewals: 2,
+    given_up_renewals: 1,
+    manual: [1, 0],
+  });
+});
+
 test('rows are named until they are given up, and again if the next main lacks that decision', async () => {
   await using main = await aServer();
   const id = main.receive(ROWS);
-  expect([await main.named(), main.context.memory.openListIds]).toEqual([['1 subscriber'], new Set([id])]);
+  expect([await main.named(), main.context.memory.openListIds]).toEqual([['1 new subscriber'], new Set([id])]);
   await giveUpRows(main.context, id, { number: 'all' }, 'rania');
   await main.named();
   expect([await main.named(), main.context.memory.openListIds]).toEqual([[], new Set()]);
   main.world.givenUp.clear();
   await changeMembership(main.context, (now) => ({ ...now, term: 3 }));
-  expect(await main.named()).toEqual(['1 subscriber']);
+  expect(await main.named()).toEqual(['1 new subscriber']);
 });
 
 test('main tells a diverged server its count, which that server’s own condition names', async () => {
@@ -73,7 +94,7 @@ test('a request that is repeated after the list was made ends its row, and a fai
   main.receive([created('subscribers', { id: '1' }, { requests: [key] })]);
   const { findKeys } = main.context.addedRows;
   main.context.addedRows.findKeys = () => Promise.reject(new Fault('DATABASE_DOWN', 'No answer.'));
-  expect(await main.named()).toEqual(['1 subscriber']);
+  expect(await main.named()).toEqual(['1 new subscriber']);
   main.context.addedRows.findKeys = findKeys;
   main.world.keys.set('k', { ...key, expires_at: expiry(5) });
   expect(await main.named()).toEqual([]);
@@ -112,7 +133,7 @@ test('a list of an older panel whose server has not rejoined is still named afte
   main.isDiverged();
   await main.named();
   main.context.memory.probes.clear();
-  expect(await main.named()).toEqual(['1 subscriber']);
+  expect(await main.named()).toEqual(['1 new subscriber']);
 });
 
 test.each([
@@ -135,7 +156,7 @@ test('the server that is updated last follows the list that the other one has fo
   const id = main.receive(ROWS, { cluster_id: undefined });
   expect(await main.named()).toEqual([]);
   main.context.memory.probes.set(1, { reply: { followed_lists: [id] } } as never);
-  expect(await main.named()).toEqual(['1 subscriber']);
+  expect(await main.named()).toEqual(['1 new subscriber']);
 });
 
 test('a list that cannot be read counts as a whole', async () => {
@@ -144,13 +165,13 @@ test('a list that cannot be read counts as a whole', async () => {
   main.context.lostRowFiles.rows = () => {
     throw new Fault('HOST_FAULT', 'It is damaged.');
   };
-  expect(await main.named()).toEqual(['1 subscriber']);
+  expect(await main.named()).toEqual(['1 new subscriber']);
 });
 
 test('a new count does not read the list again', async () => {
   await using main = await aServer();
   const id = main.receive([created('invoices', { id: '1' }), ...ROWS]);
-  expect(await main.named()).toEqual(['1 subscriber', '1 invoice']);
+  expect(await main.named()).toEqual(['1 new subscriber', '1 invoice']);
   const rows = vi.spyOn(main.context.lostRowFiles, 'rows');
   await giveUpRows(main.context, id, { number: 'all' }, 'rania');
   expect(await main.named()).toEqual([]);

@@ -1,6 +1,6 @@
 /** Counts the rows that only an old main has, for the verdict. */
-import { rowActSchema, type LostRow, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { isMissed } from '@proxpanel/contracts/cluster/missing-rows';
+import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { tallyOf, tallyOfList } from '@proxpanel/contracts/cluster/row-tally';
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
@@ -10,7 +10,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { othersOf } from '../replication/lost-rows/added-elsewhere.ts';
 import { listOf } from '../replication/lost-rows/keep-lost-rows.ts';
 import { countOf } from '../replication/lost-rows/lost-row.ts';
-import { readOutcomes } from '../replication/lost-rows/read-added-rows.ts';
+import { countByTable, countChanges, countRenewals, readOutcomes } from '../replication/lost-rows/read-added-rows.ts';
 import { settleRepeats } from '../replication/lost-rows/settle-repeats.ts';
 import { needsRepair } from '../replication/rejoin-node.ts';
 import { otherPeers } from '../state/membership.ts';
@@ -25,22 +25,6 @@ const REPEATS_PAUSES = 10;
 
 const UNREADABLE: ReadonlySet<string> = new Set(['NOT_FOUND', 'HOST_FAULT']);
 
-const KINDS: Readonly<Record<string, 'subscribers' | 'payments' | 'invoices'>> = {
-  subscribers: 'subscribers',
-  reseller_transactions: 'payments',
-  invoices: 'invoices',
-};
-
-function missingRowsOf(list: LostRowList, rows: readonly (Pick<LostRow, 'table' | 'act'> & { count?: number })[]) {
-  const counts = { subscribers: 0, payments: 0, invoices: 0, changes: 0, sessions: 0, others: 0 };
-  for (const { table, act, count = 1 } of rows) {
-    const ofNewRow = Object.hasOwn(KINDS, table) ? KINDS[table] : undefined;
-    counts[table === 'radacct' ? 'sessions' : act === 'created' ? (ofNewRow ?? 'others') : 'changes'] += count;
-  }
-  const others = counts.others + counts.invoices + counts.sessions;
-  return { node_id: list.node_id, fork_lsn: list.fork_lsn, ...counts, others };
-}
-
 /** On an old main: what main has counted, or else its whole list. undefined: there is no complete list. */
 export function ownMissingRows(context: StatusContext, membership: Membership): MissingRows | undefined {
   const { divergence, node_id: self } = membership;
@@ -52,10 +36,7 @@ export function ownMissingRows(context: StatusContext, membership: Membership): 
 }
 
 function wholeListOf(list: LostRowList): MissingRows {
-  const all = list.tables.flatMap((each) =>
-    rowActSchema.options.map((act) => ({ table: each.name, act, count: each[act] })),
-  );
-  return missingRowsOf(list, all.filter(isMissed));
+  return { node_id: list.node_id, fork_lsn: list.fork_lsn, ...tallyOfList(list) };
 }
 
 /** Returns the lists with missing rows that no other condition names. */
@@ -130,7 +111,9 @@ async function countRows(
   try {
     const { open, givenUp, added } = await readOutcomes(context, list);
     const missing = {
-      ...missingRowsOf(list, open),
+      node_id: list.node_id,
+      fork_lsn: list.fork_lsn,
+      ...tallyOf(countByTable(open), countChanges(open), countRenewals(open)),
       given_up: givenUp.length,
       added: added.filter((row) => row.was_there !== true).length,
     };

@@ -30,6 +30,8 @@ export const takeoverSchema = z.object({
   missing_rows: z.record(z.string(), z.int().positive()).optional(),
   /** Those of them that are changes or deletions, and no new rows. */
   missing_changes: z.record(z.string(), z.int().positive()).optional(),
+  /** Those of the changes that are renewals. */
+  missing_renewals: z.int().nonnegative().optional(),
 });
 export type Takeover = z.infer<typeof takeoverSchema>;
 

@@ -118,6 +118,8 @@ export const lostTableSchema = z.object({
   created: z.int().nonnegative(),
   changed: z.int().nonnegative(),
   deleted: z.int().nonnegative(),
+  /** How many of the changed subscribers were renewed. Missing: none, or an older panel has made or stored the list. */
+  renewed: z.int().positive().optional(),
   newest_at: timestampSchema.nullable(),
   /** Missing: a list of an older panel. */
   oldest_at: timestampSchema.nullable().optional(),
@@ -187,6 +189,8 @@ export type Parting = z.infer<typeof partingSchema>;
 export const lostRowListsReplySchema = z.object({
   /** Newest first. */
   lists: z.array(lostRowListSchema),
+  /** Those whose rows the verdict still names. Missing: an older panel. */
+  open_ids: z.array(uuidSchema).optional(),
   /** null: no two servers differ, or it is not known where they part. */
   parting: partingSchema.nullable().default(null),
 });
@@ -278,7 +282,13 @@ export const addedRowsReplySchema = z.object({
   /** How many of the open and of the given-up rows are changes or deletions, by table. Missing: main has an older panel. */
   open_changes: z.record(z.string(), z.int().positive()).optional(),
   given_up_changes: z.record(z.string(), z.int().positive()).optional(),
+  /** How many of those changes are renewals. Missing: main has an older panel. */
+  open_renewals: z.int().nonnegative().optional(),
+  given_up_renewals: z.int().nonnegative().optional(),
+  /** The numbers of the oldest open rows that "Add all" never takes, such as deletions. Missing: main has an older panel. */
+  manual: z.array(z.int().nonnegative()).optional(),
 });
+export type AddedRows = z.infer<typeof addedRowsReplySchema>;
 
 export const giveUpRowsBodySchema = z
   .object({

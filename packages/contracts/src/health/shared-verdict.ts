@@ -20,8 +20,10 @@ const missingRowsSchema = z.object({
   subscribers: countSchema,
   /** Reseller transactions. An older main counts invoices here. */
   payments: countSchema,
-  /** Changed and deleted rows, such as renewals. */
+  /** Changed and deleted rows. */
   changes: countSchema,
+  /** A part of `changes`. Missing: an older main. */
+  renewals: countSchema.optional(),
   others: countSchema,
   /** These two are parts of `others`, so that an older panel finds the same total. */
   invoices: countSchema.optional(),

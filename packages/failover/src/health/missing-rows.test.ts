@@ -8,13 +8,13 @@ const NONE = { node_id: 2, fork_lsn: '0/1', subscribers: 0, payments: 0, changes
 const paused = { takeOver: { ...takeOver, isFlapping: true }, checklist: checklistFacts() };
 
 test.each<[Partial<MissingRows>, string, string]>([
-  [{ subscribers: 3 }, 'act_now', '3 subscribers exist only on Tripoli DC2.'],
+  [{ subscribers: 3 }, 'act_now', '3 new subscribers exist only on Tripoli DC2.'],
   [{ payments: 1 }, 'act_now', '1 payment exists only on Tripoli DC2.'],
   [{ others: 2 }, 'act_now', '2 rows exist only on Tripoli DC2.'],
   [
     { subscribers: 1, changes: 2, others: 1 },
     'act_now',
-    '1 subscriber, 2 changes and 1 other row exist only on Tripoli DC2.',
+    '1 new subscriber, 2 changes and 1 other row exist only on Tripoli DC2.',
   ],
   [{ others: 5, invoices: 2, sessions: 3 }, 'act_now', '2 invoices and 3 sessions exist only on Tripoli DC2.'],
   [{ given_up: 1 }, 'at_risk', 'Tripoli DC2 must rejoin Beirut DC1. Its missing rows were given up.'],
@@ -33,7 +33,7 @@ test.each(['async', 'sync'] as const)(
   (durability) => {
     const openLists = [1, 2].map((subscribers) => ({ name: 'Tripoli DC2', missing: { ...NONE, subscribers } }));
     expect(evaluateVerdict(mainFacts({ ...paused, openLists, durability }), () => null)).toMatchObject({
-      sentence: 'Missing on Beirut DC1 since the failover: 3 subscribers.',
+      sentence: 'Missing on Beirut DC1 since the failover: 3 new subscribers.',
       consequence: 'They were saved from Tripoli DC2. Add them, or give them up.',
       params: { node_id: 2, missing_rows: 3 },
       act: { code: 'compare' },

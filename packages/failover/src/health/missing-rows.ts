@@ -1,28 +1,10 @@
 /** Sentences about the rows that only an old main has. Both servers use them, so that they say the same. */
+import { sayRows } from '@proxpanel/contracts/cluster/row-tally';
 import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export function totalOf({ subscribers, payments, changes, others }: MissingRows): number {
   return subscribers + payments + changes + others;
-}
-
-/** "3 subscribers and 1 payment", for the rows of one or more lists. */
-export function sayRows(...lists: readonly MissingRows[]): Sentence[] {
-  const sumOf = (kind: Exclude<keyof MissingRows, 'fork_lsn'>): number =>
-    lists.reduce((sum, list) => sum + (list[kind] ?? 0), 0);
-  const [subscribers, invoices, payments] = [sumOf('subscribers'), sumOf('invoices'), sumOf('payments')];
-  const [changes, sessions] = [sumOf('changes'), sumOf('sessions')];
-  const others = sumOf('others') - invoices - sessions;
-  const isOnlyOthers = subscribers + invoices + payments + changes + sessions === 0;
-  return [
-    subscribers > 0 && (subscribers === 1 ? say('1 subscriber') : say('{count} subscribers', { count: subscribers })),
-    invoices > 0 && (invoices === 1 ? say('1 invoice') : say('{count} invoices', { count: invoices })),
-    payments > 0 && (payments === 1 ? say('1 payment') : say('{count} payments', { count: payments })),
-    changes > 0 && (changes === 1 ? say('1 change') : say('{count} changes', { count: changes })),
-    sessions > 0 && (sessions === 1 ? say('1 session') : say('{count} sessions', { count: sessions })),
-    others > 0 && isOnlyOthers && (others === 1 ? say('1 row') : say('{count} rows', { count: others })),
-    others > 0 && !isOnlyOthers && (others === 1 ? say('1 other row') : say('{count} other rows', { count: others })),
-  ].filter((part) => part !== false);
 }
 
 /** @param missing undefined: there is no complete list. */

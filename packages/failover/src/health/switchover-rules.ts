@@ -184,7 +184,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     isNote: (params) => params.is_awaited === 0 || params.is_alone === 1,
     since: ({ checklist }) => checklist?.at ?? null,
     words: (params) => [
-      inTurn(sayTakeover(params), say(params.left === 1 ? '{left} task open.' : '{left} tasks open.', params)),
+      inTurn(sayTakeover(params), say('Recovery is not finished.')),
       params.old_main_may_write === 1 ? sayOldMainMayWrite(params) : null,
     ],
   }),

@@ -210,12 +210,12 @@ describe('a role change', () => {
     [
       'the old main has no name, and nobody knows the pause',
       mainFacts({ checklist: checklistFacts({ ...unnamed, withoutWritesMs: null }) }),
-      says(`Tripoli DC2 took over from the old main at ${AT}. 5 tasks open`),
+      says(`Tripoli DC2 took over from the old main at ${AT}. Recovery is not finished`),
     ],
     [
       'nobody knows the pause',
       mainFacts({ checklist: checklistFacts({ awaitedNodeId: 2, withoutWritesMs: null }) }),
-      says(`Tripoli DC2 took over from Beirut DC1 at ${AT}. 5 tasks open`),
+      says(`Tripoli DC2 took over from Beirut DC1 at ${AT}. Recovery is not finished`),
     ],
     [
       'the old main was heard again, but is no copy yet',

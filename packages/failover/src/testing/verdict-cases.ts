@@ -171,7 +171,7 @@ const OF_CHANGES: Readonly<Record<string, Case>> = {
     facts: mainFacts({ checklist: checklistFacts({ awaitedNodeId: 2 }), ...copy(away) }),
     level: 'at_risk',
     act: 'go_on_with_list',
-    says: /^Tripoli DC2 took over from Beirut DC1 at .*; any outage lasted about 2 min 2 s\. 5 tasks open\./,
+    says: /^Tripoli DC2 took over from Beirut DC1 at .*; any outage lasted about 2 min 2 s\. Recovery is not finished\./,
   },
   failover_unseen: {
     facts: mainFacts(takeOver({ isFlapping: true, blockers: [because('flapping', 'There was one.')] })),

@@ -8,6 +8,7 @@ import type {
   StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
 import { acceptableGaps, kindOfRow } from '@proxpanel/contracts/cluster/lost-row-kinds';
+import { isRenewal } from '@proxpanel/contracts/cluster/row-tally';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { MissingRows, RowTable } from '../../ports/lost-row-ports.ts';
@@ -56,7 +57,7 @@ export interface RowCounter {
 }
 
 export function createRowCounter(): RowCounter {
-  const counts = new Map<string, Pick<LostTable, LostRow['act'] | 'newest_at' | 'oldest_at'>>();
+  const counts = new Map<string, Pick<LostTable, LostRow['act'] | 'renewed' | 'newest_at' | 'oldest_at'>>();
   let unknown = 0;
   return {
     add(found, row) {
@@ -76,6 +77,7 @@ export function createRowCounter(): RowCounter {
       counts.set(row.table, {
         ...before,
         [row.act]: before[row.act] + 1,
+        ...(isRenewal(row) ? { renewed: (before.renewed ?? 0) + 1 } : {}),
         oldest_at: row.at ?? before.oldest_at ?? null,
       });
     },

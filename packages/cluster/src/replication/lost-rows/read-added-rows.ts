@@ -1,6 +1,6 @@
 /** Reads what has become of the rows of a list. */
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import type { AddedRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { BUSINESS_TABLES, type AddedRow, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { isMissed } from '@proxpanel/contracts/cluster/missing-rows';
 import type { ReplicationContext } from '../context.ts';
 import { readAdded, readGivenUp } from './added-elsewhere.ts';
@@ -9,6 +9,7 @@ import { requireList } from './read-lost-rows.ts';
 
 /** 200 000 rows at once would hold the event loop for over 100 ms. */
 const ROWS_AT_ONCE = 10_000;
+const MAX_MANUAL_ROWS = 200;
 
 export type CountedRow = RowKind & { readonly number: number };
 
@@ -27,9 +28,9 @@ export async function readOutcomes(context: ReplicationContext, list: LostRowLis
   const givenUpNumbers = await readGivenUp(context, list);
   const addedCounts = new Map<string, number>();
   const [givenUp, open]: [CountedRow[], CountedRow[]] = [[], []];
-  for (const [number, { table, act, hasKeys }] of (await outlineOf(context, list)).entries()) {
+  for (const [number, { table, act, hasKeys, isRenewal }] of (await outlineOf(context, list)).entries()) {
     if (number > 0 && number % ROWS_AT_ONCE === 0) await context.clock.sleep(1, context.ending);
-    const row = { number, table, act, hasKeys };
+    const row = { number, table, act, hasKeys, isRenewal };
     if (added.has(number)) addedCounts.set(table, (addedCounts.get(table) ?? 0) + 1);
     else if (isMissed(row)) (givenUpNumbers.has(number) ? givenUp : open).push(row);
   }
@@ -45,6 +46,8 @@ export function countByTable(rows: readonly CountedRow[]): Record<string, number
 export const countChanges = (rows: readonly CountedRow[]): Record<string, number> =>
   countByTable(rows.filter(({ act }) => act !== 'created'));
 
+export const countRenewals = (rows: readonly CountedRow[]): number => rows.filter((row) => row.isRenewal).length;
+
 /** @throws Fault NOT_FOUND. */
 export async function readAddedRows(context: ReplicationContext, listId: string): Promise<ReplyOf<'addedRows'>> {
   const { added, addedCounts, givenUp, open } = await readOutcomes(context, requireList(context, listId));
@@ -56,5 +59,12 @@ export async function readAddedRows(context: ReplicationContext, listId: string)
     given_up_counts: countByTable(givenUp),
     open_changes: countChanges(open),
     given_up_changes: countChanges(givenUp),
+    open_renewals: countRenewals(open),
+    given_up_renewals: countRenewals(givenUp),
+    manual: open
+      .filter(({ table, act }) => act === 'deleted' || !BUSINESS_TABLES.includes(table))
+      .slice(-MAX_MANUAL_ROWS)
+      .map(({ number }) => number)
+      .reverse(),
   };
 }
