@@ -10,9 +10,9 @@ import { Banner } from '../../../ui/banner.tsx';
 import { Button, buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { useServerTime } from '../../../ui/server-time.tsx';
-import { Said, sentenceIn } from '../said.tsx';
-import { ChangeSteps, headlineOf, HowLong } from './change-steps.tsx';
-import { begunText, operationName, operationStateText, placesOf, type NamedNode } from './change-words.ts';
+import { localTime, Said, sentenceIn } from '../said.tsx';
+import { ChangeSteps, headlineOf } from './change-steps.tsx';
+import { begunText, howLongText, operationName, operationStateText, placesOf, type NamedNode } from './change-words.ts';
 
 const tones: Record<ShownOperation['state'], Tone> = {
   running: 'info',
@@ -44,11 +44,13 @@ export function LastChange({ operation, nodes, isTold }: ChangeCardProps & { isT
       {isRunning ? null : (
         <div className="flex flex-wrap gap-2">
           {stateOf(operation) === 'completed' ? (
-            <Link to={changeAddress(operation.id)} className={buttonClass('plain')}>
+            <Link to={changeAddress(operation.id)} className={buttonClass('quiet', true)}>
               {t`Show its steps`}
             </Link>
           ) : null}
           <Button
+            compact
+            kind={stateOf(operation) === 'completed' ? 'quiet' : 'plain'}
             onClick={() => {
               dismiss(operation.id);
             }}
@@ -95,25 +97,25 @@ export function ChangeCard({ operation, nodes, isWhole = false, isTold = false, 
     );
   }
   const { outcome, kind } = operation;
-  const badge = <Badge tone={tones[state]}>{operationStateText(state)}</Badge>;
-  const begun = <p className="text-sm text-muted">{begunText(operation)}</p>;
   if (state === 'completed' && !isWhole) {
     return (
-      <Card title={operationName(kind)} beside={badge}>
-        <div className="flex flex-wrap items-end justify-between gap-3">
-          <div>
-            <HowLong operation={operation} />
-            {begun}
-          </div>
-          {children}
-        </div>
-      </Card>
+      <section
+        aria-label={operationName(kind)}
+        className="flex flex-wrap items-center gap-x-3 rounded-lg border border-line bg-surface py-1 ps-5 pe-2.5 max-md:ps-3.5 max-md:pt-2.5"
+      >
+        <h2 className="font-semibold">{operationName(kind)}</h2>
+        <time dateTime={operation.started_at} className="text-muted">
+          {localTime(operation.started_at)}
+        </time>
+        <p className="text-ink-2">{howLongText(operation, places)}</p>
+        <div className="ms-auto">{children}</div>
+      </section>
     );
   }
   return (
-    <Card title={operationName(kind)} beside={badge}>
+    <Card title={operationName(kind)} beside={<Badge tone={tones[state]}>{operationStateText(state)}</Badge>}>
       <div className="flex flex-col gap-4">
-        {begun}
+        <p className="text-sm text-muted">{begunText(operation)}</p>
         {outcome === null || isTold ? null : (
           <Banner tone={tones[state]} role="status">
             <p>

@@ -7,7 +7,7 @@ import { SwimLanes } from '../../../ui/swim-lanes.tsx';
 import { TimeText } from '../../../ui/server-time.tsx';
 import { saidText, sentenceIn } from '../said.tsx';
 import { lanesOf, writesOf } from './change-lanes.ts';
-import { operationName, pointOfNoReturn, presentStep, stepWords, type Places } from './change-words.ts';
+import { howLongText, operationName, pointOfNoReturn, presentStep, stepWords, type Places } from './change-words.ts';
 
 interface ChangeStepsProps {
   operation: ShownOperation;
@@ -23,7 +23,7 @@ export function ChangeSteps({ operation, places }: ChangeStepsProps) {
   const waiting = <TimeText read={(nowMs) => waitingText(change, nowMs)} />;
   return (
     <div className="flex flex-col gap-4">
-      <HowLong operation={operation} />
+      <p className="font-medium empty:hidden">{howLongText(operation, places)}</p>
       <SwimLanes
         lanes={lanesOf(operation, places)}
         bands={{ name: t`Writes`, parts: writesOf(operation, places, waiting) }}
@@ -38,18 +38,6 @@ export function ChangeSteps({ operation, places }: ChangeStepsProps) {
         />
       </div>
     </div>
-  );
-}
-
-/** After the end: how long the change took, and for how long nobody could write. */
-export function HowLong({ operation: { change } }: { operation: ShownOperation }) {
-  if (change === undefined || change.took_ms === null || change.state === 'running') return null;
-  const took = measuredText(change.took_ms);
-  const shut = measuredText(change.writes_shut_ms);
-  return (
-    <p className="font-medium">
-      {change.writes_shut_ms === null ? t`Took ${took}.` : t`Took ${took}; nobody could write for ${shut}.`}
-    </p>
   );
 }
 

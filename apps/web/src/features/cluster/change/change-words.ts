@@ -4,6 +4,7 @@ import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { Change, ChangeStepName, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
+import { durationText, measuredText } from '../../../ui/format.ts';
 import { localTime, saidText, sentenceIn } from '../said.tsx';
 import { actorText } from '../words.ts';
 
@@ -61,6 +62,22 @@ export function placesOf(
   // Only `resume_main` names no server: main itself becomes main again.
   const self = nodes.find((node) => node.is_self)?.display_name ?? t`this server`;
   return { from: name(from, t`the former main`), to: name(to, self) };
+}
+
+/** Says how long an ended change took. Only in a switchover does the outage begin with its steps. */
+export function howLongText({ kind, change, replaces }: ShownOperation, { from }: Places): string | null {
+  if (change === undefined || change.took_ms === null || change.state === 'running') return null;
+  const took = measuredText(change.took_ms);
+  if (kind === 'switchover' && change.writes_shut_ms !== null) {
+    return t`Took ${took}; nobody could write for ${{ shut: measuredText(change.writes_shut_ms) }}.`;
+  }
+  if (kind === 'switchover' || change.state !== 'completed') return t`Took ${took}.`;
+  const record = change.steps.find(({ name }) => name === 'record');
+  if (replaces?.heard_at == null || record?.started_at == null || record.took_ms === null) {
+    return t`The steps took ${took}, not counting the outage before them.`;
+  }
+  const outage = durationText(Date.parse(record.started_at) + record.took_ms - Date.parse(replaces.heard_at));
+  return t`Writes resumed ${outage} after ${from} was last heard.`;
 }
 
 interface StepWords {
