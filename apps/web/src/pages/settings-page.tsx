@@ -34,11 +34,19 @@ export function SettingsPage() {
   const me = useMe();
   const { pathname } = useLocation();
   const tabs = useTabInView(`${pathname} ${me.data?.user.role ?? ''}`);
+  // On a phone, the Cluster tab's own row is the only one. The menu leads to the other settings.
+  const isCluster = pathname.startsWith(CLUSTER_TAB);
   return (
     <div className="mx-auto max-w-250">
-      <div className="-mt-2 mb-3 flex flex-wrap items-baseline gap-x-6 border-b border-line print:hidden">
-        <h1 className="text-xl font-semibold">{t`Settings`}</h1>
-        <nav ref={tabs} aria-label={t`Settings`} className="flex min-w-0 gap-x-5 overflow-x-auto whitespace-nowrap">
+      <div
+        className={`-mt-2 flex flex-wrap items-baseline gap-x-6 border-line print:hidden ${isCluster ? 'md:mb-3 md:border-b' : 'mb-3 border-b'}`}
+      >
+        <h1 className={`text-xl font-semibold ${isCluster ? 'max-md:sr-only' : ''}`}>{t`Settings`}</h1>
+        <nav
+          ref={tabs}
+          aria-label={t`Settings`}
+          className={`flex min-w-0 gap-x-5 overflow-x-auto whitespace-nowrap ${isCluster ? 'max-md:hidden' : ''}`}
+        >
           {[...everybodysTabs(), ...(canSeeAll(me.data) ? tabsOfAll() : [])].map(({ address, name }) => (
             <NavLink key={address} to={address} className={tabClass}>
               {name}
@@ -46,9 +54,7 @@ export function SettingsPage() {
           ))}
         </nav>
       </div>
-      <Suspense
-        fallback={pathname.startsWith(CLUSTER_TAB) ? <ClusterSkeleton /> : <p className="text-muted">{t`Loading…`}</p>}
-      >
+      <Suspense fallback={isCluster ? <ClusterSkeleton /> : <p className="text-muted">{t`Loading…`}</p>}>
         <ErrorBoundary key={pathname.split('/')[2]} part={t`This page`}>
           <Outlet />
         </ErrorBoundary>
