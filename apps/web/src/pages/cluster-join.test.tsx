@@ -207,3 +207,15 @@ test('during the clone PostgreSQL is stopped, which is no alarm, and nobody is t
     expect(screen.queryByText(alarm)).toBeNull();
   }
 });
+
+test.each([
+  ['open', 'Open the Overview', '/settings/cluster'],
+  ['done', 'Add it to your routers', '/routers'],
+] as const)('the join ends in a sentence and a button (routers: %s)', async (state, label, address) => {
+  const setup = [{ name: 'routers' as const, state, sentence: '', commands: [] }];
+  statusIs(() => ({ ...joiningStatus({ finished: true }, 'recovery'), setup }));
+  openPanel('/settings/cluster/set-up/join');
+  const button = await screen.findByRole('link', { name: label });
+  expect(button.getAttribute('href')).toBe(address);
+  expect(button.parentElement?.textContent).toBe(`DC2 Secondary follows DC1 Primary as a live copy.${label}`);
+});

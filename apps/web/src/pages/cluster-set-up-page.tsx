@@ -43,7 +43,7 @@ function contentOf(status: ClusterStatus, way: 'main' | 'join' | null) {
   return (
     <>
       <JoinedWizard status={status} join={join} />
-      <Notices hasVerdict={false} />
+      {join.finished ? null : <Notices hasVerdict={false} />}
     </>
   );
 }

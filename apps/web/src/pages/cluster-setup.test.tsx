@@ -84,7 +84,8 @@ test('main: what is left ticks itself, and the step is the same after a reload a
   });
   status = mainStatus();
   expect(await screen.findByText('DC2 Secondary has joined')).toBeTruthy();
-  expect((await left()).at(-1)).toBe('done: The other server has joined');
+  expect(screen.queryByRole('list', { name: 'Still to be done' })).toBeNull();
+  expect(screen.getByRole('link', { name: 'Open the Overview' })).toBeTruthy();
 });
 
 test('main: the address for the second server has the port, which that server would not guess', async () => {

@@ -24,9 +24,10 @@ function joinedWith(changes: Partial<ClusterSettings>): unknown[] {
   return bodies;
 }
 
-test('the end of a join offers forwarding, together with TLS', async () => {
+test('the set-up list offers forwarding, together with TLS', async () => {
   const bodies = joinedWith({});
-  const user = openPanel('/settings/cluster/set-up/join');
+  const user = openPanel('/settings/cluster');
+  await user.click(await screen.findByText('Set-up list'));
   await user.click(await screen.findByRole('button', { name: 'Switch it on… Write forwarding' }));
   await user.click(await screen.findByRole('button', { name: 'Switch on forwarding and TLS' }));
   await expect.poll(() => bodies).toEqual([{ forward_writes: true, tls: 'on' }]);

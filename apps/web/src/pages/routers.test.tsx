@@ -3,7 +3,6 @@ import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { joiningStatus } from '../testing/join-fixtures.ts';
 import { agoIso } from '../testing/node-fixtures.ts';
 import { nas } from '../testing/panel-fixtures.ts';
 import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
@@ -88,12 +87,6 @@ test('routers that differ each get a recipe with their own CoA port and switch',
   expect(screen.getByText('Download without a secret').getAttribute('href')).toBe('/api/nas/recipe.rsc?router_id=3');
   await user.selectOptions(choice, 'Tower 2');
   expect(recipe.textContent).not.toContain('/radius incoming');
-});
-
-test('a join ends with the recipe', async () => {
-  statusIs(() => joiningStatus({ finished: true }, 'recovery'));
-  openPanel('/settings/cluster/set-up/join');
-  expect((await findRecipe()).textContent).toContain(BOTH_SERVERS);
 });
 
 test('Remove warns and gives the line for the routers, before and afterwards', async () => {

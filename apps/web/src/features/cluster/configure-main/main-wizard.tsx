@@ -1,7 +1,10 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { Link } from 'react-router';
 import { blockedBy } from '../../../api/reasons.ts';
+import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { useClusterPage } from '../../../stores/cluster-page.ts';
+import { buttonClass } from '../../../ui/button.tsx';
 import { Wizard } from '../../../ui/wizard.tsx';
 import { NameStep } from './name-step.tsx';
 import { SecondServerStep } from './second-server-step.tsx';
@@ -42,22 +45,30 @@ export function MainWizard({ status }: { status: ClusterStatus }) {
     );
   }
   const second = status.nodes.find((node) => !node.is_self && node.status !== 'removed');
+  if (second !== undefined) {
+    return (
+      <Wizard
+        title={title}
+        steps={steps}
+        current={steps.length}
+        heading={t`${{ name: second.display_name }} has joined`}
+      >
+        <Link to={CLUSTER_TAB} className={`self-start ${buttonClass('primary')}`}>
+          {t`Open the Overview`}
+        </Link>
+      </Wizard>
+    );
+  }
   const own = server.display_name ?? t`This server`;
   return (
     <Wizard
       title={title}
       steps={steps}
-      current={second === undefined ? 2 : steps.length}
-      heading={
-        second === undefined ? t`${own} waits for a second server` : t`${{ name: second.display_name }} has joined`
-      }
-      lead={
-        second === undefined
-          ? t`It works as before. It is protected once a second server holds a copy.`
-          : t`The Overview shows how far its copy is.`
-      }
+      current={2}
+      heading={t`${own} waits for a second server`}
+      lead={t`It works as before. It is protected once a second server holds a copy.`}
     >
-      <SecondServerStep status={status} hasJoined={second !== undefined} />
+      <SecondServerStep status={status} />
     </Wizard>
   );
 }

@@ -14,15 +14,10 @@ import { RunningIcon, type Icon } from '../../../ui/running-icon.tsx';
 import { StepFoot } from '../../../ui/wizard.tsx';
 import { saidText } from '../said.tsx';
 
-interface SecondServerStepProps {
-  status: ClusterStatus;
-  hasJoined: boolean;
-}
-
 /**
  * The last step of main's set-up: a list of what still has to be done. When a thing is done, the next poll ticks its line.
  */
-export function SecondServerStep({ status, hasJoined }: SecondServerStepProps) {
+export function SecondServerStep({ status }: { status: ClusterStatus }) {
   const { database, reachable, server } = status;
   const restart = database.pending_restart;
   // While PostgreSQL restarts, it cannot say which settings need a restart.
@@ -35,28 +30,25 @@ export function SecondServerStep({ status, hasJoined }: SecondServerStepProps) {
           {isKnown ? restartText(restart) : saidText(database)}
           {database.restart_command === null ? null : <CommandLine command={database.restart_command} />}
         </Line>
-        <Line state={stateOf(hasJoined || reachable?.postgres)} title={t`PostgreSQL listens to other servers`}>
+        <Line state={stateOf(reachable?.postgres)} title={t`PostgreSQL listens to other servers`}>
           {reachable?.postgres === false
             ? t`It listens on this machine alone. Set listen_addresses = '*' in postgresql.conf and restart it.`
             : null}
         </Line>
-        <Line state={stateOf(hasJoined || reachable?.redis)} title={t`Redis listens to other servers`}>
+        <Line state={stateOf(reachable?.redis)} title={t`Redis listens to other servers`}>
           {reachable?.redis === false
             ? t`Give it a password (requirepass) and "bind * -::*" in redis.conf, and restart it.`
             : null}
         </Line>
-        <Line state={hasJoined ? 'done' : 'note'} title={t`The firewall lets the other server in`}>
-          {hasJoined ? null : t`Ports ${ports}. The other server tests them before it joins.`}
+        <Line state="note" title={t`The firewall lets the other server in`}>
+          {t`Ports ${ports}. The other server tests them before it joins.`}
         </Line>
-        <Line
-          state={hasJoined ? 'done' : 'waiting'}
-          title={hasJoined ? t`The other server has joined` : t`Waiting for the other server…`}
-        >
-          {hasJoined ? null : <HowToJoin status={status} />}
+        <Line state="waiting" title={t`Waiting for the other server…`}>
+          <HowToJoin status={status} />
         </Line>
       </ul>
       <StepFoot>
-        <Link to={CLUSTER_TAB} className={buttonClass(hasJoined ? 'primary' : 'plain')}>
+        <Link to={CLUSTER_TAB} className={buttonClass('plain')}>
           {t`Open the Overview`}
         </Link>
       </StepFoot>

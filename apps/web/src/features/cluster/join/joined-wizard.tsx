@@ -20,13 +20,8 @@ export function JoinedWizard({ status, join }: JoinedWizardProps) {
   const frame = { title: joinTitle(), steps: joinSteps(), current: step };
   if (step === stepIndex.done) {
     return (
-      <Wizard
-        {...frame}
-        current={frame.steps.length}
-        heading={t`${own} follows ${main}`}
-        lead={t`It holds a live copy, and takes over if main is lost.`}
-      >
-        <DoneStep status={status} join={join} />
+      <Wizard {...frame} current={frame.steps.length} heading={t`${own} follows ${main} as a live copy.`}>
+        <DoneStep status={status} />
       </Wizard>
     );
   }
