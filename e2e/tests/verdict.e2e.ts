@@ -1,10 +1,10 @@
 /** Tests what an admin reads first, with real servers (docs/verdict.md). */
-import { setupNames } from '@proxpanel/contracts/health/setup-list';
 import { joinPair } from '@proxpanel/testbed/pair';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { waitUntilDrawn } from '../drawn-page.ts';
 import { countInOnePoll, countInOneShift, reloadWatched, repeatReplies } from '../open-page.ts';
+import { measurePage } from '../page-size.ts';
 import { expectAccessible } from './steps/accessible.ts';
 import { expectStreaming } from './steps/cluster-page.ts';
 import { ARABIC, expectFaultless } from './steps/every-page.ts';
@@ -23,27 +23,35 @@ test.beforeAll(async () => {
   await panel.expectOk(panel.patch('/api/cluster/settings', settings));
 });
 
-test('all is well: the Overview fits on one screen, and on a phone on less than three', async ({ browser }) => {
+test('a healthy Overview fits 1280 × 800 in 150 words', async ({ browser }) => {
   const page = await openClusterTab(browser, testbed().server('main'));
   await expectStreaming(page, STANDBY);
   await expect(verdictOf(page)).toContainText('Protected');
   const setupList = page.getByRole('region', { name: 'Set-up list' });
   await expect(setupList).toBeVisible();
-  const panel = await testbed().server('main').panel().signIn();
-  await panel.expectOk(panel.patch('/api/cluster/settings', { setup_declined: setupNames }));
-  await expect(setupList).toBeHidden();
-  for (const [width, height, highest] of [
-    [1_280, 900, 900],
-    [360, 780, 1_900],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    await page.reload();
-    await waitUntilDrawn(page);
-    const needed = Number(await page.evaluate('document.documentElement.scrollHeight'));
-    expect(needed, `height at ${String(width)}`).toBeLessThanOrEqual(highest);
+  await page.setViewportSize({ width: 1_280, height: 800 });
+  await waitUntilDrawn(page);
+  const { words, heightPx } = await measurePage(page);
+  expect(words).toBeLessThanOrEqual(150);
+  expect(heightPx).toBeLessThanOrEqual(800);
+  const indicators = page.getByRole('region', { name: 'Indicators' });
+  expect(await bottomOf(indicators.getByText('Same version'))).toBe(
+    await bottomOf(indicators.getByText('Main heartbeat')),
+  );
+  for (const card of [indicators, setupList]) {
+    await card.locator('summary').click();
+    await expect(card.getByRole('list')).toBeVisible();
   }
-  // The next tests check the page with the list.
-  await panel.expectOk(panel.patch('/api/cluster/settings', { setup_declined: [] }));
+  await expectAccessible(page, 'the unfolded Overview');
+});
+
+test('the paths have room at every width', async ({ browser }) => {
+  const page = await openClusterTab(browser, testbed().server('main'));
+  for (const width of [360, 768, 900, 1_024, 1_100]) {
+    await page.setViewportSize({ width, height: 800 });
+    const paths = await page.getByRole('list', { name: /^Paths between/ }).boundingBox();
+    expect(paths?.width, `at ${String(width)}`).toBeGreaterThan(160);
+  }
 });
 
 test('nothing scrolls sideways at 320 px, nor at a zoom of 200 %', async ({ browser }) => {

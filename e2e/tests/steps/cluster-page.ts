@@ -116,7 +116,8 @@ export function serverCard(page: Page, displayName: string): Locator {
 export async function expectStreaming(page: Page, displayName: string): Promise<void> {
   const paths = page.getByRole('list', { name: new RegExp(`^Paths between .* and ${displayName}$`) });
   const wal = paths.getByRole('listitem').filter({ hasText: 'WAL' });
-  await expect(wal).toContainText('streaming, 0 B behind', { timeout: 90_000 });
+  await expect(wal).toContainText('streaming', { timeout: 90_000 });
+  await expect(serverCard(page, displayName)).toContainText('Lag 0 B', { timeout: 90_000 });
 }
 
 /** Waits until the history has a row with this text, also in its details. Then goes back to the Overview. */

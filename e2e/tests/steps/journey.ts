@@ -111,12 +111,14 @@ async function clone({ main: mainPage, secondary: page }: Pages, main: TestServe
   expect(ended, ended.stderr).toMatchObject({ exitCode: 0 });
   // Both pages continue without a reload and without a new sign-in.
   await expect(page.getByRole('heading', { name: `${SECONDARY} follows ${MAIN}` })).toBeVisible({ timeout: 60_000 });
-  await goToClusterPage(page, 'Configure');
-  await expect(page.getByText(/before-join/)).toBeVisible();
+  await page.getByRole('link', { name: 'Open the Overview' }).click();
+  await serverCard(page, SECONDARY).getByRole('link').click();
+  await expect(page.getByText('To see where, run: proxpanel-cluster old-data')).toBeVisible();
+  await expect(page.getByRole('article', { name: SECONDARY })).toContainText('replica_2');
   await goToClusterPage(page, 'Overview');
   await expectStreaming(mainPage, SECONDARY);
   await expectStreaming(page, SECONDARY);
-  await expect(mainPage.getByRole('group', { name: `WAL kept for ${SECONDARY}` })).toContainText('replica_2');
+  await expect(mainPage.getByRole('group', { name: 'WAL kept' })).toContainText(/\d.*B of/);
   await expectEvent(mainPage, 'Node joined');
   await expectEvent(page, 'Main configured');
 }
@@ -169,10 +171,9 @@ async function loseMain(page: Page, main: TestServer, survivor: TestServer): Pro
   await expect(serverCard(page, SECONDARY)).toContainText('Silent', { timeout: 90_000 });
   await expect(page.getByText('nothing flows')).toBeVisible({ timeout: 60_000 });
   // Main receives no more heartbeats, so the age of the last heartbeat must grow.
-  await goToClusterPage(page, 'Protection');
-  const indicators = page.getByRole('list', { name: 'Indicators' });
+  const indicators = page.getByRole('region', { name: 'Indicators' });
+  await indicators.locator('summary').click();
   await expect(indicators.getByText(/The last heartbeat of the secondary came ([2-9]|\d\d+) s ago/)).toBeVisible();
-  await goToClusterPage(page, 'Overview');
 }
 
 async function promote(page: Page): Promise<void> {

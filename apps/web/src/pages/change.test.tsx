@@ -49,7 +49,7 @@ test('while main changes, each path says what is true at this step, and not what
   let operation = switchover('check');
   statusIs(() => mainStatus({ poll_after_ms: 500, operation }));
   openPanel('/settings/cluster');
-  expect(await pathTexts(both)).toEqual(['APIconnected', 'WALstreaming, 0 B behind', 'Redislinked']);
+  expect(await pathTexts(both)).toEqual(['APIconnected', 'WALstreaming', 'Redislinked']);
   operation = switchover('receive');
   await screen.findByText('the last writes arrive');
   operation = switchover('grant');

@@ -10,11 +10,10 @@ import { RejoinCard } from '../features/cluster/join/rejoin-card.tsx';
 import { isRejoin } from '../features/cluster/join/script-steps.tsx';
 import { ServerFacts } from '../features/cluster/nodes/server-facts.tsx';
 import { Figures } from '../features/cluster/overview/figures.tsx';
+import { Indicators } from '../features/cluster/overview/indicators.tsx';
 import { LostMain } from '../features/cluster/overview/lost-main.tsx';
 import { Notices } from '../features/cluster/overview/notices.tsx';
 import { Topology } from '../features/cluster/overview/topology.tsx';
-import { Readiness } from '../features/cluster/overview/readiness.tsx';
-import { Recent } from '../features/cluster/overview/recent.tsx';
 import { ScheduledSwitchover } from '../features/cluster/overview/scheduled-switchover.tsx';
 import { SetupCard } from '../features/cluster/setup-card.tsx';
 import { useShownFinding } from '../features/cluster/verdict/shown-verdict.ts';
@@ -31,14 +30,16 @@ const fromFigures: ReadonlySet<string> = new Set(['wal_fills_disk', 'catching_up
 const reportCodes: ReadonlySet<string> = new Set(['change_taken_back', 'change_failed']);
 
 /**
- * Everything below the verdict: the topology, then what explains the present state. The figures come last, and only if
- * nothing is urgent. Each part reads what it shows by itself. So a poll renders only the parts that have something new.
+ * Everything below the verdict: the topology, then what explains the present state. The charts and the set-up list come
+ * last, and only if nothing is urgent. Each part reads what it shows by itself, so a poll renders only what has changed.
  */
 export function ClusterEvidence() {
-  const { code, level } = useShownFinding();
+  const { code, level, rank } = useShownFinding();
   const isAlone = useStatus(({ server }) => server.role === 'standalone');
   if (isAlone) return <Alone />;
   const isUrgent = withoutFigures.has(level);
+  // Paperwork, such as an overdue backup, is no incident, and the set-up list may have its remedy.
+  const isCalm = !isUrgent && level !== 'no_news' && (level !== 'at_risk' || rank === 'paperwork');
   return (
     <>
       <ErrorBoundary part={t`The diagram`}>
@@ -58,9 +59,10 @@ export function ClusterEvidence() {
         <Stalled />
       </ErrorBoundary>
       {code.startsWith('main_lost') ? <Lost /> : null}
-      {isUrgent ? null : (
-        <ErrorBoundary part={t`Set-up list`}>
-          <SetupCard shownFor="open" />
+      {/* A join or a role change fails some of them for a moment. */}
+      {level === 'changing' ? null : (
+        <ErrorBoundary part={t`The list of checks`}>
+          <Indicators />
         </ErrorBoundary>
       )}
       {isUrgent && !fromFigures.has(code) ? null : (
@@ -68,16 +70,11 @@ export function ClusterEvidence() {
           <Figures />
         </ErrorBoundary>
       )}
-      {isUrgent ? null : (
-        <div className="grid gap-3 max-sm:gap-2 md:grid-cols-2">
-          <ErrorBoundary part={t`The list of checks`}>
-            <Readiness />
-          </ErrorBoundary>
-          <ErrorBoundary part={t`The list of events`}>
-            <Recent />
-          </ErrorBoundary>
-        </div>
-      )}
+      {isCalm ? (
+        <ErrorBoundary part={t`Set-up list`}>
+          <SetupCard shownFor="open" />
+        </ErrorBoundary>
+      ) : null}
     </>
   );
 }

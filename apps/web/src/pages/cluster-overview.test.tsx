@@ -16,7 +16,7 @@ const linesOf = (list: HTMLElement): (string | null)[] =>
     .getAllByRole('listitem')
     .map(({ textContent }) => textContent);
 
-test('the topology shows both servers, which one this is, and what each end of a path sees', async () => {
+test('the topology shows both servers, which one this is, and one word for a good path', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster');
   const here = within(await screen.findByRole('article', { name: 'DC1 Primary' }));
@@ -24,11 +24,7 @@ test('the topology shows both servers, which one this is, and what each end of a
   expect(here.getByText('Takes writes')).toBeTruthy();
   expect(within(screen.getByRole('article', { name: 'DC2 Secondary' })).getByText('Read-only')).toBeTruthy();
   const paths = screen.getByRole('list', { name: 'Paths between DC1 Primary and DC2 Secondary' });
-  expect(linesOf(paths)).toEqual([
-    expect.stringMatching(/^APIconnectedDC1 Primary: heard \d s agoDC2 Secondary: heard \d+ s ago$/),
-    'WALstreaming, 0 B behindDC1 Primary: sendsDC2 Secondary: receives',
-    'RedislinkedDC1 Primary: mainDC2 Secondary: replica',
-  ]);
+  expect(linesOf(paths)).toEqual(['APIconnected', 'WALstreaming', 'Redislinked']);
 });
 
 test('a cut in one direction is told by both ends, and an end that is silent is unknown', async () => {
@@ -79,51 +75,36 @@ test('an arbiter that has lost its data answers, and the topology does not deny 
   expect(await screen.findByRole('link', { name: 'The arbiter has lost its data' })).toBeTruthy();
 });
 
-test('while PostgreSQL does not answer, the page does not claim that nothing has happened', async () => {
-  const { database } = mainStatus();
-  statusIs(() => mainStatus({ events: [], database: { ...database, state: 'starting' } }));
-  openPanel('/settings/cluster');
-  const recent = within(await screen.findByRole('region', { name: 'Recent' }));
-  expect(recent.getByText('Not known while PostgreSQL does not answer.')).toBeTruthy();
-});
-
-test('the four figures, and what is not known is no 0', async () => {
+test('shows four charts, and the present lag only once', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster');
   const tile = async (name: string): Promise<string | null> => (await screen.findByRole('group', { name })).textContent;
   await waitFor(async () => {
-    expect(await tile('Heartbeats')).toMatch(/^Heartbeats48 of 48Every 30 s, last \d+ s ago24 min ago1 late$/);
+    expect(await tile('Heartbeats')).toBe('Heartbeats48 of 48, 1 late');
   });
-  expect(await tile('Behind main')).toBe('Behind main0 B · 0 sCaught up1 h agolimit 5 s');
-  expect(await tile('Writes')).toMatch(/^Writes\d+ kB\/sPeak 2\.\d MB\/s at \d\d:\d\d1 h agonow$/);
-  expect(await tile('WAL kept for DC2 Secondary')).toContain('64.0 MB of 212 GBSpace for 9 days offline');
-  // The charts above these texts run from left to right in every language.
-  expect(screen.getAllByText('1 h ago').map((text) => text.closest('p')?.dir)).toEqual(['ltr', 'ltr']);
+  expect(await tile('Peak lag, last hour')).toBe('Peak lag, last hour3.0 s limit 5 s');
+  expect(await tile('Writes')).toMatch(/^Writes\d+ kB\/s$/);
+  expect(await tile('WAL kept')).toBe('WAL kept64.0 MB of 212 GBSpace for 9 days offline');
+  expect(screen.getAllByText(/\b0 B\b/).map(({ textContent }) => textContent)).toEqual(['Lag 0 B']);
 });
 
-test('with three servers the reader chooses whose figures are shown, and the checks say whose they are', async () => {
-  const third = secondaryNode({
-    id: 3,
-    display_name: 'DC3',
-    replication_lag_bytes: 4_000_000,
-    replication_lag_seconds: 7,
-  });
+test('with three servers the reader chooses whose charts are shown', async () => {
+  const third = secondaryNode({ id: 3, display_name: 'DC3' });
   statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode(), third] }));
   const user = openPanel('/settings/cluster');
   const choice = within(await screen.findByRole('group', { name: 'Metrics of' }));
   expect(choice.getByRole('button', { name: 'DC2 Secondary' }).getAttribute('aria-pressed')).toBe('true');
-  expect(screen.getByRole('group', { name: 'Behind main' }).textContent).toContain('0 B · 0 s');
+  expect(screen.getByRole('group', { name: 'Peak lag, last hour' }).textContent).toContain('3.0 s');
   await user.click(choice.getByRole('button', { name: 'DC3' }));
-  expect(screen.getByRole('group', { name: 'Behind main' }).textContent).toContain('4.0 MB · 7.0 s');
-  expect(screen.getByRole('group', { name: 'WAL kept for DC3' })).toBeTruthy();
-  expect(screen.getByRole('region', { name: 'Ready to take over: DC2 Secondary' })).toBeTruthy();
+  expect(screen.getByRole('group', { name: 'Peak lag, last hour' }).textContent).toContain('unknown');
+  expect(screen.getByRole('link', { name: 'More about DC3' })).toBeTruthy();
 });
 
 test('on a secondary of three servers there is nothing to choose: it knows its own figures alone', async () => {
   const third = secondaryNode({ id: 3, display_name: 'DC3' });
   statusIs(() => secondaryStatus({ nodes: [mainNode({ is_self: false }), secondaryNode({ is_self: true }), third] }));
   openPanel('/settings/cluster');
-  await screen.findByRole('group', { name: 'WAL kept for DC2 Secondary' });
+  await screen.findByRole('link', { name: 'More about DC2 Secondary' });
   expect(screen.queryByRole('group', { name: 'Metrics of' })).toBeNull();
 });
 
@@ -155,19 +136,7 @@ test('figures that nobody knows are said to be unknown', async () => {
   const figuresShown = within(tiles)
     .getAllByRole('group')
     .map((tile) => tile.querySelector('h3 + p')?.textContent);
-  expect(figuresShown).toEqual(['unknown', 'unknown', 'unknown', 'unknown']);
-  expect(within(tiles).getByText('Not measured yet')).toBeTruthy();
-});
-
-test('a check that is not good comes first, with its sentence', async () => {
-  const indicators = mainStatus().indicators.map((indicator) =>
-    indicator.name === 'slot_active' ? { ...indicator, ok: false, sentence: 'Nobody reads from the slot.' } : indicator,
-  );
-  statusIs(() => mainStatus({ indicators }));
-  openPanel('/settings/cluster');
-  const lines = linesOf(await screen.findByRole('list', { name: 'Checks before a failover' }));
-  expect(lines.slice(0, 2)).toEqual(['not ok: Nobody reads from the slot.', 'ok: Main is heard']);
-  expect(screen.getByText('5 of 6')).toBeTruthy();
+  expect(figuresShown).toEqual(['unknown', 'unknown', 'unknown']);
 });
 
 test('while main is lost, what a person can check takes the place of the figures', async () => {

@@ -9,13 +9,10 @@ export function ClusterPageSkeleton() {
     <Skeletons>
       {pageBehind(pathname) === CLUSTER_TAB ? (
         <>
-          <Skeleton className="h-37 max-md:h-57" />
-          <Skeleton className="h-59 max-md:h-149.5" />
-          <Skeleton className="h-40 max-md:h-98" />
-          <div className="grid gap-3 md:grid-cols-2">
-            <Skeleton className="h-35 max-md:h-54.5" />
-            <Skeleton className="h-35 max-md:h-38" />
-          </div>
+          <Skeleton className="h-28.5 max-md:h-53" />
+          <Skeleton className="h-66 max-md:h-143" />
+          <Skeleton className="h-10.5 max-md:h-24" />
+          <Skeleton className="h-27 max-md:h-52" />
         </>
       ) : (
         <Skeleton className="h-80" />

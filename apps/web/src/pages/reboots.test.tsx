@@ -63,6 +63,7 @@ test.each([
   statusIs(() => mainStatus({ setup: [{ name: 'reboots', state: 'open', sentence: 'Off.', commands }] }));
   const requests = record('changeSettings', { settings: defaultClusterSettings });
   const user = openPanel(`/settings/cluster${page}`);
+  if (page === '') await user.click(await screen.findByText('Set-up list'));
   await user.click(await screen.findByRole('button', { name }));
   await user.click(await screen.findByRole('button', { name: 'Hand over at a shutdown' }));
   await expect.poll(() => requests).toEqual(['{"hand_over_on_shutdown":true}']);

@@ -215,7 +215,7 @@ test('a reason beside a button names a server as the verdict does: without quota
 test.each(['wal_fills_disk', 'catching_up'])('%s: the figures that prove it are shown', async (code) => {
   statusIs(() => mainStatus({ verdict: urgent({ code, act: null }) }));
   openPanel('/settings/cluster');
-  expect(await screen.findByRole('group', { name: /^WAL kept for/ })).toBeTruthy();
+  expect(await screen.findByRole('group', { name: 'WAL kept' })).toBeTruthy();
   expect(screen.queryByRole('region', { name: 'Recent' })).toBeNull();
 });
 

@@ -128,16 +128,16 @@ function Charts() {
   return (
     <>
       <Tiles label="Tiles" more={{ address: '/ui', label: 'More' }}>
-        <Tile label="With a gap" figure="0.4 s" note="Receiving" scale={['1 h ago', 'limit 5 s']}>
+        <Tile label="With a gap" figure="0.4 s">
           <LazyChart {...chart} values={wave} limit={5} />
         </Tile>
-        <Tile label="Not known" figure={null} note="No WAL arrives now" scale={['1 h ago', 'now']}>
+        <Tile label="Not known" figure={null}>
           <LazyChart {...chart} values={times.map(() => null)} />
         </Tile>
-        <Tile label="Heartbeats" figure="39" beside="of 40" note="Last one 2 s ago" scale={['24 min ago', '1 missed']}>
+        <Tile label="Heartbeats" figure="39" beside="of 40">
           <Beats beats={beats} places={48} />
         </Tile>
-        <Tile label="Nothing yet" figure="0 B" note="Idle" scale={['', '']}>
+        <Tile label="Nothing yet" figure="0 B">
           <Beats beats={[]} places={48} />
         </Tile>
       </Tiles>

@@ -8,17 +8,18 @@ interface TileProps {
   figure: string | null;
   /** Shown smaller beside the figure, for example "of 48". */
   beside?: string | undefined;
-  note: ReactNode;
-  /** Texts under the two ends of the chart. */
-  scale: readonly [ReactNode, ReactNode];
   /** The chart, 40 px high. */
   children: ReactNode;
 }
 
 /** One figure with its last hour. Several tiles stand in one `Tiles`. */
-export function Tile({ label, figure, beside, note, scale, children }: TileProps) {
+export function Tile({ label, figure, beside, children }: TileProps) {
   return (
-    <div role="group" aria-label={label} className="flex min-w-0 flex-col bg-surface p-4 max-md:px-3 max-md:py-2">
+    <div
+      role="group"
+      aria-label={label}
+      className="flex min-w-0 flex-col bg-surface px-5 py-2.5 max-md:px-3.5 max-md:py-2 max-md:odd:last-of-type:col-span-2"
+    >
       <h3 className="text-xs text-ink-2">{label}</h3>
       <p className={`mt-0.5 text-2xl/6.5 md:truncate font-semibold ${figure === null ? 'text-muted' : ''}`}>
         {figure ?? unknownText()}
@@ -26,14 +27,7 @@ export function Tile({ label, figure, beside, note, scale, children }: TileProps
           <span className="text-sm font-normal text-ink-2"> {beside}</span>
         )}
       </p>
-      {/* A note that wraps after a poll would move everything below it. */}
-      <p className="line-clamp-2 h-9 text-xs text-muted xl:line-clamp-1 xl:h-4.5">{note}</p>
       <div className="mt-auto flex h-10 flex-col justify-center pt-1.5">{children}</div>
-      {/* In the same order as the chart above, whose time runs from left to right in every language. */}
-      <p dir="ltr" className="mt-1.5 flex flex-wrap justify-between gap-x-2 text-2xs text-muted">
-        <bdi>{scale[0]}</bdi>
-        <bdi>{scale[1]}</bdi>
-      </p>
     </div>
   );
 }
@@ -45,12 +39,12 @@ interface TilesProps {
   children: ReactNode;
 }
 
-/** A card of tiles, with hairlines between them: four in a row, or two on a narrow screen. */
+/** A card of tiles, with hairlines between them: in one row, or two in a row on a narrow screen. */
 export function Tiles({ label, more, children }: TilesProps) {
   return (
     <section
       aria-label={label}
-      className="relative grid grid-cols-2 gap-px overflow-hidden rounded-lg border border-line bg-line md:grid-cols-4 forced-color-adjust-none"
+      className="relative grid grid-cols-2 gap-px overflow-hidden rounded-lg border border-line bg-line md:auto-cols-fr md:grid-flow-col md:grid-cols-none forced-color-adjust-none"
     >
       {children}
       <Link to={more.address} aria-label={more.label} className="absolute inset-0 rounded-lg -outline-offset-2" />

@@ -3,7 +3,8 @@
  * docs/joining.md#after-the-join).
  */
 import type { JoinProgress } from '@proxpanel/contracts/health/status';
-import { inFields, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { inFields, say } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
 import { scriptCommand, SETUP_SCRIPT_NAME } from '../scripts/join-script.ts';
 import { isRejoinScript, REJOIN_SCRIPT_NAME } from '../state/script-progress.ts';
@@ -11,10 +12,14 @@ import { configuredRole, slotNameOf } from '../state/membership.ts';
 
 /** Returns the progress of the join. Returns null unless this server is a secondary that joined by a script. */
 export function readJoinProgress(context: StatusContext): JoinProgress | null {
-  const { membership, join_script: script, postgres_data_directory: directory } = context.nodeFile.get();
+  const { membership, join_script: script } = context.nodeFile.get();
   if (membership === null || script === null || configuredRole(membership) !== 'secondary') return null;
   const expired = context.clock.nowMs() > Date.parse(script.credential_expires_at);
-  const [name, label] = isRejoinScript(script) ? [REJOIN_SCRIPT_NAME, 'rejoin'] : [SETUP_SCRIPT_NAME, 'join'];
+  const name = isRejoinScript(script) ? REJOIN_SCRIPT_NAME : SETUP_SCRIPT_NAME;
+  // Only the script knows the name of the directory, and whether it lies beside the data directory or in it.
+  const note = say('This server keeps its old data. To see where, run: {command}', {
+    command: panelCommand(context.own.commands, 'old-data'),
+  });
   return {
     node_id: membership.node_id,
     slot_name: membership.slot_name ?? slotNameOf(membership.node_id),
@@ -25,7 +30,7 @@ export function readJoinProgress(context: StatusContext): JoinProgress | null {
     // shell's own printf, not through curl's arguments, because every user of the machine can read these arguments.
     download_command: `printf 'Authorization: Bearer %s' "$TOKEN" | curl -fsSOH @- ${context.own.apiUrl}/api/cluster/${name}`,
     credential_expires_at: script.credential_sha256 === null || expired ? null : script.credential_expires_at,
-    ...inFields('old_database_note', sayWhereOldDataIs(directory, label)),
+    ...inFields('old_database_note', note),
     database_bytes: script.database_bytes,
     runs: context.memory.isScriptRunning ? 'running' : context.own.runScripts ? 'offered' : 'by_hand',
     phases: script.phases,
@@ -33,16 +38,4 @@ export function readJoinProgress(context: StatusContext): JoinProgress | null {
     finished: script.finished,
     is_clone_again: script.clone_again === undefined ? undefined : true,
   };
-}
-
-function sayWhereOldDataIs(directory: string | null, label: string): Sentence {
-  return directory === null
-    ? say(
-        "This server's old database is kept beside the data directory, as <name>.before-{label}-<time>, until you delete it.",
-        { label },
-      )
-    : say(
-        "This server's old database is kept beside {directory}, as <name>.before-{label}-<time>, until you delete it.",
-        { directory, label },
-      );
 }

@@ -42,7 +42,7 @@ function outlookOf(facts: VerdictFacts, code: Outlook) {
     main,
     other: copy.name,
     after_ms: takeOver.afterMs,
-    // The lag of now would change with each poll. Round up to 0.1 s: the sentence says "at most", and has no shorter time.
+    // The lag of now would change with each poll. An upper bound, so it is rounded up to 0.1 s.
     worst_lag_ms: Math.ceil((copy.worstLagSeconds ?? copy.lagSeconds ?? 0) * 10) * 100,
     // If main's panel hangs and its guard does not run, main takes writes even after its lease has ended.
     never_two: arbiter === null || arbiter.guardAlive === false ? 0 : 1,
@@ -92,14 +92,7 @@ function protectedRow(code: Outlook): VerdictRow {
     when: (facts) => outlookOf(facts, code),
     words: (params) => [
       sayWhoTakesOver(code, params),
-      inTurn(
-        say('Automatic failover is armed.'),
-        params.worst_lag_ms === 0
-          ? say('{other} keeps up with {main}.', params)
-          : say('In the last hour, {other} was at most {worst_lag_ms} behind.', params),
-        params.rehearsal,
-        params.backup,
-      ),
+      inTurn(say('Automatic failover is armed.'), params.rehearsal, params.backup),
     ],
   });
 }

@@ -117,11 +117,10 @@ test('a copy that falls further behind is not called better, and one that keeps 
   for (const trend of [null, 0, -0.01]) expect(says(trend)).toMatch(/^If Beirut DC1 is lost/);
 });
 
-test('the promise to take over names the worst lag of the hour, not that of this second', () => {
-  const says = (worstLagSeconds: number) =>
-    evaluate(mainFacts({ copies: [copyFacts({ lagSeconds: 0, worstLagSeconds })] })).consequence;
-  expect(says(3)).toContain('In the last hour, Tripoli DC2 was at most 3 s behind.');
-  expect(says(0.004), 'never "at most 0 s"').toContain('In the last hour, Tripoli DC2 was at most 0.1 s behind.');
+test('worst_lag_ms is the peak of the hour, rounded up', () => {
+  const worst = (worstLagSeconds: number) =>
+    evaluate(mainFacts({ copies: [copyFacts({ lagSeconds: 0, worstLagSeconds })] })).params['worst_lag_ms'];
+  expect([worst(3), worst(0.004)]).toEqual([3_000, 100]);
 });
 
 test('writes that have arrived at the copy are not called lost, even if it replays them late', () => {

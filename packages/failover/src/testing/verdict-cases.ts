@@ -328,7 +328,7 @@ const OF_OUTLOOK: Readonly<Record<string, Case>> = {
     facts: mainFacts(),
     level: 'protected',
     act: 'promote',
-    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s\..* keeps up with Beirut DC1\.$/,
+    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s\. Automatic failover is armed\.$/,
   },
   protected_sync: {
     facts: secondaryFacts({ durability: 'sync' }),

@@ -15,8 +15,8 @@ import { useApiAction } from '../../api/use-api-action.ts';
 import { useOpenDialog, type SettingChoice } from '../../stores/cluster-address.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { Button, buttonClass } from '../../ui/button.tsx';
-import { Card } from '../../ui/card.tsx';
 import { CommandLine } from '../../ui/copy.tsx';
+import { FoldedCard } from '../../ui/folded-card.tsx';
 import { FormFault } from '../../ui/form-fault.tsx';
 import { saidText } from './said.tsx';
 
@@ -32,7 +32,7 @@ const pageLabels = (): Partial<Record<SetupName, string>> => ({
   witness: t`View witnesses`,
 });
 
-/** The set-up list. It is shown only while a line is in the state `shownFor`. */
+/** The set-up list, folded to its next step. It is shown only while a line is in the state `shownFor`. */
 export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
   const list = useStatus(({ setup = [], cluster, actions }) =>
     cluster === null || !setup.some(({ state }) => state === shownFor)
@@ -46,16 +46,9 @@ export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
   const change = useApiAction('changeSettings');
   if (list === null) return null;
   const { lines, declined, mayChange } = list;
-  const left = lines.filter(({ state }) => state === 'open');
   return (
-    <Card
-      title={t`Set-up list`}
-      anchor="set-up-list"
-      beside={
-        left.length === 0 ? null : <Badge>{plural(left.length, { one: '# task open', other: '# tasks open' })}</Badge>
-      }
-    >
-      <ul aria-label={t`Set-up list`} className="@container -my-1 flex flex-col divide-y divide-line">
+    <FoldedCard label={t`Set-up list`} summary={<Summary lines={lines} />}>
+      <ul aria-label={t`Set-up list`} className="@container flex flex-col divide-y divide-line">
         {lines.map((line) => (
           <Line
             key={line.name}
@@ -68,10 +61,26 @@ export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
           />
         ))}
       </ul>
-      <div className="mt-3 empty:hidden">
+      <div className="mb-3 empty:hidden">
         <FormFault fault={shownFault(change.error)} />
       </div>
-    </Card>
+    </FoldedCard>
+  );
+}
+
+function Summary({ lines }: { lines: readonly SetupLine[] }) {
+  const left = lines.filter(({ state }) => state === 'open');
+  const [next] = left;
+  return (
+    <span className="flex flex-wrap items-center gap-x-2">
+      <span className="font-semibold">{t`Set-up list`}</span>{' '}
+      {next === undefined ? null : (
+        <>
+          <Badge>{plural(left.length, { one: '# task open', other: '# tasks open' })}</Badge>{' '}
+          <span className="text-ink-2">{t`Next: ${{ step: saidText(setupTitles[next.name]) }}`}</span>
+        </>
+      )}
+    </span>
   );
 }
 

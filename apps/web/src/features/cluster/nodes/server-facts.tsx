@@ -29,7 +29,7 @@ const redisWords = (): Record<ClusterStatus['redis']['state'], string> => ({
 
 /** Shows the role of this server, and the state of its PostgreSQL and Redis. */
 export function ServerFacts({ status }: { status: ClusterStatus }) {
-  const { server, database, redis, cluster, nodes } = status;
+  const { server, database, redis, cluster, nodes, join } = status;
   const main = nodes.find((node) => node.is_main);
   return (
     <Card title={t`This server`} aside={<RoleBadge status={status} />}>
@@ -78,6 +78,11 @@ export function ServerFacts({ status }: { status: ClusterStatus }) {
           said={redis}
         />
       </div>
+      {join?.finished === true ? (
+        <p className="mt-4 text-sm text-muted">
+          <Said of={sentenceIn(join, 'old_database_note')} />
+        </p>
+      ) : null}
     </Card>
   );
 }

@@ -7,21 +7,11 @@ import { useStatus } from '../../../api/cluster-status.ts';
 import { useFigures } from '../../../api/cluster-history.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { serverAddress } from '../../../stores/cluster-address.ts';
-import { leftToRight } from '../../../stores/language.ts';
 import { Beats } from '../../../ui/beats.tsx';
-import {
-  agoText,
-  bytesText,
-  clockText,
-  dateTimeText,
-  durationText,
-  secondsText,
-  spanText,
-} from '../../../ui/format.ts';
+import { bytesText, durationText, secondsText, spanText } from '../../../ui/format.ts';
 import { ChartFrame, hasLine, TimeChart } from '../../../ui/lazy-chart.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Fill } from '../../../ui/meter.tsx';
-import { TimeText } from '../../../ui/server-time.tsx';
 import { Skeleton, Skeletons, useSkeleton } from '../../../ui/skeleton.tsx';
 import { Tile, Tiles } from '../../../ui/tile.tsx';
 import { usePrinting } from '../../../ui/use-printing.ts';
@@ -51,7 +41,7 @@ function choicesOf(status: ClusterStatus) {
 }
 
 /**
- * Four figures with their last hour: lag, writes, heartbeats, and the WAL that main keeps for the secondary. If there are
+ * The charts of the last hour: lag, writes, heartbeats, and on main the WAL that it keeps for the secondary. If there are
  * several secondaries, the reader chooses one of them. Each tile reads what it shows by itself.
  */
 export function Figures() {
@@ -65,7 +55,7 @@ export function Figures() {
   if (isLoading || query.data === undefined) {
     const skeleton = (
       <Skeletons>
-        <Skeleton className="h-40 max-md:h-85" />
+        <Skeleton className="h-27 max-md:h-52" />
       </Skeletons>
     );
     return <NotLoaded {...notLoaded(query)} isPending={isLoading} skeleton={skeleton} />;
@@ -80,7 +70,7 @@ export function Figures() {
         <Lag node={node} />
         <Writes />
         <Heartbeats node={node} />
-        <KeptWal node={node} />
+        {node.is_self ? null : <KeptWal node={node} />}
       </Tiles>
       {isPrinting ? <PrintedHour nodeId={node.id} /> : null}
     </>
@@ -117,95 +107,47 @@ function Line({ lagOf }: { lagOf: number | null }) {
   );
 }
 
+/** The secondary's card has the present lag. */
 function Lag({ node }: { node: Secondary }) {
-  const { figure, beside, note } = useStatus(({ nodes }) => lagTexts(nodes.find(({ id }) => id === node.id)));
+  const { data: peak = null } = useFigures(({ points }) => {
+    const lags = points.flatMap((point) => lagAt(point, node.id) ?? []);
+    return lags.length === 0 ? null : secondsText(Math.max(...lags));
+  });
   return (
-    <Tile
-      label={t`Behind main`}
-      figure={figure}
-      beside={beside}
-      note={note}
-      scale={[t`1 h ago`, t`limit ${{ limit: spanText(lagScale.limit * 1_000) }}`]}
-    >
+    <Tile label={t`Peak lag, last hour`} figure={peak} beside={t`limit ${{ limit: spanText(lagScale.limit * 1_000) }}`}>
       <Hour lagOf={node.id} />
     </Tile>
   );
 }
 
-function lagTexts(node: StatusNode | undefined) {
-  const { replication_lag_bytes: bytes = null, replication_lag_seconds: seconds = null } = node ?? {};
-  return {
-    figure: bytes === null && seconds === null ? null : bytesText(bytes),
-    beside: `· ${secondsText(seconds)}`,
-    note: lagNote(node?.wal.state, bytes),
-  };
-}
-
-function lagNote(state: StatusNode['wal']['state'] | undefined, bytes: number | null): string {
-  if (state === 'catchup') return t`Catching up`;
-  if (state !== 'streaming') return t`No WAL arrives now`;
-  return bytes === 0 ? t`Caught up` : t`Receiving`;
-}
-
 function Writes() {
-  const { data: texts } = useFigures(writesTexts);
+  const { data: rate = null } = useFigures(({ points }) => {
+    const now = points.at(-1)?.wal_bytes_per_s ?? null;
+    return now === null ? null : rateText(now);
+  });
   return (
-    <Tile label={t`Writes`} figure={texts?.figure ?? null} note={texts?.note ?? ''} scale={[t`1 h ago`, t`now`]}>
+    <Tile label={t`Writes`} figure={rate}>
       <Hour />
     </Tile>
   );
-}
-
-function writesTexts({ points }: FiguresReply) {
-  const now = points.at(-1)?.wal_bytes_per_s ?? null;
-  const peak = Math.max(0, ...points.map((point) => point.wal_bytes_per_s ?? 0));
-  const peakAt = points.find((point) => point.wal_bytes_per_s === peak)?.at;
-  const quiet = now === null ? t`Not measured yet` : t`No writes yet`;
-  const isQuiet = peak === 0 || peakAt === undefined;
-  return {
-    figure: now === null ? null : rateText(now),
-    note: isQuiet ? quiet : t`Peak ${{ rate: rateText(peak) }} at ${{ time: clockText(peakAt) }}`,
-  };
 }
 
 /** On main: the heartbeats of the secondary. On a secondary: its own heartbeats that main has accepted. */
 function Heartbeats({ node }: { node: Secondary }) {
   const mainId = useStatus(({ cluster }) => cluster?.main_node_id ?? null);
   const from = node.is_self ? mainId : node.id;
-  const { data } = useFigures(({ heartbeats }) => {
-    const found = heartbeats.find(({ node_id: id }) => id === from);
-    return { beats: found?.beats ?? [], intervalMs: found?.interval_ms ?? 0, hasLast: found?.last_at != null };
-  });
-  if (data === undefined) return null;
-  const { beats, intervalMs, hasLast } = data;
+  const { data: beats = [] } = useFigures(({ heartbeats }) => heartbeats.find(({ node_id: id }) => id === from)?.beats);
   const came = beats.filter((beat) => beat !== 'missed').length;
   const late = beats.filter((beat) => beat === 'late').length;
-  const missed = beats.length - came;
-  const odd = [...(late === 0 ? [] : [t`${late} late`]), ...(missed === 0 ? [] : [t`${missed} missed`])];
   const beatsInAll = beats.length;
   return (
     <Tile
       label={t`Heartbeats`}
       figure={beatsInAll === 0 ? null : String(came)}
-      beside={t`of ${beatsInAll}`}
-      note={hasLast ? <LastBeat from={from} interval={spanText(intervalMs)} /> : t`None since the panel started`}
-      scale={[
-        intervalMs === 0 ? '' : t`${{ duration: spanText(intervalMs * SHOWN_BEATS) }} ago`,
-        odd.length === 0 ? t`now` : listText(odd),
-      ]}
+      beside={listText([t`of ${beatsInAll}`, ...(late === 0 ? [] : [t`${late} late`])])}
     >
       <Beats beats={beats} places={SHOWN_BEATS} />
     </Tile>
-  );
-}
-
-function LastBeat({ from, interval }: { from: number | null; interval: string }) {
-  const { data: at } = useFigures(
-    ({ heartbeats }) => heartbeats.find(({ node_id: id }) => id === from)?.last_at ?? null,
-  );
-  if (at == null) return null;
-  return (
-    <TimeText title={dateTimeText(at)} read={(nowMs) => t`Every ${interval}, last ${{ ago: agoText(at, nowMs) }}`} />
   );
 }
 
@@ -217,15 +159,9 @@ function KeptWal({ node }: { node: Secondary }) {
         node,
       ),
     ).data ?? null;
-  const unknown = node.is_self ? t`Shown on the main server` : t`No slot is known`;
   return (
-    <Tile
-      label={t`WAL kept for ${{ name: node.display_name }}`}
-      figure={kept?.figure ?? null}
-      beside={kept?.beside}
-      note={kept?.note ?? unknown}
-      scale={[leftToRight(kept?.slot ?? ''), slotText(node)]}
-    >
+    <Tile label={t`WAL kept`} figure={kept?.figure ?? null} beside={kept?.beside}>
+      <p className="mb-1 h-4.5 truncate text-xs text-muted">{kept?.note}</p>
       {kept === null || kept.percent === null ? null : (
         <Fill label={t`Part of the limit`} percent={kept.percent} text={kept.figure} />
       )}
@@ -244,7 +180,6 @@ function keptTexts(kept: FiguresReply['kept_wal'][number] | undefined, node: Sec
     beside: limit === null ? undefined : t`of ${{ size: bytesText(limit) }}`,
     percent: limit === null ? null : Math.min(100, Math.round((bytes / limit) * 100)),
     note: keptNote(kept, node),
-    slot: kept.slot_name,
   };
 }
 
@@ -252,8 +187,7 @@ function keptNote(
   { limit_bytes: limit, disk_lasts_ms: lastsMs }: FiguresReply['kept_wal'][number],
   { slot_active: isUsed }: Secondary,
 ): string {
-  if (limit !== null) return t`Released at the limit`;
-  if (lastsMs === null) return t`Released before the disk fills`;
+  if (limit !== null || lastsMs === null) return '';
   const duration = lastsText(lastsMs);
   return isUsed === false ? t`Space for ${duration}` : t`Space for ${duration} offline`;
 }
@@ -262,9 +196,4 @@ function keptNote(
 function lastsText(ms: number): string {
   const days = Math.floor(ms / 86_400_000);
   return days > 1 ? plural(days, { one: '# day', other: '# days' }) : durationText(ms);
-}
-
-function slotText({ slot_active: isActive }: Secondary): string {
-  if (isActive === null) return '';
-  return isActive ? t`in use` : t`not in use`;
 }

@@ -6,7 +6,7 @@ import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterPath } from '@proxpanel/contracts/health/paths';
 import { SLOW_ANSWER_MS } from '@proxpanel/contracts/health/slow-answer';
-import { agoText, bytesText } from '../../../ui/format.ts';
+import { agoText } from '../../../ui/format.ts';
 
 export const pathNames: Record<ClusterPath['kind'], string> = { api: 'API', wal: 'WAL', redis: 'Redis' };
 
@@ -28,19 +28,13 @@ export function pathText({ kind, state, main, rtt_ms: rttMs }: ClusterPath, ends
       return { api: t`no answer`, wal: t`nothing flows`, redis: t`link down` }[kind];
     case 'ok':
     case 'late':
-      if (kind === 'wal') return walText(ends.secondary);
+      if (kind === 'wal') return ends.secondary.wal.state === 'catchup' ? t`catching up` : t`streaming`;
       if (kind === 'redis') return t`linked`;
       if (state === 'ok') return t`connected`;
       return rttMs !== null && rttMs >= SLOW_ANSWER_MS
         ? t`answers in ${{ count: rttMs.toFixed(0) }} ms`
         : t`heard late`;
   }
-}
-
-function walText({ wal, replication_lag_bytes: behind }: StatusNode): string {
-  const size = bytesText(behind);
-  if (wal.state === 'catchup') return behind === null ? t`catching up` : t`catching up, ${size} behind`;
-  return behind === null ? t`streaming` : t`streaming, ${size} behind`;
 }
 
 type Works = Record<Exclude<ClusterPath['kind'], 'api'>, Record<'main' | 'secondary', readonly [string, string]>>;

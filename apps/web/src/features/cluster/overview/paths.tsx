@@ -45,6 +45,7 @@ function pathsTo(secondaryId: number, status: ClusterStatus) {
       .map((path) => ({
         kind: path.kind,
         state: path.state,
+        text: pathText(path, ends),
         inChange: isJoining(secondary, status) ? pathInJoin(path) : pathInChange(path, runningChange(status), ends),
       })),
   };
@@ -63,7 +64,7 @@ export function Paths({ secondaryId }: Pick<PathProps, 'secondaryId'>) {
   return (
     <ul
       aria-label={t`Paths between ${{ main: names.main }} and ${{ secondary: names.secondary }}`}
-      className="flex min-w-0 flex-col justify-center gap-4 max-md:ms-5 max-md:gap-1 md:mx-1.5"
+      className="flex min-w-0 flex-col justify-center gap-4 @max-3xl:ms-5 @max-3xl:gap-1 @3xl:mx-1.5"
     >
       {paths.map((path) => (
         <PathLine key={path.kind} path={path} names={names} secondaryId={secondaryId} />
@@ -77,26 +78,24 @@ interface PathLineProps extends Pick<ShownPaths, 'names'> {
   secondaryId: number;
 }
 
-function PathLine({ path: { kind, state: measured, inChange }, names, secondaryId }: PathLineProps) {
+function PathLine({ path: { kind, state: measured, text, inChange }, names, secondaryId }: PathLineProps) {
   const state = inChange?.state ?? measured;
   const { line, sign: Sign, colour } = looks[state];
   const isAlive = state === 'ok' || state === 'late' || state === 'moving';
   return (
-    <li className={`max-md:border-s-2 max-md:ps-4 ${line}`}>
-      <div className="flex items-center gap-2.5 md:h-5">
+    <li className={`@max-3xl:border-s-2 @max-3xl:ps-4 ${line}`}>
+      <div className="flex items-center gap-2.5 @3xl:h-5">
         <Line look={line} colour={colour} start={isAlive ? 'ring' : null} />
-        <p className="flex min-w-0 items-center gap-1.5 text-sm max-md:flex-wrap">
+        <p className="flex min-w-0 items-center gap-1.5 text-sm @max-3xl:flex-wrap">
           {Sign === null ? null : <Sign aria-hidden="true" className={`size-3.5 shrink-0 ${colour}`} />}
           <span className="font-medium">{pathNames[kind]}</span>
-          <span className="min-w-0 text-ink-2 md:truncate">
-            {inChange?.text ?? <State kind={kind} secondaryId={secondaryId} />}
-          </span>
+          <span className="min-w-0 text-ink-2 @3xl:truncate">{inChange?.text ?? text}</span>
         </p>
         <Line look={line} colour={colour} end={isAlive ? (kind === 'api' ? 'ring' : 'arrow') : null} />
       </div>
-      <p className="flex min-h-4 justify-between gap-3 text-2xs text-muted max-md:justify-start md:px-3">
-        {/* During a change, the ends say what was true before the present step. */}
-        {inChange !== null ? null : (
+      <p className="flex justify-between gap-3 text-2xs text-muted @max-3xl:justify-start @3xl:min-h-4 @3xl:px-3">
+        {/* The ends of a good path only repeat its state. During a change, they say what was true before the present step. */}
+        {inChange !== null || state === 'ok' ? null : (
           <>
             <End kind={kind} secondaryId={secondaryId} side="main" name={names.main} />
             <End kind={kind} secondaryId={secondaryId} side="secondary" name={names.secondary} />
@@ -105,16 +104,6 @@ function PathLine({ path: { kind, state: measured, inChange }, names, secondaryI
       </p>
     </li>
   );
-}
-
-/** The state of the path in words. They may contain how far the secondary is behind, which changes with each write. */
-function State(props: PathProps) {
-  return useStatus((status) => {
-    const path = pathIn(status, props);
-    const { main, secondaries } = shownServers(status);
-    const secondary = secondaries.find(({ id }) => id === props.secondaryId);
-    return path === undefined || main === null || secondary === undefined ? '' : pathText(path, { main, secondary });
-  });
 }
 
 function End({ side, name, ...props }: PathProps & { side: 'main' | 'secondary'; name: string }) {
@@ -142,7 +131,7 @@ interface LineProps {
 /** Half of the line, between a server and the words. Hidden from screen readers, because the words say the same. */
 const Line = memo(function Line({ look, colour, start = null, end = null }: LineProps) {
   return (
-    <span aria-hidden="true" className={`flex min-w-3 flex-1 items-center max-md:hidden ${colour}`}>
+    <span aria-hidden="true" className={`flex min-w-3 flex-1 items-center @max-3xl:hidden ${colour}`}>
       {start === null ? null : <Ring />}
       <span className={`h-0 flex-1 border-t-2 ${look}`} />
       {end === 'ring' ? <Ring /> : null}

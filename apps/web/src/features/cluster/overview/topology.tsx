@@ -10,7 +10,7 @@ import { Paths } from './paths.tsx';
 import { ServerCard } from './server-card.tsx';
 
 /**
- * The servers and the paths between them, as this server sees them. Main always comes first. Each end of a path shows what
+ * The servers and the paths between them, as this server sees them. Main always comes first. Each end of a bad path shows what
  * the server there says, because a cut link can look different from the two sides.
  */
 export function Topology() {
@@ -20,24 +20,26 @@ export function Topology() {
   });
   if (main === null) return null;
   return (
-    <section
-      aria-label={t`Servers and paths`}
-      className="grid gap-y-3 rounded-lg border border-line bg-surface px-5 pt-5 pb-4 max-md:p-2.5 max-md:pt-4 md:grid-cols-[17rem_minmax(0,1fr)]"
-    >
-      <ServerCard nodeId={main} />
-      <div className="flex min-w-0 flex-col gap-4">
-        {secondaries.map((id, index) => (
-          <div key={id} className="grid gap-y-3 md:grid-cols-[minmax(0,1fr)_17rem]">
-            <div className="flex min-w-0 flex-col justify-center gap-3 max-md:gap-1.5">
-              {index === 0 ? <Arbiter /> : null}
-              <Paths secondaryId={id} />
+    <div className="@container">
+      <section
+        aria-label={t`Servers and paths`}
+        className="grid gap-y-3 rounded-lg border border-line bg-surface px-5 pt-5 pb-4 @max-3xl:p-2.5 @max-3xl:pt-4 @3xl:grid-cols-[17rem_minmax(0,1fr)]"
+      >
+        <ServerCard nodeId={main} />
+        <div className="flex min-w-0 flex-col gap-4">
+          {secondaries.map((id, index) => (
+            <div key={id} className="grid gap-y-3 @3xl:grid-cols-[minmax(0,1fr)_17rem]">
+              <div className="flex min-w-0 flex-col justify-center gap-3 @max-3xl:gap-1.5">
+                {index === 0 ? <Arbiter /> : null}
+                <Paths secondaryId={id} />
+              </div>
+              <ServerCard nodeId={id} />
             </div>
-            <ServerCard nodeId={id} />
-          </div>
-        ))}
-        {secondaries.length === 0 ? <NoSecond /> : null}
-      </div>
-    </section>
+          ))}
+          {secondaries.length === 0 ? <NoSecond /> : null}
+        </div>
+      </section>
+    </div>
   );
 }
 
@@ -74,7 +76,7 @@ function arbiterText(status: ClusterStatus): string {
 function NoSecond() {
   const address = useStatus(({ server }) => joinAddress(server));
   return (
-    <div className="flex flex-col justify-center rounded-lg border border-dashed border-line-strong p-4 text-ink-2 md:ms-8 md:flex-1">
+    <div className="flex flex-col justify-center rounded-lg border border-dashed border-line-strong p-4 text-ink-2 @3xl:ms-8 @3xl:flex-1">
       <p className="text-lg font-semibold text-ink">{t`No second server yet`}</p>
       <p className="mt-1">
         <Trans>

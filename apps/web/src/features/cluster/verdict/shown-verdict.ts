@@ -58,9 +58,9 @@ export function useShownVerdict(): Verdict {
   return useIsStale() ? noNews : verdict;
 }
 
-/** Returns only the code and the level. So a new number in the verdict's sentences does not render the whole page again. */
-export function useShownFinding(): Pick<Verdict, 'code' | 'level'> {
-  const finding = useToldVerdict(({ code, level }) => ({ code, level }));
+/** Returns no text. So a new number in the verdict's sentences does not render the whole page again. */
+export function useShownFinding(): Pick<Verdict, 'code' | 'level' | 'rank'> {
+  const finding = useToldVerdict(({ code, level, rank = 'none' }) => ({ code, level, rank }));
   return useIsStale() ? noNews : finding;
 }
 

@@ -50,7 +50,7 @@ export function VerdictCard({ verdict, context = null, aside = null, children }:
   return (
     <section
       aria-label={t`State of the cluster`}
-      className={`flex flex-col justify-center rounded-lg border p-5 max-md:p-3.5 md:min-h-37 ${grounds[level]}`}
+      className={`flex flex-col justify-center rounded-lg border px-5 py-4 max-md:p-3.5 ${grounds[level]}`}
     >
       <div className="flex flex-wrap items-center justify-between gap-x-8 gap-y-4">
         <div className="min-w-0 flex-1 basis-md max-md:basis-full">
@@ -62,7 +62,7 @@ export function VerdictCard({ verdict, context = null, aside = null, children }:
           <h2 className="mt-2 text-2xl font-semibold tracking-[-0.018em] text-balance max-md:text-[1.125rem]/6.25">
             {sentence}
           </h2>
-          {consequence === '' ? null : <p className="mt-1 max-w-prose text-ink-2">{consequence}</p>}
+          {consequence === '' ? null : <p className="mt-1 text-pretty text-ink-2">{consequence}</p>}
           {/* During a countdown the buttons are below the text, because the countdown is beside it. */}
           {untilMs === null ? null : <div className="mt-4">{buttons}</div>}
         </div>
@@ -89,7 +89,7 @@ function Also({ verdict: { also } }: { verdict: Verdict }) {
   if (also.length === 0) return null;
   const more = also.length - most;
   return (
-    <ul aria-label={t`Also`} className="mt-4 flex flex-col gap-1 border-t border-line pt-3 text-sm">
+    <ul aria-label={t`Also`} className="mt-3 flex flex-col gap-1 border-t border-line pt-3 text-sm">
       {also.slice(0, most).map((finding, index) => (
         <li key={`${finding.code} ${String(index)}`} className="flex items-start gap-2">
           {/* A note has the level `protected`, but a green shield would contradict a warning above it. */}
