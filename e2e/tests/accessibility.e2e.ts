@@ -44,12 +44,11 @@ test('the tab of a main server and its dialogs', async ({ browser }) => {
   const page = await openClusterTab(browser, testbed().server('main'));
   await expectStreaming(page, STANDBY);
   await expectAccessible(page, 'main');
-  await goToClusterPage(page, 'Configure');
+  await goToClusterPage(page, 'Settings');
   for (const name of ['Rotate secret', 'Disband Cluster', `Remove ${STANDBY}`]) {
     await expectDialogAccessible(page, name);
   }
-  await goToClusterPage(page, 'Protection');
-  for (const name of ['Switch on…', 'Switch to sync…']) await expectDialogAccessible(page, name);
+  for (const name of ['Add channel', 'Switch to sync…']) await expectDialogAccessible(page, name);
 });
 
 test('the tab of a secondary server and its dialogs', async ({ browser }) => {
@@ -57,7 +56,7 @@ test('the tab of a secondary server and its dialogs', async ({ browser }) => {
   await expectStreaming(page, STANDBY);
   await expectAccessible(page, 'secondary');
   await expectDialogAccessible(page, 'Promote to Main');
-  await goToClusterPage(page, 'Configure');
+  await goToClusterPage(page, 'Settings');
   await expectDialogAccessible(page, 'Leave Cluster');
 });
 

@@ -93,7 +93,7 @@ test('"×" removes a server after asking, shows the new secret, and the removed 
   const [main, second] = [testbed().server('main'), testbed().server('second')];
   const page = await openClusterTab(browser, main);
   const removedPage = await openClusterTab(browser, second);
-  await goToClusterPage(page, 'Configure');
+  await goToClusterPage(page, 'Settings');
   await page.getByRole('button', { name: `Remove ${SECOND}` }).click();
   const dialog = page.getByRole('dialog', { name: `Remove ${SECOND}?` });
   await expect(dialog.getByText(/is dropped, so the main server keeps no more WAL/)).toBeVisible();
@@ -118,7 +118,7 @@ test('"Disband Cluster" asks, keeps all data, lists the slots, and the secondary
   const { slotName } = await joinSecondary(main, spare, configured.clusterSecret, 'DC3 Spare');
   const page = await openClusterTab(browser, main);
   const sparePage = await openClusterTab(browser, spare);
-  await goToClusterPage(page, 'Configure');
+  await goToClusterPage(page, 'Settings');
   await page.getByRole('button', { name: 'Disband Cluster' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByText('Every server keeps its data', { exact: false })).toBeVisible();

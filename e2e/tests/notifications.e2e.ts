@@ -2,7 +2,7 @@ import { joinPair } from '@proxpanel/testbed/pair';
 import { startHttpReceiver } from '@proxpanel/testbed/receivers';
 import { expect, test } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
-import { card, openClusterTab } from './steps/panel-page.ts';
+import { openPanel, sendSignIn, settingRow } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
 const environment = { AUTO_FAILOVER: 'false', PANEL_ENCRYPTION_KEY: 'cd'.repeat(32) };
@@ -11,10 +11,13 @@ const testbed = testbedOfFile({ mode: 'ports' }, ['main', 'secondary'], { enviro
 test('on the server that has just joined, an admin adds, tests, changes and removes a channel', async ({ browser }) => {
   await using receiver = await startHttpReceiver();
   await joinPair(testbed().server('main'), testbed().server('secondary'));
-  const page = await openClusterTab(browser, testbed().server('secondary'));
+  // Messages of older versions link to this address.
+  const page = await openPanel(browser, testbed().server('secondary'), '/settings/cluster/notifications');
+  await page.setViewportSize({ width: 360, height: 740 });
+  await sendSignIn(page, 'admin', testbed().server('secondary').adminPassword);
+  await expect(settingRow(page, 'Channels')).toBeInViewport({ ratio: 1 });
   const dialog = page.getByRole('dialog');
   const row = page.getByRole('group', { name: 'Webhook' });
-  await page.getByRole('link', { name: 'Notifications', exact: true }).click();
   await page.getByRole('button', { name: 'Add channel' }).click();
   await dialog.getByLabel('Type').selectOption('webhook');
   await dialog.getByLabel('URL').fill(`${receiver.url}/secret-path`);
@@ -37,12 +40,12 @@ test('on the server that has just joined, an admin adds, tests, changes and remo
   await page.getByRole('button', { name: 'Set URL' }).click();
   await dialog.getByLabel('URL').fill(`${receiver.url}/secret-ping`);
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await expect(card(page, 'Outside monitor')).toContainText('127.0.0.1');
-  await expect(card(page, 'Outside monitor')).toContainText('Delivered');
+  await expect(settingRow(page, 'Outside monitor')).toContainText('127.0.0.1');
+  await expect(settingRow(page, 'Outside monitor')).toContainText('Delivered');
   await expect(page.locator('body')).not.toContainText('secret-p');
   await expectAccessible(page, 'Notifications', 'main');
 
   await row.getByRole('button', { name: 'Remove' }).click();
   await dialog.getByRole('button', { name: 'Remove' }).click();
-  await expect(card(page, 'Channels')).toContainText('No channel is on');
+  await expect(settingRow(page, 'Channels')).toContainText('No channel is on');
 });

@@ -6,7 +6,7 @@ import { waitForCompletion } from '@proxpanel/testbed/ha/change-main';
 import { joinPair, waitUntilSettled, type JoinedPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectEvent, expectStreaming, serverCard } from './steps/cluster-page.ts';
-import { addSubscriber, card, goToSubscribers, goToClusterPage, openClusterTab } from './steps/panel-page.ts';
+import { addSubscriber, goToSubscribers, goToClusterPage, openClusterTab, settingRow } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
 const MAIN = 'DC1 Primary';
@@ -27,10 +27,10 @@ test('"Pause automatic failover" takes an optional reason, stands on both pages,
   const main = await openClusterTab(browser, testbed().server('main'));
   await main.setViewportSize({ width: 360, height: 740 });
   const tabs = main.getByRole('navigation', { name: 'Cluster' });
-  await expect(tabs.getByRole('link', { name: 'Configure' })).toBeInViewport({ ratio: 1 });
+  await expect(tabs.getByRole('link', { name: 'Settings' })).toBeInViewport({ ratio: 1 });
   await main.setViewportSize({ width: 1_280, height: 720 });
-  await goToClusterPage(main, 'Protection');
-  await card(main, 'Automatic failover').getByRole('button', { name: 'Pause failover…' }).click();
+  await goToClusterPage(main, 'Settings');
+  await settingRow(main, 'Maintenance pause').getByRole('button', { name: 'Pause failover…' }).click();
   const dialog = main.getByRole('dialog', { name: 'Pause automatic failover' });
   const hold = dialog.getByRole('button', { name: 'Pause', exact: true });
   await expect(hold).toBeEnabled();
@@ -39,15 +39,15 @@ test('"Pause automatic failover" takes an optional reason, stands on both pages,
   await hold.click();
   await expect(dialog).toBeHidden();
   const sentence = /Until .*set by admin: Work on the link/;
-  await expect(card(main, 'Automatic failover').getByText(sentence)).toBeVisible();
+  await expect(settingRow(main, 'Maintenance pause').getByText(sentence)).toBeVisible();
 
   const second = await openClusterTab(browser, testbed().server('second'));
-  await goToClusterPage(second, 'Protection');
-  const there = card(second, 'Automatic failover');
+  await goToClusterPage(second, 'Settings');
+  const there = settingRow(second, 'Maintenance pause');
   await expect(there.getByText(sentence)).toBeVisible({ timeout: 60_000 });
   await there.getByRole('button', { name: 'Resume' }).click();
   await expect(there.getByText(sentence)).toBeHidden();
-  await expect(card(main, 'Automatic failover').getByText(sentence)).toBeHidden({ timeout: 60_000 });
+  await expect(settingRow(main, 'Maintenance pause').getByText(sentence)).toBeHidden({ timeout: 60_000 });
 });
 
 test('a planned switchover from the secondary’s page: rehearsed, followed phase by phase, both sides streaming after it', async ({
@@ -90,10 +90,10 @@ test('with write forwarding, forms on both servers are saved once through a swit
   // The test above has swapped the roles.
   const [oldMain, newMain] = [testbed().server('second'), testbed().server('main')];
   const page = await openClusterTab(browser, newMain);
-  await goToClusterPage(page, 'Configure');
-  await page.getByRole('button', { name: 'Switch on forwarding…' }).click();
+  await goToClusterPage(page, 'Settings');
+  await settingRow(page, 'Write forwarding').getByRole('button', { name: 'Switch on…' }).click();
   await page.getByRole('button', { name: 'Switch on forwarding and TLS' }).click();
-  await expect(card(page, 'Write forwarding')).toContainText('Forwarded to main', { timeout: 90_000 });
+  await expect(settingRow(page, 'Write forwarding').getByText('on', { exact: true })).toBeVisible({ timeout: 90_000 });
   await goToClusterPage(page, 'Overview');
   await expectStreaming(page, MAIN);
   await addSubscriber(page, 'forwarded');

@@ -59,7 +59,7 @@ test('nothing scrolls sideways at 320 px, nor at a zoom of 200 %', async ({ brow
   // A zoom of 200 % leaves half of 1 280 px.
   for (const width of [320, 640]) {
     await page.setViewportSize({ width, height: 640 });
-    for (const part of ['', '/history', '/protection', '/configure', '/servers/2', '/switch']) {
+    for (const part of ['', '/history', '/configure#advanced', '/servers/2', '/switch']) {
       await page.goto(`/settings/cluster${part}`);
       // `waitUntilDrawn` looks for the role `main`. While a dialog is open, the rest of the page has no roles.
       if (part === '/switch') await page.getByRole('dialog').waitFor();

@@ -219,8 +219,8 @@ undo() {
   [[ -e $ENV_FILE ]] || fail 'There is nothing to undo.'
   case $(role) in
     standalone) ;;
-    main) fail 'This server is main. First press Disband Cluster in Settings → Cluster → Configure.' ;;
-    secondary) fail 'This server is in a cluster. First press Leave Cluster in Settings → Cluster → Configure.' ;;
+    main) fail 'This server is main. First press Disband Cluster in Settings → Cluster → Settings.' ;;
+    secondary) fail 'This server is in a cluster. First press Leave Cluster in Settings → Cluster → Settings.' ;;
     *) fail "The panel does not answer, so nobody knows if this server is in a cluster. Start it: systemctl start proxpanel" ;;
   esac
   if may_leave || in_recovery; then change "PostgreSQL $VERSION: follow no other server, take writes" stand_alone; fi

@@ -92,7 +92,7 @@ export function runInShell(server: TestServer, command: string): Promise<Command
 
 /** Leaves the cluster with a database that takes writes. Returns when the page shows a standalone server. */
 export async function leaveCluster(page: Page): Promise<void> {
-  await goToClusterPage(page, 'Configure');
+  await goToClusterPage(page, 'Settings');
   await page.getByRole('button', { name: 'Leave Cluster' }).click();
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('button', { name: 'Leave Cluster' })).toBeDisabled();

@@ -36,13 +36,15 @@ export async function goToCluster(page: Page): Promise<void> {
 }
 
 /** Opens one of the pages of Settings → Cluster. */
-export async function goToClusterPage(
-  page: Page,
-  name: 'Overview' | 'History' | 'Protection' | 'Configure',
-): Promise<void> {
+export async function goToClusterPage(page: Page, name: 'Overview' | 'History' | 'Settings'): Promise<void> {
   const link = page.getByRole('navigation', { name: 'Cluster' }).getByRole('link', { name });
   await link.click();
   await expect(link).toHaveAttribute('aria-current', 'page');
+}
+
+/** Returns one row of the cluster's Settings. */
+export function settingRow(page: Page, name: string): Locator {
+  return page.getByRole('group', { name, exact: true });
 }
 
 /** Goes to the list of subscribers through the panel's links. */

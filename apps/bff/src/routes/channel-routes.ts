@@ -49,7 +49,7 @@ export function registerChannelRoutes(
     const text = say('The channel "{name}" works.', channel);
     const atMs = clock.nowMs();
     const notification = { id: random.uuid(), type: 'test', data: {} };
-    const link = `${ownUrl}/settings/cluster/notifications`;
+    const link = `${ownUrl}/settings/cluster/configure#notifications`;
     const outgoing = {
       ...notification,
       at: new Date(atMs).toISOString(),

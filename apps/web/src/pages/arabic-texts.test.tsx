@@ -66,10 +66,9 @@ test.each(Object.entries(scenes))('the scene %s has no English text', async (nam
 });
 
 const pages: readonly [path: string, scene: string][] = [
-  ['/protection', 'healthy'],
-  ['/protection', 'arbiter'],
-  [`/protection/${dialogPaths.witnesses}`, 'healthy'],
   ['/configure', 'healthy'],
+  ['/configure', 'arbiter'],
+  [`/configure/${dialogPaths.witnesses}`, 'healthy'],
   ['/repair', 'diverged'],
   ['/repair', 'split-brain'],
   ['/set-up', 'standalone'],

@@ -10,7 +10,7 @@ import { secondaryStatus } from '../testing/status-fixtures.ts';
 serveInTests();
 
 const API = '/api/cluster/notifications';
-const PAGE = '/settings/cluster/notifications';
+const PAGE = '/settings/cluster/configure';
 const settings = { kind: 'webhook', name: '<b>NOC</b>', language: 'ar', enabled: true, format: 'slack' } as const;
 const hook: Channel = {
   ...settings,

@@ -66,7 +66,7 @@ test('disband lists the slots that are left with the command that drops each', a
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Disband Cluster' }));
   expect(await screen.findByText(drop)).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Close' }));
-  expect(await screen.findByText('This server is in no cluster: there is nothing to configure.')).toBeTruthy();
+  expect(await screen.findByText('The other settings appear when this server is in a cluster.')).toBeTruthy();
   expect(screen.queryByRole('button', { name: /Leave|Disband/ })).toBeNull();
   cleanup();
   openPanel('/settings/cluster');

@@ -3,6 +3,7 @@ import { Suspense, type ReactNode } from 'react';
 import { Outlet, useLocation } from 'react-router';
 import { useIsStale } from '../features/cluster/verdict/shown-verdict.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
+import { useAnchor } from '../ui/use-anchor.ts';
 import { useFocusBack } from '../ui/use-focus-back.ts';
 
 interface ClusterContentProps {
@@ -19,6 +20,7 @@ export function ClusterContent({ head, children }: ClusterContentProps) {
   const isStale = useIsStale();
   const { pathname } = useLocation();
   const noteFocus = useFocusBack(isStale);
+  useAnchor();
   return (
     <div className="flex flex-col gap-3 max-sm:gap-2">
       {/* A dialog covers the page. It comes first here, so that its error message is at the top of the page. */}

@@ -17,7 +17,12 @@ import { PromoteDrawer } from '../features/cluster/promote/promote-drawer.tsx';
 import { RehearseDialog } from '../features/cluster/promote/rehearsal.tsx';
 import { RotateSecretDialog } from '../features/cluster/secret/rotate-secret-dialog.tsx';
 import { ShutWritesDialog } from '../features/cluster/writes/shut-writes-dialog.tsx';
-import { CLUSTER_TAB, settingChoices, type ClusterDialog as Dialog } from '../stores/cluster-address.ts';
+import {
+  CLUSTER_SETTINGS,
+  CLUSTER_TAB,
+  settingChoices,
+  type ClusterDialog as Dialog,
+} from '../stores/cluster-address.ts';
 import { useClusterView } from './cluster-view.ts';
 
 /** Shows the dialog that belongs to the page's address (stores/cluster-address.ts). */
@@ -70,14 +75,14 @@ function Settings() {
   const [query] = useSearchParams();
   const to = settingChoices.find((choice) => choice === query.get('to'));
   // All other settings are on a page of their own.
-  if (to === undefined) return <Navigate to={`${CLUSTER_TAB}/configure`} replace />;
-  return <ChoiceDialog status={status} to={to} />;
+  if (to === undefined) return <Navigate to={CLUSTER_SETTINGS} replace />;
+  return <ChoiceDialog key={to} status={status} to={to} />;
 }
 
 function RemoveNode() {
   const { status } = useClusterView();
   const node = useNodeInAddress();
-  if (node === undefined) return <Navigate to={`${CLUSTER_TAB}/configure`} replace />;
+  if (node === undefined) return <Navigate to={CLUSTER_SETTINGS} replace />;
   return <RemoveNodeDialog node={node} hasArbiter={status.arbiter !== null} />;
 }
 

@@ -154,30 +154,30 @@ test('while main is lost, what a person can check takes the place of the figures
 
 test('a dialog has an address: a link opens it, and closing it leads to its page', async () => {
   statusIs(() => mainStatus());
-  const user = openPanel('/settings/cluster/protection/settings?to=sync');
+  const user = openPanel('/settings/cluster/configure/settings?to=sync');
   const dialog = await screen.findByRole('dialog', { name: 'Switch to sync' });
   await user.click(within(dialog).getByRole('button', { name: 'Cancel' }));
   await waitFor(() => {
-    expect(shownAddress()).toBe('/settings/cluster/protection');
+    expect(shownAddress()).toBe('/settings/cluster/configure');
   });
   expect(screen.queryByRole('dialog')).toBeNull();
 });
 
-test('Protection says how long a report on a secondary may run', async () => {
+test('Settings says how long a report on a secondary may run', async () => {
   statusIs(() => mainStatus());
-  openPanel('/settings/cluster/protection');
-  const card = await screen.findByRole('region', { name: 'Long reports on a secondary' });
+  openPanel('/settings/cluster/configure');
+  const card = await screen.findByRole('group', { name: 'Long reports on a secondary' });
   expect(card.textContent).toMatch(/two hours.*after 30 s/);
 });
 
 test('a dialog that a button opened closes to the page of that button', async () => {
   statusIs(() => mainStatus());
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   await user.click(await screen.findByRole('button', { name: 'Pause failover…' }));
-  expect(shownAddress()).toBe('/settings/cluster/protection/hold');
+  expect(shownAddress()).toBe('/settings/cluster/configure/hold');
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Cancel' }));
   await waitFor(() => {
-    expect(shownAddress()).toBe('/settings/cluster/protection');
+    expect(shownAddress()).toBe('/settings/cluster/configure');
   });
   expect(document.activeElement).toBe(screen.getByRole('button', { name: 'Pause failover…' }));
 });

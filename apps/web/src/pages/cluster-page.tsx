@@ -1,14 +1,14 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Suspense } from 'react';
-import { NavLink, Outlet, useLocation } from 'react-router';
+import { Link, Outlet, useLocation } from 'react-router';
 import { usePolledStatus, useStatus } from '../api/cluster-status.ts';
 import { notLoaded } from '../api/not-loaded.ts';
 import { areRowsMissing, isRepairNeeded } from '../features/cluster/divergence/sides.ts';
 import { Freshness } from '../features/cluster/verdict/freshness.tsx';
 import { ShownSecretDialog } from '../features/cluster/secret/shown-secret.tsx';
 import { openListIn } from '../features/cluster/shown-findings.ts';
-import { CLUSTER_TAB, pageBehind } from '../stores/cluster-address.ts';
+import { CLUSTER_SETTINGS, CLUSTER_TAB, pageBehind } from '../stores/cluster-address.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useSkeleton } from '../ui/skeleton.tsx';
@@ -57,9 +57,7 @@ function Shown({ server }: { server: string }) {
 const pages = () => [
   { address: CLUSTER_TAB, name: t`Overview` },
   { address: `${CLUSTER_TAB}/history`, name: t`History` },
-  { address: `${CLUSTER_TAB}/protection`, name: t`Protection` },
-  { address: `${CLUSTER_TAB}/notifications`, name: t`Notifications` },
-  { address: `${CLUSTER_TAB}/configure`, name: t`Configure` },
+  { address: CLUSTER_SETTINGS, name: t`Settings` },
 ];
 
 /** "Recovery" appears only while two servers hold different rows, main lacks saved rows, or a failover has open tasks. */
@@ -78,22 +76,20 @@ function shownPages(status: ClusterStatus, pathname: string) {
 
 /** The links to the tab's pages. A server that was never in a cluster shows no links. */
 function Pages() {
-  const { pathname } = useLocation();
-  const shown = useStatus((status) => shownPages(status, pageBehind(pathname)));
+  const page = pageBehind(useLocation().pathname);
+  const shown = useStatus((status) => shownPages(status, page));
   if (shown.length === 0) return <span />;
   return (
-    <nav aria-label={t`Cluster`} className="flex min-w-0 flex-wrap sm:gap-1">
+    <nav aria-label={t`Cluster`} className="flex min-w-0 sm:gap-1">
       {shown.map(({ address, name }) => (
-        <NavLink
+        <Link
           key={address}
           to={address}
-          end={address === CLUSTER_TAB}
-          className={({ isActive }) =>
-            `flex min-h-(--touch) items-center rounded-md px-2.5 py-1.5 max-sm:px-1.5 font-medium whitespace-nowrap focus-visible:-outline-offset-2 ${isActive ? 'bg-sunken text-ink' : 'text-muted hover:text-ink'}`
-          }
+          aria-current={address === page ? 'page' : undefined}
+          className={`flex min-h-(--touch) items-center rounded-md px-2.5 py-1.5 max-sm:px-1.5 font-medium whitespace-nowrap focus-visible:-outline-offset-2 ${address === page ? 'bg-sunken text-ink' : 'text-muted hover:text-ink'}`}
         >
           {name}
-        </NavLink>
+        </Link>
       ))}
     </nav>
   );

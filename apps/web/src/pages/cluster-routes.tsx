@@ -1,5 +1,5 @@
-import { Route } from 'react-router';
-import { dialogPaths, type ClusterDialog } from '../stores/cluster-address.ts';
+import { Navigate, Route, useLocation } from 'react-router';
+import { CLUSTER_SETTINGS, dialogPaths, type ClusterDialog } from '../stores/cluster-address.ts';
 import { lazyPage } from './lazy-page.tsx';
 
 // Each page is loaded when it is first shown. All use the frame of the tab, which reads the status for them.
@@ -7,9 +7,7 @@ const Frame = lazyPage(async () => (await import('./cluster-page.tsx')).ClusterP
 const Overview = lazyPage(async () => (await import('./cluster-overview-page.tsx')).ClusterOverviewPage);
 const SetUp = lazyPage(async () => (await import('./cluster-set-up-page.tsx')).ClusterSetUpPage);
 const History = lazyPage(async () => (await import('./cluster-history-page.tsx')).ClusterHistoryPage);
-const Protection = lazyPage(async () => (await import('./cluster-protection-page.tsx')).ClusterProtectionPage);
-const Notifications = lazyPage(async () => (await import('./cluster-notifications-page.tsx')).ClusterNotificationsPage);
-const Configure = lazyPage(async () => (await import('./cluster-configure-page.tsx')).ClusterConfigurePage);
+const Settings = lazyPage(async () => (await import('./cluster-settings-page.tsx')).ClusterSettingsPage);
 const Recovery = lazyPage(async () => (await import('./cluster-recovery-page.tsx')).ClusterRecoveryPage);
 const Server = lazyPage(async () => (await import('./cluster-server-page.tsx')).ClusterServerPage);
 const Change = lazyPage(async () => (await import('./cluster-change-page.tsx')).ClusterChangePage);
@@ -18,6 +16,15 @@ const Dialog = lazyPage(async () => (await import('./cluster-dialogs.tsx')).Clus
 /** A dialog is a route below each page that has a button for it (stores/cluster-address.ts). */
 const dialogs = (...kinds: readonly ClusterDialog['kind'][]) =>
   kinds.map((kind) => <Route key={kind} path={dialogPaths[kind]} element={<Dialog kind={kind} />} />);
+
+const FAILOVER_DIALOGS = ['rehearse', 'hold', 'allow_async', 'settings', 'witnesses'] as const;
+
+/** Redirects an address of an older version, which bookmarks, sent messages and older members still use. */
+function ToSettings({ dialog, section = '' }: { dialog?: ClusterDialog['kind']; section?: string }) {
+  const { search, hash } = useLocation();
+  const pathname = dialog === undefined ? CLUSTER_SETTINGS : `${CLUSTER_SETTINGS}/${dialogPaths[dialog]}`;
+  return <Navigate to={{ pathname, search, hash: hash || section }} replace />;
+}
 
 /** The routes of the Cluster tab. */
 export const clusterRoutes = (
@@ -36,13 +43,14 @@ export const clusterRoutes = (
       {dialogs('leave', 'settings')}
     </Route>
     <Route path="history" element={<History />} />
-    <Route path="protection" element={<Protection />}>
-      {dialogs('rehearse', 'hold', 'allow_async', 'settings', 'witnesses')}
+    <Route path="configure" element={<Settings />}>
+      {dialogs(...FAILOVER_DIALOGS, 'rotate_secret', 'leave', 'disband', 'remove_node')}
     </Route>
-    <Route path="notifications" element={<Notifications />} />
-    <Route path="configure" element={<Configure />}>
-      {dialogs('settings', 'rotate_secret', 'leave', 'disband', 'remove_node')}
-    </Route>
+    <Route path="protection" element={<ToSettings />} />
+    {FAILOVER_DIALOGS.map((kind) => (
+      <Route key={kind} path={`protection/${dialogPaths[kind]}`} element={<ToSettings dialog={kind} />} />
+    ))}
+    <Route path="notifications" element={<ToSettings section="#notifications" />} />
     <Route path="after/:promotionId" element={<Recovery />}>
       {dialogs('leave_out')}
     </Route>

@@ -1,9 +1,9 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { afterEach, expect, test, vi } from 'vitest';
+import { cloningStatus } from '../testing/join-fixtures.ts';
 import { mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { openPanel, server, statusIs, serveInTests } from '../testing/panel.tsx';
-import { cloningStatus } from '../testing/join-fixtures.ts';
 import { mainStatus, secondaryStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -38,13 +38,20 @@ test('a secondary that has caught up shows 0 bytes and 0 s', async () => {
 test('a button that cannot be used says why', async () => {
   statusIs(() => secondaryStatus());
   const user = openPanel('/settings/cluster/configure');
-  const remove = await screen.findByRole('button', { name: 'Remove DC1 Primary' });
-  expect(remove.getAttribute('aria-disabled')).toBe('true');
-  expect(document.getElementById(remove.getAttribute('aria-describedby') ?? '')?.textContent).toBe(
-    'This is done on the main server.',
-  );
-  await user.click(remove);
+  const button = await screen.findByRole('button', {
+    name: 'Switch to sync…',
+    description: 'This is done on the main server.',
+  });
+  expect(button.getAttribute('aria-disabled')).toBe('true');
+  await user.click(button);
   expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('a reason against one action is visible in its row', async () => {
+  const rehearse = { allowed: false, reasons: [{ code: 'no_secondary', sentence: 'No secondary answers.' }] };
+  statusIs(() => mainStatus({ actions: { ...mainStatus().actions, rehearse } }));
+  openPanel('/settings/cluster/configure');
+  expect(await screen.findByText('No secondary answers.', { ignore: '.sr-only' })).toBeTruthy();
 });
 
 test('when the server stops answering, what was last known stays, with its age', async () => {

@@ -10,7 +10,7 @@ import { mainStatus, secondaryStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
 
-const failoverCard = () => screen.findByRole('region', { name: 'Automatic failover' });
+const failoverRow = () => screen.findByRole('group', { name: 'Automatic failover' });
 
 const hold = {
   set_at: agoIso(60_000),
@@ -21,8 +21,8 @@ const hold = {
 
 test('while main lives, automatic failover is on, and the signs of life are no obstacles', async () => {
   statusIs(() => secondaryStatus());
-  openPanel('/settings/cluster/protection');
-  const card = await failoverCard();
+  openPanel('/settings/cluster/configure');
+  const card = await failoverRow();
   expect(within(card).getByText('on')).toBeTruthy();
   expect(within(card).getByText(/^Main lives; this server would promote itself/)).toBeTruthy();
   expect(within(card).queryByRole('list')).toBeNull();
@@ -34,8 +34,8 @@ test('a blocked failover says so, with each reason', async () => {
     { code: 'versions_differ', sentence: 'Main ran version 1.0.0, this server runs 1.1.0.' },
   ];
   statusIs(() => secondaryStatus({ failover: failoverReady({ blockers }) }));
-  openPanel('/settings/cluster/protection');
-  const card = await failoverCard();
+  openPanel('/settings/cluster/configure');
+  const card = await failoverRow();
   expect(within(card).getByText('blocked')).toBeTruthy();
   const reasons = within(card).getByRole('list', { name: 'Why no server takes over by itself now' });
   expect(reasons.textContent).toBe('Main ran version 1.0.0, this server runs 1.1.0.');
@@ -44,7 +44,7 @@ test('a blocked failover says so, with each reason', async () => {
 test('the countdown goes on between two polls', async () => {
   const failover = failoverReady({ armed: true, countdown_ms: 90_000, blockers: [] });
   const polls = statusIs(() => secondaryStatus({ failover, poll_after_ms: 60_000 }));
-  openPanel('/settings/cluster/protection');
+  openPanel('/settings/cluster/configure');
   const timer = await screen.findByRole('timer');
   const first = timer.textContent;
   expect(first).toMatch(/^A failover begins in about 1 min \d+ s\.$/);
@@ -57,7 +57,7 @@ test('the countdown goes on between two polls', async () => {
 test('a countdown that has run out never falls below nothing', async () => {
   const failover = failoverReady({ armed: true, countdown_ms: 1_000, blockers: [] });
   statusIs(() => secondaryStatus({ failover, poll_after_ms: 60_000 }));
-  openPanel('/settings/cluster/protection');
+  openPanel('/settings/cluster/configure');
   expect(await screen.findByText('A failover is due now.')).toBeTruthy();
 });
 
@@ -70,7 +70,7 @@ test('a pause is set for one of three spans, with an optional reason', async () 
       return HttpResponse.json({ hold });
     }),
   );
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   await user.click(await screen.findByRole('button', { name: 'Pause failover…' }));
   const dialog = await screen.findByRole('dialog');
   const confirm = within(dialog).getByRole('button', { name: 'Pause' });
@@ -85,7 +85,7 @@ test('a pause is set for one of three spans, with an optional reason', async () 
   const spanMs = Date.parse(bodies[0]?.until ?? '') - pressedAt;
   // The page updates its copy of the server's time only once a second. So `until` is not exact.
   expect(Math.abs(spanMs - 7_200_000)).toBeLessThan(60_000);
-  expect(within(await failoverCard()).getByText('paused')).toBeTruthy();
+  expect(within(await failoverRow()).getByText('paused')).toBeTruthy();
 });
 
 test('a hold is ended; a refusal is said; a hold whose end has passed holds nothing', async () => {
@@ -101,7 +101,7 @@ test('a hold is ended; a refusal is said; a hold whose end has passed holds noth
       return HttpResponse.json({ hold: null });
     }),
   );
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   await user.click(await screen.findByRole('button', { name: 'Resume' }));
   expect(await screen.findByText('This server is busy.')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Resume' }));
@@ -124,7 +124,7 @@ test('the last automatic failover is acknowledged', async () => {
       return HttpResponse.json({ ok: true });
     }),
   );
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   expect(await screen.findByText(/1\d min \d+ s ago/)).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Resume' }));
   await waitFor(() => {
@@ -135,8 +135,8 @@ test('the last automatic failover is acknowledged', async () => {
 
 test('the arbiter: who holds the lease, how long writes go on without it, and whether the guard lives', async () => {
   statusIs(() => mainStatus({ arbiter: arbiterAnswers({ guard_alive: false }) }));
-  openPanel('/settings/cluster/protection');
-  const card = await screen.findByRole('region', { name: 'Arbiter' });
+  openPanel('/settings/cluster/configure');
+  const card = await screen.findByRole('group', { name: 'Arbiter' });
   expect(within(card).getByText('online')).toBeTruthy();
   expect(within(card).getByText('Lease holder').nextElementSibling?.textContent).toBe('DC1 Primary');
   expect(within(card).getByText('not running')).toBeTruthy();
@@ -146,12 +146,12 @@ test('the arbiter: who holds the lease, how long writes go on without it, and wh
 test('an arbiter that is away is shown as that; without one the page says what it would change', async () => {
   let arbiter: ReturnType<typeof arbiterAnswers> | null = null;
   statusIs(() => secondaryStatus({ poll_after_ms: 500, arbiter }));
-  openPanel('/settings/cluster/protection');
-  const card = await screen.findByRole('region', { name: 'Arbiter' });
+  openPanel('/settings/cluster/configure');
+  const card = await screen.findByRole('group', { name: 'Arbiter' });
   expect(within(card).getByText(/A main that is cut off stops writing/)).toBeTruthy();
   arbiter = arbiterAnswers({ state: 'away', lease_node_id: null, deadline_in_ms: null, guard_alive: null });
   expect(await screen.findByText('unreachable')).toBeTruthy();
-  expect(within(screen.getByRole('region', { name: 'Arbiter' })).getByText('nobody')).toBeTruthy();
+  expect(within(screen.getByRole('group', { name: 'Arbiter' })).getByText('nobody')).toBeTruthy();
 });
 
 const heartbeatIsOff = {
@@ -185,8 +185,8 @@ test('the rehearsals: who rehearsed when, with what result, and a reminder after
     event(2 * agoMs, { ...past, details: { ok: false, gap_ms: null } }),
   ];
   server.use(http.get('/api/cluster/events', ({ request }) => HttpResponse.json(eventReply(events, request.url))));
-  openPanel('/settings/cluster/protection');
-  const card = within(await screen.findByRole('region', { name: 'Rehearsals' }));
+  openPanel('/settings/cluster/configure#rehearsals');
+  const card = within(await screen.findByRole('group', { name: 'Last rehearsal' }));
   expect(await card.findByText(/more than 90 days old/)).toBeTruthy();
   const rows = (await card.findAllByRole('row')).slice(1).map(({ lastElementChild }) => lastElementChild?.textContent);
   expect(rows).toEqual(['Writes would pause for about 0.32 s', 'It would have been refused']);

@@ -3,7 +3,7 @@ import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { joiningStatus } from '../testing/join-fixtures.ts';
-import { openPanel, server, serveInTests, signedInAs, statusIs } from '../testing/panel.tsx';
+import { openPanel, server, serveInTests, settingRow, signedInAs, statusIs } from '../testing/panel.tsx';
 
 serveInTests();
 
@@ -39,7 +39,7 @@ test.each([
 ])('with TLS on, only forwarding changes (on: %s)', async (isOn, name) => {
   const bodies = joinedWith({ tls: 'on', forward_writes: isOn });
   const user = openPanel('/settings/cluster/configure');
-  await user.click(await screen.findByRole('button', { name: `${name}…` }));
+  await user.click(await (await settingRow('Write forwarding')).findByRole('button', { name: /^Switch/ }));
   await user.click(await screen.findByRole('button', { name }));
   await expect.poll(() => bodies).toEqual([{ forward_writes: !isOn }]);
 });
@@ -48,7 +48,7 @@ test('a viewer sees that forwarding waits for TLS, and cannot switch', async () 
   joinedWith({ forward_writes: true, tls: 'starting' });
   server.use(signedInAs('viewer'));
   openPanel('/settings/cluster/configure');
-  const card = within(await screen.findByRole('region', { name: 'Write forwarding' }));
+  const card = within(await screen.findByRole('group', { name: 'Write forwarding' }));
   expect(card.getByText('Waiting for TLS')).toBeTruthy();
   expect(card.getByText(/You are a viewer/)).toBeTruthy();
 });

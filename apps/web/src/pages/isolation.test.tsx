@@ -2,8 +2,8 @@ import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
+import { openPanel, server, serveInTests, settingRow, statusIs } from '../testing/panel.tsx';
 import { mainStatus, secondaryStatus } from '../testing/status-fixtures.ts';
-import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
 
 serveInTests();
 
@@ -14,7 +14,7 @@ const armed = {
   other_paths: [],
 };
 
-/** Opens Protection on main, whose secondary has reported this. */
+/** Opens Settings on main, whose secondary has reported this. */
 async function openWith(secondary: object) {
   const bodies: unknown[] = [];
   const main = { node_id: 1, is_current: true, checks: armed };
@@ -25,16 +25,16 @@ async function openWith(secondary: object) {
       return HttpResponse.json({ settings: defaultClusterSettings });
     }),
   );
-  const user = openPanel('/settings/cluster/protection');
-  return { user, bodies, card: within(await screen.findByRole('region', { name: 'Isolation checks' })) };
+  const user = openPanel('/settings/cluster/configure');
+  return { user, bodies, card: within(await screen.findByRole('region', { name: 'Failover' })) };
 }
 
 test.each([
-  ['armed', {}, /^Does not take over\.$/],
+  ['armed', {}, /^Gateway and routers$/],
   ['not armed', { checks: { ...armed, witnesses: [], may_ping: false } }, /allows no ping/],
-  ['not armed', { checks: null }, /Has no witness, so it takes over/],
-  ['cut off', { checks: { ...armed, is_isolated: true } }, /No witness answers it now/],
-  ['unknown', { is_current: false }, /Not known now/],
+  ['not armed', { checks: null }, /A secondary has no witness/],
+  ['cut off', { checks: { ...armed, is_isolated: true } }, /reaches no witness, so it does not take over/],
+  ['unknown', { is_current: false }, /A secondary does not answer/],
 ])("the card says what the secondary's witnesses mean: %s", async (word, secondary, text) => {
   const { card } = await openWith(secondary);
   expect(card.getAllByText(word)).not.toEqual([]);
@@ -42,15 +42,15 @@ test.each([
 });
 
 test('an admin switches both checks off', async () => {
-  const { user, bodies, card } = await openWith({});
-  await user.click(card.getByRole('button', { name: 'Switch off checks…' }));
+  const { user, bodies } = await openWith({});
+  await user.click((await settingRow('Isolation checks')).getByRole('button', { name: 'Switch off…' }));
   await user.click(await screen.findByRole('button', { name: 'Switch off isolation checks' }));
   await expect.poll(() => bodies).toEqual([{ isolation_checks: false }]);
 });
 
 test('an admin types witnesses, and learns what is wrong with one', async () => {
-  const { user, bodies, card } = await openWith({});
-  await user.click(card.getByRole('button', { name: 'Choose witnesses…' }));
+  const { user, bodies } = await openWith({});
+  await user.click((await settingRow('Witnesses')).getByRole('button', { name: 'Change…' }));
   const field = await screen.findByLabelText('IP addresses');
   await user.type(field, 'router.example{Enter}');
   await screen.findByText('A witness is an IP address, such as 192.0.2.1.');

@@ -37,7 +37,7 @@ test('G and a letter open a page, also while the keyboard types Arabic', async (
   fireEvent.keyDown(document.body, { code: 'KeyG', key: 'ل' });
   fireEvent.keyDown(document.body, { code: 'KeyP', key: 'ح' });
   await waitFor(() => {
-    expect(shownAddress()).toBe(`${overview}/protection`);
+    expect(shownAddress()).toBe(`${overview}/configure`);
   });
   const before = replies.replies();
   await user.keyboard('r');
@@ -60,7 +60,7 @@ test('the question mark lists the keys, and Appearance switches them off', async
   const single = await screen.findByRole('checkbox', { name: 'Use single keys' });
   await user.keyboard('?');
   const list = await screen.findByRole('dialog', { name: 'Keys' });
-  expect(within(list).getByText('Cluster: Protection').previousElementSibling?.textContent).toBe('GP');
+  expect(within(list).getByText('Cluster: Settings').previousElementSibling?.textContent).toBe('GS');
   await user.keyboard('{Escape}');
   await user.click(single);
   await user.click(document.body);

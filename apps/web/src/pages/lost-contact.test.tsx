@@ -9,8 +9,8 @@ import { openPanel, refusal, server, serveInTests, shownAddress, statusIs } from
 import { mainStatus } from '../testing/status-fixtures.ts';
 
 let isBroken = false;
-vi.mock('../features/cluster/failover/arbiter-card.tsx', () => ({
-  ArbiterCard: () => {
+vi.mock('../features/cluster/failover/arbiter-row.tsx', () => ({
+  ArbiterRow: () => {
     if (isBroken) throw new Error('The arbiter has no name.');
     return <p>The arbiter is well.</p>;
   },
@@ -29,7 +29,7 @@ afterEach(() => {
 async function typeUntilSessionEnds(): Promise<UserEvent> {
   let username: string | null = 'admin';
   statusIs(() => mainStatus({ poll_after_ms: 500 }));
-  const user = openPanel('/settings/cluster/protection/hold');
+  const user = openPanel('/settings/cluster/configure/hold');
   await user.type(await screen.findByLabelText('Reason (optional)'), 'New disk');
   username = null;
   server.use(
@@ -55,7 +55,7 @@ test('when the session ends, the page waits below the sign-in, and goes on with 
   await waitFor(() => {
     expect(screen.queryByRole('dialog', { name: 'Sign in again' })).toBeNull();
   });
-  expect(shownAddress()).toBe('/settings/cluster/protection/hold');
+  expect(shownAddress()).toBe('/settings/cluster/configure/hold');
   expect(screen.getByLabelText('Reason (optional)')).toHaveProperty('value', 'New disk');
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Reason (optional)')));
 });
@@ -95,7 +95,7 @@ test('who does not sign in again can leave the page, and nothing of it stays', a
   const user = await typeUntilSessionEnds();
   await user.click(await screen.findByRole('button', { name: 'Leave this page' }));
   await waitFor(() => {
-    expect(shownAddress()).toBe('/sign-in?from=%2Fsettings%2Fcluster%2Fprotection%2Fhold');
+    expect(shownAddress()).toBe('/sign-in?from=%2Fsettings%2Fcluster%2Fconfigure%2Fhold');
   });
   expect(screen.queryByLabelText('Reason (optional)')).toBeNull();
 });
@@ -129,10 +129,10 @@ test('after a restart of the server, the field that had the focus has it again',
 test('a card that fails says so alone, and can be tried again', async () => {
   isBroken = true;
   statusIs(() => mainStatus());
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   const alert = within(await screen.findByRole('alert'));
-  expect(alert.getByText('The arbiter cannot be shown.')).toBeTruthy();
-  expect(screen.getByRole('region', { name: 'Automatic failover' })).toBeTruthy();
+  expect(alert.getByText('Failover cannot be shown.')).toBeTruthy();
+  expect(screen.getByRole('region', { name: 'Danger zone' })).toBeTruthy();
   isBroken = false;
   await user.click(alert.getByRole('button', { name: 'Try again' }));
   expect(screen.getByText('The arbiter is well.')).toBeTruthy();

@@ -1,7 +1,7 @@
 import { cleanup, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { useNotificationChoices } from '../stores/notifications.ts';
-import { openPanel, serveInTests, shownAddress, statusIs } from '../testing/panel.tsx';
+import { openPanel, serveInTests, settingRow, shownAddress, statusIs } from '../testing/panel.tsx';
 import { mainStatus, secondaryStatus, verdict } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -68,7 +68,9 @@ afterEach(() => {
   useNotificationChoices.getState().choose({ isOn: false, hasSound: false });
 });
 
-const protection = '/settings/cluster/protection';
+const SETTINGS = '/settings/cluster/configure';
+const alertsButton = async (name: string): Promise<HTMLElement> =>
+  (await settingRow('Alerts in this browser')).findByRole('button', { name });
 
 test('the browser is asked only after a click, and then tells when somebody has to act', async () => {
   const lost = verdict({
@@ -79,13 +81,13 @@ test('the browser is asked only after a click, and then tells when somebody has 
   });
   let status = secondaryStatus({ poll_after_ms: 500 });
   statusIs(() => status);
-  const user = openPanel(protection);
-  const button = await screen.findByRole('button', { name: 'Switch on notifications' });
+  const user = openPanel(SETTINGS);
+  const button = await alertsButton('Switch on');
   // The part that sends notifications is loaded together with the search.
   await screen.findByRole('button', { name: 'Search' });
   expect(FakeNotification.permission).toBe('default');
   await user.click(button);
-  await screen.findByRole('button', { name: 'Switch off notifications' });
+  await alertsButton('Switch off');
   expect(FakeNotification.shown.map(({ title }) => title)).toEqual(['Notifications are on']);
   status = { ...status, verdict: lost };
   await waitFor(() => {
@@ -116,8 +118,8 @@ test('if the panel is open in two tabs, one of them tells, and an older notifica
     asked += 1;
     return { ...status, verdict: { ...status.verdict, since: new Date(asked * 1_000).toISOString() } };
   });
-  openPanel(protection);
-  openPanel(protection);
+  openPanel(SETTINGS);
+  openPanel(SETTINGS);
   await waitFor(() => {
     expect(screen.getAllByRole('button', { name: 'Search' })).toHaveLength(2);
   });
@@ -162,7 +164,7 @@ test('after a reload, what was told is not told again, and the next emergency is
     });
   };
   const open = async (): Promise<void> => {
-    openPanel(protection);
+    openPanel(SETTINGS);
     await screen.findByRole('button', { name: 'Search' });
     await seen(status);
   };
@@ -185,22 +187,22 @@ test('after a reload, what was told is not told again, and the next emergency is
 test('a person who refuses reads why there are no notifications', async () => {
   FakeNotification.answer = 'denied';
   statusIs(() => mainStatus());
-  const user = openPanel(protection);
-  await user.click(await screen.findByRole('button', { name: 'Switch on notifications' }));
-  expect(await screen.findByText(/^Blocked in the browser’s settings/)).toBeTruthy();
-  expect(screen.getByRole('button', { name: 'Switch on notifications' })).toHaveProperty('disabled', true);
+  const user = openPanel(SETTINGS);
+  await user.click(await alertsButton('Switch on'));
+  const button = await screen.findByRole('button', { description: /^Blocked in the browser’s settings/ });
+  expect(button.matches('[aria-disabled=true]')).toBe(true);
 });
 
 test('a page that was opened with http says that browsers want https', async () => {
   vi.stubGlobal('isSecureContext', false);
   statusIs(() => mainStatus());
-  openPanel(protection);
-  expect(await screen.findByText(/Needs https/)).toBeTruthy();
+  openPanel(SETTINGS);
+  expect(await screen.findByText(/Needs https/, { ignore: '.sr-only' })).toBeTruthy();
 });
 
 test('if the browser has taken the permission back, the page does not say that notifications are on', async () => {
   useNotificationChoices.getState().choose({ isOn: true });
   statusIs(() => mainStatus());
-  openPanel(protection);
-  expect(await screen.findByRole('button', { name: 'Switch on notifications' })).toBeTruthy();
+  openPanel(SETTINGS);
+  expect(await alertsButton('Switch on')).toBeTruthy();
 });

@@ -10,7 +10,7 @@ const label = 'DC2 Secondary compared with main';
 
 test('while all is the same, one calm line says so and names what was compared', async () => {
   statusIs(() => mainStatus());
-  openPanel('/settings/cluster/protection');
+  openPanel('/settings/cluster/servers/2');
   const region = await screen.findByRole('region', { name: 'Not replicated' });
   const [line, ...more] = within(within(region).getByRole('list', { name: label })).getAllByRole('listitem');
   expect(more).toEqual([]);
@@ -19,9 +19,16 @@ test('while all is the same, one calm line says so and names what was compared',
   );
 });
 
+test('Settings links to the comparison', async () => {
+  statusIs(() => mainStatus());
+  const user = openPanel('/settings/cluster/configure#not-replicated');
+  await user.click(await screen.findByRole('link', { name: label }));
+  expect(await screen.findByRole('list', { name: label })).toBeTruthy();
+});
+
 test('every line is there when somebody asks', async () => {
   statusIs(() => mainStatus());
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/servers/2');
   await user.click(await screen.findByRole('button', { name: 'Details' }));
   expect(within(screen.getByRole('list', { name: label })).getAllByRole('listitem')).toHaveLength(6);
 });
@@ -32,7 +39,7 @@ test('what differs, and what nobody can tell now, stands there alone with its se
     { name: 'clock', state: 'unknown', sentence: 'The clocks are not known now.' },
   ]);
   statusIs(() => secondaryStatus({ parity: [differing] }));
-  openPanel('/settings/cluster/protection');
+  openPanel('/settings/cluster/servers/2');
   const list = await screen.findByRole('list', { name: label });
   expect(
     within(list)

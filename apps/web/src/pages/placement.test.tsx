@@ -2,7 +2,7 @@ import { defaultPlacement } from '@proxpanel/contracts/cluster/placement';
 import { screen, waitFor } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
+import { openPanel, server, serveInTests, settingRow, statusIs } from '../testing/panel.tsx';
 import { secondaryStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -23,10 +23,10 @@ test('on a secondary, an admin sees why a return waits, and changes the choices'
     }),
   );
   const user = openPanel('/settings/cluster/configure');
-  expect((await screen.findByRole('region', { name: 'Main role' })).textContent).toContain('The window is closed.');
+  expect((await screen.findByRole('region', { name: 'Servers' })).textContent).toContain('The window is closed.');
   await user.click(screen.getByRole('button', { name: 'Allow automatic promotion' }));
   await user.click(screen.getByRole('button', { name: 'Cancel return' }));
-  await user.click(screen.getByRole('button', { name: 'Choose…' }));
+  await user.click((await settingRow('Preferred main')).getByRole('button', { name: 'Change…' }));
   await user.selectOptions(screen.getByLabelText('Server'), '2');
   await user.click(screen.getByLabelText('Only in a daily window'));
   await user.click(screen.getByRole('button', { name: 'Save' }));

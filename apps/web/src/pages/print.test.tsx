@@ -56,8 +56,8 @@ test('on paper everything is unfolded, and a chart has its table', async () => {
 
 test('a folded explanation is open while the page is printed', async () => {
   statusIs(() => mainStatus());
-  openPanel('/settings/cluster/protection');
-  const folded = (await screen.findByText('How to add one')).closest('details');
+  openPanel('/settings/cluster/configure');
+  const folded = (await screen.findByText('Advanced')).closest('details');
   sendToPrinter('beforeprint');
   expect(folded?.open).toBe(true);
   sendToPrinter('afterprint');
@@ -66,8 +66,8 @@ test('a folded explanation is open while the page is printed', async () => {
 
 test('the command Print unfolds the page before the browser reads it', async () => {
   statusIs(() => mainStatus());
-  const user = openPanel('/settings/cluster/protection');
-  const folded = (await screen.findByText('How to add one')).closest('details');
+  const user = openPanel('/settings/cluster/configure');
+  const folded = (await screen.findByText('Advanced')).closest('details');
   const printed: unknown[] = [];
   // Like a browser: everything happens before `print` returns.
   vi.stubGlobal('print', () => {

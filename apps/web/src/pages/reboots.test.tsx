@@ -22,7 +22,7 @@ function record(name: 'endHold' | 'confirmMainOff' | 'changeSettings', reply: ob
   return bodies;
 }
 
-test.each(['', '/protection', '/repair'])(
+test.each(['', '/configure', '/repair'])(
   'while main is silent, Resume names the risk first (page "%s")',
   async (page) => {
     const base = secondaryStatus();
@@ -56,15 +56,15 @@ test('after a failover, the page asks once whether the former main is off', asyn
 });
 
 test.each([
-  ['', /Switch it on/],
-  ['/protection', /Hand over first/],
-])('an existing cluster is offered the hand-over (page "%s")', async (page, name) => {
+  ['', 'listitem', /Switch it on/],
+  ['/configure', 'group', /Change/],
+])('an existing cluster is offered the hand-over (page "%s")', async (page, role, name) => {
   const commands = [{ node_id: 1, server: 'Beirut', command: 'proxpanel-cluster hand-over on' }];
   statusIs(() => mainStatus({ setup: [{ name: 'reboots', state: 'open', sentence: 'Off.', commands }] }));
   const requests = record('changeSettings', { settings: defaultClusterSettings });
   const user = openPanel(`/settings/cluster${page}`);
   if (page === '') await user.click(await screen.findByText('Set-up list'));
-  await user.click(await screen.findByRole('button', { name }));
+  await user.click(within(await screen.findByRole(role, { name: 'Reboots' })).getByRole('button', { name }));
   await user.click(await screen.findByRole('button', { name: 'Hand over at a shutdown' }));
   await expect.poll(() => requests).toEqual(['{"hand_over_on_shutdown":true}']);
 });

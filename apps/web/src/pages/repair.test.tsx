@@ -107,7 +107,7 @@ test('the tab Recovery appears with the poll that brings a divergence', async ()
   let status = mainStatus({ poll_after_ms: 500 });
   statusIs(() => status);
   openPanel('/settings/cluster');
-  await screen.findByRole('link', { name: 'Configure' });
+  await screen.findByRole('navigation', { name: 'Cluster' });
   expect(screen.queryByRole('link', { name: 'Recovery' })).toBeNull();
   status = divergedStatus();
   expect(await screen.findByRole('link', { name: 'Recovery' })).toBeTruthy();

@@ -32,7 +32,7 @@ export function RequireUser() {
     );
   }
   if (me.data === null) {
-    const from = `${location.pathname}${location.search}`;
+    const from = `${location.pathname}${location.search}${location.hash}`;
     return <Navigate to={from === '/' ? '/sign-in' : `/sign-in?from=${encodeURIComponent(from)}`} replace />;
   }
   if (me.isError && !me.isFetching) {

@@ -3,7 +3,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { arbiterAnswers } from '../testing/change-fixtures.ts';
-import { openPanel, refusal, server, serveInTests, shownAddress, statusIs } from '../testing/panel.tsx';
+import { openPanel, refusal, server, serveInTests, settingRow, statusIs } from '../testing/panel.tsx';
 import { mainStatus, secondaryStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -91,9 +91,10 @@ test('numbers that were typed are still there after a look at another page, unti
   const pages = within(screen.getByRole('navigation', { name: 'Cluster' }));
   await user.click(pages.getByRole('link', { name: 'Overview' }));
   await screen.findByRole('region', { name: 'State of the cluster' });
-  await user.click(pages.getByRole('link', { name: 'Configure' }));
+  await user.click(pages.getByRole('link', { name: 'Settings' }));
   const late = await screen.findByLabelText('Late after');
   expect(late).toHaveProperty('value', '61');
+  expect(late.closest('details')?.open).toBe(true);
   expect(screen.getByText('Not saved yet.')).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Undo' }));
   expect(late).toHaveProperty('value', '60');
@@ -115,11 +116,11 @@ test('numbers that were typed on a main that is a secondary now can only be undo
 });
 
 test.each([
-  ['protection', 'Maintenance pause', /^For work on a server/],
-  ['configure', 'Maximum lag', /only if its lag is at most 30 s/],
-])('%s explains "%s" on demand, also on a secondary', async (page, label, text) => {
+  ['Maintenance pause', /^For work on a server/],
+  ['Maximum lag', /only if its lag is at most 30 s/],
+])('explains "%s" on demand, also on a secondary', async (label, text) => {
   statusIs(() => secondaryStatus());
-  const user = openPanel(`/settings/cluster/${page}`);
+  const user = openPanel('/settings/cluster/configure');
   const help = await screen.findByText(text);
   expect(help.hidden).toBe(true);
   await user.click(screen.getByRole('button', { name: 'Help', description: label }));
@@ -142,7 +143,7 @@ test('a secondary shows the numbers, says once where they are changed, and offer
   statusIs(() => secondaryStatus());
   openPanel('/settings/cluster/configure');
   const card = await screen.findByRole('region', { name: 'Timers and limits' });
-  expect(within(card).getAllByText('This is done on the main server.')).toHaveLength(1);
+  expect(screen.getAllByText(/on the main server/, { ignore: '.sr-only' })).toHaveLength(1);
   expect(within(card).getByLabelText('Failover timeout').closest('fieldset')).toHaveProperty('disabled', true);
   expect(within(card).queryByRole('button', { name: /Save|Undo/ })).toBeNull();
 });
@@ -150,7 +151,7 @@ test('a secondary shows the numbers, says once where they are changed, and offer
 test('the way to sync says what it means before it changes anything', async () => {
   statusIs(() => mainStatus());
   const bodies = settingsAreSaved();
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   await user.click(await screen.findByRole('button', { name: 'Switch to sync…' }));
   const dialog = await screen.findByRole('dialog', { name: 'Switch to sync' });
   expect(within(dialog).getByText(/writes wait: with an arbiter for seconds/)).toBeTruthy();
@@ -165,9 +166,9 @@ test('the page says what crosses in clear, and TLS can be switched on', async ()
   statusIs(() => mainStatus());
   const bodies = settingsAreSaved();
   const user = openPanel('/settings/cluster/configure');
-  const card = await screen.findByRole('region', { name: 'TLS between the servers' });
+  const card = await screen.findByRole('group', { name: 'TLS between the servers' });
   expect(within(card).getByText(/crosses the network in clear/)).toBeTruthy();
-  await user.click(within(card).getByRole('button', { name: 'Switch on TLS…' }));
+  await user.click(within(card).getByRole('button', { name: 'Switch on…' }));
   const dialog = await screen.findByRole('dialog', { name: 'Switch on TLS' });
   await user.click(within(dialog).getByRole('button', { name: 'Switch on TLS' }));
   await waitFor(() => {
@@ -186,25 +187,26 @@ test('while TLS is being switched on, the page says for which server main waits'
     cluster: status.cluster === null ? null : { ...status.cluster, settings },
   }));
   openPanel('/settings/cluster/configure');
-  const card = await screen.findByRole('region', { name: 'TLS between the servers' });
+  const card = await screen.findByRole('group', { name: 'TLS between the servers' });
   expect(within(card).getByText(/Main waits for/)).toBeTruthy();
 });
 
 test('without an arbiter, an old main rejoins by itself, but never with business rows', async () => {
   statusIs(() => mainStatus());
-  openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   expect(await screen.findByText(/unless it has business rows/)).toBeTruthy();
-  expect(screen.getByRole('button', { name: 'Manual…' })).toBeTruthy();
-  expect(screen.queryByRole('button', { name: 'Always automatic…' })).toBeNull();
+  await user.click((await settingRow('Rejoin of an old main')).getByRole('button', { name: 'Change…' }));
+  expect((await screen.findByRole('dialog', { name: 'Rejoin manually' })).textContent).not.toContain('Always');
 });
 
 test('with an arbiter, the admin may let an old main rejoin by itself, also always', async () => {
   statusIs(() => ({ ...mainStatus(), arbiter: arbiterAnswers() }));
   const bodies = settingsAreSaved();
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   const title = await screen.findByRole('heading', { name: 'Rejoin of an old main' });
   expect(title.parentElement?.nextElementSibling?.textContent).toBe('Automatic');
-  await user.click(screen.getByRole('button', { name: 'Always automatic…' }));
+  await user.click((await settingRow('Rejoin of an old main')).getByRole('button', { name: 'Change…' }));
+  await user.selectOptions(await screen.findByRole('combobox'), 'Always rejoin automatically');
   const dialog = await screen.findByRole('dialog', { name: 'Always rejoin automatically' });
   expect(within(dialog).getByText(/bring back what is missing/)).toBeTruthy();
   await user.click(within(dialog).getByRole('button', { name: 'Always rejoin automatically' }));
@@ -216,9 +218,9 @@ test('with an arbiter, the admin may let an old main rejoin by itself, also alwa
 test('the admin may let an old main keep all its old data', async () => {
   statusIs(() => ({ ...mainStatus(), arbiter: arbiterAnswers() }));
   const bodies = settingsAreSaved();
-  const user = openPanel('/settings/cluster/protection');
+  const user = openPanel('/settings/cluster/configure');
   expect(await screen.findByText('Last writes')).toBeTruthy();
-  await user.click(screen.getByRole('button', { name: 'Keep all old data…' }));
+  await user.click((await settingRow('Data kept after a rejoin')).getByRole('button', { name: 'Change…' }));
   const dialog = await screen.findByRole('dialog', { name: 'Keep all old data' });
   await user.click(within(dialog).getByRole('button', { name: 'Keep all old data' }));
   await waitFor(() => {
@@ -233,16 +235,17 @@ test('with an arbiter, an old main still waits if its panel may not stop Postgre
     arbiter: arbiterAnswers(),
     server: { ...status.server, may_repair_itself: false },
   }));
-  openPanel('/settings/cluster/protection');
+  openPanel('/settings/cluster/configure');
   expect(await screen.findByText('Manual')).toBeTruthy();
   expect(screen.getByText(/may not stop and start PostgreSQL/)).toBeTruthy();
 });
 
-test('the page Protection answers five questions, each with a way to what changes it', async () => {
+test('"If main is lost" answers five questions, each with a way to what changes it', async () => {
   statusIs(() => mainStatus());
-  const user = openPanel('/settings/cluster/protection');
-  const card = await screen.findByRole('region', { name: 'If main is lost' });
-  const questions = within(card).getAllByRole('heading', { level: 3 });
+  const user = openPanel('/settings/cluster/configure');
+  const card = await screen.findByRole('group', { name: 'If main is lost' });
+  await user.click(within(card).getByRole('button', { name: 'What to expect' }));
+  const questions = within(card).getAllByRole<HTMLAnchorElement>('link');
   expect(questions.map(({ textContent }) => textContent)).toEqual([
     'Can data be lost?',
     'Can two servers write?',
@@ -251,12 +254,9 @@ test('the page Protection answers five questions, each with a way to what change
     'What is not covered?',
   ]);
   expect(within(card).getByText('DC2 Secondary, by itself')).toBeTruthy();
-  const targets = within(card)
-    .getAllByRole('link')
-    .map((link) => link.getAttribute('href') ?? '');
-  const onThisPage = targets.filter((to) => to.startsWith('#'));
-  expect(onThisPage).toHaveLength(4);
-  expect(onThisPage.filter((to) => document.querySelector(to) === null)).toEqual([]);
-  await user.click(within(card).getByRole('link', { name: 'Timers' }));
-  expect(shownAddress()).toBe('/settings/cluster/configure');
+  expect(questions.filter(({ hash }) => document.querySelector(hash) === null)).toEqual([]);
+  const advanced = screen.getByLabelText('Failover timeout').closest('details');
+  expect(advanced?.open).toBe(false);
+  await user.click(within(card).getByRole('link', { name: 'How long without writes?' }));
+  expect(advanced?.open).toBe(true);
 });

@@ -84,7 +84,7 @@ test('the card goes with its last open line', async () => {
   expect(bodies).toEqual([{ setup_declined: ['tls', 'https'] }]);
 });
 
-test('Configure reopens a declined line', async () => {
+test('Settings reopens a declined line', async () => {
   const bodies = clusterDeclining(['tls', 'https']);
   const user = await openList('/settings/cluster/configure');
   await user.click((await card()).getByRole('button', { name: 'Reopen https' }));

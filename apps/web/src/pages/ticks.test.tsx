@@ -45,7 +45,7 @@ test('during a role change, its times go on without a render', async () => {
 test('while automatic failover is on hold, the time that is left goes on without a render', async () => {
   const hold = { set_at: agoIso(60_000), until: agoIso(-600_000), actor: 'rania', reason: 'New disk' };
   statusIs(() => mainStatus({ poll_after_ms: 60_000, failover: failoverReady({ hold }) }));
-  openPanel('/settings/cluster/protection');
+  openPanel('/settings/cluster/configure');
   await screen.findByText(/^Until .* \(9 min \d+ s left\), set by rania: New disk$/);
   await expectTextWithoutRender();
 });

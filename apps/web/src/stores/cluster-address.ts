@@ -7,6 +7,9 @@ import { NavigationType, useLocation, useNavigate, useNavigationType } from 'rea
 
 export const CLUSTER_TAB = '/settings/cluster';
 
+/** Older servers know this address too, so links between members work during an update. */
+export const CLUSTER_SETTINGS = `${CLUSTER_TAB}/configure`;
+
 export function serverAddress(nodeId: number): string {
   return `${CLUSTER_TAB}/servers/${String(nodeId)}`;
 }
@@ -108,7 +111,7 @@ export function pageBehind(pathname: string): string {
 function addressOn(page: string, dialog: ClusterDialog): string {
   // The page of a server ends with its removal, so the dialog cannot open there.
   if (dialog.kind === 'remove_node')
-    return `${page === CLUSTER_TAB ? page : `${CLUSTER_TAB}/configure`}/remove/${String(dialog.nodeId)}`;
+    return `${page === CLUSTER_TAB ? page : CLUSTER_SETTINGS}/remove/${String(dialog.nodeId)}`;
   // The overview shows the script's command and its progress afterwards.
   if (dialog.kind === 'rejoin' || dialog.kind === 'clone_again') return `${CLUSTER_TAB}/${dialogPaths[dialog.kind]}`;
   // The recovery page shows a checklist also without its id in the address.

@@ -43,7 +43,7 @@ export const useClusterPage = create<ClusterPageState>((set) => ({
 }));
 
 /**
- * What an admin has typed on the page Configure and not saved yet. null: the checkbox beside the number is ticked. A setting
+ * What an admin has typed under Advanced and not saved yet. null: the checkbox beside the number is ticked. A setting
  * that is missing here has its saved value.
  */
 type TypedSettings = Partial<Record<keyof ClusterSettings, string | null>>;

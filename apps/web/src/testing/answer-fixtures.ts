@@ -1,4 +1,4 @@
-/** Test data: what the server answers on the page Protection. */
+/** Test data: what the server answers under "If main is lost". */
 import type { Answer } from '@proxpanel/contracts/health/verdict';
 
 const MAIN = 'DC1 Primary';

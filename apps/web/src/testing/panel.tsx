@@ -3,7 +3,7 @@ import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { QueryClientProvider } from '@tanstack/react-query';
-import { cleanup, render, screen } from '@testing-library/react';
+import { cleanup, render, screen, within, type BoundFunctions, type queries } from '@testing-library/react';
 import userEvent, { type UserEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
@@ -41,6 +41,8 @@ export const server = setupServer(
   http.get('/api/settings/radius', () => HttpResponse.json(radiusSettings())),
   http.get('/api/settings/retention', () => HttpResponse.json(retention())),
   http.get('/api/cluster/status', () => HttpResponse.json(standaloneStatus())),
+  http.get('/api/cluster/notifications', () => HttpResponse.json({ channels: [], heartbeat: null })),
+  http.get('/api/cluster/notifications/deliveries', () => HttpResponse.json({ deliveries: [] })),
   http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added: [] })),
   http.get('/api/cluster/lost-rows/:id/go-back', () => HttpResponse.json({ reasons: [] })),
   http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: [] })),
@@ -103,6 +105,11 @@ export function statusIs(status: () => ClusterStatus): { replies: () => number }
     ),
   );
   return { replies: () => count };
+}
+
+/** Waits for the row of a setting, and returns the queries inside it. */
+export async function settingRow(name: string): Promise<BoundFunctions<typeof queries>> {
+  return within(await screen.findByRole('group', { name }));
 }
 
 /** Returns the panel's present path and query. */

@@ -24,7 +24,7 @@ test('a join prints the recipe with both servers, and still ends with its result
   status.setup = [{ name: 'notifications', state: 'open', sentence: 'Nobody would be told.', commands: [] }];
   const output = await outputOf(status, (panel, terminal) => runJoin(panel, terminal, '10.0.0.1', { setupList: true }));
   expect(output).toContain(':local server1 "10.0.0.1"\n:local server2 "10.0.0.2"\n');
-  expect(output).toContain('/settings/cluster/notifications');
+  expect(output).toContain('/settings/cluster/configure#notifications');
   expect(output).toMatch(/This server follows main: streaming\.$/);
 });
 

@@ -76,7 +76,7 @@ export async function leaveCluster(context: MembershipContext, promoteDatabase: 
 
 function sayWhatMainKeeps({ is_active: isActive, is_leaving: isLeaving }: Membership): Sentence {
   return isActive || isLeaving === true
-    ? say('Main could not be told. When it runs again, remove this server there, in Settings → Cluster → Configure.')
+    ? say('Main could not be told. When it runs again, remove this server there, in Settings → Cluster → Settings.')
     : say(
         'The former main does not answer. When its panel runs again, it stops keeping WAL for this server by itself.',
       );

@@ -276,7 +276,7 @@ function checkOfRefusal(fault: Fault): ConnectionCheck {
         'secret',
         sentenceOf(fault),
         say(
-          'Enter the 64 hexadecimal characters that you saved. If they are lost, make a new secret on main: Settings → Cluster → Configure → Rotate secret.',
+          'Enter the 64 hexadecimal characters that you saved. If they are lost, make a new secret on main: Settings → Cluster → Settings → Rotate secret.',
         ),
       );
     case 'CLOCK_SKEW':

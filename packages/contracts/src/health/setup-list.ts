@@ -37,8 +37,8 @@ export const setupTitles: Readonly<Record<SetupName, Sentence>> = {
 /** The page that settles a line. */
 export const setupPages: Readonly<Partial<Record<SetupName, string>>> = {
   routers: '/routers',
-  notifications: '/settings/cluster/notifications',
-  witness: '/settings/cluster/protection#isolation',
+  notifications: '/settings/cluster/configure#notifications',
+  witness: '/settings/cluster/configure#isolation',
 };
 
 export const setupLineSchema = sentenceSchema.extend({

@@ -185,7 +185,7 @@ export const clusterStatusSchema = z.object({
   /** Missing: an older panel. A reader that does not know a newer panel's code still gets the rest of the status. */
   conditions: z.array(conditionSchema).optional().catch(undefined),
   /**
-   * The answers of the page Protection, from the same facts as the verdict. Empty: this server is in no cluster, or its
+   * The answers under "If main is lost", from the same facts as the verdict. Empty: this server is in no cluster, or its
    * panel is older.
    */
   answers: z.array(answerSchema).default([]),

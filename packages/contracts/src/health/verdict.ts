@@ -48,7 +48,7 @@ export type VerdictParams = Finding['params'];
 export const verdictSchema = findingSchema.extend({ also: z.array(findingSchema) });
 export type Verdict = z.infer<typeof verdictSchema>;
 
-/** The questions of the page Protection, in its order (docs/verdict.md#what-holds-now). */
+/** The questions under "If main is lost", in its order (docs/verdict.md#what-holds-now). */
 export const questions = ['data_lost', 'two_writers', 'without_writes', 'who_decides', 'not_covered'] as const;
 
 export const answerSchema = z.object({

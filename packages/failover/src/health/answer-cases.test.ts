@@ -1,4 +1,4 @@
-/** Tests each answer of the page Protection. In each table, neighbouring rows differ in one fact. */
+/** Tests each answer under "If main is lost". In each table, neighbouring rows differ in one fact. */
 import { expect, test } from 'vitest';
 import type { Answer } from '@proxpanel/contracts/health/verdict';
 import { answerQuestions } from './answer-questions.ts';

@@ -1,5 +1,5 @@
 /**
- * Answers the five questions of the page Protection (docs/verdict.md#what-holds-now). The answers follow from the verdict and
+ * Answers the five questions under "If main is lost" (docs/verdict.md#what-holds-now). The answers follow from the verdict and
  * its facts, so they never contradict the headline of the page.
  */
 import type { Answer, Finding, VerdictParams } from '@proxpanel/contracts/health/verdict';

@@ -10,7 +10,7 @@ export const ROWS_OF_PLACEMENT: readonly VerdictRow[] = [
       failure !== null && {
         nodeId: null,
         message: failure,
-        remedy: say('Fix the cause and switch over, or dismiss this under Configure.'),
+        remedy: say('Fix the cause and switch over, or dismiss this in Settings → Cluster → Settings.'),
       },
   }),
   check({

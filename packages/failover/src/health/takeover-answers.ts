@@ -1,4 +1,4 @@
-/** Two answers of the page Protection: for how long nobody writes if main is lost, and who decides about a new main. */
+/** Two answers under "If main is lost": for how long nobody writes if main is lost, and who decides about a new main. */
 import type { Finding, VerdictParams } from '@proxpanel/contracts/health/verdict';
 import type { Evaluated, Reply } from './answer.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';

@@ -13,14 +13,14 @@ test.each(Object.entries(CASES))('%s', (code, { facts, level, act, says }) => {
   expect(`${verdict.sentence} ${verdict.consequence}`.trim()).toMatch(says);
 });
 
-/** What the verdict says of these facts, and how the page Protection answers its questions about them. */
+/** What the verdict says of these facts, and how "If main is lost" answers its questions about them. */
 function toldOf(facts: VerdictFacts) {
   const verdict = evaluateVerdict(facts, () => null);
   const sentences = [verdict, ...verdict.also].map(({ sentence, consequence }) => `${sentence} ${consequence}`);
   return { sentences: sentences.join(' '), answers: answerQuestions(facts, verdict) };
 }
 
-test.each(Object.entries(CASES))('%s: the answers on the page Protection agree with it', (_code, { facts }) => {
+test.each(Object.entries(CASES))('%s: the answers under "If main is lost" agree with it', (_code, { facts }) => {
   const { sentences, answers } = toldOf(facts);
   expect(contradictions(sentences, answers)).toEqual([]);
 });

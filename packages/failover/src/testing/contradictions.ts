@@ -1,6 +1,6 @@
 import type { Answer } from '@proxpanel/contracts/health/verdict';
 
-/** What the verdict promises in words, and which answer on the page Protection then must stand beside it. */
+/** What the verdict promises in words, and which answer under "If main is lost" then must stand beside it. */
 
 interface Promised {
   readonly said: RegExp;

@@ -2,11 +2,13 @@ import { t } from '@lingui/core/macro';
 import type { SettingsPatch } from '@proxpanel/contracts/cluster/settings';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { toast } from 'sonner';
+import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
 import { blockedBy, blockedOnAnyMember } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog, type SettingChoice } from '../../../stores/cluster-address.ts';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
+import { SelectField } from '../../../ui/field.tsx';
 
 interface Choice {
   title: string;
@@ -40,7 +42,7 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
     patch: { auto_failover: true },
     meaning: t`If main is lost, a secondary becomes main by itself.`,
     effects: [
-      t`It does so only if it has enough of what main wrote. The limits are on the page Configure.`,
+      t`It does so only if it has enough of what main wrote. The limits are in Settings, under Advanced.`,
       t`Without an arbiter, a cut link looks like a lost main. Then two servers may write until the link is back.`,
     ],
   },
@@ -204,10 +206,15 @@ function forwardingChoices(status: ClusterStatus): Record<'forward_on' | 'forwar
   };
 }
 
+/** With an arbiter, this setting has three values, so its dialog asks which. */
+const REJOIN_CHOICES: readonly SettingChoice[] = ['return', 'return_always', 'return_by_hand'];
+
 /** Explains one setting of the whole cluster, and then changes it. */
 export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: SettingChoice }) {
   const close = useCloseDialog();
-  const { title, patch, meaning, effects } = choices(status)[to];
+  const [chosen, setChosen] = useState(to);
+  const all = choices(status);
+  const { title, patch, meaning, effects } = all[chosen];
   // The end of a join and the set-up list offer these on a secondary too.
   const isOffered = 'forward_writes' in patch || patch.tls === 'on' || patch.hand_over_on_shutdown === true;
   const reasonsOf = isOffered ? blockedOnAnyMember : blockedBy;
@@ -228,6 +235,19 @@ export function ChoiceDialog({ status, to }: { status: ClusterStatus; to: Settin
       }}
       onClose={close}
     >
+      {status.arbiter !== null && REJOIN_CHOICES.includes(to) ? (
+        <SelectField
+          label={t`Rejoin of an old main`}
+          value={chosen}
+          onChange={(event) => setChosen(REJOIN_CHOICES[event.currentTarget.selectedIndex] ?? to)}
+        >
+          {REJOIN_CHOICES.map((each) => (
+            <option key={each} value={each}>
+              {all[each].title}
+            </option>
+          ))}
+        </SelectField>
+      ) : null}
       <ul className="list-disc ps-5">
         {effects.map((effect) => (
           <li key={effect}>{effect}</li>

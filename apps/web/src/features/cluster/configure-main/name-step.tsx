@@ -71,7 +71,7 @@ export function NameStep({ address, reasons }: NameStepProps) {
       <StepNotes
         happens={t`This server keeps its data and goes on as before. Nobody is interrupted.`}
         takes={t`A few seconds. PostgreSQL may need one restart later; you choose when.`}
-        back={t`Disband the cluster in Configure. This server keeps its data.`}
+        back={t`Disband the cluster in its Settings. This server keeps its data.`}
       />
       <StepFoot
         back={

@@ -1,14 +1,12 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus, DurabilityStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
-import { Banner } from '../../../ui/banner.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { dateTimeText, durationText } from '../../../ui/format.ts';
 import { TimeText } from '../../../ui/server-time.tsx';
+import { RowButton } from '../row-button.tsx';
 import { Said } from '../said.tsx';
 
 const tones: Record<DurabilityStatus['state'], Tone> = {
@@ -32,64 +30,52 @@ const states = (): Record<DurabilityStatus['state'], string> => ({
   unknown: t`unknown`,
 });
 
-interface DurabilityCardProps {
+interface DurabilityProps {
   status: ClusterStatus;
   /** The verdict above already has the button "Allow async". A second button with nearly the same name would confuse. */
   isActTold?: boolean;
 }
 
 /** Shows whether commits wait for a standby now, and lets an admin change that (docs/safety.md#durability). */
-export function DurabilityCard({ status, isActTold = false }: DurabilityCardProps) {
-  const open = useOpenDialog();
+export function DurabilityRow({ status, isActTold = false }: DurabilityProps) {
   const { durability, actions } = status;
   if (durability === null) return null;
   const isFailing = durability.state === 'degraded' || durability.state === 'stalled';
   return (
-    <Card
-      title={t`Durability`}
+    <ActRow
+      title={t`Commits wait for`}
       anchor="durability"
-      beside={<Badge tone={tones[durability.state]}>{states()[durability.state]}</Badge>}
+      help={isFailing ? undefined : <State durability={durability} />}
+      act={
+        <>
+          {isActTold ? null : (
+            <RowButton
+              opens={durability.wanted === 'sync' ? 'async' : 'sync'}
+              reasons={blockedBy(actions.change_settings)}
+            >
+              {durability.wanted === 'sync' ? t`Switch to async…` : t`Switch to sync…`}
+            </RowButton>
+          )}
+          {!isActTold && (durability.state === 'stalled' || actions.allow_async.allowed) ? (
+            <RowButton opens={{ kind: 'allow_async' }} reasons={blockedBy(actions.allow_async)}>
+              {t`Allow async…`}
+            </RowButton>
+          ) : null}
+        </>
+      }
     >
-      <ActRow
-        title={t`Commits wait for`}
-        help={isFailing ? undefined : <State durability={durability} />}
-        act={
-          <>
-            {isActTold ? null : (
-              <ReasonedButton
-                align="end"
-                reasons={blockedBy(actions.change_settings)}
-                onClick={() => {
-                  open({ kind: 'settings', to: durability.wanted === 'sync' ? 'async' : 'sync' });
-                }}
-              >
-                {durability.wanted === 'sync' ? t`Switch to async…` : t`Switch to sync…`}
-              </ReasonedButton>
-            )}
-            {!isActTold && (durability.state === 'stalled' || actions.allow_async.allowed) ? (
-              <ReasonedButton
-                align="end"
-                kind="danger"
-                reasons={blockedBy(actions.allow_async)}
-                onClick={() => {
-                  open({ kind: 'allow_async' });
-                }}
-              >
-                {t`Allow async…`}
-              </ReasonedButton>
-            ) : null}
-          </>
-        }
-      >
-        {values()[durability.state === 'degraded' ? 'async' : durability.wanted]}
-      </ActRow>
-      {isFailing ? (
-        <div className="mt-3">
-          <Banner tone={tones[durability.state]}>
-            <State durability={durability} />
-          </Banner>
-        </div>
-      ) : null}
+      {values()[durability.state === 'degraded' ? 'async' : durability.wanted]}{' '}
+      <Badge tone={tones[durability.state]}>{states()[durability.state]}</Badge>
+      {isFailing ? <State durability={durability} /> : null}
+    </ActRow>
+  );
+}
+
+/** The same row for the Overview, while commits are stalled. */
+export function DurabilityCard(props: DurabilityProps) {
+  return (
+    <Card title={t`Durability`}>
+      <DurabilityRow {...props} />
     </Card>
   );
 }

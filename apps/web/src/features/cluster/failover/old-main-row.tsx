@@ -2,9 +2,8 @@ import { t } from '@lingui/core/macro';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useOpenDialog, type SettingChoice } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
+import { RowButton } from '../row-button.tsx';
 
 type AutoRejoin = ClusterSettings['auto_rejoin'];
 
@@ -25,15 +24,8 @@ const meanings = (hasArbiter: boolean): Record<AutoRejoin, string> => ({
 const withoutControl = () =>
   t`This server’s panel may not stop and start PostgreSQL, so you must rejoin it after a failover.`;
 
-const changes = (): readonly { value: AutoRejoin; to: SettingChoice; text: string }[] => [
-  { value: 'on', to: 'return', text: t`Automatic…` },
-  { value: 'always', to: 'return_always', text: t`Always automatic…` },
-  { value: 'off', to: 'return_by_hand', text: t`Manual…` },
-];
-
 /** Shows whether an old main that has diverged rejoins by itself (docs/failover.md#automatic-rejoin). */
 export function OldMainRow({ status }: { status: ClusterStatus }) {
-  const open = useOpenDialog();
   const { cluster, arbiter, actions } = status;
   if (cluster === null) return null;
   const chosen = cluster.settings.auto_rejoin;
@@ -45,20 +37,9 @@ export function OldMainRow({ status }: { status: ClusterStatus }) {
     <ActRow
       title={t`Rejoin of an old main`}
       help={meaning}
-      act={changes()
-        .filter(({ value }) => value !== now && (arbiter !== null || value !== 'always'))
-        .map(({ to, text }) => (
-          <ReasonedButton
-            key={to}
-            align="end"
-            reasons={blockedBy(actions.change_settings)}
-            onClick={() => {
-              open({ kind: 'settings', to });
-            }}
-          >
-            {text}
-          </ReasonedButton>
-        ))}
+      act={
+        <RowButton opens={now === 'on' ? 'return_by_hand' : 'return'} reasons={blockedBy(actions.change_settings)} />
+      }
     >
       {values()[mayRepair ? now : 'off']}
     </ActRow>
@@ -67,7 +48,6 @@ export function OldMainRow({ status }: { status: ClusterStatus }) {
 
 /** Shows what an old main keeps of its data when it rejoins by itself. Shows nothing if it does not do that. */
 export function OldDataRow({ status }: { status: ClusterStatus }) {
-  const open = useOpenDialog();
   const { cluster, actions } = status;
   if (cluster === null || cluster.settings.auto_rejoin === 'off') return null;
   const keepsAll = cluster.settings.keep_old_data;
@@ -79,17 +59,7 @@ export function OldDataRow({ status }: { status: ClusterStatus }) {
           ? t`An old main that rejoins by itself keeps its whole old database beside the new one.`
           : t`An old main that rejoins by itself keeps the list of its own rows, and the WAL of its last writes.`
       }
-      act={
-        <ReasonedButton
-          align="end"
-          reasons={blockedBy(actions.change_settings)}
-          onClick={() => {
-            open({ kind: 'settings', to: keepsAll ? 'keep_wal' : 'keep_data' });
-          }}
-        >
-          {keepsAll ? t`Keep only the last writes…` : t`Keep all old data…`}
-        </ReasonedButton>
-      }
+      act={<RowButton opens={keepsAll ? 'keep_wal' : 'keep_data'} reasons={blockedBy(actions.change_settings)} />}
     >
       {keepsAll ? t`Whole database` : t`Last writes`}
     </ActRow>

@@ -1,30 +1,18 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
+import { RowButton } from '../row-button.tsx';
 
 /** Shows whether main hands over at its shutdown, where that is possible (docs/failover.md#reboots). */
 export function RebootsRow({ status: { cluster, actions, setup = [] } }: { status: ClusterStatus }) {
-  const open = useOpenDialog();
   if (cluster === null || !setup.some(({ name }) => name === 'reboots')) return null;
   const isOn = cluster.settings.hand_over_on_shutdown;
   return (
     <ActRow
       title={t`Reboots`}
       help={isOn ? t`Main hands over before it reboots or powers off.` : t`Nobody can save while main reboots.`}
-      act={
-        <ReasonedButton
-          align="end"
-          reasons={blockedBy(actions.change_settings)}
-          onClick={() => {
-            open({ kind: 'settings', to: isOn ? 'hand_over_off' : 'hand_over_on' });
-          }}
-        >
-          {isOn ? t`Keep the role…` : t`Hand over first…`}
-        </ReasonedButton>
-      }
+      act={<RowButton opens={isOn ? 'hand_over_off' : 'hand_over_on'} reasons={blockedBy(actions.change_settings)} />}
     >
       {isOn ? t`Main hands over` : t`Main keeps its role`}
     </ActRow>

@@ -103,5 +103,6 @@ function Consent({ status, warning, isTicked, onTick }: ConsentProps) {
 function allowAsyncAddress({ nodes }: ClusterStatus): string {
   const streams = nodes.some((node) => node.is_self && node.wal.state === 'streaming');
   const dialog = streams ? `${dialogPaths.settings}?to=async` : dialogPaths.allow_async;
+  // Main may be older, and then has these dialogs only at this address.
   return `${nodes.find((node) => node.is_main)?.api_url ?? ''}${CLUSTER_TAB}/protection/${dialog}`;
 }

@@ -3,24 +3,32 @@ import type { Delivery } from '@proxpanel/contracts/cluster/notifications';
 import { Check, Clock, X } from 'lucide-react';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useDeliveries } from '../../../api/notifications.ts';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge } from '../../../ui/badge.tsx';
-import { Card } from '../../../ui/card.tsx';
 import { dateTimeText, exactTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Said } from '../said.tsx';
 
 export function DeliveryLog() {
   const log = useDeliveries();
+  const deliveries = log.data?.deliveries ?? [];
+  if (deliveries.length === 0 || log.isError) {
+    return (
+      <ActRow title={t`Delivery log`}>{log.isSuccess ? t`No messages yet.` : <NotLoaded {...notLoaded(log)} />}</ActRow>
+    );
+  }
+  const count = deliveries.filter(({ state }) => state !== 'delivered').length;
+  const list = (
+    <ul className="divide-y divide-line">
+      {deliveries.map((each) => (
+        <DeliveryRow key={`${each.message_id} ${each.channel_id} ${each.server_name}`} delivery={each} />
+      ))}
+    </ul>
+  );
   return (
-    <Card title={t`Delivery log`}>
-      <NotLoaded {...notLoaded(log)} />
-      {log.data?.deliveries.length === 0 ? <p className="text-muted">{t`No messages yet.`}</p> : null}
-      <ul className="divide-y divide-line">
-        {log.data?.deliveries.map((each) => (
-          <DeliveryRow key={`${each.message_id} ${each.channel_id} ${each.server_name}`} delivery={each} />
-        ))}
-      </ul>
-    </Card>
+    <ActRow title={t`Delivery log`} details={list}>
+      {count === 0 ? t`All delivered` : <Badge tone="warn">{t`Not delivered: ${count}`}</Badge>}
+    </ActRow>
   );
 }
 

@@ -40,21 +40,18 @@ export function ParityCard({ status }: { status: ClusterStatus }) {
       title={t`Not replicated`}
       anchor="not-replicated"
       aside={
-        parity.length === 0 ? undefined : (
-          <button
-            type="button"
-            aria-pressed={isWhole}
-            className="min-h-(--touch) text-sm text-ink-2 underline-offset-2 hover:text-ink hover:underline"
-            onClick={() => {
-              setWhole(!isWhole);
-            }}
-          >
-            {t`Details`}
-          </button>
-        )
+        <button
+          type="button"
+          aria-pressed={isWhole}
+          className="min-h-(--touch) text-sm text-ink-2 underline-offset-2 hover:text-ink hover:underline"
+          onClick={() => {
+            setWhole(!isWhole);
+          }}
+        >
+          {t`Details`}
+        </button>
       }
     >
-      {parity.length === 0 ? <p className="text-muted">{t`There is no second server to compare with.`}</p> : null}
       <div className="flex flex-col gap-4">
         {parity.map((node) => (
           <NodeLines

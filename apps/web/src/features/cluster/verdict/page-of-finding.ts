@@ -1,5 +1,5 @@
 import type { Finding } from '@proxpanel/contracts/health/verdict';
-import { afterAddress, CLUSTER_TAB, serverAddress } from '../../../stores/cluster-address.ts';
+import { afterAddress, CLUSTER_SETTINGS, CLUSTER_TAB, serverAddress } from '../../../stores/cluster-address.ts';
 
 /** Returns the page on which an admin can act on this finding. null: there is no such page. */
 export function pageOfFinding({ act, params }: Finding): string | null {
@@ -17,11 +17,13 @@ export function pageOfFinding({ act, params }: Finding): string | null {
     case 'look_at_updates':
       return '/settings/license';
     case 'look_at_arbiter':
+      return `${CLUSTER_SETTINGS}#arbiter`;
     case 'allow_async':
+      return `${CLUSTER_SETTINGS}#durability`;
     case 'switch_on':
     case 'end_hold':
     case 'acknowledge_failover':
-      return `${CLUSTER_TAB}/protection`;
+      return `${CLUSTER_SETTINGS}#automatic-failover`;
     default:
       return null;
   }

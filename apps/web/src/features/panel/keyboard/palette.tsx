@@ -8,7 +8,7 @@ import { toast } from 'sonner';
 import { useClusterStatus } from '../../../api/cluster-status.ts';
 import { membersOf } from '../../../api/members.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
-import { CLUSTER_TAB, dialogPaths, serverAddress } from '../../../stores/cluster-address.ts';
+import { CLUSTER_SETTINGS, CLUSTER_TAB, dialogPaths, serverAddress } from '../../../stores/cluster-address.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { copyText } from '../../../ui/clipboard.ts';
 import { CommandPalette, type PaletteGroup, type PaletteItem } from '../../../ui/command-palette.tsx';
@@ -94,7 +94,11 @@ function groupsOf(status: ClusterStatus, open: Open, copy: (command: string) => 
   return [
     {
       name: t`Cluster`,
-      items: pageKeys.map(({ name, address, letter }) => open(i18n._(name), address, `G ${letter}`)),
+      items: [
+        ...pageKeys.map(({ name, address, letter }) => open(i18n._(name), address, `G ${letter}`)),
+        open(t`Notifications`, `${CLUSTER_SETTINGS}#notifications`),
+        open(t`Timers and limits`, `${CLUSTER_SETTINGS}#timers`),
+      ],
     },
     {
       name: t`Servers`,

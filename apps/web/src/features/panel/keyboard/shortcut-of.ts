@@ -4,7 +4,7 @@
  */
 import type { MessageDescriptor } from '@lingui/core';
 import { msg } from '@lingui/core/macro';
-import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
+import { CLUSTER_SETTINGS, CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 
 interface PageKey {
   code: string;
@@ -17,9 +17,14 @@ interface PageKey {
 export const pageKeys: readonly PageKey[] = [
   { code: 'KeyO', letter: 'O', name: msg`Overview`, address: CLUSTER_TAB },
   { code: 'KeyH', letter: 'H', name: msg`History`, address: `${CLUSTER_TAB}/history` },
-  { code: 'KeyP', letter: 'P', name: msg`Protection`, address: `${CLUSTER_TAB}/protection` },
-  { code: 'KeyN', letter: 'N', name: msg`Notifications`, address: `${CLUSTER_TAB}/notifications` },
-  { code: 'KeyC', letter: 'C', name: msg`Configure`, address: `${CLUSTER_TAB}/configure` },
+  { code: 'KeyS', letter: 'S', name: msg`Settings`, address: CLUSTER_SETTINGS },
+];
+
+/** The keys of older versions still work, but are not listed. */
+const formerKeys: readonly Pick<PageKey, 'code' | 'address'>[] = [
+  { code: 'KeyP', address: CLUSTER_SETTINGS },
+  { code: 'KeyN', address: `${CLUSTER_SETTINGS}#notifications` },
+  { code: 'KeyC', address: CLUSTER_SETTINGS },
 ];
 
 type Shortcut =
@@ -40,7 +45,7 @@ export function shortcutOf(pressed: Pressed, isAfterG: boolean): Shortcut | null
   // The question mark is at different places. On an Arabic keyboard, its place is the same as on an English one.
   if (key === '?' || (shiftKey && code === 'Slash')) return { does: 'list_shortcuts' };
   if (shiftKey) return null;
-  const page = isAfterG ? pageKeys.find((each) => each.code === code) : undefined;
+  const page = isAfterG ? [...pageKeys, ...formerKeys].find((each) => each.code === code) : undefined;
   if (page !== undefined) return { does: 'open_page', address: page.address };
   if (code === 'KeyG') return { does: 'await_page' };
   return code === 'KeyR' ? { does: 'ask_again' } : null;

@@ -9,7 +9,6 @@ import { useApiAction } from '../../../api/use-api-action.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge } from '../../../ui/badge.tsx';
-import { Card } from '../../../ui/card.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
@@ -21,7 +20,7 @@ const purpose = (): string =>
   t`The cluster calls this URL regularly. If all servers are down, your monitor notices the silence.`;
 
 /** The URL is a secret, so the page knows only its host. */
-export function HeartbeatCard({ settings }: { settings: NotificationSettings }) {
+export function HeartbeatRow({ settings }: { settings: NotificationSettings }) {
   const host = (settings.heartbeat ?? settings.unused_heartbeat)?.url_host ?? null;
   const [dialog, setDialog] = useState<'edit' | 'remove' | null>(null);
   const reasons = useViewerReasons();
@@ -35,20 +34,18 @@ export function HeartbeatCard({ settings }: { settings: NotificationSettings }) 
     </>
   );
   return (
-    <Card title={t`Outside monitor`}>
-      <ActRow title={t`Heartbeat URL`} help={purpose()} act={buttons}>
-        {host === null ? (
-          t`Off`
-        ) : (
-          <bdi dir="ltr" className="break-words">
-            {host}
-          </bdi>
-        )}
-      </ActRow>
+    <ActRow title={t`Outside monitor`} help={purpose()} act={buttons}>
+      {host === null ? (
+        t`Not set`
+      ) : (
+        <bdi dir="ltr" className="break-words">
+          {host}
+        </bdi>
+      )}
       {host === null ? null : <LastCall heartbeat={settings.heartbeat} />}
       {dialog === 'edit' ? <HeartbeatDialog onClose={show(null)} /> : null}
       {dialog === 'remove' ? <RemoveHeartbeat onClose={show(null)} /> : null}
-    </Card>
+    </ActRow>
   );
 }
 
@@ -67,7 +64,7 @@ function LastCall({ heartbeat }: Pick<NotificationSettings, 'heartbeat'>) {
   }
   const call = heartbeat.last_call;
   return (
-    <div className="mt-2 grid gap-1">
+    <div className="flex flex-wrap items-baseline gap-x-2">
       <p className="text-sm text-muted">
         {t`Last call from this server:`} {call === undefined ? t`none yet` : <Ago at={call.at} />}
       </p>

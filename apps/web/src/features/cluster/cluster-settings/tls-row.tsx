@@ -2,11 +2,9 @@ import { t } from '@lingui/core/macro';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useOpenDialog } from '../../../stores/cluster-address.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
+import { RowButton, switchLabel } from '../row-button.tsx';
 import { Said } from '../said.tsx';
 
 type Tls = ClusterSettings['tls'];
@@ -20,13 +18,6 @@ const states = (): Record<Tls, string> => ({
   ending: t`being switched off`,
 });
 
-const values = (): Record<Tls, string> => ({
-  off: t`Not encrypted`,
-  starting: t`Partly encrypted`,
-  on: t`Encrypted`,
-  ending: t`Partly encrypted`,
-});
-
 const meanings = (): Record<Tls, string> => ({
   off: t`Every row that main writes crosses the network in clear. Passwords in it are hashed or encrypted.`,
   starting: t`Main accepts connections without TLS until every server uses it.`,
@@ -35,37 +26,29 @@ const meanings = (): Record<Tls, string> => ({
 });
 
 /** Shows whether the servers use TLS between each other, and lets an admin change that (docs/security.md#tls). */
-export function TlsCard({ status }: { status: ClusterStatus }) {
-  const open = useOpenDialog();
+export function TlsRow({ status }: { status: ClusterStatus }) {
   const { cluster, actions, notices } = status;
   if (cluster === null) return null;
   const { tls } = cluster.settings;
   const waiting = notices.find(({ code }) => code === 'tls_waiting');
   const isWanted = tls === 'on' || tls === 'starting';
   return (
-    <Card title={t`TLS between the servers`} anchor="tls" beside={<Badge tone={tones[tls]}>{states()[tls]}</Badge>}>
-      <ActRow
-        title={t`PostgreSQL, Redis, API`}
-        help={meanings()[tls]}
-        act={
-          <ReasonedButton
-            align="end"
-            reasons={blockedBy(actions.change_settings)}
-            onClick={() => {
-              open({ kind: 'settings', to: isWanted ? 'tls_off' : 'tls_on' });
-            }}
-          >
-            {isWanted ? t`Switch off TLS…` : t`Switch on TLS…`}
-          </ReasonedButton>
-        }
-      >
-        <p>{values()[tls]}</p>
-        {waiting === undefined ? null : (
-          <p className="text-ink">
-            <Said of={waiting} />
-          </p>
-        )}
-      </ActRow>
-    </Card>
+    <ActRow
+      title={t`TLS between the servers`}
+      anchor="tls"
+      help={meanings()[tls]}
+      act={
+        <RowButton opens={isWanted ? 'tls_off' : 'tls_on'} reasons={blockedBy(actions.change_settings)}>
+          {switchLabel(isWanted)}
+        </RowButton>
+      }
+    >
+      <Badge tone={tones[tls]}>{states()[tls]}</Badge>
+      {waiting === undefined ? null : (
+        <p className="text-ink">
+          <Said of={waiting} />
+        </p>
+      )}
+    </ActRow>
   );
 }

@@ -1,12 +1,12 @@
 import { t } from '@lingui/core/macro';
-import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { useNotificationChoices } from '../../../stores/notifications.ts';
-import { ActRow, ActRows } from '../../../ui/act-row.tsx';
+import { ActRow } from '../../../ui/act-row.tsx';
+import { Badge } from '../../../ui/badge.tsx';
 import { mayNotify, showNotification, whyNoNotifications } from '../../../ui/browser-notification.ts';
-import { Button, ReasonedButton } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
+import { Button } from '../../../ui/button.tsx';
 import { playTones } from '../../../ui/play-tones.ts';
+import { WriteButton } from '../../../ui/write-button.tsx';
 
 const reasons = (): Record<NonNullable<ReturnType<typeof whyNoNotifications>>, string> => ({
   insecure: t`Needs https or localhost.`,
@@ -18,38 +18,40 @@ const reasons = (): Record<NonNullable<ReturnType<typeof whyNoNotifications>>, s
  * Lets an admin choose how this browser tells them that somebody has to act. The browser asks for permission only after a
  * click.
  */
-export function NotificationsCard({ status }: { status: ClusterStatus }) {
+export function BrowserRows() {
   const { isOn, hasSound, choose } = useNotificationChoices();
-  if (status.cluster === null) return null;
   return (
-    <Card title={t`Notifications`} beside={<span className="text-sm text-muted">{t`in this browser`}</span>}>
-      <ActRows>
-        <Notifications
-          isOn={isOn}
-          onChange={(next) => {
-            choose({ isOn: next });
-          }}
-        />
-        <ActRow
-          title={t`Sound`}
-          help={t`Three short tones at the same moments.`}
-          act={
-            <Button
-              onClick={() => {
-                // The person hears at once what the sound is like, and whether the browser plays it.
-                if (!hasSound) playTones();
-                choose({ hasSound: !hasSound });
-              }}
-            >
-              {hasSound ? t`Switch off the sound` : t`Switch on the sound`}
-            </Button>
-          }
-        >
-          {hasSound ? t`On` : t`Off`}
-        </ActRow>
-      </ActRows>
-    </Card>
+    <>
+      <Notifications
+        isOn={isOn}
+        onChange={(next) => {
+          choose({ isOn: next });
+        }}
+      />
+      <ActRow
+        title={t`Sound in this browser`}
+        help={t`Three short tones at the same moments.`}
+        act={
+          <Button
+            compact
+            onClick={() => {
+              // The person hears at once what the sound is like, and whether the browser plays it.
+              if (!hasSound) playTones();
+              choose({ hasSound: !hasSound });
+            }}
+          >
+            {hasSound ? t`Switch off` : t`Switch on`}
+          </Button>
+        }
+      >
+        <OnOrOff isOn={hasSound} />
+      </ActRow>
+    </>
   );
+}
+
+function OnOrOff({ isOn }: { isOn: boolean }) {
+  return isOn ? <Badge tone="good">{t`on`}</Badge> : <Badge>{t`off`}</Badge>;
 }
 
 function Notifications({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boolean) => void }) {
@@ -72,25 +74,26 @@ function Notifications({ isOn, onChange }: { isOn: boolean; onChange: (isOn: boo
   };
   return (
     <ActRow
-      title={t`Notifications`}
+      title={t`Alerts in this browser`}
       help={t`Shown when you need to act, or after a failover. Keep a tab open for each server: one that is down cannot notify you.`}
       act={
         isOn && mayNotify() ? (
           <Button
+            compact
             onClick={() => {
               onChange(false);
             }}
           >
-            {t`Switch off notifications`}
+            {t`Switch off`}
           </Button>
         ) : (
-          <ReasonedButton align="end" reasons={why === null ? [] : [reasons()[why]]} onClick={() => void switchOn()}>
-            {t`Switch on notifications`}
-          </ReasonedButton>
+          <WriteButton compact reasons={why === null ? [] : [reasons()[why]]} onClick={() => void switchOn()}>
+            {t`Switch on`}
+          </WriteButton>
         )
       }
     >
-      <p>{isOn && mayNotify() ? t`On` : t`Off`}</p>
+      <OnOrOff isOn={isOn && mayNotify()} /> {why === null ? null : <span aria-hidden="true">{reasons()[why]}</span>}
       {outcome === 'silent' ? (
         <p className="text-warn">{t`This browser has permission, but shows no notification.`}</p>
       ) : null}

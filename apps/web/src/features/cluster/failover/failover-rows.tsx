@@ -2,18 +2,13 @@ import { t } from '@lingui/core/macro';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus, FailoverStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useOpenDialog } from '../../../stores/cluster-address.ts';
-import { ActRow, ActRows } from '../../../ui/act-row.tsx';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
 import { dateTimeText, durationText } from '../../../ui/format.ts';
 import { Ago, TimeText, useServerTime } from '../../../ui/server-time.tsx';
-import { Said } from '../said.tsx';
-import { InvoiceNumbersRow } from './invoice-numbers-row.tsx';
-import { OldDataRow, OldMainRow } from './old-main-row.tsx';
-import { RebootsRow } from './reboots-row.tsx';
 import { ResumeButton } from '../resume-button.tsx';
+import { RowButton, switchLabel } from '../row-button.tsx';
+import { Said } from '../said.tsx';
 
 /** Reasons that only mean that main is alive. If there are no others, automatic failover is ready. */
 const signsOfLife: ReadonlySet<string> = new Set([
@@ -41,24 +36,17 @@ interface FailoverProps {
  * Shows automatic failover on this server: whether it is on or what blocks it, the countdown, an admin's pause (hold), and the
  * last automatic failover (docs/safety.md#becoming-main).
  */
-export function FailoverCard({ status }: Pick<FailoverProps, 'status'>) {
+export function FailoverRows({ status }: Pick<FailoverProps, 'status'>) {
   const { failover } = status;
   const isHeld = useServerTime((nowMs) => isInForce(failover?.hold ?? null, nowMs));
   if (failover === null) return null;
   const hold = isHeld ? failover.hold : null;
-  const { tone, word } = standing(status, failover, hold);
   return (
-    <Card title={t`Automatic failover`} anchor="automatic-failover" beside={<Badge tone={tone}>{word}</Badge>}>
-      <ActRows>
-        <Takeover status={status} failover={failover} />
-        <Hold status={status} hold={hold} />
-        <RebootsRow status={status} />
-        <OldMainRow status={status} />
-        <OldDataRow status={status} />
-        <InvoiceNumbersRow status={status} />
-        <LastFailover status={status} />
-      </ActRows>
-    </Card>
+    <>
+      <Takeover status={status} failover={failover} hold={hold} />
+      <Hold status={status} hold={hold} />
+      <LastFailover status={status} />
+    </>
   );
 }
 
@@ -69,26 +57,21 @@ function standing(status: ClusterStatus, failover: FailoverStatus, hold: HoldInF
   return obstacles(failover).length === 0 ? { tone: 'good', word: t`on` } : { tone: 'warn', word: t`blocked` };
 }
 
-function Takeover({ status, failover }: { status: ClusterStatus; failover: FailoverStatus }) {
-  const open = useOpenDialog();
+function Takeover({ status, failover, hold }: FailoverProps & { failover: FailoverStatus }) {
+  const { tone, word } = standing(status, failover, hold);
   const isOn = status.cluster?.settings.auto_failover !== false;
   return (
     <ActRow
-      title={t`Mode`}
+      title={t`Automatic failover`}
+      anchor="automatic-failover"
       help={<Said of={failover} />}
       act={
-        <ReasonedButton
-          align="end"
-          reasons={blockedBy(status.actions.change_settings)}
-          onClick={() => {
-            open({ kind: 'settings', to: isOn ? 'by_hand' : 'automatic' });
-          }}
-        >
-          {isOn ? t`Switch off…` : t`Switch on…`}
-        </ReasonedButton>
+        <RowButton opens={isOn ? 'by_hand' : 'automatic'} reasons={blockedBy(status.actions.change_settings)}>
+          {switchLabel(isOn)}
+        </RowButton>
       }
     >
-      <p>{isOn ? t`Automatic` : t`Manual`}</p>
+      <Badge tone={tone}>{word}</Badge>
       {failover.countdown_ms === null ? null : <Countdown dueMs={Date.parse(status.as_of) + failover.countdown_ms} />}
       <Obstacles failover={failover} />
     </ActRow>
@@ -110,7 +93,8 @@ function Countdown({ dueMs }: { dueMs: number }) {
 }
 
 function Obstacles({ failover }: { failover: FailoverStatus }) {
-  const shown = obstacles(failover);
+  // The badge and the row of the pause say these two.
+  const shown = obstacles(failover).filter(({ code }) => code !== 'hold' && code !== 'switched_off');
   if (shown.length === 0) return null;
   return (
     <ul aria-label={t`Why no server takes over by itself now`} className="mt-1 list-disc ps-5 text-ink">
@@ -124,22 +108,15 @@ function Obstacles({ failover }: { failover: FailoverStatus }) {
 }
 
 function Hold({ status, hold }: FailoverProps) {
-  const open = useOpenDialog();
   return (
     <ActRow
       title={t`Maintenance pause`}
       help={t`For work on a server or on the link: no server takes over by itself until a time that you choose.`}
       act={
         <>
-          <ReasonedButton
-            align="end"
-            reasons={blockedBy(status.actions.hold)}
-            onClick={() => {
-              open({ kind: 'hold' });
-            }}
-          >
+          <RowButton opens={{ kind: 'hold' }} reasons={blockedBy(status.actions.hold)}>
             {hold === null ? t`Pause failover…` : t`Change pause…`}
-          </ReasonedButton>
+          </RowButton>
           {hold === null ? null : <ResumeButton align="end" ends={{ hold: true }} />}
         </>
       }

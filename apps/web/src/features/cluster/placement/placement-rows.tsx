@@ -4,13 +4,13 @@ import type { PlacementPatch, PlacementStatus } from '@proxpanel/contracts/clust
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { shownFault } from '../../../api/faults.ts';
+import { membersOf } from '../../../api/members.ts';
 import { blockedOnAnyMember } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
-import { ActRow, ActRows } from '../../../ui/act-row.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
+import { WriteButton } from '../../../ui/write-button.tsx';
 import { Said } from '../said.tsx';
 import { PreferDialog } from './prefer-dialog.tsx';
 import { ScheduleDialog } from './schedule-dialog.tsx';
@@ -21,11 +21,11 @@ interface Shown {
 }
 
 /** Which server should be main, and when (docs/failover.md#planning-the-main-role). */
-export function PlacementCard({ status }: { status: ClusterStatus }) {
+export function PlacementRows({ status }: { status: ClusterStatus }) {
   const [dialog, setDialog] = useState<'prefer' | 'schedule' | null>(null);
   const change = useApiAction('changePlacement');
   const { placement } = status;
-  const nodes = status.nodes.filter((node) => node.status !== 'removed');
+  const nodes = membersOf(status);
   if (placement === undefined || nodes.length < 2) return null;
   const reasons = blockedOnAnyMember(status.actions.change_settings);
   const form = {
@@ -36,8 +36,8 @@ export function PlacementCard({ status }: { status: ClusterStatus }) {
     },
   };
   const button = (label: string, does: 'prefer' | 'schedule' | PlacementPatch) => (
-    <ReasonedButton
-      align="end"
+    <WriteButton
+      compact
       reasons={reasons}
       onClick={() => {
         if (typeof does === 'string') setDialog(does);
@@ -45,52 +45,70 @@ export function PlacementCard({ status }: { status: ClusterStatus }) {
       }}
     >
       {label}
-    </ReasonedButton>
+    </WriteButton>
   );
   return (
-    <Card title={t`Main role`} anchor="placement">
-      <ActRows>
-        {placement.failure === null ? null : (
-          <ActRow title={t`Failed switchover`} act={button(t`Dismiss`, { failure: null })}>
-            <Said of={placement.failure} />
-          </ActRow>
-        )}
-        <ActRow title={t`Preferred main`} act={button(t`Choose…`, 'prefer')}>
-          <Preferred placement={placement} nodes={nodes} />
+    <>
+      {placement.failure === null ? null : (
+        <ActRow title={t`Failed switchover`} act={button(t`Dismiss`, { failure: null })}>
+          <Said of={placement.failure} />
         </ActRow>
-        {placement.preferred_node_id === null && placement.return_node_id !== null ? (
-          <ActRow title={t`Return after updates`} act={button(t`Cancel return`, { preferred_node_id: null })}>
-            <bdi>{nameOf(nodes, placement.return_node_id)}</bdi>
-          </ActRow>
-        ) : null}
-        <ActRow
-          title={t`Scheduled switchover`}
-          act={
-            placement.scheduled === null
-              ? button(t`Schedule…`, 'schedule')
-              : button(t`Cancel switchover`, { scheduled: null })
-          }
-        >
-          <Scheduled placement={placement} nodes={nodes} />
+      )}
+      <ActRow title={t`Preferred main`} act={button(t`Change…`, 'prefer')}>
+        <Preferred placement={placement} nodes={nodes} />
+      </ActRow>
+      {placement.preferred_node_id === null && placement.return_node_id !== null ? (
+        <ActRow title={t`Return after updates`} act={button(t`Cancel return`, { preferred_node_id: null })}>
+          <bdi>{nameOf(nodes, placement.return_node_id)}</bdi>
         </ActRow>
-        {nodes.map(({ id, display_name: name }) => {
-          const isManual = placement.manual_only_node_ids.includes(id);
-          const label = isManual ? t`Allow automatic promotion` : t`Never promote automatically`;
-          return (
-            <ActRow
-              key={id}
-              title={<bdi>{name}</bdi>}
-              act={button(label, { auto_promote: { node_id: id, allowed: isManual } })}
-            >
-              {isManual ? t`Promoted only by an admin` : t`May take over`}
-            </ActRow>
-          );
-        })}
-      </ActRows>
+      ) : null}
+      <ActRow
+        title={t`Scheduled switchover`}
+        act={
+          placement.scheduled === null
+            ? button(t`Schedule…`, 'schedule')
+            : button(t`Cancel switchover`, { scheduled: null })
+        }
+      >
+        <Scheduled placement={placement} nodes={nodes} />
+      </ActRow>
       <FormFault fault={shownFault(change.error)} />
       {dialog === 'prefer' ? <PreferDialog {...form} placement={placement} /> : null}
       {dialog === 'schedule' ? <ScheduleDialog {...form} /> : null}
-    </Card>
+    </>
+  );
+}
+
+/** Which servers may take over by themselves (docs/failover.md#never-promote-automatically). */
+export function AutoPromotionRows({ status }: { status: ClusterStatus }) {
+  const change = useApiAction('changePlacement');
+  const { placement } = status;
+  const nodes = membersOf(status);
+  if (placement === undefined || nodes.length < 2) return null;
+  return (
+    <>
+      {nodes.map(({ id, display_name: name }) => {
+        const isManual = placement.manual_only_node_ids.includes(id);
+        return (
+          <ActRow
+            key={id}
+            title={<bdi>{name}</bdi>}
+            act={
+              <WriteButton
+                compact
+                reasons={blockedOnAnyMember(status.actions.change_settings)}
+                onClick={() => change.mutate({ body: { auto_promote: { node_id: id, allowed: isManual } } })}
+              >
+                {isManual ? t`Allow automatic promotion` : t`Never promote automatically`}
+              </WriteButton>
+            }
+          >
+            {isManual ? t`Promoted only by an admin` : t`May take over`}
+          </ActRow>
+        );
+      })}
+      <FormFault fault={shownFault(change.error)} />
+    </>
   );
 }
 

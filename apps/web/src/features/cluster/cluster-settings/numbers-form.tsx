@@ -10,7 +10,6 @@ import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useTypedSettings } from '../../../stores/cluster-page.ts';
 import { Button } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { saidText } from '../said.tsx';
 import { NumberRow } from './number-row.tsx';
@@ -29,7 +28,7 @@ import { consequenceOf, isUnused, placesOf } from './timer-words.ts';
  * The timers and limits of the cluster. An edited number shows its effect. If two numbers contradict each
  * other, the page says so while the admin types.
  */
-export function NumbersCard({ status }: { status: ClusterStatus }) {
+export function NumbersForm({ status }: { status: ClusterStatus }) {
   if (status.cluster === null) return null;
   return <Numbers status={status} saved={status.cluster.settings} />;
 }
@@ -47,12 +46,12 @@ function Numbers({ status, saved }: { status: ClusterStatus; saved: ClusterSetti
   const blocked = blockedBy(status.actions.change_settings);
   const isTouched = Object.keys(patch).length > 0 || Object.keys(errors).length > 0;
   return (
-    <Card title={t`Timers and limits`}>
-      <p className="mb-3 text-muted">{blocked.length === 0 ? t`These apply to all servers.` : blocked.join(' ')}</p>
+    <section id="timers" aria-label={t`Timers and limits`} className="mt-1.5 scroll-mt-4 border-t border-line pt-4">
+      <h3 className="mb-3 font-semibold">{t`Timers and limits`}</h3>
       <TimerDrawing settings={settings} places={places} />
       {numberGroups.map((group) => (
-        <section key={group.title.id} aria-label={i18n._(group.title)} className="mt-5">
-          <h3 className="border-b border-line pb-2 text-sm text-muted">{i18n._(group.title)}</h3>
+        <div key={group.title.id} className="mt-5">
+          <h4 className="border-b border-line pb-2 text-sm text-muted">{i18n._(group.title)}</h4>
           <div className="flex flex-col divide-y divide-line">
             {group.settings.map((setting) => (
               <NumberRow
@@ -71,7 +70,7 @@ function Numbers({ status, saved }: { status: ClusterStatus; saved: ClusterSetti
               />
             ))}
           </div>
-        </section>
+        </div>
       ))}
       {Object.keys(refused).length === 0 ? <FormFault fault={shownFault(change.error)} /> : null}
       {blocked.length > 0 && !isTouched ? null : (
@@ -89,7 +88,7 @@ function Numbers({ status, saved }: { status: ClusterStatus; saved: ClusterSetti
           }}
         />
       )}
-    </Card>
+    </section>
   );
 }
 

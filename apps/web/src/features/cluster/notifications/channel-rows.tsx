@@ -5,9 +5,8 @@ import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { languageNames } from '../../../stores/language.ts';
-import { ActRows } from '../../../ui/act-row.tsx';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge } from '../../../ui/badge.tsx';
-import { Card } from '../../../ui/card.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
@@ -17,36 +16,33 @@ import { DeliveryState } from './delivery-log.tsx';
 
 type OpenDialog = { kind: 'edit'; channel: Channel | null } | { kind: 'remove'; channel: Channel };
 
-export function ChannelsCard({ channels }: { channels: readonly Channel[] }) {
+export function ChannelRows({ channels }: { channels: readonly Channel[] }) {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   const reasons = useViewerReasons();
   const close = (): void => {
     setDialog(null);
   };
+  const count = channels.filter(({ enabled }) => enabled).length;
   return (
-    <Card
-      title={t`Channels`}
-      aside={
-        <WriteButton
-          kind="primary"
-          reasons={reasons}
-          onClick={() => {
-            setDialog({ kind: 'edit', channel: null });
-          }}
-        >{t`Add channel`}</WriteButton>
-      }
-    >
-      <ActRows>
-        {channels.some(({ enabled }) => enabled) ? null : (
-          <p className="text-muted">{t`No channel is on, so a failure sends no message.`}</p>
-        )}
-        {channels.map((channel) => (
-          <ChannelRow key={channel.id} channel={channel} onOpen={setDialog} />
-        ))}
-      </ActRows>
+    <>
+      <ActRow
+        title={t`Channels`}
+        act={
+          <WriteButton
+            compact
+            reasons={reasons}
+            onClick={() => setDialog({ kind: 'edit', channel: null })}
+          >{t`Add channel`}</WriteButton>
+        }
+      >
+        {count === 0 ? t`No channel is on, so a failure sends no message.` : t`Switched on: ${count}`}
+      </ActRow>
+      {channels.map((channel) => (
+        <ChannelRow key={channel.id} channel={channel} onOpen={setDialog} />
+      ))}
       {dialog?.kind === 'edit' ? <ChannelDialog channel={dialog.channel} onClose={close} /> : null}
       {dialog?.kind === 'remove' ? <RemoveChannel channel={dialog.channel} onClose={close} /> : null}
-    </Card>
+    </>
   );
 }
 
@@ -64,18 +60,10 @@ function ChannelRow({ channel, onOpen }: { channel: Channel; onOpen: (dialog: Op
     onOpen({ kind, channel });
   };
   return (
-    <div role="group" aria-label={channel.name}>
-      <div className="flex flex-wrap items-center gap-x-6 gap-y-1.5">
-        <div className="min-w-0 flex-1 basis-56 break-words">
-          <h3 className="font-medium">
-            <bdi>{channel.name}</bdi> {channel.enabled ? null : <Badge>{t`Off`}</Badge>}
-          </h3>
-          <p className="text-sm text-muted">
-            {kindWords()[channel.kind]} · <bdi dir="ltr">{targetText(channel)}</bdi> ·{' '}
-            <bdi lang={channel.language}>{languageNames[channel.language]}</bdi>
-          </p>
-        </div>
-        <div className="flex flex-wrap gap-2">
+    <ActRow
+      title={<bdi>{channel.name}</bdi>}
+      act={
+        <>
           <WriteButton
             compact
             reasons={reasons}
@@ -86,15 +74,21 @@ function ChannelRow({ channel, onOpen }: { channel: Channel; onOpen: (dialog: Op
           >{t`Send test`}</WriteButton>
           <WriteButton compact reasons={reasons} onClick={open('edit')}>{t`Edit`}</WriteButton>
           <WriteButton compact reasons={reasons} onClick={open('remove')}>{t`Remove`}</WriteButton>
-        </div>
-      </div>
+        </>
+      }
+    >
+      <p>
+        {channel.enabled ? null : <Badge>{t`Off`}</Badge>} {kindWords()[channel.kind]} ·{' '}
+        <bdi dir="ltr">{targetText(channel)}</bdi> ·{' '}
+        <bdi lang={channel.language}>{languageNames[channel.language]}</bdi>
+      </p>
       <div role="status" className="not-empty:mt-1.5">
         {test.data === undefined ? null : (
           <DeliveryState state={test.data.delivered ? 'delivered' : 'failed'} cause={test.data.cause} />
         )}
       </div>
       <FormFault fault={shownFault(test.error)} />
-    </div>
+    </ActRow>
   );
 }
 

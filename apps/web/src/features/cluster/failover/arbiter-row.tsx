@@ -3,7 +3,7 @@ import { Trans } from '@lingui/react/macro';
 import type { ArbiterStatus, ClusterStatus } from '@proxpanel/contracts/health/status';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
-import { Card, Fact } from '../../../ui/card.tsx';
+import { Fact } from '../../../ui/card.tsx';
 import { durationText } from '../../../ui/format.ts';
 import { TimeText } from '../../../ui/server-time.tsx';
 import { Said } from '../said.tsx';
@@ -18,20 +18,18 @@ const states = (): Record<ArbiterStatus['state'], { tone: Tone; word: string }> 
 /** Shown in a cluster without an arbiter: what an arbiter would change, and how to add one (docs/arbiter.md). */
 function NoArbiter() {
   return (
-    <Card title={t`Arbiter`} anchor="arbiter" beside={<Badge>{t`none`}</Badge>}>
-      <ActRow
-        title={t`Split-brain prevention`}
-        help={t`A third machine lets only one server write. A main that is cut off stops writing, and a failover takes about 10 s.`}
-      >
-        <p>{t`Needs an arbiter`}</p>
-        <details>
-          <summary className="w-fit text-muted hover:text-ink">{t`How to add one`}</summary>
+    <ActRow
+      title={t`Arbiter`}
+      anchor="arbiter"
+      details={
+        <p className="max-w-prose text-muted">
+          {t`A third machine lets only one server write. A main that is cut off stops writing, and a failover takes about 10 s.`}{' '}
           <Trans>
             The commands are in <bdi dir="ltr">docs/arbiter.md</bdi> of the documentation.
           </Trans>
-        </details>
-      </ActRow>
-    </Card>
+        </p>
+      }
+    >{t`None`}</ActRow>
   );
 }
 
@@ -39,38 +37,33 @@ function NoArbiter() {
  * Shows the arbiter's state: which server holds main's lease (docs/safety.md#lease). On main, also shows how long main may
  * take writes without a renewal.
  */
-export function ArbiterCard({ status }: { status: ClusterStatus }) {
+export function ArbiterRow({ status }: { status: ClusterStatus }) {
   const { arbiter } = status;
-  if (status.cluster === null) return null;
   if (arbiter === null) return <NoArbiter />;
   const holder = status.nodes.find((node) => node.id === arbiter.lease_node_id);
   const { tone, word } = states()[arbiter.state];
-  return (
-    <Card title={t`Arbiter`} anchor="arbiter" beside={<Badge tone={tone}>{word}</Badge>}>
-      {arbiter.state === 'ok' ? null : (
-        <p className="mb-3 max-w-prose text-muted">
-          <Said of={arbiter} />
-        </p>
-      )}
-      <dl className="grid grid-cols-2 gap-x-6 gap-y-3 md:grid-cols-4">
-        <Fact label={t`Lease holder`}>
-          {arbiter.lease_node_id === null ? t`nobody` : (holder?.display_name ?? serverText(arbiter.lease_node_id))}
+  const facts = (
+    <dl className="grid grid-cols-2 gap-x-6 gap-y-3 md:grid-cols-4">
+      <Fact label={t`Lease holder`}>
+        {arbiter.lease_node_id === null ? t`nobody` : (holder?.display_name ?? serverText(arbiter.lease_node_id))}
+      </Fact>
+      <Fact label={t`Lease length`}>{durationText(arbiter.lease_ttl_ms)}</Fact>
+      {arbiter.deadline_in_ms === null ? null : (
+        <Fact label={t`Write deadline`}>
+          <Deadline inMs={arbiter.deadline_in_ms} asOf={status.as_of} />
         </Fact>
-        <Fact label={t`Lease length`}>{durationText(arbiter.lease_ttl_ms)}</Fact>
-        {arbiter.deadline_in_ms === null ? null : (
-          <Fact label={t`Write deadline`}>
-            <Deadline inMs={arbiter.deadline_in_ms} asOf={status.as_of} />
-          </Fact>
-        )}
-        {arbiter.guard_alive === null ? null : (
-          <Fact label={t`Guard (watchdog)`}>
-            <Badge tone={arbiter.guard_alive ? 'good' : 'bad'}>
-              {arbiter.guard_alive ? t`running` : t`not running`}
-            </Badge>
-          </Fact>
-        )}
-      </dl>
-    </Card>
+      )}
+      {arbiter.guard_alive === null ? null : (
+        <Fact label={t`Guard (watchdog)`}>
+          <Badge tone={arbiter.guard_alive ? 'good' : 'bad'}>{arbiter.guard_alive ? t`running` : t`not running`}</Badge>
+        </Fact>
+      )}
+    </dl>
+  );
+  return (
+    <ActRow title={t`Arbiter`} anchor="arbiter" details={facts}>
+      <Badge tone={tone}>{word}</Badge> {arbiter.state === 'ok' ? null : <Said of={arbiter} />}
+    </ActRow>
   );
 }
 

@@ -2,78 +2,78 @@ import { t } from '@lingui/core/macro';
 import type { IsolationStatus, OwnChecks } from '@proxpanel/contracts/cluster/isolation';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
-import { useOpenDialog, type ClusterDialog } from '../../../stores/cluster-address.ts';
-import { ActRow, ActRows } from '../../../ui/act-row.tsx';
+import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
-import { ReasonedButton } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
+import { Fact } from '../../../ui/card.tsx';
+import { RowButton, switchLabel } from '../row-button.tsx';
 import { serverText } from '../words.ts';
 
 /** Shows whether a secondary can tell its own isolation from a dead main, and by which addresses (docs/safety.md#isolation). */
-export function IsolationCard({ status }: { status: ClusterStatus }) {
-  const open = useOpenDialog();
+export function IsolationRows({ status }: { status: ClusterStatus }) {
   const { cluster, isolation: members, nodes } = status;
   if (cluster === null || members === undefined || members.length < 2) return null;
   const { isolation_checks: isOn, witness_addresses: chosen } = cluster.settings;
   const secondaries = members.filter(({ node_id: id }) => id !== cluster.main_node_id);
   const { tone, word, meaning } = describe(isOn, secondaries);
   const nameOf = (nodeId: number): string => nodes.find(({ id }) => id === nodeId)?.display_name ?? serverText(nodeId);
-  const button = (dialog: ClusterDialog, label: string) => (
-    <ReasonedButton align="end" reasons={blockedBy(status.actions.change_settings)} onClick={() => open(dialog)}>
-      {label}
-    </ReasonedButton>
-  );
+  const reasons = blockedBy(status.actions.change_settings);
   return (
-    <Card title={t`Isolation checks`} anchor="isolation" beside={<Badge tone={tone}>{word}</Badge>}>
-      <ActRows>
+    <>
+      <ActRow
+        title={t`Isolation checks`}
+        anchor="isolation"
+        help={t`A secondary does not take over by itself if it reaches no witness, or if main answers at another address. You can always promote it.`}
+        act={
+          <RowButton opens={isOn ? 'isolation_off' : 'isolation_on'} reasons={reasons}>
+            {switchLabel(isOn)}
+          </RowButton>
+        }
+      >
+        <Badge tone={tone}>{word}</Badge> {meaning}
+      </ActRow>
+      {isOn ? (
         <ActRow
-          title={t`A secondary that is cut off`}
-          help={t`It does not take over by itself if it reaches no witness, or if main answers at another address. You can always promote it.`}
-          act={button(
-            { kind: 'settings', to: isOn ? 'isolation_off' : 'isolation_on' },
-            isOn ? t`Switch off checks…` : t`Switch on checks…`,
-          )}
+          title={t`Witnesses`}
+          act={<RowButton opens={{ kind: 'witnesses' }} reasons={reasons} />}
+          details={
+            <>
+              <p className="text-muted">{t`Machines outside the cluster. If one answers, the server has a network.`}</p>
+              <dl className="grid gap-3 md:grid-cols-2">
+                {members.map((member) => (
+                  <Fact key={member.node_id} label={nameOf(member.node_id)}>
+                    <MemberChecks member={member} nameOf={nameOf} />
+                  </Fact>
+                ))}
+              </dl>
+            </>
+          }
         >
-          {meaning}
+          {chosen.length === 0 ? t`Gateway and routers` : <bdi dir="ltr">{chosen.join(', ')}</bdi>}
         </ActRow>
-        {isOn ? (
-          <ActRow
-            title={t`Witnesses`}
-            help={t`Machines outside the cluster. If one answers, the server has a network.`}
-            act={button({ kind: 'witnesses' }, t`Choose witnesses…`)}
-          >
-            {chosen.length === 0 ? t`Gateway and routers` : <bdi dir="ltr">{chosen.join(', ')}</bdi>}
-          </ActRow>
-        ) : null}
-        {(isOn ? members : []).map((member) => (
-          <ActRow key={member.node_id} title={<bdi>{nameOf(member.node_id)}</bdi>}>
-            <MemberChecks member={member} nameOf={nameOf} />
-          </ActRow>
-        ))}
-      </ActRows>
-    </Card>
+      ) : null}
+    </>
   );
 }
 
 function describe(
   isOn: boolean,
   secondaries: readonly IsolationStatus[],
-): { tone: Tone; word: string; meaning: string } {
-  if (!isOn) return { tone: 'neutral', word: t`off`, meaning: t`Takes over, as if main were lost.` };
+): { tone: Tone; word: string; meaning?: string } {
+  if (!isOn) return { tone: 'neutral', word: t`off` };
   if (secondaries.some(({ is_current: isCurrent }) => !isCurrent)) {
-    return { tone: 'neutral', word: t`unknown`, meaning: t`Not known now: it does not answer.` };
+    return { tone: 'neutral', word: t`unknown`, meaning: t`A secondary does not answer.` };
   }
   if (secondaries.some(({ checks }) => (checks?.witnesses.length ?? 0) === 0)) {
     return {
       tone: 'warn',
       word: t`not armed`,
-      meaning: t`Has no witness, so it takes over unless main answers at another address.`,
+      meaning: t`A secondary has no witness.`,
     };
   }
   const isIsolated = secondaries.some(({ checks }) => checks?.is_isolated === true);
   return isIsolated
-    ? { tone: 'warn', word: t`cut off`, meaning: t`Does not take over. No witness answers it now.` }
-    : { tone: 'good', word: t`armed`, meaning: t`Does not take over.` };
+    ? { tone: 'warn', word: t`cut off`, meaning: t`A secondary reaches no witness, so it does not take over.` }
+    : { tone: 'good', word: t`armed` };
 }
 
 interface MemberChecksProps {
