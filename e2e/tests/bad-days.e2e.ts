@@ -126,7 +126,7 @@ test('"Disband Cluster" asks, keeps all data, lists the slots, and the secondary
   const done = page.getByRole('dialog', { name: 'The cluster is disbanded' });
   await expect(done.getByRole('code')).toContainText(`pg_drop_replication_slot('${slotName}')`, { timeout: 60_000 });
   await done.getByRole('button', { name: 'Close' }).click();
-  await goToCluster(page);
+  await expect(page.getByRole('heading', { name: 'The cluster was disbanded.' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Configure as Main Server' })).toBeEnabled({ timeout: 60_000 });
   await expect(sparePage.getByText('The cluster was disbanded.', { exact: false })).toBeVisible({
     timeout: 60_000,

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { CommandResult } from '@proxpanel/testbed/command';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { expect, type Locator, type Page } from 'playwright/test';
-import { card, goToCluster, goToClusterPage } from './panel-page.ts';
+import { card, goToClusterPage } from './panel-page.ts';
 
 /** Fills in and sends the first step of "Configure as Main Server". Returns the dialog with the secret. */
 export async function configureAsMain(page: Page, displayName: string): Promise<Locator> {
@@ -103,7 +103,7 @@ export async function leaveCluster(page: Page): Promise<void> {
     timeout: 60_000,
   });
   await dialog.getByRole('button', { name: 'Close' }).click();
-  await goToCluster(page);
+  await expect(page.getByRole('heading', { name: 'This server left the cluster.' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Join as Secondary' })).toBeEnabled({ timeout: 60_000 });
 }
 

@@ -1,7 +1,7 @@
-import { cleanup, screen, waitFor, within } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { openPanel, server, statusIs, serveInTests } from '../testing/panel.tsx';
+import { openPanel, server, statusIs, serveInTests, shownAddress } from '../testing/panel.tsx';
 import { mainStatus, secondaryStatus, standaloneStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -48,6 +48,23 @@ test('leave asks what becomes of the database and says it to the server', async 
   await user.click(confirm);
   await screen.findByText('This server stands alone.');
   expect(bodies).toEqual([{ promote_database: false }]);
+  await user.click(screen.getByRole('button', { name: 'Close' }));
+  await expect.poll(shownAddress).toBe('/settings/cluster');
+});
+
+test('disband without a secondary does not warn about secondaries', async () => {
+  statusIs(() => mainStatus({ nodes: mainStatus().nodes.filter((node) => node.is_self) }));
+  openPanel('/settings/cluster/configure/disband');
+  const { textContent } = await screen.findByRole('dialog');
+  expect(textContent).toContain('No other server copies this one.');
+  expect(textContent).not.toContain('go on copying');
+});
+
+test('a standalone server keeps only the notification settings', async () => {
+  statusIs(() => standaloneStatus());
+  openPanel('/settings/cluster/configure');
+  await screen.findByRole('button', { name: 'Add channel' });
+  expect(screen.queryByRole('button', { name: /Leave|Disband|Switch/ })).toBeNull();
 });
 
 test('disband lists the slots that are left with the command that drops each', async () => {
@@ -66,10 +83,6 @@ test('disband lists the slots that are left with the command that drops each', a
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Disband Cluster' }));
   expect(await screen.findByText(drop)).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Close' }));
-  expect(await screen.findByText('The other settings appear when this server is in a cluster.')).toBeTruthy();
-  expect(screen.queryByRole('button', { name: /Leave|Disband/ })).toBeNull();
-  cleanup();
-  openPanel('/settings/cluster');
   expect(await screen.findByRole('button', { name: 'Configure as Main Server' })).toBeTruthy();
   expect(screen.queryByText(/\bterm\b|Cluster id/i)).toBeNull();
 });

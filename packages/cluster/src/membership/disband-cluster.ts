@@ -7,6 +7,7 @@ import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
 import { requireStillMain, requireWritableMain } from './answer-preflight.ts';
 import { withDisbandingBegun } from '../state/begin-and-end.ts';
 import type { MembershipContext } from './context.ts';
+import { otherPeers } from '../state/membership.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { completeDisbanding } from './end-protection.ts';
 
@@ -57,11 +58,14 @@ export async function disbandCluster(context: MembershipContext, actor: string):
     await completeDisbanding(context);
     const { slots } = await context.replication.positions();
     const ours = slots.filter((slot) => /^replica_\d+$/.test(slot.name));
+    const wasAlone = ours.length === 0 && otherPeers(membership).length === 0;
     return {
       ok: true,
-      ...say(
-        'The cluster is disbanded. The other servers still copy this one: press Leave Cluster on the page of each of them.',
-      ),
+      ...(wasAlone
+        ? sentence
+        : say(
+            'The cluster is disbanded. The other servers still copy this one: press Leave Cluster on the page of each of them.',
+          )),
       slots: ours.map((slot) => ({
         slot_name: slot.name,
         drop_command: sqlCommand(context.own.commands, `SELECT pg_drop_replication_slot('${slot.name}')`),

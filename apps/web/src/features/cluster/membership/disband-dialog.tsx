@@ -1,19 +1,22 @@
 import { t } from '@lingui/core/macro';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import { useState } from 'react';
+import { useStatus } from '../../../api/cluster-status.ts';
 import { shownFault } from '../../../api/faults.ts';
+import { membersOf } from '../../../api/members.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
-import { Button } from '../../../ui/button.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
-import { Dialog } from '../../../ui/dialog.tsx';
-import { Said } from '../said.tsx';
+import { EndedDialog } from './ended-dialog.tsx';
 
 /** Ends the cluster after a confirmation. Then lists the replication slots that still exist (docs/joining.md#leaving). */
 export function DisbandDialog() {
   const disband = useApiAction('disband');
   const close = useCloseDialog();
-  if (disband.data !== undefined) return <Disbanded reply={disband.data} onClose={close} />;
+  // Kept from before the disbanding, after which the status has no members.
+  const [isAlone] = useState(useStatus((status) => membersOf(status).length === 1));
+  if (disband.data !== undefined) return <Disbanded reply={disband.data} />;
   return (
     <ConfirmDialog
       title={t`Disband Cluster`}
@@ -26,28 +29,24 @@ export function DisbandDialog() {
       }}
       onClose={close}
     >
-      <ul className="list-disc ps-5">
-        <li>{t`Secondary servers stop their heartbeats and never promote themselves; their pages say so.`}</li>
-        <li>{t`They go on copying this server until you press Leave Cluster on their pages.`}</li>
-        <li>{t`The RADIUS that the panel has set up on them stops when they leave, so each router needs an entry for the main server.`}</li>
-        <li>{t`There is no spare server from then on.`}</li>
-      </ul>
+      {isAlone ? (
+        <p>{t`No other server copies this one.`}</p>
+      ) : (
+        <ul className="list-disc ps-5">
+          <li>{t`Secondary servers stop their heartbeats and never promote themselves; their pages say so.`}</li>
+          <li>{t`They go on copying this server until you press Leave Cluster on their pages.`}</li>
+          <li>{t`The RADIUS that the panel has set up on them stops when they leave, so each router needs an entry for the main server.`}</li>
+          <li>{t`There is no spare server from then on.`}</li>
+        </ul>
+      )}
     </ConfirmDialog>
   );
 }
 
-function Disbanded({ reply, onClose }: { reply: ReplyOf<'disband'>; onClose: () => void }) {
+function Disbanded({ reply }: { reply: ReplyOf<'disband'> }) {
   return (
-    <Dialog
-      title={t`The cluster is disbanded`}
-      description={<Said of={reply} />}
-      wide
-      onClose={onClose}
-      footer={<Button onClick={onClose}>{t`Close`}</Button>}
-    >
-      {reply.slots.length === 0 ? (
-        <p>{t`No other server copies this one.`}</p>
-      ) : (
+    <EndedDialog title={t`The cluster is disbanded`} reply={reply}>
+      {reply.slots.length === 0 ? null : (
         <div className="flex flex-col gap-2">
           <p>
             {t`Until then, PostgreSQL keeps WAL here for each of them. Is a server lost for ever? This ends after an hour by itself, or at once with its command:`}
@@ -61,6 +60,6 @@ function Disbanded({ reply, onClose }: { reply: ReplyOf<'disband'>; onClose: () 
           ))}
         </div>
       )}
-    </Dialog>
+    </EndedDialog>
   );
 }

@@ -6,12 +6,10 @@ import { useStatus } from '../../../api/cluster-status.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useCloseDialog } from '../../../stores/cluster-address.ts';
-import { Button } from '../../../ui/button.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
-import { Dialog } from '../../../ui/dialog.tsx';
 import { Choice } from '../../../ui/field.tsx';
 import { RouterRemoval } from '../router-removal.tsx';
-import { Said } from '../said.tsx';
+import { EndedDialog } from './ended-dialog.tsx';
 
 const TURN_ON_COMMAND = 'radius --on';
 
@@ -27,14 +25,9 @@ export function LeaveDialog() {
   const turnOn = useStatus(({ server }) => panelCommand(server.commands, TURN_ON_COMMAND));
   if (leave.data !== undefined) {
     return (
-      <Dialog
-        title={t`This server has left the cluster`}
-        description={<Said of={leave.data} />}
-        onClose={close}
-        footer={<Button onClick={close}>{t`Close`}</Button>}
-      >
+      <EndedDialog title={t`This server has left the cluster`} reply={leave.data}>
         <RouterRemoval line={routerLine} />
-      </Dialog>
+      </EndedDialog>
     );
   }
   return (
