@@ -52,6 +52,8 @@ test.each([
   [120_000, '2 min', '2 min'],
   [150_000, '2 min 30 s', '2 min 30 s'],
   [3_600_000, '60 min', '60 min'],
+  [28_680_000, '7 h 58 min', '7 h 58 min'],
+  [259_080_000, '2 days 23 h', '2 d 23 h'],
   [9 * 86_400_000 + 300_000, '9 days', '9 d'],
 ])('both languages write %d ms alike, without a part that is zero', (ms, english, units) => {
   speakArabic({ 'Silent for {silent_ms}.': '{silent_ms}', 'Full in {full_in_ms}.': '{full_in_ms}' });

@@ -88,6 +88,13 @@ test('a pause is set for one of three spans, with an optional reason', async () 
   expect(within(await failoverRow()).getByText('paused')).toBeTruthy();
 });
 
+test('a pause is shown once, rounded as the server rounds it', async () => {
+  const blockers = [{ code: 'hold', sentence: 'amina paused automatic failover.' }];
+  statusIs(() => mainStatus({ failover: failoverReady({ blockers, hold: { ...hold, until: agoIso(-28_795_000) } }) }));
+  openPanel('/settings/cluster/configure');
+  expect((await screen.findByText(/amina/)).textContent).toContain('(8 h left)');
+});
+
 test('a hold is ended; a refusal is said; a hold whose end has passed holds nothing', async () => {
   let ended = 0;
   let until = hold.until;

@@ -24,8 +24,8 @@ test('a token is accepted once (TOKEN_REPLAYED), and only with its own body, rou
 });
 
 test.each([
-  ['three hours behind', -10_900_000, 'behind', '3 h'],
-  ['three hours ahead', 10_900_000, 'ahead of', '3 h'],
+  ['three hours behind', -10_900_000, 'behind', '3 h 1 min'],
+  ['three hours ahead', 10_900_000, 'ahead of', '3 h 1 min'],
 ])('a clock %s is answered with a nonce, which the client signs (CLOCK_SKEW)', async (_, shiftMs, direction, by) => {
   await using s = await setUp();
   s.clientClock.shiftMs = shiftMs;

@@ -129,7 +129,11 @@ test.each([
   [150_000, '2 min 30 s'],
   [7_199_999, '119 min 59 s'],
   [7_200_000, '2 h'],
+  [10_999, '10 s'],
+  [28_680_000, '7 h 58 min'],
   [172_800_000, '2 days'],
+  [259_080_000, '2 days 23 h'],
+  [867_600_000, '10 days'],
 ])('%d ms', (durationMs, words) => {
   expect(durationInWords(durationMs)).toBe(words);
 });

@@ -160,27 +160,44 @@ export function bytesInWords(bytes: number): string {
   return bytes === 1 ? '1 byte' : `${digits} ${BYTE_UNITS[unit] ?? ''}`;
 }
 
+export type DurationPart = readonly [unit: 's' | 'min' | 'h' | 'd', count: number];
+
 /**
- * Formats a duration, always rounded down: `0.4 s`, `12 s`, `2 min 30 s`, `5 h`, `2 days`. So 59.9 s never becomes "60 s".
- * Up to two hours it keeps the seconds: a setting of 150 s must not appear as "2 min".
+ * Splits a duration for all languages, rounded down: 59.9 s never becomes "60 s". Up to ten days it keeps a second unit, so
+ * that 7 h 58 min do not appear as "7 h".
  */
-export function durationInWords(durationMs: number): string {
-  const seconds = durationMs / 1000;
-  // Equivalent mutant (EqualityOperator 1): Both forms write exactly 10 s in the same way.
-  if (seconds < 10) return `${String(Math.floor(seconds * 10) / 10)} s`;
-  if (seconds < 120) return `${String(Math.floor(seconds))} s`;
-  if (seconds < 7200) {
-    const rest = Math.floor(seconds % 60);
-    return `${String(Math.floor(seconds / 60))} min${rest === 0 ? '' : ` ${String(rest)} s`}`;
-  }
-  if (seconds < 172_800) return `${String(Math.floor(seconds / 3600))} h`;
-  return `${String(Math.floor(seconds / 86_400))} days`;
+export function splitDuration(durationMs: number): DurationPart[] {
+  const seconds = Math.floor(durationMs / 1000);
+  if (seconds < 10) return [['s', Math.floor(durationMs / 100) / 10]];
+  if (seconds < 120) return [['s', seconds]];
+  const minutes = Math.floor(seconds / 60);
+  if (minutes < 120) return withRest(['min', minutes], ['s', seconds % 60]);
+  const hours = Math.floor(minutes / 60);
+  if (hours < 48) return withRest(['h', hours], ['min', minutes % 60]);
+  const days = Math.floor(hours / 24);
+  return days < 10 ? withRest(['d', days], ['h', hours % 24]) : [['d', days]];
 }
 
-/** Formats the time that is left until something happens. From two minutes on it has no seconds: `11 min`, `2 h`. */
-export function timeLeftInWords(leftMs: number): string {
+function withRest(larger: DurationPart, rest: DurationPart): DurationPart[] {
+  return rest[1] === 0 ? [larger] : [larger, rest];
+}
+
+/** Formats a duration: `0.4 s`, `12 s`, `2 min 30 s`, `7 h 58 min`, `2 days`. */
+export function durationInWords(durationMs: number): string {
+  return splitDuration(durationMs)
+    .map(([unit, count]) => `${String(count)} ${unit === 'd' ? 'days' : unit}`)
+    .join(' ');
+}
+
+/** From two minutes on, rounds a remaining time to minutes, so that its text does not change each second. */
+export function roundTimeLeft(leftMs: number): number {
   // Equivalent mutant (EqualityOperator 1): Two minutes are rounded to themselves.
-  return durationInWords(leftMs < 120_000 ? leftMs : Math.round(leftMs / 60_000) * 60_000);
+  return leftMs < 120_000 ? leftMs : Math.round(leftMs / 60_000) * 60_000;
+}
+
+/** Formats the time that is left until something happens: `11 min`, `2 h`. */
+export function timeLeftInWords(leftMs: number): string {
+  return durationInWords(roundTimeLeft(leftMs));
 }
 
 /** Formats a measured duration. If it is short, with two decimals: `0.32 s`. */

@@ -1,5 +1,5 @@
 /** Translates a sentence of `say`. The page and the notifications share this, so that both use the same words. */
-import { say, type Phrase, type Said, type Sentence } from './say.ts';
+import { roundTimeLeft, say, splitDuration, type DurationPart, type Phrase, type Said, type Sentence } from './say.ts';
 
 /** The catalog's texts that values need. The page's `ui/format.ts` puts them there. */
 export const UNIT_TEXTS = {
@@ -61,25 +61,13 @@ function numberText(name: string, value: number, translator: Translator): string
   return new Intl.ListFormat(translator.locale, { type: 'unit', style: 'narrow' }).format(parts);
 }
 
-type DurationPart = readonly [unit: keyof typeof UNIT_TEXTS, count: number, text?: string];
+type ShownPart = readonly [...part: DurationPart, text?: string];
 
 /** Rounds as the English sentences do. */
-function durationParts(name: string, ms: number): DurationPart[] {
+function durationParts(name: string, ms: number): ShownPart[] {
   if (name.endsWith('pause_ms') && ms < 1_000) {
     const measured = Math.floor(Math.max(0, ms) / 10) / 100;
     return [['s', measured, measured.toFixed(2)]];
   }
-  // From 2 min on, a remaining time is shown without seconds. Otherwise the sentence would change each second.
-  const isLongWait = /(left|full_in)_ms$/.test(name) && ms >= 120_000;
-  return secondsInParts(isLongWait ? Math.round(ms / 60_000) * 60 : ms / 1_000);
-}
-
-function secondsInParts(seconds: number): DurationPart[] {
-  if (seconds < 10) return [['s', Math.floor(seconds * 10) / 10]];
-  if (seconds < 120) return [['s', Math.floor(seconds)]];
-  if (seconds >= 172_800) return [['d', Math.floor(seconds / 86_400)]];
-  if (seconds >= 7_200) return [['h', Math.floor(seconds / 3_600)]];
-  const minutes: DurationPart = ['min', Math.floor(seconds / 60)];
-  const rest = Math.floor(seconds % 60);
-  return rest === 0 ? [minutes] : [minutes, ['s', rest]];
+  return splitDuration(/(left|full_in)_ms$/.test(name) ? roundTimeLeft(ms) : ms);
 }

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus, FailoverStatus } from '@proxpanel/contracts/health/status';
+import { roundTimeLeft } from '@proxpanel/contracts/messages/say';
 import { blockedBy } from '../../../api/reasons.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge, type Tone } from '../../../ui/badge.tsx';
@@ -133,7 +134,7 @@ function Hold({ status, hold }: FailoverProps) {
 }
 
 function holdText({ until, actor, reason }: NonNullable<FailoverStatus['hold']>, nowMs: number): string {
-  const left = durationText(Date.parse(until) - nowMs);
+  const left = durationText(roundTimeLeft(Date.parse(until) - nowMs));
   const time = dateTimeText(until);
   return reason === ''
     ? t`Until ${time} (${left} left), set by ${actor}`
