@@ -1,7 +1,13 @@
 import { t } from '@lingui/core/macro';
 import type { NodeReadiness } from '@proxpanel/contracts/health/readiness';
-import type { ShownCheck } from '../../ui/counted-checks.tsx';
 import { saidText } from './said.tsx';
+
+export interface ShownCheck {
+  key: string;
+  /** null: the check could not be made. */
+  ok: boolean | null;
+  text: string;
+}
 
 /** One line for each failed check of a secondary, or one line for all of them (docs/verdict.md#readiness). */
 export function readinessChecks({ node_id: nodeId, name, state, checks }: NodeReadiness): ShownCheck[] {

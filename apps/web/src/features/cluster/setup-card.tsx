@@ -47,7 +47,11 @@ export function SetupCard({ shownFor }: { shownFor: 'open' | 'declined' }) {
   if (list === null) return null;
   const { lines, declined, mayChange } = list;
   return (
-    <FoldedCard label={t`Set-up list`} summary={<Summary lines={lines} />}>
+    <FoldedCard
+      label={t`Set-up list`}
+      anchor={shownFor === 'declined' ? 'set-up-list' : undefined}
+      summary={<Summary lines={lines} />}
+    >
       <ul aria-label={t`Set-up list`} className="@container flex flex-col divide-y divide-line">
         {lines.map((line) => (
           <Line

@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
-import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
+import { CLUSTER_SETTINGS } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 
@@ -21,7 +21,7 @@ export function ScheduledSwitchover() {
     <Banner tone="info">
       <p>
         {t`${actor} scheduled a switchover to ${name} for ${{ time: dateTimeText(at) }}.`}{' '}
-        <Link to={`${CLUSTER_TAB}/configure#placement`} className="font-medium underline">
+        <Link to={`${CLUSTER_SETTINGS}#placement`} className="font-medium underline">
           {t`View schedule`}
         </Link>
       </p>

@@ -4,7 +4,7 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { joinAddress } from '../../../api/members.ts';
-import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
+import { CLUSTER_SETTINGS } from '../../../stores/cluster-address.ts';
 import { absenceOf, isSilent, shownServers } from './node-words.ts';
 import { Paths } from './paths.tsx';
 import { ServerCard } from './server-card.tsx';
@@ -51,7 +51,7 @@ function Arbiter() {
   const text = useStatus(arbiterText);
   return (
     <Link
-      to={`${CLUSTER_TAB}/protection`}
+      to={`${CLUSTER_SETTINGS}#arbiter`}
       className="self-center rounded-full border border-dashed border-line-strong px-3 py-0.5 text-center text-xs text-muted hover:text-ink"
     >
       {text}
