@@ -45,6 +45,13 @@ test('on the server that has just joined, an admin adds, tests, changes and remo
   await expect(page.locator('body')).not.toContainText('secret-p');
   await expectAccessible(page, 'Notifications', 'main');
 
+  // The channels load after the page, and push down the rows below them.
+  await page.goto('/settings/cluster/protection#reports');
+  await expect(row).toBeAttached();
+  await expect
+    .poll(async () => (await settingRow(page, 'Long reports on a secondary').boundingBox())?.y)
+    .toBeLessThan(150);
+
   await row.getByRole('button', { name: 'Remove' }).click();
   await dialog.getByRole('button', { name: 'Remove' }).click();
   await expect(settingRow(page, 'Channels')).toContainText('No channel is on');

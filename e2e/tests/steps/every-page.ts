@@ -38,7 +38,8 @@ const dialogEnd =
 /** The addresses to open on this server. The first server, subscriber and so on have the id 1. */
 export function addressesOn(place: Place): readonly string[] {
   const paths = pagePaths.filter((path) => !afterChange.has(path) && placeOf(path) === place);
-  return paths.map((path) => (path.endsWith('/settings') ? `${path}?to=sync` : path.replace(':id', '1')));
+  const addresses = paths.map((path) => (path.endsWith('/settings') ? `${path}?to=sync` : path.replace(':id', '1')));
+  return addresses.map((address) => (address.endsWith('/configure') ? `${address}#advanced` : address));
 }
 
 /**

@@ -9,6 +9,8 @@ import { useFocusBack } from '../ui/use-focus-back.ts';
 interface ClusterContentProps {
   /** Shown above the content. Its buttons work even while the server does not answer. */
   head?: ReactNode;
+  /** A part of the content has not arrived yet. */
+  isLoading?: boolean;
   children: ReactNode;
 }
 
@@ -16,11 +18,11 @@ interface ClusterContentProps {
  * The content of a page of the Cluster tab, and its dialogs, which are routes below the page. If the server does not answer,
  * the page shows no state as good, and its buttons are disabled.
  */
-export function ClusterContent({ head, children }: ClusterContentProps) {
+export function ClusterContent({ head, isLoading = false, children }: ClusterContentProps) {
   const isStale = useIsStale();
   const { pathname } = useLocation();
   const noteFocus = useFocusBack(isStale);
-  useAnchor();
+  useAnchor(isLoading);
   return (
     <div className="flex flex-col gap-3 max-sm:gap-2">
       {/* A dialog covers the page. It comes first here, so that its error message is at the top of the page. */}

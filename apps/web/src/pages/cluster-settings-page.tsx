@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { ReactNode } from 'react';
+import { useNotificationSettings } from '../api/notifications.ts';
 import { blockedOnAnyMember } from '../api/reasons.ts';
 import { Advanced } from '../features/cluster/cluster-settings/advanced.tsx';
 import { ForwardingRow } from '../features/cluster/cluster-settings/forwarding-row.tsx';
@@ -32,9 +33,10 @@ import { useClusterView } from './cluster-view.ts';
 /** All settings of the cluster, one row each. A standalone server has only its notifications. */
 export function ClusterSettingsPage() {
   const { status } = useClusterView();
+  const notifications = useNotificationSettings();
   const isMember = status.cluster !== null;
   return (
-    <ClusterContent>
+    <ClusterContent isLoading={!notifications.isFetched}>
       <WhyLocked status={status} />
       {isMember ? (
         <>
@@ -55,7 +57,7 @@ export function ClusterSettingsPage() {
         </>
       ) : null}
       <Section title={t`Notifications`} anchor="notifications">
-        <MessageRows />
+        <MessageRows settings={notifications} />
         {isMember ? <BrowserRows /> : null}
       </Section>
       <SetupCard shownFor="declined" />
