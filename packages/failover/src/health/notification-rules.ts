@@ -13,7 +13,7 @@ const FAILING_CHANNEL: VerdictRow = check({
       nodeId: null,
       subject: id,
       message: say('Notifications do not reach "{name}".', { name }),
-      remedy: inTurn(cause, say('Check the channel under Notifications, and save it.')),
+      remedy: inTurn(cause, say('Check the channel in the cluster settings, and save it.')),
     })),
 });
 
@@ -27,7 +27,7 @@ export const ROWS_OF_NOTIFICATIONS: readonly VerdictRow[] = [
       lastCall?.cause != null &&
       lastCall.failures_in_a_row >= MIN_HEARTBEAT_FAILURES && {
         message: say('Calls to the heartbeat URL fail.'),
-        remedy: inTurn(lastCall.cause, say('Check the URL under Notifications, and set it again.')),
+        remedy: inTurn(lastCall.cause, say('Check the URL in the cluster settings, and set it again.')),
       },
   }),
   check({
@@ -38,7 +38,7 @@ export const ROWS_OF_NOTIFICATIONS: readonly VerdictRow[] = [
         nodeId: null,
         message: say('The heartbeat URL is not called, because it was set in another cluster.'),
         remedy: say(
-          'If this server replaces that cluster, set the URL again under Notifications. Otherwise remove it.',
+          'If this server replaces that cluster, set the URL again in the cluster settings. Otherwise remove it.',
         ),
       },
   }),
