@@ -133,8 +133,12 @@ function Hold({ status, hold }: FailoverProps) {
   );
 }
 
+const HOUR_MS = 3_600_000;
+
 function holdText({ until, actor, reason }: NonNullable<FailoverStatus['hold']>, nowMs: number): string {
-  const left = durationText(roundTimeLeft(Date.parse(until) - nowMs));
+  const leftMs = Date.parse(until) - nowMs;
+  // The last hour counts down in seconds. Before it, the minutes must agree with the server's sentence.
+  const left = durationText(leftMs < HOUR_MS ? leftMs : roundTimeLeft(leftMs));
   const time = dateTimeText(until);
   return reason === ''
     ? t`Until ${time} (${left} left), set by ${actor}`
