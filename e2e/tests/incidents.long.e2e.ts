@@ -108,7 +108,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     const sides = [main, other] as const;
     await testbed().cutLink(main.server, other.server);
     const asks = asksAbout(main);
-    await expectReports('the link is cut', sides, [MAY_TAKE_OVER, asks], [asks, MAY_TAKE_OVER]);
+    await expectReports('the link is cut', sides, [MAY_TAKE_OVER, asks], [countsDown(other), NO_SPARE]);
     await expectReports('both take writes', sides, [/may have taken over/, tookOver(other)], [becameMain(other)]);
     await sell(main, sales.old);
     await renew(main, sales.renewed);
@@ -150,7 +150,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   await test.step('main dies, and returns without a click', async () => {
     const sides = [beirut, tripoli] as const;
     await beirut.server.kill();
-    await expectReports('main is dead', sides, [null, asksAbout(beirut)], [asksAbout(beirut)]);
+    await expectReports('main is dead', sides, [null, asksAbout(beirut)], [countsDown(tripoli)]);
     await expectReports('the secondary took over', sides, [null, tookOver(tripoli)], [becameMain(tripoli)]);
     await beirut.server.start();
     await expectReports('the old main is back', sides, [PAUSED, PAUSED], [follows(beirut, tripoli)]);
@@ -185,8 +185,11 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
 const PROTECTED = /is lost now, .* takes over/;
 const PAUSED = /failover is paused/;
 const MAY_TAKE_OVER = /is silent, and may take over/;
+const NO_SPARE = /^\w+ has no spare: .* may take over in/;
 const MUST_REJOIN = /must rejoin/;
 const asksAbout = ({ name }: Member): RegExp => new RegExp(`Is ${name} still serving customers\\?`);
+const countsDown = ({ name }: Member): RegExp =>
+  new RegExp(`^Perhaps nobody can save.* ${name} takes over in .*“Pause failover” on ${name}`);
 const tookOver = ({ name }: Member): RegExp => new RegExp(`${name} took over`);
 const becameMain = ({ name }: Member): RegExp => new RegExp(`"${name}" became the main server[^]*failover is paused`);
 const onlyOn = ({ name }: Member): RegExp => new RegExp(`\\d new subscribers?.* only on ${name}`);

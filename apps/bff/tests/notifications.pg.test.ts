@@ -10,6 +10,7 @@ import { promoteWhenLost } from './support/promotions.ts';
 import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
 const PATH = '/api/cluster/notifications';
+const ZONE = 'Asia/Kathmandu';
 let pair: Pair;
 let receiver: HttpReceiver;
 let smtp: Awaited<ReturnType<typeof startSmtpReceiver>>;
@@ -17,9 +18,12 @@ let smtp: Awaited<ReturnType<typeof startSmtpReceiver>>;
 beforeAll(async () => {
   [pair, receiver, smtp] = await Promise.all([makePair(), startHttpReceiver(), startSmtpReceiver()]);
   const panel = panelOf(pair, pair.one);
+  await pair.one.postgres.query('UPDATE radius_settings SET time_zone = $1', [ZONE]);
   const mail = { host: '127.0.0.1', port: smtp.port, security: 'none', from: 'a@example.com', to: ['b@example.com'] };
   await panel.expectOk(panel.post(`${PATH}/channels`, { kind: 'webhook', name: 'Hook', url: `${receiver.url}/hook` }));
   await panel.expectOk(panel.post(`${PATH}/channels`, { kind: 'email', name: 'Mail', language: 'ar', ...mail }));
+  const chat = { kind: 'webhook', name: 'Chat', format: 'slack', url: `${receiver.url}/chat` };
+  await panel.expectOk(panel.post(`${PATH}/channels`, chat));
   await panel.expectOk(panel.put(`${PATH}/heartbeat`, { url: `${receiver.url}/alive` }));
   await waitFor(() => receiver.requests.length >= 2, { describe: 'a heartbeat of each server', deadlineMs: 50_000 });
 }, 180_000);
@@ -38,6 +42,15 @@ function waitForLog(server: TestServer, describe: string, until: (log: Delivery[
   return waitFor(read, { describe, until, deadlineMs: 60_000 });
 }
 
+async function waitForChat(start: string): Promise<string> {
+  const find = (): string =>
+    receiver.requests
+      .filter(({ path }) => path === '/chat')
+      .map(({ body }) => (JSON.parse(body) as { text: string }).text)
+      .find((text) => text.startsWith(start)) ?? '';
+  return waitFor(find, { describe: `the message "${start}"`, until: (text) => text !== '', deadlineMs: 60_000 });
+}
+
 const isDelivered = ({ state }: Delivery): boolean => state === 'delivered';
 
 test('a switchover in each direction gives two notifications and no alert', async () => {
@@ -46,7 +59,7 @@ test('a switchover in each direction gives two notifications and no alert', asyn
     await waitForOperation(pair, secondary, await askToSwitch(pair, secondary));
   }
   for (const server of [pair.one, pair.other]) {
-    await waitForLog(server, 'four deliveries', (log) => log.filter(isDelivered).length >= 4);
+    await waitForLog(server, 'six deliveries', (log) => log.filter(isDelivered).length >= 6);
   }
   expect(received().map(({ type }) => type)).toEqual(Array.from({ length: 2 }, () => 'switchover.completed'));
   expect(smtp.mails).toHaveLength(2);
@@ -58,6 +71,8 @@ test('the loss of main, the takeover and the removal arrive, although the receiv
   await main.kill();
   const lost = () => received().filter(({ type, body }) => type === 'condition.began' && body.includes('main_lost'));
   await waitFor(() => lost().length > 0, { describe: 'the first attempt', deadlineMs: 60_000 });
+  const link = `:${String(secondary.ports.bff)}/settings/cluster`;
+  expect(await waitForChat('Perhaps nobody can save')).toMatch(new RegExp(`press “Promote to Main”.*\\n.*${link}\\n`));
   await secondary.bff.kill();
   const [refused] = lost();
   receiver.requests.length = 0;
@@ -67,7 +82,7 @@ test('the loss of main, the takeover and the removal arrive, although the receiv
   await promoteWhenLost(panelOf(pair, secondary));
   await waitFor(() => received().some(({ type }) => type === 'failover.completed'), { describe: 'the takeover' });
   expect(lost()[0]?.id).toBe(refused?.id);
-  expect(refused?.body).toContain(`:${String(secondary.ports.bff)}/settings/cluster`);
+  expect(refused?.body).toContain(link);
   const incidents = received().map(
     ({ body }) => (JSON.parse(body) as { data: { incident_id: string } }).data.incident_id,
   );
@@ -76,4 +91,10 @@ test('the loss of main, the takeover and the removal arrive, although the receiv
   const panel = panelOf(pair, secondary);
   await panel.expectOk(panel.delete(`/api/cluster/nodes/${String(readNodeFile(main).membership?.node_id)}`));
   await waitFor(() => received().some(({ type }) => type === 'member.left'), { describe: 'the removal' });
+
+  // The company's zone outlasts a restart without the database.
+  await secondary.bff.kill();
+  await secondary.postgres.stop();
+  await secondary.bff.start();
+  expect(await waitForChat('Nobody can save on')).toMatch(new RegExp(`Time: .*\\d\\d:\\d\\d \\(${ZONE}\\)$`));
 }, 180_000);

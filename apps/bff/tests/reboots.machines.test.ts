@@ -78,7 +78,7 @@ async function expectHandOver(command: string): Promise<void> {
   expect(main.machine.host.name).toBe(successor.machine.host.name);
   await waitForMessage(pair, 'Protected again');
   expect(messagesOf(pair)).toHaveLength(2);
-  expect(messagesOf(pair).join('\n')).not.toContain('Critical');
+  expect(messagesOf(pair).join('\n')).not.toMatch(/critical/i);
 }
 
 test('write gap: clicked switchovers, for comparison', async () => {

@@ -9,9 +9,18 @@ const backup = (since_ms: number, name = 'DC2') =>
     since_ms,
   });
 
-test('a time has its date and zone', async () => {
-  const render = await loadRenderer('en', { timeZone: 'Asia/Baghdad' });
-  expect(render({ sentence: 'Since 2026-03-01T22:30:00.000Z.' })).toBe('Since 2026-03-02 01:30:00 GMT+3.');
+test('a time for programs has its date and zone', async () => {
+  const render = await loadRenderer('en');
+  expect(render({ sentence: '2026-03-01T22:30:00.000Z' })).toMatch(/^2026-03-0[12] \d\d:\d\d:00 [A-Z]/);
+});
+
+test.each([
+  ['en', '2026-03-01T20:03:52Z', '23:03'],
+  ['en', '2026-03-01T21:03:52Z', '2 Mar 00:03'],
+  ['ar', '2026-03-01T21:03:52Z', '\u20682 مارس 00:03\u2069'],
+] as const)('a time for people is short, in their zone: %s %s', async (language, sentence, expected) => {
+  const readerClock = { nowMs: Date.parse('2026-03-01T20:00:00Z'), timeZone: 'Asia/Baghdad' };
+  expect((await loadRenderer(language, { readerClock }))({ sentence })).toBe(expected);
 });
 
 test.each([

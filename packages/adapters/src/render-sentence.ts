@@ -3,23 +3,24 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Messages } from '@lingui/core';
 import { LOCALES } from '@proxpanel/contracts/messages/languages';
-import { withZonedTimes } from '@proxpanel/contracts/messages/local-times';
+import { withShortTimes, withZonedTimes, type ReaderClock } from '@proxpanel/contracts/messages/local-times';
 import { bytesInWords, type Sentence } from '@proxpanel/contracts/messages/say';
 import { isolated, translate, type Translator } from '@proxpanel/contracts/messages/translate';
 import { builtPageDirectory } from './built-page.ts';
 
 interface RendererOptions {
-  /** An IANA name. The default is this host's zone. */
-  readonly timeZone?: string;
+  /** Makes times short. Without it, they have their date and this host's zone. */
+  readonly readerClock?: ReaderClock;
   /** Where the page's build has put the catalog (apps/web/server-catalog.ts). */
   readonly directory?: string;
 }
 
 export async function loadRenderer(
   language: keyof typeof LOCALES,
-  { timeZone, directory = builtPageDirectory() }: RendererOptions = {},
+  { readerClock, directory = builtPageDirectory() }: RendererOptions = {},
 ): Promise<(sentence: Sentence) => string> {
-  const withTimes = (text: string): string => withZonedTimes(text, timeZone);
+  const withTimes = (text: string): string =>
+    readerClock === undefined ? withZonedTimes(text) : withShortTimes(text, LOCALES[language], readerClock);
   // Without a readable catalog the text stays English, because an alert must still leave.
   const lookUp = language === 'en' ? null : await loadCatalog(language, directory).catch(() => null);
   if (lookUp === null) return ({ sentence }) => withTimes(sentence);

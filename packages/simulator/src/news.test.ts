@@ -30,16 +30,14 @@ async function messagesUntil(seconds: number, faults: PlannedFault[]): Promise<M
 }
 
 const saying = (...patterns: RegExp[]): object[] => patterns.map((each) => ({ text: expect.stringMatching(each) }));
-const QUESTION = /^Critical: Is Beirut still serving/;
+const COUNTDOWN = /^Perhaps nobody can save: Beirut is silent. Tripoli takes over in/;
 
 test('a main that boots without its panel is critical until the panel starts', async () => {
   const messages = await messagesUntil(400, [
     at(70, { kind: 'power_cut', node: 1, forMs: 30_000 }),
     at(101.001, { kind: 'panel_killed', node: 1, forMs: 220_000 }),
   ]);
-  expect(messages).toMatchObject(
-    saying(QUESTION, /^Critical: Beirut is read-only.*Start the panel/, /^Protected again/),
-  );
+  expect(messages).toMatchObject(saying(COUNTDOWN, /^Nobody can save on Beirut. Start its panel/, /^Protected again/));
   expect(messages[1]?.seconds).toBeLessThan(145);
   expect(messages[2]?.seconds).toBeGreaterThan(321);
 });
@@ -48,16 +46,16 @@ const UNPLUGGED = at(70, { kind: 'unplugged', node: 2, keepsOtherPath: false, fo
 
 test('the outdated alerts of an unplugged spare come with the one all-clear', async () => {
   expect(await messagesUntil(400, [UNPLUGGED])).toMatchObject(
-    saying(/^Warning: Tripoli/, /^Protected again.*Earlier:/),
+    saying(/^Beirut has no spare/, /^Protected again.*Earlier:/),
   );
 });
 
 test('the death of main is told within 20 s, also just after the spare was unplugged', async () => {
   const messages = await messagesUntil(300, [UNPLUGGED, at(280, { kind: 'power_cut', node: 1, forMs: HOUR_MS })]);
-  expect(messages).toMatchObject(saying(/^Warning: Tripoli/, /^Earlier:/, QUESTION));
+  expect(messages).toMatchObject(saying(/^Beirut has no spare/, /^Earlier:/, COUNTDOWN));
 });
 
 test('"Nothing was lost" follows the return of an old main without rows of its own', async () => {
   const messages = await messagesUntil(350, [at(70, { kind: 'power_cut', node: 1, forMs: 180_000 })]);
-  expect(messages).toMatchObject(saying(QUESTION, /^Failover/, /^The spare is back.*Nothing was lost/));
+  expect(messages).toMatchObject(saying(COUNTDOWN, /^Failover/, /^The spare is back.*Nothing was lost/));
 });

@@ -65,10 +65,7 @@ test.each([false, true])(
 
 test('a server that stays away after its hand-over causes one warning', LIMIT, async () => {
   const { messages } = await run([at(40, shutDown(1))], 740, {}, NOTIFIES);
-  expect(messages).toEqual([
-    expect.stringMatching(/^Switchover/),
-    expect.stringMatching(/^Warning: Nobody can take over/),
-  ]);
+  expect(messages).toEqual([expect.stringMatching(/^Switchover/), expect.stringMatching(/^Nobody can take over/)]);
 });
 
 test.each([
@@ -211,7 +208,7 @@ test('the countdown restarts once when a pause ends', LIMIT, async () => {
     {},
     NOTIFIES,
   );
-  expect(when('sends: Critical: Is Beirut still serving')).toBeCloseTo(202, -1);
+  expect(when('sends: Perhaps nobody can save: Beirut is silent')).toBeCloseTo(202, -1);
   expect(when('the countdown starts again')).toBeCloseTo(200, 0);
   expect(when('[61]')).toBeCloseTo(320.5, 0);
 });

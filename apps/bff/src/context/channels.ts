@@ -3,14 +3,17 @@ import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { openListFile } from '@proxpanel/adapters/host/state/list-file';
 import { createChannelStore } from '@proxpanel/adapters/notifications/channel-store';
 import { createNotifier } from '@proxpanel/adapters/notifications/notifier';
-import { createTargetMirror } from '@proxpanel/adapters/notifications/target-mirror';
+import { createMirror } from '@proxpanel/adapters/notifications/mirror';
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
+import { readTimeZone } from '@proxpanel/adapters/postgres/panel-store/business-calendar';
 import { createTargetTable } from '@proxpanel/adapters/postgres/panel-store/notification-targets';
 import { loadRenderer } from '@proxpanel/adapters/render-sentence';
 import { targetRowSchema } from '@proxpanel/cluster/ports/notifier-ports';
 import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { waitAtMost } from '@proxpanel/cluster/ports/shared/wait-at-most';
+import { knownZoneOrUtc } from '@proxpanel/contracts/messages/local-times';
 import type { ColumnSeal } from '@proxpanel/panel/seal-column';
+import { z } from 'zod';
 import type { ChannelDeps } from '../routes/channel-routes.ts';
 
 const MAX_READ_MS = 1_000;
@@ -26,14 +29,29 @@ export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promi
   const table = createTargetTable(connections.panel);
   const { stateDir } = environment;
   const file = await openListFile({ stateDir, log, name: 'notification-targets', entry: targetRowSchema });
-  const mirror = createTargetMirror(table, file, log);
+  const mirror = createMirror(table, file, log);
+  const zoneFile = await openListFile({ stateDir, log, name: 'time-zone', entry: z.string() });
+  const zone = createMirror({ list: async () => [await readTimeZone(connections.panel)] }, zoneFile, log);
+  const refresh = async (): Promise<void> => {
+    await mirror.refresh();
+    if (mirror.rows().length > 0) await zone.refresh();
+  };
   const clusterId = (): string | null => nodeFile.get().membership?.cluster_id ?? null;
-  const store = createChannelStore({ table, mirror, seal, takesWrites, clusterId, clock, random });
+  const store = createChannelStore({
+    table,
+    mirror: { ...mirror, refresh },
+    seal,
+    takesWrites,
+    clusterId,
+    clock,
+    random,
+  });
   const notifier = createNotifier(store, environment.telegramApiUrl, clock.nowMs, log);
   return {
     notifier,
     channels: { ...store, read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(() => notifier.settings()) },
     loadRenderer: (language) => loadRenderer(language, { directory: environment.webDist }),
+    timeZone: () => knownZoneOrUtc(zone.rows()[0] ?? 'UTC'),
     ownUrl: environment.nodeApiUrl,
     clock,
     random,

@@ -150,7 +150,7 @@ export async function createContext(
     ...connectTasks(environment, log, parts, panel),
     radius,
     readiness,
-    notifications: { notifier: panel.notifier, file, loadRenderer },
+    notifications: { notifier: panel.notifier, timeZone: panel.timeZone, file, loadRenderer },
     served: connectServed?.({ app, members: outside.members, cluster }) ?? null,
   };
   return {

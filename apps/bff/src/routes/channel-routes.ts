@@ -18,6 +18,7 @@ export interface ChannelDeps extends Pick<Ports, 'clock' | 'random'> {
     setHeartbeat(url: string | null, actor: string): Promise<void>;
   };
   readonly loadRenderer: (language: Channel['language']) => Promise<(sentence: Sentence) => string>;
+  readonly timeZone: () => string;
   readonly ownUrl: string;
 }
 

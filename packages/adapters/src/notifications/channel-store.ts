@@ -10,14 +10,14 @@ import {
 } from '@proxpanel/contracts/cluster/notifications';
 import { Fault } from '@proxpanel/contracts/fault';
 import { checkedHostOf, secretsSchema, splitSecrets, type Secrets } from './channel-secrets.ts';
-import type { TargetMirror } from './target-mirror.ts';
+import type { Mirror } from './mirror.ts';
 
 export const HEARTBEAT_ID = 'heartbeat';
 const MAX_CHANNELS = 20;
 
 interface StoreParts extends Pick<Ports, 'clock' | 'random'> {
   readonly table: TargetTable;
-  readonly mirror: TargetMirror;
+  readonly mirror: Mirror<TargetRow>;
   readonly seal: { seal(text: string): Buffer; open(sealed: Buffer): string };
   readonly takesWrites: () => boolean;
   readonly clusterId: () => string | null;

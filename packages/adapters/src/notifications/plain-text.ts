@@ -1,10 +1,14 @@
 /** A notification as one text. */
 import type { OutgoingNotification } from '@proxpanel/cluster/ports/notifier-ports';
 
-/** A text that is too long loses its end, but keeps its link and whole surrogate pairs. */
+/** The link follows the title, which ends with the action. A text that is too long loses its end, but keeps its link. */
 export function plainText({ title, text, link }: OutgoingNotification, maxLength = Infinity): string {
-  const start = `${title}\n\n${text}`.trim();
-  const end = link === null ? '' : `\n\n${link}`;
-  if (start.length + end.length <= maxLength) return start + end;
-  return `${start.slice(0, maxLength - end.length - 1).replace(/\p{Cs}$/u, '')}…${end}`;
+  const linkLine = link === null ? '' : `\n${link}`;
+  const start = shortened(title, maxLength / 2) + linkLine;
+  return shortened(`${start}\n\n${text}`.trim(), maxLength);
+}
+
+/** Keeps surrogate pairs whole. */
+function shortened(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;
 }

@@ -107,7 +107,7 @@ test('a text for Discord fits its limit after escaping, and keeps its link', asy
   const target = { nowMs: 0, url: `${receiver.url}/1/slack`, format: 'slack', signingSecret: undefined } as const;
   await sendWebhook(target, { ...notification, text: 'a & b '.repeat(500), link: 'http://panel.test/' }, signal);
   const { text } = JSON.parse(receiver.requests[0]?.body ?? '') as { text: string };
-  expect(text).toMatch(/^.{1700,1982}http:\/\/panel\.test\/$/s);
+  expect(text).toMatch(/^(?=.{1700,2000}$)[^\n]+\nhttp:\/\/panel\.test\/\n/s);
 });
 
 test.each([

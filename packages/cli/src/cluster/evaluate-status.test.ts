@@ -72,6 +72,8 @@ test('a secondary whose main takes no writes is 2: wait, or promote, or why not'
     evaluateStatus(on(wellSecondary(changes), { mainTakesWrites: null }));
   expect(lost({ failover: { ...failover, countdown_ms: 12_400 } }).next).toContain('by itself in 13 s');
   expect(lost({ promote: { ...promote, allowed: true, reasons: [] } }).next).toContain('promote --emergency');
+  const verdict = { ...wellSecondary().verdict, act: { code: 'acknowledge_failover' } } as const;
+  expect(lost({ verdict, promote: { ...promote, allowed: true } }).next).toContain('proxpanel-cluster resume');
   expect(lost({})).toMatchObject({ exitCode: 2, next: expect.stringContaining('Not now.') as string });
   const away = { code: 'arbiter_away', sentence: 'The arbiter does not answer.' };
   expect(lost({ promote: { ...promote, allowed: false, reasons: [away] } }).next).toContain('--without-arbiter');

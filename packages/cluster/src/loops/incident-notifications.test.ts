@@ -77,22 +77,21 @@ async function aCluster() {
 
 const LOST = { loss: lossFacts({ takesOverAt: AT }) };
 const TOOK_OVER = { ...PAUSED, checklist: checklistFacts({ awaitedNodeId: 1 }) };
-const QUESTION = expect.stringMatching(/^Critical: Is Beirut still serving customers\?/);
+const FAILOVER = expect.stringMatching(/^Failover: Tripoli is main. Make sure that the old main is off/);
+const MAIN_SILENT = expect.stringMatching(/^Perhaps nobody can save: Beirut is silent/);
 
 test('a failover and a harmless return are four notifications, and the last two tell of the pause and its end', async () => {
   const { one, two, clock, see, bothSee, promote, setLink, told, titles, events } = await aCluster();
   await one.stop();
   see(2, 1, LOST);
-  expect(await titles(2 * MINUTE)).toEqual([QUESTION]);
+  expect(await titles(2 * MINUTE)).toEqual([MAIN_SILENT]);
   Object.assign(two.context, { lock: { running: () => 'a failover' } });
   promote(2, 'failover_completed');
   see(2, 2, TOOK_OVER, AWAY);
   await titles(3_000);
   Object.assign(two.membership, { last_failover: { at: new Date(clock.nowMs()).toISOString(), acknowledged: false } });
   Object.assign(two.context, { lock: { running: () => null } });
-  expect(await told(5 * MINUTE)).toMatchObject([
-    { title: 'Failover: Tripoli is main.', text: expect.stringMatching(/old main is off.*paused until/) },
-  ]);
+  expect(await told(5 * MINUTE)).toMatchObject([{ title: FAILOVER, text: expect.stringContaining('paused until') }]);
   see(2, 2, PAUSED, { ...AWAY, silentMs: 10 * MINUTE });
   expect(await titles(5 * MINUTE)).toEqual([]);
   one.start();
@@ -122,17 +121,17 @@ test.each([
   see(1, 1, {}, AWAY);
   see(2, 1, LOST);
   expect(await titles(2 * MINUTE)).toEqual([
-    QUESTION,
-    expect.stringMatching(/^Warning: Tripoli is silent, and may take over/),
+    MAIN_SILENT,
+    expect.stringMatching(/^Beirut has no spare: Tripoli is silent/),
   ]);
   promote(2, 'failover_completed');
   see(2, 2, TOOK_OVER, AWAY);
-  expect(await titles(2 * MINUTE)).toEqual(['Failover: Tripoli is main.']);
+  expect(await titles(2 * MINUTE)).toEqual([FAILOVER]);
   setLink(true);
   // The old main learns the new term a moment before its conditions change.
   expect(await titles(7_000)).toEqual([]);
   diverge(2, 3);
-  expect(await titles(10 * MINUTE)).toEqual(['Critical: 3 new subscribers exist only on Beirut.']);
+  expect(await titles(10 * MINUTE)).toEqual(['3 new subscribers exist only on Beirut. Press “Repair”.']);
   if (main === 1) {
     promote(1, 'switchover_completed');
     setLink(true);
@@ -152,7 +151,7 @@ test('a failover is told although its operation does not end', async () => {
   const { two, promote, titles } = await aCluster();
   Object.assign(two.context, { lock: { running: () => 'a failover' } });
   promote(2, 'failover_completed');
-  expect(await titles(MINUTE)).toEqual(['Failover: Tripoli is main.']);
+  expect(await titles(MINUTE)).toEqual([FAILOVER]);
 });
 
 test('a repair that is left half done is told', async () => {
@@ -160,7 +159,7 @@ test('a repair that is left half done is told', async () => {
   diverge(1, 3);
   await titles(MINUTE);
   diverge(1, 0);
-  expect(await titles(10 * MINUTE)).toEqual(['Update: Tripoli must rejoin Beirut. Nothing was lost.']);
+  expect(await titles(10 * MINUTE)).toEqual(['Tripoli must rejoin Beirut. Nothing was lost. Press “Repair”.']);
 });
 
 test('"Protected again" waits until every server that answers says so', async () => {
@@ -179,7 +178,7 @@ test('each outage is told, also while the good news of a flapping one waits', as
   const ends: number[] = [];
   for (let round = 0; round < 5; round += 1) {
     see(2, 1, LOST);
-    expect(await titles(MINUTE)).toEqual([QUESTION]);
+    expect(await titles(MINUTE)).toEqual([MAIN_SILENT]);
     see(2, 1);
     ends.push((await titles(MINUTE)).length);
   }
@@ -188,22 +187,23 @@ test('each outage is told, also while the good news of a flapping one waits', as
 });
 
 test('a warning that gets worse is told again, and not as resolved', async () => {
-  const { bothSee, see, titles } = await aCluster();
+  const { bothSee, see, told, titles } = await aCluster();
   bothSee(1, {}, { lagSeconds: 9 });
-  expect(await titles(2 * MINUTE)).toEqual([expect.stringMatching(/^Warning: Tripoli is behind/)]);
+  expect(await titles(2 * MINUTE)).toEqual(['A failover now could lose data. Check Tripoli.']);
   bothSee(1, {}, { streams: false });
-  expect(await titles(2 * MINUTE)).toEqual([expect.stringMatching(/^Warning: Tripoli receives nothing/)]);
+  expect(await told(2 * MINUTE)).toMatchObject([{ text: expect.stringMatching(/^Tripoli receives nothing/) }]);
   see(1, 1, { mainsDatabase: 'down' });
-  expect(await titles(15_000)).toEqual([expect.stringMatching(/^Critical: Beirut's PostgreSQL does not run/)]);
+  expect(await titles(15_000)).toEqual([expect.stringMatching(/^Nobody can save on Beirut. Start PostgreSQL/)]);
 });
 
 test('a fault of a component that turns into another has one "Resolved"', async () => {
-  const { two, titles, events } = await aCluster();
+  const { two, told, titles, events } = await aCluster();
   const radius = (code: Condition['code']) =>
     ({
       code,
       sentence: code,
       consequence: '',
+      params: {},
       severity: 'warning',
       node_id: 2,
       subject: null,
@@ -211,7 +211,7 @@ test('a fault of a component that turns into another has one "Resolved"', async 
     }) as Condition;
   for (const code of ['radius_off', 'radius_outdated'] as const) {
     two.see(radius(code));
-    expect(await titles(2 * MINUTE)).toEqual([`Warning: ${code}`]);
+    expect((await told(2 * MINUTE)).map(({ title, text }) => title + text)).toEqual([expect.stringContaining(code)]);
   }
   two.see();
   expect(await titles(MINUTE)).toEqual(['Resolved: radius_outdated']);
@@ -230,7 +230,7 @@ test('the removal of a lost secondary is the last notification of its incident',
   Object.assign(one.membership, { peers: one.membership.peers.slice(0, 1) });
   see(1, 1, { copies: [] });
   expect(await told(30 * MINUTE)).toMatchObject([
-    { title: 'Node 2 is no longer in the cluster.', text: expect.stringContaining('nobody can take over') },
+    { title: expect.stringContaining('nobody can take over'), text: expect.stringMatching(/^Node 2 is no longer in/) },
   ]);
   expect(one.context.memory.outbox.ledger.incident?.ended_ms).toEqual(expect.any(Number));
 });
@@ -253,7 +253,7 @@ test.each([true, false])('"The outage is over" needs main to say that it takes w
   await told(MINUTE);
   if (isBack) one.start();
   see(2, 1, {}, { lagSeconds: 9 });
-  expect((await told(2 * MINUTE)).map(({ text }) => text.includes('The outage is over'))).toEqual([isBack]);
+  expect((await told(2 * MINUTE)).map(({ title }) => title.startsWith('The outage is over'))).toEqual([isBack]);
   expect(events.filter(({ type }) => type === 'condition.ended')).toMatchObject([{ data: { key: 'main_lost' } }]);
 });
 
@@ -297,7 +297,7 @@ test('what ended before its delivery is one message for people, and each event o
   expect(await told(10 * MINUTE)).toMatchObject([
     {
       title: 'Protected again: Tripoli follows Beirut.',
-      text: expect.stringMatching(/message was: “Critical: Is Beirut.*message was: “Critical: Beirut is silent/),
+      text: expect.stringMatching(/message was: “Critical: Is Beirut.*message was: “Critical: Perhaps nobody/),
     },
   ]);
   expect(events.filter(({ data }) => data['key'] === 'main_lost').map(({ type }) => type)).toEqual([
@@ -310,14 +310,39 @@ test('a loss of main soon after a split is told at once, without the outdated al
   expect(await titles(20_000)).toEqual([]);
   await one.stop();
   see(2, 1, LOST);
-  expect(await titles(3_000)).toEqual([expect.stringMatching(/^Earlier:/), QUESTION]);
+  expect(await titles(3_000)).toEqual([expect.stringMatching(/^Earlier:/), MAIN_SILENT]);
 });
 
-test('a late alert is sent as it is while its end is unknown', async () => {
+test('a late alert is still sent while its end is unknown', async () => {
   const { one, see, titles } = await aCluster();
   one.outside.result = DOWN;
   see(1, 1, { mainsDatabase: 'down' });
   await titles(20_000);
   await one.stop();
-  expect(await titles(MINUTE)).toEqual([expect.stringMatching(/^Critical: Beirut's PostgreSQL/)]);
+  expect(await titles(MINUTE)).toEqual([expect.stringMatching(/^Nobody can save on Beirut. Check the present state/)]);
+});
+
+test.each([
+  ['the server with the button', 2, LOST],
+  ['a server whose database runs', 1, { mainsDatabase: 'down' }],
+] as const)('people get a link to %s, and programs one to the sender', async (_, self, facts) => {
+  const { one, see, told, events } = await aCluster();
+  see(self, 1, facts);
+  const link = `${one.membership.peers[1]?.api_url ?? ''}/settings/cluster`;
+  expect(await told(MINUTE)).toMatchObject([{ nodeId: 1, link }]);
+  expect(events).toMatchObject([
+    { title: expect.stringMatching(/^Critical: /), link: 'http://127.0.0.1/settings/cluster' },
+  ]);
+});
+
+test('a late alert neither links to a dead server nor names its button', async () => {
+  const { one, two, see, told } = await aCluster();
+  one.outside.result = DOWN;
+  see(2, 1, { loss: lossFacts({ blockers: [{ code: 'switched_off', sentence: 'Off.' }] }) });
+  await told(10_000);
+  await two.stop();
+  one.outside.result = UP;
+  expect(await told(MINUTE)).toMatchObject([
+    { title: expect.stringMatching(/silent. Check the present state.$/), link: 'http://127.0.0.1/settings/cluster' },
+  ]);
 });

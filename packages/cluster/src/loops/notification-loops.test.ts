@@ -242,7 +242,7 @@ test('a Critical that fails is retried with the usual pauses', async () => {
   expect(listDeliveries(one.context)).toMatchObject([{ attempts: 5 }]);
 });
 
-test('people get late warnings and their ends as one message, and a lasting warning as it is', async () => {
+test('people get late warnings and their ends as one message, and a lasting warning with its time', async () => {
   const { one, two, sentIn } = await notifyingPair([TELEGRAM]);
   await two.stop();
   one.outside.result = DOWN;
@@ -251,5 +251,8 @@ test('people get late warnings and their ends as one message, and a lasting warn
   one.see(DISK);
   await sentIn(MINUTE);
   one.outside.result = UP;
-  expect(await sentIn(5 * MINUTE)).toEqual([expect.stringMatching(/^1 Earlier:/), '1 Warning: disk_full']);
+  expect(await sentIn(5 * MINUTE)).toEqual([
+    expect.stringMatching(/^1 Earlier:/),
+    expect.stringMatching(/^1 A disk is filling up. \(As of /),
+  ]);
 });

@@ -7,6 +7,8 @@ type Server = Awaited<ReturnType<typeof notifyingPair>>['one'];
 
 const BURST = { hold: 'too_many', count: 120, isLasting: true } as const;
 const WAIT = 'Disconnects wait for an admin, because there are too many at once.';
+const STILL_OPEN = '1 Sessions that should have ended are still open: 120. Send or discard the disconnects.';
+const stayOnline = (where: string): string => `1 Disabled subscribers stay online on ${where}. Press “Test”.`;
 const MANY = 'More than 3 routers do not answer Disconnect and CoA.';
 const silence = (id: number) => `The router "tower ${String(id)}" does not answer Disconnect and CoA.`;
 const towers = (length: number, isLasting = true): RouterProblems['silent'] =>
@@ -29,7 +31,7 @@ function reads({ context }: Server, problems: Partial<RouterProblems>, writesAll
 async function afterWarning(main: 'one' | 'two') {
   const pair = await notifyingPair([TELEGRAM]);
   reads(pair[main], { held: [BURST] });
-  expect(await pair.sentIn(MINUTE)).toEqual([`1 Warning: ${WAIT}`]);
+  expect(await pair.sentIn(MINUTE)).toEqual([STILL_OPEN]);
   return { ...pair, main: pair[main], other: main === 'one' ? pair.two : pair.one };
 }
 
@@ -37,10 +39,10 @@ test('a billing run gives one message with its count and the page, also while an
   const { one, sentIn, notificationsIn } = await notifyingPair([TELEGRAM]);
   const refused = { ...BURST, hold: 'refused', count: 1 } as const;
   reads(one, { held: [refused, { ...BURST, isLasting: false }] });
-  expect(await sentIn(MINUTE)).toEqual([expect.stringContaining('has refused')]);
+  expect(await sentIn(MINUTE)).toEqual([expect.stringContaining('still open: 1.')]);
   reads(one, { held: [refused, BURST] });
   const [message, ...more] = await notificationsIn(MINUTE);
-  expect([message?.text, message?.link, more]).toEqual([
+  expect([message?.title, message?.link, more]).toEqual([
     expect.stringContaining(': 120.'),
     expect.stringMatching(/\/routers$/),
     [],
@@ -93,7 +95,7 @@ test('a standalone server warns and gives the all-clear', async () => {
   const file = { ...one.context.nodeFile.get(), membership: null };
   Object.assign(one.context, { nodeFile: { get: () => file } });
   reads(one, { held: [BURST] });
-  expect(await sentIn(MINUTE)).toEqual([`1 Warning: ${WAIT}`]);
+  expect(await sentIn(MINUTE)).toEqual([STILL_OPEN]);
   reads(one, {});
   expect(await sentIn(MINUTE)).toEqual([`1 Resolved: ${WAIT}`]);
 });
@@ -105,8 +107,8 @@ test('each silent router has its alert, and many share one', async () => {
     return (await sentIn(MINUTE)).toSorted();
   };
   expect(await after(towers(200, false))).toEqual([]);
-  expect(await after(towers(1))).toEqual([`1 Warning: ${silence(0)}`]);
-  expect(await after(towers(200))).toEqual([`1 Warning: ${MANY}`]);
-  expect(await after(towers(2))).toEqual([`1 Resolved: ${MANY}`, `1 Warning: ${silence(1)}`]);
+  expect(await after(towers(1))).toEqual([stayOnline('"tower 0"')]);
+  expect(await after(towers(200))).toEqual([stayOnline('several routers')]);
+  expect(await after(towers(2))).toEqual([stayOnline('"tower 1"'), `1 Resolved: ${MANY}`]);
   expect(await after([])).toEqual([`1 Resolved: ${silence(0)}`, `1 Resolved: ${silence(1)}`]);
 });

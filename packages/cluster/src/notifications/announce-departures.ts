@@ -1,4 +1,5 @@
 /** Main tells when a member has left or was removed, because the cluster may have no spare any more. */
+import type { Notification } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isOpen } from '@proxpanel/failover/notifications/incident';
@@ -24,12 +25,19 @@ export function announceDepartures(context: NotificationsContext, channels: read
       id: context.random.uuid(),
       type: 'member.left',
       at_ms: context.clock.nowMs(),
-      title: say('{name} is no longer in the cluster.', { name }),
-      text:
-        peers.length === 0
-          ? say('{main} has no spare now: nobody can take over.', { main })
-          : say('{main} goes on with {others}.', { main, others: peers.map((peer) => peer.display_name) }),
+      ...sayDeparture(
+        name,
+        main,
+        peers.map((peer) => peer.display_name),
+      ),
       data: { node_id: nodeId, incident_id: isOpen(incident) ? incident.id : null },
     });
   }
+}
+
+function sayDeparture(name: string, main: string, others: string[]): Pick<Notification, 'title' | 'text' | 'brief'> {
+  const title = say('{name} is no longer in the cluster.', { name });
+  if (others.length > 0) return { title, text: say('{main} goes on with {others}.', { main, others }) };
+  const effect = say('{main} has no spare now: nobody can take over.', { main });
+  return { title, text: effect, brief: { effect, action: say('Add a secondary.'), text: title } };
 }

@@ -79,7 +79,7 @@ function announce(
   enqueue(context, channels, notification, tells ? 'all' : 'programs');
 }
 
-type Words = Pick<Notification, 'title' | 'text'>;
+type Words = Pick<Notification, 'title' | 'text' | 'brief'>;
 
 function sayCause(
   { nodeFile }: NotificationsContext,
@@ -108,25 +108,26 @@ function saySwitchover(
 
 function sayFailover(
   { nodeFile, arbiter, clock }: NotificationsContext,
-  { message }: ClusterEvent,
+  { message, node_id: nodeId }: ClusterEvent,
   { said }: Details,
 ): Words {
   const [title, loss] = headlineAndRest({ sentence: message, said });
   const last = nodeFile.get().membership?.last_failover ?? null;
   const until = last === null || last.acknowledged ? 0 : Date.parse(last.at) + FLAP_WINDOW_MS;
-  return {
-    title: say('Failover: {title}', { title }),
-    text: inTurn(
-      arbiter.configured
-        ? null
-        : say('Make sure that the old main is off: if only the link is cut, it still takes writes.'),
-      say('Check DNS and the routers; the page lists the tasks.'),
-      loss,
-      until > clock.nowMs()
-        ? say('Automatic failover is paused until {at}, or until you press Resume.', {
-            at: new Date(until).toISOString(),
-          })
-        : null,
-    ),
-  };
+  const effect = say('Failover: {title}', { title });
+  const advice = inTurn(
+    arbiter.configured
+      ? null
+      : say('Make sure that the old main is off: if only the link is cut, it still takes writes.'),
+    say('Check DNS and the routers; the page lists the tasks.'),
+  );
+  const pause =
+    until > clock.nowMs()
+      ? say('Automatic failover is paused until {at}, or until you press Resume.', {
+          at: new Date(until).toISOString(),
+        })
+      : null;
+  const text = inTurn(advice, loss, pause);
+  const [action, details] = headlineAndRest(text);
+  return { title: effect, text, brief: { effect, action, text: details, ...(nodeId !== null && { node_id: nodeId }) } };
 }

@@ -1,6 +1,7 @@
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { Ledger, NotificationReport, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
+import type { ReaderClock } from '@proxpanel/contracts/messages/local-times';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 import type { RouterProblems } from '@proxpanel/contracts/radius/coa';
 import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
@@ -55,5 +56,10 @@ export interface NotificationPorts {
   readonly notifier: NotifierPort;
   /** Holds at most one ledger. */
   readonly file: { readonly found: readonly Ledger[]; save(ledgers: readonly Ledger[]): Promise<void> };
-  readonly loadRenderer: (language: 'en' | 'ar') => Promise<(sentence: Sentence) => string>;
+  readonly loadRenderer: (
+    language: 'en' | 'ar',
+    options?: { readonly readerClock: ReaderClock },
+  ) => Promise<(sentence: Sentence) => string>;
+  /** The company's. It needs no database. */
+  readonly timeZone: () => string;
 }

@@ -1,16 +1,14 @@
 /** Sends the outbox. Each channel has one attempt at a time, and none waits for another. */
 import type { StoredDelivery } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
-import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { say } from '@proxpanel/contracts/messages/say';
 import { batchForPeople, batchOf } from '@proxpanel/failover/notifications/late-news';
 import { expireDeliveries, hasDelivered, whyChannelFails } from '@proxpanel/failover/notifications/outbox';
-import type { OutgoingNotification } from '../ports/notifier-ports.ts';
-import { ownEndpoints } from '../state/membership.ts';
 import type { NotificationPorts, NotificationsContext } from './context.ts';
 import { dueDelivery, pauseAfter, waitingCritical, type Pause } from './delivery-timing.ts';
 import { audienceOf, identityOf, putDeliveries } from './ledger.ts';
-import { isRouterCode } from './router-alerts.ts';
 import { readPresent } from './raise-alerts.ts';
+import { renderNotification } from './render-notification.ts';
 
 const STATES = { delivered: 'delivered', retry: 'pending', final: 'failed' } as const;
 
@@ -32,8 +30,8 @@ export function createCourier(context: NotificationsContext, ports: Notification
         ? batchForPeople(delivery, context.memory.outbox.ledger.entries, readPresent(context))
         : batchOf(delivery);
     const criticalId = waitingCritical(context, channel)?.message.id;
-    const outgoing = await render(context, ports, channel, { ...delivery, message: notification });
-    const result = await ports.notifier.send(channel.id, outgoing, signal);
+    const outgoing = await renderNotification(context, ports, channel, notification);
+    const result = await ports.notifier.send(channel.id, { ...outgoing, reached: delivery.reached }, signal);
     if (signal.aborted && result.outcome !== 'delivered') return;
     const { nodeId, name } = identityOf(context);
     const attempts = delivery.attempts + 1;
@@ -65,29 +63,6 @@ export function createCourier(context: NotificationsContext, ports: Notification
       running.set(channel.id, run);
     },
     settled: () => Promise.all(running.values()),
-  };
-}
-
-async function render(
-  context: NotificationsContext,
-  { loadRenderer }: NotificationPorts,
-  { language }: Channel,
-  { message: { id, type, title, text, data, at_ms: atMs }, reached }: StoredDelivery,
-): Promise<OutgoingNotification> {
-  const inWords = await loadRenderer(language);
-  const at = new Date(atMs).toISOString();
-  // The sender is the one server that is known to answer.
-  const link = new URL(isRouterCode(data['code']) ? '/routers' : '/settings/cluster', ownEndpoints(context).api_url)
-    .href;
-  return {
-    id,
-    type,
-    at,
-    title: inWords(title),
-    text: inWords(inTurn(text, say('Time: {at}', { at }))),
-    link,
-    data,
-    reached,
   };
 }
 

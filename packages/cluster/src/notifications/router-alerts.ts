@@ -2,7 +2,7 @@
  * Adds the routers' problems to what this server reports to the sender (docs/notifications.md#routers). They are no conditions of the
  * cluster, so they reach neither the verdict nor an exit code.
  */
-import type { ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Brief, ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RouterProblems } from '@proxpanel/contracts/radius/coa';
 import type { NotificationsMemory } from './context.ts';
@@ -57,20 +57,31 @@ function keptKeys({ notificationReports: reports, outbox }: NotificationsMemory)
 /** One for each cause, so that a forgotten disconnect does not hide those of a billing run. */
 function heldAlert({ hold, count }: Held): ReportedCondition {
   const text = say('Sessions that are still open: {count}. Send or discard the disconnects under Routers.', { count });
-  return warning('disconnects_held', hold, HELD_TITLES[hold], text);
+  const brief = {
+    effect: say('Sessions that should have ended are still open: {count}.', { count }),
+    action: say('Send or discard the disconnects.'),
+    text: HELD_TITLES[hold],
+  };
+  return { ...warning('disconnects_held', hold, HELD_TITLES[hold], text), brief };
 }
 
 function silentAlert({ routerId, name, address, port }: Silent): ReportedCondition {
   const title = say('The router "{name}" does not answer Disconnect and CoA.', { name });
   const where = say('No answer from {address}, port {port}.', { address, port: String(port) });
-  return warning('router_silent', String(routerId), title, inTurn(where, SILENCE_MEANS));
+  const brief = briefSilence(say('Disabled subscribers stay online on "{name}".', { name }), inTurn(title, where));
+  return { ...warning('router_silent', String(routerId), title, inTurn(where, SILENCE_MEANS)), brief };
 }
 
 function manySilentAlert(silent: readonly Silent[]): ReportedCondition {
   const title = say('More than {count} routers do not answer Disconnect and CoA.', { count: MAX_SILENT_ALERTS });
   const names = silent.slice(0, MAX_SILENT_ALERTS).map(({ name }) => name);
   const which = say('Silent routers: {count}, among them {names}.', { count: silent.length, names });
-  return warning('many_routers_silent', null, title, inTurn(which, SILENCE_MEANS));
+  const brief = briefSilence(say('Disabled subscribers stay online on several routers.'), inTurn(title, which));
+  return { ...warning('many_routers_silent', null, title, inTurn(which, SILENCE_MEANS)), brief };
+}
+
+function briefSilence(effect: Sentence, cause: Sentence): Brief {
+  return { effect, action: say('Press “Test”.'), text: inTurn(cause, say('Sessions there keep their old speeds.')) };
 }
 
 function warning(

@@ -123,7 +123,7 @@ export async function acknowledgeFailover(context: PromotionContext, actor: stri
     type: 'failover_acknowledged',
     actor,
     nodeId: requireMembership(context.nodeFile.get()).node_id,
-    message: say('{actor} acknowledged the automatic failover of {at}.', { actor, at: last.at }),
+    message: say('{actor} ended the pause after the failover of {at}.', { actor, at: last.at }),
     details: { at: last.at, term: last.term },
   });
 }

@@ -65,7 +65,7 @@ function readChangeActions(context: StatusContext, notBusy: Reason[]) {
   const isOnHold = isInForce(hold, context.clock.nowMs());
   const last = membership?.last_failover ?? null;
   const noHold = { code: 'no_hold', ...say('Automatic failover is not paused.') };
-  const nothingNew = { code: 'nothing_to_acknowledge', ...say('There is no automatic failover to acknowledge.') };
+  const nothingNew = { code: 'nothing_to_acknowledge', ...say('No failover has paused automatic failover.') };
   const alone = { code: 'no_secondary', ...say('There is no second server to change to.') };
   const mainAway = {
     code: 'main_away',

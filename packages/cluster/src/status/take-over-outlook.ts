@@ -116,7 +116,7 @@ function switchesOf(context: StatusContext, { settings, hold, last_failover: las
     });
   }
   if (last !== null && isFlapping({ wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged }, nowMs)) {
-    const why = say('There was an automatic failover less than an hour ago which nobody has acknowledged.');
+    const why = say('Automatic failover is paused for an hour after a failover, or until you press Resume.');
     reasons.push({ code: 'flapping', ...why });
   }
   return reasons;

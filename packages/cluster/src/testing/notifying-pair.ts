@@ -41,6 +41,7 @@ function aServer(nodeId: number, clock: ReturnType<typeof movingClock>, sent: Se
   const outside = { result: UP, answers: true, greylists: false };
   const ports: NotificationPorts = {
     file,
+    timeZone: () => 'UTC',
     loadRenderer: () => Promise.resolve(({ sentence }) => sentence),
     notifier: {
       settings: () => ({ channels, heartbeat: null }),

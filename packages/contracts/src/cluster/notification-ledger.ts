@@ -9,6 +9,18 @@ import { severitySchema } from '../roles.ts';
 
 const nodeIdsSchema = z.array(z.int()).readonly();
 
+/** The wording for people. Where it is missing, as after a copy by an older panel, they get `title` and `text`. */
+const briefSchema = z.object({
+  effect: sentenceSchema,
+  action: sentenceSchema,
+  text: sentenceSchema,
+  /** A countdown, which is worded at the delivery. */
+  takeover: z.object({ name: z.string(), at: z.string(), is_certain: z.boolean() }).optional(),
+  /** The server whose page has the action. Missing: any. */
+  node_id: z.int().optional(),
+});
+export type Brief = z.infer<typeof briefSchema>;
+
 /** A condition as one member reports it to the others. */
 const reportedConditionSchema = z.object({
   /** The same on every server, and for every stage of one problem. */
@@ -19,6 +31,7 @@ const reportedConditionSchema = z.object({
   severity: severitySchema,
   title: sentenceSchema,
   text: sentenceSchema,
+  brief: briefSchema.optional(),
 });
 export type ReportedCondition = z.infer<typeof reportedConditionSchema>;
 
@@ -78,6 +91,7 @@ const storedDeliverySchema = z.object({
     at_ms: z.number(),
     title: sentenceSchema,
     text: sentenceSchema,
+    brief: briefSchema.optional(),
     data: z.record(z.string(), z.union([z.string(), z.number(), z.null()])),
   }),
   channel_id: z.string(),

@@ -23,3 +23,30 @@ export function withZonedTimes(sentence: string, timeZone?: string): string {
     return `${at.toLocaleDateString('en-CA', { timeZone })} ${time}`;
   });
 }
+
+/** When and where a message is read. */
+export interface ReaderClock {
+  readonly nowMs: number;
+  readonly timeZone: string;
+}
+
+/** Writes each time as `23:03`, and on another day as `4 Jan 00:03`. */
+export function withShortTimes(sentence: string, locale: string, { nowMs, timeZone }: ReaderClock): string {
+  const dayOf = (at: Date): string => at.toLocaleDateString('en-CA', { timeZone });
+  return sentence.replace(INSTANT, (text) => {
+    const at = new Date(text);
+    const time = at.toLocaleTimeString('en-GB', { timeZone, timeStyle: 'short' });
+    if (dayOf(at) === dayOf(new Date(nowMs))) return time;
+    return `${at.toLocaleDateString(locale, { timeZone, day: 'numeric', month: 'short' })} ${time}`;
+  });
+}
+
+/** PostgreSQL accepts names that Node does not know, and an alert must still leave. */
+export function knownZoneOrUtc(timeZone: string): string {
+  try {
+    new Date(0).toLocaleString('en', { timeZone });
+    return timeZone;
+  } catch {
+    return 'UTC';
+  }
+}

@@ -42,9 +42,7 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
     blocks: WITHOUT_ADMIN,
     why: ({ self, wallMs }) =>
       when(isFlapping(self.lastFailover, wallMs), () =>
-        say(
-          'There was an automatic failover less than an hour ago which nobody has acknowledged; a second one waits for an admin.',
-        ),
+        say('Automatic failover is paused for an hour after a failover, or until you press Resume.'),
       ),
   },
   {

@@ -106,7 +106,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       ),
       inTurn(
         say('Nothing is lost, and nobody can save.'),
-        say('Bring {others} back, or let writes go on without a second server.', params),
+        say('Bring {others} back, or press “Allow async” to go on without a second server.', params),
       ),
     ],
   }),
@@ -173,7 +173,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     },
     since: heardAt,
     words: (params) => [
-      inTurn(say('{main} is silent, and {self} does not take over.', params), params.reason),
+      inTurn(say('Perhaps nobody can save: {main} is silent, and {self} does not take over.', params), params.reason),
       params.forecast,
     ],
   }),
@@ -189,15 +189,15 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     topic: 'main',
     act: ({ loss }) => actAgainst(loss?.blockers.find(isChoice)),
     when: (facts) => {
-      const { loss, main } = facts;
+      const { loss, self, main } = facts;
       const choice = loss?.blockers.find(isChoice);
       // Equivalent mutant (ConditionalExpression 4): Without a loss there is no such blocker.
       if (loss === null || choice === undefined || isRunning(facts)) return null;
-      return { main, silent_ms: loss.silentMs, ...toldReason(choice), forecast: inTurn(loss.forecast) };
+      return { self, main, silent_ms: loss.silentMs, ...toldReason(choice), forecast: inTurn(loss.forecast) };
     },
     since: heardAt,
     words: (params) => [
-      inTurn(say('{main} is silent, and nobody takes over by itself.', params), params.reason),
+      inTurn(say('Perhaps nobody can save: {main} is silent, and nobody takes over by itself.', params), params.reason),
       params.forecast,
     ],
   }),
@@ -253,7 +253,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       inTurn(
         say(
           params.is_past === 1
-            ? 'If it is off, {self} just has no spare. If only the link is cut, both may take writes: shut them on one.'
+            ? 'If it is off, {self} just has no spare. If only the link is cut, both may take writes: press “Shut writes here” on one.'
             : "If it is off, {self} just has no spare. If only the link is cut, pause failover on {other}'s page: a pause on {self} does not reach it.",
           params,
         ),

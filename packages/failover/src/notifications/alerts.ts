@@ -1,6 +1,7 @@
 /** Decides when an alert begins and ends, from the views of all servers that answer (docs/notifications.md#what-is-sent). */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
-import type { Alert, ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Alert, Brief, ReportedCondition, View } from '@proxpanel/contracts/cluster/notification-ledger';
+import { extendBrief } from './extend-brief.ts';
 import { FLAP_WINDOW_MS, flapsAfter, isFlapping, sayFlapping } from './flapping.ts';
 import { groupOf, isOutage } from './report-conditions.ts';
 
@@ -17,6 +18,7 @@ export interface AlertChange {
   readonly alert: Alert;
   readonly title: Sentence;
   readonly text: Sentence;
+  readonly brief?: Brief;
 }
 
 interface Step {
@@ -35,8 +37,8 @@ export function decideAlerts(before: readonly Alert[], facts: AlertFacts): { ale
     alerts.set(step.alert.sighting.key, { ...step.alert, version: step.alert.version + 1 });
     if (step.change !== undefined) changes.push({ ...step.change, alert: step.alert });
   };
-  for (const { due, name } of facts.views) {
-    for (const condition of due) apply(begin(alerts.get(condition.key), condition, name, facts.nowMs));
+  for (const view of facts.views) {
+    for (const condition of view.due) apply(begin(alerts.get(condition.key), condition, view, facts.nowMs));
   }
   for (const step of [rearm, rearmCountdown, follow]) {
     for (const alert of alerts.values()) if (alert.ended_ms === null) apply(step(alert, facts));
@@ -44,14 +46,20 @@ export function decideAlerts(before: readonly Alert[], facts: AlertFacts): { ale
   return { alerts: mergeAlerts([...alerts.values()], []), changes };
 }
 
-function begin(known: Alert | undefined, condition: ReportedCondition, name: string, nowMs: number): Step | null {
+function begin(
+  known: Alert | undefined,
+  condition: ReportedCondition,
+  by: AlertFacts['views'][number],
+  nowMs: number,
+): Step | null {
   const open = known?.ended_ms === null ? known : reopen(known, condition, nowMs);
   const isWorse = condition.severity === 'critical' && !open.announced.includes(condition.code);
   if (open === known && !isWorse) return null;
   const alert = { ...open, sighting: condition, announced: isWorse ? [...open.announced, condition.code] : [] };
   const title = sayAlert({ title: condition.title, severity: isWorse ? 'critical' : 'warning' });
-  const text = inTurn(condition.text, sayFlapping(alert), say('Reported by {name}.', { name }));
-  return { alert, change: { type: 'condition.began', title, text } };
+  const details = inTurn(sayFlapping(alert), say('Reported by {name}.', by));
+  const words = { title, text: inTurn(condition.text, details), ...extendBrief(condition.brief, details, by.nodeId) };
+  return { alert, change: { type: 'condition.began', ...words } };
 }
 
 export function sayAlert({ title, severity }: Pick<ReportedCondition, 'title' | 'severity'>): Sentence {

@@ -1,6 +1,7 @@
 /** People get what has ended before its delivery as one message in the past tense (docs/notifications.md#late-notifications). */
 import type { Alert, Notification, StoredDelivery } from '@proxpanel/contracts/cluster/notification-ledger';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { extendBrief } from './extend-brief.ts';
 
 /** More do not fit into a chat message. */
 const MAX_LINES = 8;
@@ -45,10 +46,13 @@ export function batchForPeople(next: StoredDelivery, outbox: readonly StoredDeli
   );
   const title = say('Earlier: these messages were out of date before they could be sent.');
   const following = waiting.find((each) => !past.includes(each));
-  if (following === undefined || !isGoodNews(following.message))
-    return { notification: { ...(past.at(-1) ?? next).message, title, text: lines }, deliveries: past };
-  const text = inTurn(following.message.text, title, lines);
-  return { notification: { ...following.message, text }, deliveries: [...past, following] };
+  if (following === undefined || !isGoodNews(following.message)) {
+    const { id, type, data } = (past.at(-1) ?? next).message;
+    return { notification: { id, type, data, at_ms: present.nowMs, title, text: lines }, deliveries: past };
+  }
+  const { message } = following;
+  const words = { text: inTurn(message.text, title, lines), ...extendBrief(message.brief, inTurn(title, lines)) };
+  return { notification: { ...message, ...words }, deliveries: [...past, following] };
 }
 
 /** Bad news stays true until its end is known: the server that saw it may only have died. */

@@ -10,6 +10,7 @@ import type {
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { compareRanks } from '../health/harm.ts';
 import { decideAlerts, sayAlert, type AlertChange, type AlertFacts } from './alerts.ts';
+import { extendBrief } from './extend-brief.ts';
 import { sayFlapping } from './flapping.ts';
 import { decideIncident } from './incident.ts';
 import { groupOf, isOutage } from './report-conditions.ts';
@@ -78,13 +79,14 @@ export function planNotifications(ledger: Pick<Ledger, 'alarms' | 'incident'>, f
       { ...incident, told: ledger.incident?.id === incident.id ? ledger.incident.told : null },
       facts,
     );
-    const text = inTurn(words.text, say('Reported by {name}.', situation.by));
+    const source = say('Reported by {name}.', situation.by);
     notifications.push({
       audience: 'people',
       type: 'incident.changed',
       at_ms: nowMs,
       title: words.title,
-      text,
+      text: inTurn(words.text, source),
+      ...extendBrief(words.brief, source, situation.by.nodeId),
       // No channel for people shows these. They tell whether the notification is urgent, and whether it is still true.
       data: {
         incident_id: incident.id,
@@ -112,7 +114,7 @@ function relativesOf({ sighting: condition }: Alert, alerts: readonly Alert[]): 
   );
 }
 
-type Words = Pick<PlannedNotification, 'audience' | 'title' | 'text'>;
+type Words = Pick<PlannedNotification, 'audience' | 'title' | 'text' | 'brief'>;
 
 /** An end says "Resolved" only if the cluster is well. Otherwise it says what holds now. */
 function eventAboutWrites({ type, title, text, alert }: AlertChange, situation: Situation | null): Words {
@@ -121,9 +123,10 @@ function eventAboutWrites({ type, title, text, alert }: AlertChange, situation: 
   return { audience: 'programs', ...turnedInto(now, alert) };
 }
 
-function eventOfComponent({ type, title, text, alert }: AlertChange, alerts: readonly Alert[]): Words {
+function eventOfComponent({ type, alert, ...words }: AlertChange, alerts: readonly Alert[]): Words {
+  const { title, text } = words;
   const newest = relativesOf(alert, alerts).at(-1);
-  if (type === 'condition.began' || newest === undefined) return { audience: 'all', title, text };
+  if (type === 'condition.began' || newest === undefined) return { audience: 'all', ...words };
   if (newest.began_ms > alert.began_ms) return { audience: 'programs', ...turnedInto(newest.sighting.title, alert) };
   return { audience: 'all', title, text: inTurn(text, say('Still open: {title}', newest.sighting)) };
 }
@@ -146,12 +149,22 @@ function tell(
     const isLossless = losslessFailoverMs === incident.first_failover_ms && told?.rank !== 'paused';
     return { title, text: inTurn(isLossless ? say('Nothing was lost.') : null, text), isGood: true };
   }
-  if (state === 'trouble' && (!isBetter || level === 'act_now'))
-    return { title: sayAlert(situation), text: inTurn(text, sayFlapping(incident)), isGood: false };
+  if (state === 'trouble' && (!isBetter || level === 'act_now')) {
+    const flaps = sayFlapping(incident);
+    return {
+      title: sayAlert(situation),
+      text: inTurn(text, flaps),
+      ...extendBrief(situation.brief, flaps),
+      isGood: false,
+    };
+  }
   const isWritable = mainTakesWrites && isBetter && told.rank === 'no_writer';
+  const relief = isWritable ? say('The outage is over.') : null;
+  const { brief = { effect: title, action: inTurn(), text } } = situation;
   return {
     title: say('Update: {title}', { title }),
-    text: inTurn(isWritable ? say('The outage is over.') : null, text),
+    text: inTurn(relief, text),
+    brief: { ...brief, effect: inTurn(relief, brief.effect) },
     isGood: isWritable || hasSpare(situation),
   };
 }

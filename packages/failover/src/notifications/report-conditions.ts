@@ -4,6 +4,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inTurn } from '@proxpanel/contracts/messages/say';
 import { traitsOf } from '../health/conditions.ts';
 import { consequenceOf } from '../health/rule.ts';
+import { briefCondition } from './brief-condition.ts';
 
 /** A good join, switchover or restart raises some conditions for a moment. */
 const DELAY_MS = { critical: 10_000, warning: 30_000 };
@@ -40,7 +41,8 @@ export function reportCondition(condition: Condition): ReportedCondition {
   const { code, node_id: nodeId, subject, severity } = condition;
   // The command stays on the page, because it can contain a token.
   const text = consequenceOf(condition);
-  return { key: keyOf(condition), code, node_id: nodeId, subject, severity, title: inTurn(condition), text };
+  const reported = { key: keyOf(condition), code, node_id: nodeId, subject, severity, title: inTurn(condition), text };
+  return severity === 'info' ? reported : { ...reported, brief: briefCondition(condition) };
 }
 
 /** @param before the last result's `since`: the uptime at which each alert began. */

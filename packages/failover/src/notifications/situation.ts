@@ -4,6 +4,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { traitsOf } from '../health/conditions.ts';
 import { compareHarm } from '../health/harm.ts';
+import { extendBrief } from './extend-brief.ts';
 import { reportCondition } from './report-conditions.ts';
 
 /** What the notification about a failover has told. */
@@ -64,7 +65,7 @@ export function situationOf(
       : say('Automatic failover is paused until {at}, or until you press Resume.', { at: resumesAt });
   return {
     ...reported,
-    ...(goodNewsOf(first, state, ends) ?? { text: inTurn(reported.text, ends) }),
+    ...(goodNewsOf(first, state, ends) ?? { text: inTurn(reported.text, ends), ...extendBrief(reported.brief, ends) }),
     ...{ state, rank, level, term, stage },
     lasted_ms: isSame ? before.situation.lasted_ms + before.agoMs : 0,
   };

@@ -19,7 +19,7 @@ export const PROMISED: readonly Promised[] = [
     answer: 'You',
   },
   { said: /writes stop until somebody|you decide\./, question: 'who_decides', answer: 'You' },
-  { said: /[Nn]obody can save(?!\. Bring)/, question: 'without_writes', answer: 'Nobody can write now' },
+  { said: /(?<!Perhaps )[Nn]obody can save(?!\. Bring)/, question: 'without_writes', answer: 'Nobody can write now' },
   { said: /nothing that was saved is lost/, question: 'data_lost', answer: 'No' },
   { said: /newest ones may be lost/, question: 'data_lost', answer: 'Yes' },
   { said: /up to ([\d.]+ \w+) of writes are lost/, question: 'data_lost', answer: 'Yes, up to $1 of writes' },

@@ -42,6 +42,7 @@ function createNotificationPorts(world: World, server: Server, check: NewsCheck)
   const { time, surroundings } = world;
   return {
     file: { found: OUTBOXES.get(server) ?? [], save: (ledgers) => Promise.resolve(void OUTBOXES.set(server, ledgers)) },
+    timeZone: () => 'UTC',
     loadRenderer: () => Promise.resolve(({ sentence }) => sentence),
     notifier: {
       settings: () => ({ channels: [CHANNEL], heartbeat: null }),

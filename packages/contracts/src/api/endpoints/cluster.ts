@@ -159,7 +159,7 @@ export const clusterEndpoints = {
     ...people,
     method: 'POST',
     path: '/api/cluster/failover/acknowledge',
-    summary: 'Acknowledge the last automatic failover',
+    summary: 'Resume automatic failover in the hour after a failover',
     body: emptyBodySchema,
     reply: okReplySchema,
   },

@@ -56,7 +56,7 @@ export function typeText(type: EventType): string {
     durability_restored: t`Durability restored`,
     hold_set: t`Pause started`,
     hold_ended: t`Pause ended`,
-    failover_acknowledged: t`Failover acknowledged`,
+    failover_acknowledged: t`Resumed after a failover`,
     checklist_changed: t`Checklist changed`,
     arbiter_lost: t`Arbiter lost`,
     arbiter_back: t`Arbiter back`,

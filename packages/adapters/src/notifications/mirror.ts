@@ -1,22 +1,21 @@
-/** This server's copy of the notification targets, still sealed, for the time when its database is down. */
+/** This server's copy of rows that notifications need, for the time when its database is down. */
 import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
-import type { TargetRow, TargetTable } from '@proxpanel/cluster/ports/notifier-ports';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 
-export interface TargetMirror {
-  readonly rows: () => readonly TargetRow[];
+export interface Mirror<Row> {
+  readonly rows: () => readonly Row[];
   /** Never throws: without the database the copy stays, and with a full disk it is in memory. */
   readonly refresh: () => Promise<void>;
 }
 
-interface TargetFile {
-  readonly found: readonly TargetRow[];
-  save(rows: readonly TargetRow[]): Promise<void>;
+interface MirrorFile<Row> {
+  readonly found: readonly Row[];
+  save(rows: readonly Row[]): Promise<void>;
 }
 
-export function createTargetMirror(table: TargetTable, file: TargetFile, log: LogPort): TargetMirror {
+export function createMirror<Row>(table: { list(): Promise<Row[]> }, file: MirrorFile<Row>, log: LogPort): Mirror<Row> {
   let rows = file.found;
   let saved = rows;
   let isFailing = false;
@@ -30,8 +29,8 @@ export function createTargetMirror(table: TargetTable, file: TargetFile, log: Lo
       saved = rows;
       isFailing = false;
     } catch (error) {
-      logIfDefect(log, error, 'copying the notification targets failed');
-      if (!isFailing) log.warn(errorFields(error), 'the notification targets cannot be copied');
+      logIfDefect(log, error, 'copying the notification settings failed');
+      if (!isFailing) log.warn(errorFields(error), 'the notification settings cannot be copied');
       isFailing = true;
     }
   };
