@@ -56,6 +56,20 @@ test('the page shows the RADIUS of each server, and tells an unused entry from a
   expect(rows[2]?.textContent).toContain('unknown');
 });
 
+test('a RADIUS that is not set up is not called unknown', async () => {
+  statusIs(() => mainStatus({ radius: [] }));
+  const servers = [{ node_id: 1, name: 'DC1', state: 'not_set_up', at: null }];
+  server.use(
+    oneRouter,
+    http.get('/api/nas/heard', () => HttpResponse.json({ routers: [{ id: nas().id, servers }] })),
+  );
+  openPanel('/routers');
+  await screen.findByRole('cell', { name: /DC1\s?: Not set up/ });
+  expect(
+    within(await screen.findByRole('region', { name: 'State of RADIUS' })).getAllByText('Not set up'),
+  ).toHaveLength(2);
+});
+
 test('the page begins with the routers', async () => {
   statusIs(mainStatus);
   server.use(oneRouter);

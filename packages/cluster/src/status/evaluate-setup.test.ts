@@ -123,3 +123,8 @@ test('a line names the server that lacks something', () => {
   expect(sentenceOf('backups', onB({ has_backup_schedule: false }))).toBe('None would be made while "B" is main.');
   expect(sentenceOf('hooks', onB({ hooks: ['dns.sh', 'vip'] }))).toMatch(/^"A" lacks dns\.sh and vip\. /);
 });
+
+test.each([onB, onBoth])('without the package, the line says how to make a backup: %#', (on) => {
+  const commands = { ...usualCommands, installed_by: 'hand' } as const;
+  expect(sentenceOf('backups', on({ commands, has_backup_schedule: false }))).toMatch(/pg_dump.*only records/);
+});

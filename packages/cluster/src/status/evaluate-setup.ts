@@ -100,7 +100,8 @@ function evaluateRadius({ members }: SetupFacts): Found {
   return onEachMember(members, {
     has: ({ radius }) => (radius === 'unknown' ? undefined : radius !== 'not_set_up' && radius !== 'off'),
     done: say('It is set up on every server.'),
-    lacking: (servers) => say('Subscribers cannot sign in at {servers}.', { servers }),
+    lacking: (servers) =>
+      say('RADIUS is off or not set up on {servers}, so subscribers cannot sign in there.', { servers }),
     command({ radius, commands, address }) {
       if (radius === 'off') return panelCommand(commands, 'radius --on');
       if (commands.installed_by === 'hand')
@@ -132,13 +133,22 @@ function evaluateBackups({ members, otherBackupTool: tool }: SetupFacts): Found 
   const isFirst = !members.some(({ has_backup_schedule: has }) => has === true);
   if (isFirst && tool !== null) return done(say('{tool} makes the backups.', { tool }));
   // An installation by hand has no `proxpanel-backup`.
+  const needsScript = members.some(
+    ({ commands, has_backup_schedule: has }) => commands.installed_by === 'hand' && has === false,
+  );
+  const howTo = needsScript
+    ? say(
+        'Back up the database every night, for example with pg_dump, and the key and files with "proxpanel-cluster backup FILE". End your script with this command, which only records the backup.',
+      )
+    : null;
   const nothing = members.every(({ commands }) => commands.installed_by === 'hand')
     ? say('No backup is known.')
     : say('Nothing is backed up. Best use a directory that is mounted from another machine.');
   return onEachMember(members, {
     has: ({ has_backup_schedule: has }) => has,
     done: say('They are scheduled on every server.'),
-    lacking: (servers) => (isFirst ? nothing : say('None would be made while {servers} is main.', { servers })),
+    lacking: (servers) =>
+      inTurn(isFirst ? nothing : say('None would be made while {servers} is main.', { servers }), howTo),
     command({ commands }) {
       if (commands.installed_by === 'hand') return panelCommand(commands, 'backup-done --tool YOUR-TOOL');
       const program = commands.installed_by === 'docker' ? './proxpanel-backup' : 'proxpanel-backup';

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
-import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
+import type { RadiusState, RadiusStatus } from '@proxpanel/contracts/radius/status';
 import { recipeServers } from '@proxpanel/contracts/radius/router-recipe';
 import { usePolledStatus } from '../../../api/cluster-status.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
@@ -12,14 +13,22 @@ import { Table, type Column } from '../../../ui/table.tsx';
 import { radiusWords } from '../../radius-words.ts';
 import { RecipeCard } from './recipe-card.tsx';
 
-type Server = ReturnType<typeof recipeServers>[number];
+type Server = ReturnType<typeof recipeServers>[number] & { readonly state: RadiusState };
+
+/** The status lists no RADIUS while no server has one. */
+function serversOf(status: ClusterStatus): Server[] {
+  const unlisted = status.radius?.length === 0 ? 'not_set_up' : 'unknown';
+  return recipeServers(status).map((server) => ({ ...server, state: server.radius?.state ?? unlisted }));
+}
 
 /** The servers that routers ask, and the recipe that enters them into a router. */
 export function RadiusServers({ routers }: { routers: readonly Nas[] | null }) {
-  const status = usePolledStatus(recipeServers);
+  const status = usePolledStatus(serversOf);
   if (status.data === undefined) return <NotLoaded {...notLoaded(status)} />;
   // After a failed poll, the last measurements no longer hold.
-  const rows = status.isError ? status.data.map((server) => ({ ...server, radius: null })) : status.data;
+  const rows = status.isError
+    ? status.data.map((server): Server => ({ ...server, radius: null, state: 'unknown' }))
+    : status.data;
   return (
     <>
       <Card title={t`RADIUS servers`}>
@@ -36,8 +45,8 @@ function columns(): Column<Server>[] {
     {
       key: 'state',
       title: t`State`,
-      cell: ({ radius }) => {
-        const [tone, word] = radiusWords()[radius?.state ?? 'unknown'];
+      cell: ({ state }) => {
+        const [tone, word] = radiusWords()[state];
         return <Badge tone={tone}>{word}</Badge>;
       },
     },
