@@ -6,6 +6,7 @@ import { readFile } from 'node:fs/promises';
 import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Browser, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
+import { expectInOrder } from './steps/arabic-page.ts';
 import { card, expectReadOnly, findSubscriber, goToSubscribers, openPanel, sendSignIn } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
@@ -80,7 +81,7 @@ test('of two who edit one row the second is told, and loads the newer one withou
 
   await secondEditor.getByLabel('Note').fill('pays in cash');
   await secondEditor.getByRole('button', { name: 'Save' }).click();
-  await expect(secondEditor.getByRole('alert')).toContainText('changed by somebody else');
+  await expect(secondEditor.getByRole('alert')).toContainText('Somebody else has changed');
   await expect(secondEditor.getByLabel('Note')).toHaveValue('pays in cash');
   await secondEditor.getByRole('button', { name: 'Load the newer one' }).click();
   await expect(secondEditor.getByText('Note: “pays in cash”, now “moved to the north”')).toBeVisible();
@@ -156,4 +157,24 @@ test('every page fits a phone, and empty lists, the menu and a form pass axe', a
   await page.getByRole('button', { name: 'Add subscriber' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await expectAccessible(page, 'the form of a narrow page', '[role=dialog]');
+});
+
+test('an invoice fits a phone, names its service, and keeps a phone number in order', async ({ browser }) => {
+  const panel = await testbed().server('main').panel().signIn();
+  const { row_version: version } = await panel.expectOk(panel.get<{ row_version: number }>('/api/settings'));
+  await panel.expectOk(
+    panel.patch('/api/settings', { row_version: version, currency: 'IQD', support_contact: 'هاتف +964 770 123 4567' }),
+  );
+  const subscriber = { username: 'abdulrahman.alkhatib@north', password: 'a-password', service_id: 1 };
+  const { id } = await panel.expectOk(panel.post<{ id: number }>('/api/subscribers', subscriber));
+  await panel.expectOk(panel.post('/api/invoices', { subscriber_id: id, amount_minor: 35_000_000 }));
+  const page = await openSignedIn(browser, 'main', '/invoices');
+  await page.setViewportSize({ width: 360, height: 800 });
+  await expect(page.getByRole('button', { name: /^Cancel INV/ })).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: /^INV/ }).click();
+  await expect(page.getByRole('article')).toContainText(SERVICE);
+  await expectInOrder(page);
+  await page.goto('/audit-log');
+  await expect(page.getByText('770 123')).toBeVisible();
+  await expectInOrder(page);
 });

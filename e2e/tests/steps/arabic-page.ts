@@ -24,6 +24,11 @@ export async function expectArabic(page: Page, address: string): Promise<void> {
   await page.setViewportSize(WIDE);
 }
 
+/** Checks only the order of numbers and names. An English page can contain Arabic too. */
+export async function expectInOrder(page: Page): Promise<void> {
+  expect((await page.locator('body').evaluate(readTexts, [MARKED_LATIN])).turned).toEqual([]);
+}
+
 interface TextNode {
   readonly nodeType: number;
   readonly data: string;

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { leftToRight } from '../stores/language.ts';
 import { bytesText, dateTimeText, moneyText, speedText } from '../ui/format.ts';
+import { typedText } from '../ui/typed-text.ts';
 import { fieldWord, secretWord, valueWord } from './field-words.ts';
 
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
@@ -18,7 +19,7 @@ export function valueText(field: string, value: unknown): string {
     if (field.endsWith('_minor')) return moneyText(value, '');
   }
   if (typeof value !== 'string') return leftToRight(JSON.stringify(value));
-  return TIME.test(value) ? dateTimeText(value) : (valueWord(field, value) ?? `“${value}”`);
+  return TIME.test(value) ? dateTimeText(value) : (valueWord(field, value) ?? `“${typedText(value)}”`);
 }
 
 /** Returns one line for each changed field, with its old and new value if both are known. Secrets appear without values. */

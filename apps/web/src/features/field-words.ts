@@ -13,6 +13,7 @@ const fields = (): Readonly<Record<string, string>> => ({
   service_id: t`Service id`,
   reseller_id: t`Reseller id`,
   subscriber_id: t`Subscriber id`,
+  service_name: t`Service`,
   subscriber_name: t`Subscriber name`,
   expires_at: t`Expires`,
   fixed_ip: t`Fixed IP address`,

@@ -72,7 +72,8 @@ test('an invoice opens with the company’s name, and prints', async () => {
   const user = openPanel('/invoices');
   await user.click(await screen.findByRole('link', { name: 'INV-9' }));
   const sheet = within(await screen.findByRole('article'));
-  for (const text of ['North Net', 'INV-9', 'amina', 'open', '€19.99']) expect(sheet.getByText(text)).toBeTruthy();
+  for (const text of ['North Net', 'INV-9', 'amina', 'Silver', 'open', '€19.99'])
+    expect(sheet.getByText(text)).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Print' }));
   expect(print).toHaveBeenCalledOnce();
 });

@@ -116,7 +116,7 @@ test('who was second is told, and loads the newer row without losing sight of wh
       bodies.push(body);
       return body.row_version === 5
         ? HttpResponse.json(subscriber({ row_version: 6 }))
-        : refusal(409, 'ROW_CHANGED', '"amina" was changed by somebody else meanwhile; nothing was saved.');
+        : refusal(409, 'ROW_CHANGED', 'Somebody else has changed "amina" meanwhile; nothing was saved.');
     }),
   );
   const user = openPanel('/subscribers');
@@ -125,7 +125,7 @@ test('who was second is told, and loads the newer row without losing sight of wh
   await user.type(dialog.getByLabelText('Note'), 'pays in cash');
   await user.click(dialog.getByRole('button', { name: 'Save' }));
   const alert = await dialog.findByRole('alert');
-  expect(alert.textContent).toContain('was changed by somebody else meanwhile');
+  expect(alert.textContent).toContain('Somebody else has changed "amina" meanwhile');
   // The typed text stays until the person clicks "Load the newer one".
   expect(dialog.getByLabelText('Note')).toHaveProperty('value', 'pays in cash');
   await user.click(dialog.getByRole('button', { name: 'Load the newer one' }));

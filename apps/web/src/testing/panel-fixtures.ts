@@ -184,6 +184,7 @@ export function invoice(changes: Partial<Invoice> = {}): Invoice {
     number: 'INV-9',
     subscriber_id: 1,
     subscriber_name: 'amina',
+    service_name: 'Silver',
     amount_minor: 1_999,
     status: 'open',
     issued_at: agoIso(DAY_MS),

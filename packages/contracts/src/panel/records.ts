@@ -64,6 +64,8 @@ export const invoiceSchema = z.object({
   subscriber_id: z.int().nullable(),
   /** The subscriber's name when the invoice was created. The invoice keeps this name, even if the subscriber is deleted. */
   subscriber_name: z.string(),
+  /** The subscriber's service at that time. null or missing: it had none, or an older panel made the invoice. */
+  service_name: z.string().nullable().optional(),
   amount_minor: priceSchema,
   status: invoiceStatusSchema,
   issued_at: timestampSchema,

@@ -38,6 +38,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0027_settled_rows': 'a9c6bc466b777cd7ebacf05c770f64821c9d0b6d90a7a530273c42977d6a627f',
   '0028_journal': '74c0d19cdf5cc511160735673a0c97d88ad66d4c25e64bf1c411e515c9269e4f',
   '0029_session_subscribers': 'b78111d74f247aa4550460f28ca0c734fdc82590c05bde366e226f1dc2926e91',
+  '0030_invoice_service': '486e49bfb91fb1e04212ad433840306bbbbf7f5c35adecb26199f148d24b40dd',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -385,4 +385,7 @@ export const migrations: Readonly<Record<string, Migration>> = {
     up: (db) =>
       runStatements(db, LIMIT_LOCK_WAIT, ...KNOWN_SPEEDS, ...SESSION_SUBSCRIBERS, ...MOVED_SESSIONS, SKIP_UNMOVED),
   },
+  '0030_invoice_service': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, 'ALTER TABLE invoices ADD COLUMN IF NOT EXISTS service_name text'),
+  },
 };

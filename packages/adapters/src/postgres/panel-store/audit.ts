@@ -96,7 +96,7 @@ export function requireSameVersion(what: string, seen: number, now: number): voi
   if (seen === now) return;
   throw new Fault(
     'ROW_CHANGED',
-    `${what} was changed by somebody else meanwhile; nothing was saved. Read it again first.`,
+    `Somebody else has changed ${what} meanwhile; nothing was saved. Read the new values first.`,
   );
 }
 

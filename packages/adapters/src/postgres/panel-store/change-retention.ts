@@ -22,7 +22,7 @@ export function changeRetentionSettings(
     const before = onlyRow(
       (await sql<RetentionSettings>`${sql.raw(RETENTION_SETTINGS_SQL)} FOR UPDATE`.execute(change)).rows,
     );
-    requireSameVersion('The settings', body.row_version, before.row_version);
+    requireSameVersion('the settings', body.row_version, before.row_version);
     const periods = byKind((kind) =>
       body.keep_days[kind] === undefined ? before.keep_days[kind] : body.keep_days[kind],
     );

@@ -25,7 +25,7 @@ export function createRadiusSettingsStore(panel: DatabasePool): RadiusSettingsSt
     update: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
         const before = await change.selectFrom('radius_settings').select(COLUMNS).forUpdate().executeTakeFirstOrThrow();
-        requireSameVersion('The settings', body.row_version, before.row_version);
+        requireSameVersion('the settings', body.row_version, before.row_version);
         const zone = body.time_zone ?? before.time_zone;
         const settings = {
           time_zone: zone === before.time_zone ? zone : await findTimeZone(change, zone),

@@ -100,7 +100,11 @@ test('an invoice outlives its subscriber under the name of its day, and its numb
     { ...paid, subscriber_id: null },
   ]);
   expect((await database.newAudit()).map(({ action, entity, changes }) => [action, entity, changes])).toEqual([
-    ['create', 'invoice', { ...body, subscriber_name: 'payer', due_at: '2026-12-31T00:00:00.000Z' }],
+    [
+      'create',
+      'invoice',
+      { ...body, subscriber_name: 'payer', service_name: null, due_at: '2026-12-31T00:00:00.000Z' },
+    ],
     ['create', 'invoice', expect.anything()],
     ['change', 'invoice', { status: ['open', 'paid'] }],
     ['remove', 'subscriber', expect.anything()],
@@ -173,4 +177,19 @@ test('a change is saved also while the audit log is that of an older panel, with
     ['picture', '203.0.113.7'],
     ['picture', null],
   ]);
+});
+
+test('an invoice keeps the name that its service had', async () => {
+  const { panel } = database;
+  const { id } = await createSubscriberStore(panel).insert({ username: 'served' }, 'ann');
+  await panel.query(
+    "INSERT INTO services (name, download_kbps, upload_kbps, price_minor, expiry_unit, pool) VALUES ('Silver', 1, 1, 0, 'day', '')",
+  );
+  await panel.query(
+    "UPDATE subscribers SET service_id = (SELECT id FROM services WHERE name = 'Silver') WHERE id = $1",
+    [id],
+  );
+  const invoice = await records.insertInvoice({ subscriber_id: id, amount_minor: 1, due_at: null }, 'ann');
+  await panel.query("UPDATE services SET name = 'Gold' WHERE name = 'Silver'");
+  expect(await records.findInvoice(invoice.id)).toMatchObject({ service_name: 'Silver' });
 });

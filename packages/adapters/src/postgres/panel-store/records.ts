@@ -47,8 +47,8 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
     findInvoice: (id) => panel.guard(() => invoiceWith(db, id)),
     insertInvoice: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
-        const subscriberName = await nameOfSubscriber(change, body.subscriber_id);
-        const values = { ...body, subscriber_name: subscriberName, due_at: asWritten(body.due_at) };
+        const names = await namesForInvoice(change, body.subscriber_id);
+        const values = { ...body, ...names, due_at: asWritten(body.due_at) };
         const { id } = await change.insertInto('invoices').values(values).returning('id').executeTakeFirstOrThrow();
         await audit({ actor, action: 'create', entity: 'invoice', entityId: id, changes: values });
         return invoiceWith(change, id);
@@ -59,7 +59,7 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
           await change.selectFrom('invoices').selectAll().where('id', '=', id).forUpdate().executeTakeFirst(),
           'invoice',
         );
-        requireSameVersion('The invoice', seen, before.row_version);
+        requireSameVersion('the invoice', seen, before.row_version);
         await change
           .updateTable('invoices')
           .set({ ...values, row_version: seen + 1 })
@@ -112,12 +112,21 @@ async function invoiceWith(db: Db, id: number) {
   return withNumber(requireRow(row, 'invoice'));
 }
 
-async function nameOfSubscriber(db: Changing, id: number): Promise<string> {
-  const row = await db.selectFrom('subscribers').select('username').where('id', '=', id).forShare().executeTakeFirst();
+async function namesForInvoice(
+  db: Changing,
+  id: number,
+): Promise<{ subscriber_name: string; service_name: string | null }> {
+  const row = await db
+    .selectFrom('subscribers')
+    .leftJoin('services', 'services.id', 'subscribers.service_id')
+    .select(['username as subscriber_name', 'services.name as service_name'])
+    .where('subscribers.id', '=', id)
+    .forShare('subscribers')
+    .executeTakeFirst();
   if (row === undefined) {
     throw new Fault('INVALID_REQUEST', 'There is no such subscriber.', { field: 'subscriber_id' });
   }
-  return row.username;
+  return row;
 }
 
 function asWritten(time: string | null): string | null {

@@ -20,7 +20,7 @@ export function createSettingsStore(panel: DatabasePool): SettingsStore {
     update: ({ row_version: seen, ...values }, actor) =>
       withAuditRow(panel, async (change, audit) => {
         const before = await change.selectFrom('panel_settings').select(SETTINGS).forUpdate().executeTakeFirstOrThrow();
-        requireSameVersion('The settings', seen, before.row_version);
+        requireSameVersion('the settings', seen, before.row_version);
         const { row_version: rowVersion, ...settings } = await change
           .updateTable('panel_settings')
           .set({ ...values, row_version: seen + 1 })

@@ -270,6 +270,7 @@ async function renewalOf(months: number | null, values: SubscriberValues): Promi
 
 test.each([
   [1, '2027-01-31T12:00:00Z', '2027-02-28T12:00:00.000Z'],
+  [1, '2027-02-28T12:00:00Z', '2027-03-28T12:00:00.000Z'],
   [1, '2026-06-01T12:00:00Z', '2027-02-10T12:00:00.000Z'],
   [1, null, '2027-02-10T12:00:00.000Z'],
   [null, '2026-06-01T12:00:00Z', null],

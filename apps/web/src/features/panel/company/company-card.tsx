@@ -10,6 +10,7 @@ import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
+import { typedText } from '../../../ui/typed-text.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
 
 const wire = changePanelSettingsBodySchema.shape;
@@ -32,7 +33,7 @@ function said(values: CompanyValues): [string, string][] {
   return [
     [t`Company`, values.company_name],
     [t`Currency`, values.currency],
-    [t`Support contact`, values.support_contact],
+    [t`Support contact`, typedText(values.support_contact)],
   ];
 }
 
@@ -45,10 +46,12 @@ export function CompanyCard({ row }: { row: SettingsRow }) {
     <Card title={t`Company`}>
       <dl className="mb-4 grid gap-x-6 gap-y-3 sm:grid-cols-3">
         <Fact label={t`Company`}>
-          <bdi>{company_name}</bdi>
+          <bdi>{typedText(company_name)}</bdi>
         </Fact>
         <Fact label={t`Currency`}>{currency}</Fact>
-        <Fact label={t`Support contact`}>{support_contact === '' ? t`none` : <bdi>{support_contact}</bdi>}</Fact>
+        <Fact label={t`Support contact`}>
+          {support_contact === '' ? t`none` : <bdi>{typedText(support_contact)}</bdi>}
+        </Fact>
       </dl>
       <WriteButton
         reasons={reasons}

@@ -100,20 +100,20 @@ function InvoiceTable({ rows, busy, onChange }: InvoiceTableProps) {
   const currency = useCurrency();
   const { reasons } = useWrites();
   const columns: Column<Invoice>[] = [
+    { key: 'number', title: t`Invoice`, cell: (invoice) => <InvoiceCell invoice={invoice} currency={currency} /> },
     {
-      key: 'number',
-      title: t`Invoice`,
-      cell: ({ id, number, status }) => (
-        <span className="inline-flex flex-wrap items-center gap-2 font-medium">
-          <Link className="text-accent underline" to={`/invoices/${String(id)}`}>
-            <bdi>{number}</bdi>
-          </Link>{' '}
-          <StatusBadge status={status} />
-        </span>
-      ),
+      key: 'subscriber',
+      title: t`Subscriber`,
+      onlyWide: true,
+      cell: ({ subscriber_name }) => <bdi>{subscriber_name}</bdi>,
     },
-    { key: 'subscriber', title: t`Subscriber`, cell: ({ subscriber_name }) => <bdi>{subscriber_name}</bdi> },
-    { key: 'amount', title: t`Amount`, alignEnd: true, cell: ({ amount_minor }) => moneyText(amount_minor, currency) },
+    {
+      key: 'amount',
+      title: t`Amount`,
+      onlyWide: true,
+      alignEnd: true,
+      cell: ({ amount_minor }) => moneyText(amount_minor, currency),
+    },
     { key: 'issued', title: t`Issued`, onlyWide: true, cell: ({ issued_at }) => dateText(issued_at) },
     {
       key: 'due',
@@ -146,4 +146,23 @@ function InvoiceTable({ rows, busy, onChange }: InvoiceTableProps) {
     },
   ];
   return <Table label={t`Invoices`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
+}
+
+/** On a phone it also has the subscriber and the amount, whose columns would push the buttons out. */
+function InvoiceCell({ invoice, currency }: { invoice: Invoice; currency: string }) {
+  return (
+    <>
+      <span className="inline-flex flex-wrap items-center gap-2 font-medium">
+        <Link className="text-accent underline" to={`/invoices/${String(invoice.id)}`}>
+          <bdi>{invoice.number}</bdi>
+        </Link>{' '}
+        <StatusBadge status={invoice.status} />
+      </span>
+      <div className="wrap-anywhere md:hidden">
+        <bdi>{invoice.subscriber_name}</bdi>
+        <br />
+        {moneyText(invoice.amount_minor, currency)}
+      </div>
+    </>
+  );
 }

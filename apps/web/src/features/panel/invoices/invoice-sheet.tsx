@@ -3,6 +3,7 @@ import type { Invoice, PanelSettings } from '@proxpanel/contracts/panel/records'
 import { imageAddress, useImage } from '../../../api/uploads.ts';
 import { Fact } from '../../../ui/card.tsx';
 import { dateText, moneyText } from '../../../ui/format.ts';
+import { typedText } from '../../../ui/typed-text.ts';
 import { StatusBadge } from './status-badge.tsx';
 
 /** An invoice as the subscriber gets it, on the screen and on paper. */
@@ -16,20 +17,25 @@ export function InvoiceSheet({ invoice, company }: { invoice: Invoice; company: 
             <img src={imageAddress(logo)} alt="" className="mb-2 max-h-16 max-w-48 object-contain" />
           )}
           <p className="text-lg font-semibold">
-            <bdi>{company.company_name}</bdi>
+            <bdi>{typedText(company.company_name)}</bdi>
           </p>
           <p className="whitespace-pre-line text-muted">
-            <bdi>{company.support_contact}</bdi>
+            <bdi>{typedText(company.support_contact)}</bdi>
           </p>
         </div>
         <h1 className="text-2xl font-semibold">
           {t`Invoice`} <bdi>{invoice.number}</bdi>
         </h1>
       </header>
-      <dl className="grid grid-cols-2 gap-x-6 gap-y-3 sm:grid-cols-4">
+      <dl className="grid grid-cols-2 gap-x-6 gap-y-3 sm:flex sm:flex-wrap sm:justify-between">
         <Fact label={t`Subscriber`}>
           <bdi>{invoice.subscriber_name}</bdi>
         </Fact>
+        {invoice.service_name == null ? null : (
+          <Fact label={t`Service`}>
+            <bdi>{invoice.service_name}</bdi>
+          </Fact>
+        )}
         <Fact label={t`Issued`}>{dateText(invoice.issued_at)}</Fact>
         {invoice.due_at === null ? null : <Fact label={t`Due`}>{dateText(invoice.due_at)}</Fact>}
         <Fact label={t`Status`}>

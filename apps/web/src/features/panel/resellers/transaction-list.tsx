@@ -8,6 +8,7 @@ import { dateTimeText, moneyText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
+import { typedText } from '../../../ui/typed-text.ts';
 
 type Transaction = ReplyOf<'createTransaction'>;
 
@@ -20,7 +21,7 @@ export function TransactionList() {
     { key: 'at', title: t`When`, cell: ({ at }) => <time dateTime={at}>{dateTimeText(at)}</time> },
     { key: 'reseller', title: t`Reseller`, cell: ({ reseller_name }) => <bdi>{reseller_name}</bdi> },
     { key: 'amount', title: t`Amount`, alignEnd: true, cell: ({ amount_minor }) => moneyText(amount_minor, currency) },
-    { key: 'note', title: t`Note`, onlyWide: true, cell: ({ note }) => <bdi>{note}</bdi> },
+    { key: 'note', title: t`Note`, onlyWide: true, cell: ({ note }) => <bdi>{typedText(note)}</bdi> },
     { key: 'actor', title: t`By`, onlyWide: true, cell: ({ actor }) => <bdi>{actor}</bdi> },
   ];
   return (

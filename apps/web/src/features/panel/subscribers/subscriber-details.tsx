@@ -12,6 +12,7 @@ import { buttonClass } from '../../../ui/button.tsx';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
+import { typedText } from '../../../ui/typed-text.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { SessionsCard } from './sessions-card.tsx';
 import { WhenItApplies } from '../when-it-applies.tsx';
@@ -97,7 +98,7 @@ function Facts({ subscriber, seesAll }: { subscriber: Subscriber; seesAll: boole
       <Fact label={t`Last change`}>{dateTimeText(subscriber.updated_at)}</Fact>
       {note === '' ? null : (
         <Fact label={t`Note`} wide>
-          <bdi>{note}</bdi>
+          <bdi>{typedText(note)}</bdi>
         </Fact>
       )}
     </dl>

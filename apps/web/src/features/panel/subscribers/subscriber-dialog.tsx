@@ -8,6 +8,7 @@ import { canSeeAll, useMe } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
+import { typedText } from '../../../ui/typed-text.ts';
 import { WhenItApplies } from '../when-it-applies.tsx';
 import {
   createBody,
@@ -61,7 +62,7 @@ export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps)
       [t`Expires`, values.expires_at === '' ? t`never` : values.expires_at.replace('T', ' ')],
       [t`Fixed IP address`, values.fixed_ip],
       [t`Active`, values.is_active ? t`yes` : t`no`],
-      [t`Note`, values.note],
+      [t`Note`, typedText(values.note)],
     ] as const;
   const rowForm = useRowForm({
     row: subscriber,

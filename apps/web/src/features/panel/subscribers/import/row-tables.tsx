@@ -4,6 +4,7 @@ import { translatedInputFault } from '../../../../api/input-faults.ts';
 import { saidText } from '../../../../api/said.ts';
 import { dateTimeText } from '../../../../ui/format.ts';
 import { Table, type Column } from '../../../../ui/table.tsx';
+import { typedText } from '../../../../ui/typed-text.ts';
 import { actionLabels, fieldLabels } from './words.ts';
 
 type PreviewRow = ImportReport['preview'][number];
@@ -12,7 +13,7 @@ function fieldColumn(field: ImportField, textOf: (row: PreviewRow) => string | n
   return {
     key: field,
     title: fieldLabels()[field],
-    cell: (row) => <bdi className="inline-block max-w-64 truncate align-bottom">{textOf(row) ?? '–'}</bdi>,
+    cell: (row) => <bdi className="inline-block max-w-64 truncate align-bottom">{typedText(textOf(row) ?? '–')}</bdi>,
   };
 }
 
