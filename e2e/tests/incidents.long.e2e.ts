@@ -137,7 +137,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   async function addAndRejoin(admin: Side, main: Side, old: Side): Promise<void> {
     const sides = [main, old] as const;
     await press(admin.page.getByRole('button', { name: 'Add all' }));
-    for (const { page } of sides) await expect(card(page, 'Add the missing rows')).toContainText('Nothing is missing');
+    for (const { page } of sides) await expect(card(page, 'Recovery')).toContainText('Add the missing rows (done)');
     await expectReports('the rows are added', sides, [MUST_REJOIN, MUST_REJOIN]);
     await press(admin.page.getByRole('button', { name: 'Rejoin', exact: true }));
     await expectReports('rejoined', sides, [PAUSED, PAUSED], [follows(old, main)]);
@@ -161,6 +161,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
     const sales = { old: ['rania'], new: ['samir', 'nour', 'hadi'], renewed: 'early-1' };
     await splitBrain(tripoli, beirut, sales);
     await openRecovery(beirut, tripoli, 'Recommended: keep Beirut.');
+    await press(beirut.page.getByRole('button', { name: 'Keep Beirut' }));
     await addAndRejoin(beirut, beirut, tripoli);
     await expectOnBoth([beirut, tripoli], sales);
     await endIncident([beirut, tripoli], beirut.page, MAX_NOTIFICATIONS.split);

@@ -2,83 +2,201 @@
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinPair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
-import { expect, test } from 'playwright/test';
+import type { Testbed } from '@proxpanel/testbed/testbed';
+import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { runInShell } from './steps/cluster-page.ts';
-import { card, findSubscriber, goToSubscribers, openClusterTab } from './steps/panel-page.ts';
+import { card, findSubscriber, openClusterTab } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
-const testbed = testbedOfFile({ mode: 'hosts' }, ['beirut', 'tripoli'], { environment: { AUTO_FAILOVER: 'off' } });
+const SCREEN = { width: 1_280, height: 800 };
+const MAX_CLICKS = 7;
+const RENEWAL = { expires_at: '2040-01-31T12:00:00Z' };
+
+test.use({ viewport: SCREEN });
+
+const bill = (panel: PanelClient, id: number): Promise<unknown> =>
+  panel.expectOk(panel.post('/api/invoices', { subscriber_id: id, amount_minor: 2_500 }));
+const change = (panel: PanelClient, id: number, values: object): Promise<unknown> =>
+  panel.expectOk(panel.patch(`/api/subscribers/${String(id)}`, { row_version: 0, ...values }));
 
 async function sell(panel: PanelClient, names: readonly string[]): Promise<void> {
   for (const username of names) {
-    const { id } = await panel.expectOk(
-      panel.post<{ id: number }>('/api/subscribers', { username, password: 'a-password' }),
-    );
-    await panel.expectOk(panel.post('/api/invoices', { subscriber_id: id, amount_minor: 2_500 }));
+    const sale = { username, password: 'a-password', service_id: 1 };
+    await bill(panel, (await panel.expectOk(panel.post<{ id: number }>('/api/subscribers', sale))).id);
   }
 }
 
-test.beforeAll(async () => {
-  const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
+/** Cuts the link until Tripoli has taken over, lets `work` write on both servers, and heals it. */
+async function splitBrain(
+  testbed: Testbed,
+  work: (old: PanelClient, main: PanelClient) => Promise<void>,
+): Promise<void> {
+  const [beirut, tripoli] = [testbed.server('beirut'), testbed.server('tripoli')];
   const names = { main: 'Beirut', secondary: 'Tripoli' };
   await beirut.postgres.query(`
     INSERT INTO services (name, download_kbps, upload_kbps, price_minor, expiry_value, expiry_unit, pool)
     SELECT unnest('{Home 20,Home 50}'::text[]), 1, 1, 0, 30, 'day', '';
-    INSERT INTO subscribers (username, service_id, expires_at) VALUES ('nour', 1, '2040-01-01 12:00Z')`);
+    INSERT INTO users (username, role, password_hash) VALUES ('shop', 'reseller', '');
+    INSERT INTO subscribers (username, service_id, expires_at)
+    SELECT unnest('{nour,hadi,maya}'::text[]), 1, '2040-01-01 12:00Z'`);
   const { onePanel: old, otherPanel: main } = await joinPair(beirut, tripoli, { names });
   const status = () => main.expectOk(main.get<ClusterStatus>('/api/cluster/status'));
-  await testbed().cutLink(beirut, tripoli);
-  // The name to confirm changes once main counts as silent.
-  await expect
-    .poll(async () => (await status()).promote, { timeout: 90_000 })
-    .toMatchObject({ allowed: true, mode: 'emergency', confirm_name: 'Beirut' });
-  await main.expectOk(main.post('/api/cluster/promote', { mode: 'emergency', confirm: 'Beirut' }));
-  await expect.poll(async () => (await status()).writes.allowed, { timeout: 90_000 }).toBe(true);
-  await sell(old, ['rania', 'omar', 'lina', 'karim']);
-  await sell(main, ['karim', 'samir']);
-  const renewal = { row_version: 0, expires_at: '2040-01-31T12:00:00Z' };
-  await old.expectOk(old.patch('/api/subscribers/1', { ...renewal, note: 'Paid in cash' }));
-  await main.expectOk(main.patch('/api/subscribers/1', { ...renewal, note: 'Moved house', service_id: 2 }));
-  await testbed().healLink(beirut, tripoli);
+  await expect.poll(async () => (await status()).verdict.level, { timeout: 90_000 }).toBe('protected');
+  await testbed.cutLink(beirut, tripoli);
+  await expect.poll(async () => (await status()).verdict.code, { timeout: 90_000 }).toBe('took_over');
+  await work(old, main);
+  await testbed.healLink(beirut, tripoli);
+}
+
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const headline = (page: Page): Locator => card(page, 'State of the cluster');
+
+/** The step is the only one, fits the screen, has at most one primary button, and is accessible. */
+async function expectStep(page: Page, heading: string): Promise<void> {
+  const step = card(page, 'Recovery');
+  await expect(step.getByRole('heading')).toHaveText([heading], { timeout: 90_000 });
+  await expect(step.getByText('Checking…').or(step.locator('fieldset:disabled'))).toHaveCount(0);
+  expect(await page.evaluate('document.documentElement.scrollHeight'), heading).toBeLessThanOrEqual(SCREEN.height);
+  expect(await page.locator('main :is(a, button).bg-ink').count(), heading).toBeLessThanOrEqual(1);
+  await expectAccessible(page, heading, 'main');
+}
+
+test.describe('with RUN_SCRIPTS', () => {
+  const environment = { RUN_SCRIPTS: 'true', AUTO_FAILOVER: 'true', SKIP_INVOICE_NUMBERS: 'false' };
+  const testbed = testbedOfFile({ mode: 'hosts' }, ['beirut', 'tripoli'], { environment });
+
+  test('repairs a split brain with two conflicts in 7 clicks', async ({ browser }) => {
+    const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
+    await splitBrain(testbed(), async (old, main) => {
+      await sell(old, ['rania', 'omar']);
+      for (const id of [1, 2, 3]) await change(old, id, RENEWAL);
+      await bill(old, 3);
+      await beirut.postgres.query(`
+        INSERT INTO reseller_transactions (reseller_id, amount_minor, note, actor)
+        SELECT id, 5000, '', 'admin' FROM users WHERE username = 'shop'`);
+      await sell(main, ['karim', 'samir', 'lina', 'ziad']);
+      await change(main, 1, RENEWAL);
+      await change(main, 2, { service_id: 2 });
+    });
+    const [page, other] = [await openClusterTab(browser, tripoli), await openClusterTab(browser, beirut)];
+    let clicks = 0;
+    // Each is a double click, whose second half must not reach the next button.
+    const press = async (target: Locator): Promise<void> => {
+      clicks += 1;
+      await target.dblclick({ delay: 80, timeout: 60_000 });
+    };
+
+    await press(headline(page).getByRole('link', { name: 'Repair' }));
+    await other.getByRole('link', { name: 'Recovery', exact: true }).click();
+    for (const each of [page, other]) {
+      await expect(headline(each)).toContainText(
+        '2 new subscribers, 3 renewals, 3 invoices and 1 payment exist only on',
+      );
+      await expect(
+        each.getByText('Only on Tripoli: 4 new subscribers, 1 renewal, 4 invoices and 1 change.'),
+      ).toBeVisible();
+      await expect(each.getByText('3 renewals')).toHaveCount(1);
+      await expectStep(each, 'Which server stays main?');
+    }
+    await press(button(page, 'Keep Tripoli'));
+
+    await expectStep(page, 'Add the missing rows to Tripoli');
+    await expect(page.getByText('After this, you cannot go back to Beirut.')).toBeVisible();
+    await press(button(page, 'Add all'));
+
+    await expectStep(page, 'Subscriber: nour');
+    await expect(page.getByText('INV-000001 is now INV-000005.')).toBeVisible();
+    await expect(headline(page)).toContainText('2 renewals exist only on Beirut.');
+    await expect(button(page, 'Keep 31 Jan 2040')).toBeVisible();
+    await press(button(page, 'Renew once more'));
+
+    for (const each of [page, other]) await expectStep(each, 'Subscriber: hadi');
+    await expect(page.getByRole('row', { name: 'Service' }).getByRole('cell')).toHaveText([
+      '“Home 20”',
+      '“Home 20”',
+      '“Home 50”',
+    ]);
+    await press(button(page, 'Keep Beirut’s'));
+
+    await expectStep(page, 'Rejoin Beirut');
+    await press(button(page, 'Rejoin'));
+
+    await expectStep(page, 'Resume automatic failover');
+    await press(button(page, 'Resume'));
+    for (const each of [page, other]) await expect(headline(each)).toContainText('Protected');
+    expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
+    expect(
+      await tripoli.postgres.query('SELECT service_id, expires_at FROM subscribers WHERE id < 3 ORDER BY id'),
+    ).toEqual([
+      { service_id: 1, expires_at: new Date('2040-03-01T12:00:00Z') },
+      { service_id: 1, expires_at: new Date(RENEWAL.expires_at) },
+    ]);
+
+    await expectStep(page, 'Update DNS');
+    await button(page, 'Skip…').click();
+    await page.getByLabel('Reason').fill('We use the address.');
+    await button(page, 'Skip').click();
+    await expectStep(page, 'Notify your team');
+    await expect(page.getByRole('heading', { name: 'Notify your team' })).toBeFocused();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expectStep(page, 'Nothing is left to do.');
+    await expect(page.getByRole('list', { name: 'Steps' }).getByRole('listitem')).toHaveText([
+      'Tripoli is main (done)',
+      'Add the missing rows (done)',
+      'Decide the rest (done)',
+      'Rejoin Beirut (done)',
+      'Resume automatic failover (done)',
+      'Update DNS (skipped)',
+      'Notify your team (done)',
+    ]);
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await expect(page).toHaveURL(/\/cluster$/);
+    await expect(page.getByRole('link', { name: 'Recovery' })).toHaveCount(0);
+    await findSubscriber(other, 'rania');
+  });
 });
 
-test('both pages lead through the repair of a split brain: compare, add all, resolve, rejoin', async ({ browser }) => {
-  const old = await openClusterTab(browser, testbed().server('beirut'));
-  const main = await openClusterTab(browser, testbed().server('tripoli'));
-  for (const page of [old, main]) {
-    await page.getByRole('link', { name: 'Recovery' }).click({ timeout: 60_000 });
-    await expect(card(page, 'What differs')).toContainText('4 subscribers, 4 invoices', { timeout: 60_000 });
-    await expect(card(page, 'What differs')).toContainText('2 subscribers, 2 invoices');
-  }
+test.describe('without RUN_SCRIPTS', () => {
+  const testbed = testbedOfFile({ mode: 'hosts' }, ['beirut', 'tripoli'], { environment: { AUTO_FAILOVER: 'true' } });
 
-  await expect(old.getByText('karim (Subscribers): Main has another subscriber with this name.')).toBeVisible();
-  await old.getByRole('button', { name: 'Add all' }).click();
-  await expect(old.getByText('Added: 3 subscribers, 3 invoices')).toBeVisible();
-  await expect(card(old, 'What differs')).toContainText('1 subscriber, 1 invoice; changes to 1 subscriber');
+  test('rejoins first, and decides the open rows on the old main afterwards', async ({ browser }) => {
+    const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
+    await splitBrain(testbed(), async (old, main) => {
+      for (const each of [old, main]) await sell(each, ['karim']);
+      await beirut.postgres.query(`DELETE FROM subscribers WHERE username = 'maya'`);
+      await change(old, 1, { ...RENEWAL, note: 'Paid in cash' });
+      await change(main, 1, { ...RENEWAL, note: 'Moved house', service_id: 2 });
+    });
+    const [main, page] = [await openClusterTab(browser, tripoli), await openClusterTab(browser, beirut)];
+    for (const each of [main, page])
+      await headline(each).getByRole('link', { name: 'Repair' }).click({ timeout: 60_000 });
 
-  await old.getByRole('button', { name: 'Decide… nour' }).click();
-  const conflict = old.getByRole('dialog', { name: 'Conflict: nour' });
-  await expect(conflict.getByRole('group', { name: 'Tripoli, main now' }).first()).toContainText('Service: “Home 50”');
-  await expect(conflict.getByRole('button', { pressed: true })).toHaveCount(0);
-  await expectAccessible(old, 'a conflict', '[role=dialog]');
-  await conflict.getByRole('button', { name: 'Renew once more' }).click();
-  await conflict.getByRole('button', { name: 'Keep Beirut, the old main' }).last().click();
-  await expect(conflict).toBeHidden();
-  expect(
-    await testbed()
-      .server('tripoli')
-      .postgres.query('SELECT service_id, expires_at, note FROM subscribers WHERE id = 1'),
-  ).toEqual([{ service_id: 2, expires_at: new Date('2040-03-01T12:00:00Z'), note: 'Paid in cash' }]);
+    await button(main, 'Rejoin Beirut (not yet)').click();
+    await main.getByRole('checkbox', { name: 'Rejoin although Tripoli lacks rows' }).check();
+    await button(main, 'Rejoin').click();
+    await expectStep(main, 'Run this on Beirut:');
+    await expectStep(page, 'Rejoining the main server');
+    const end = await runInShell(beirut, await card(main, 'Recovery').getByRole('code').innerText());
+    expect(end.exitCode, end.stderr).toBe(0);
 
-  for (const page of [old, main]) await expect(page.getByText('Decide about each, and rejoin Beirut.')).toBeVisible();
-
-  const rejoin = card(main, '4. Rejoin Beirut');
-  await rejoin.getByRole('checkbox', { name: 'Rejoin although Tripoli lacks rows: 1 subscriber, 1 invoice' }).check();
-  await rejoin.getByRole('button', { name: 'Rejoin' }).click();
-  const end = await runInShell(testbed().server('beirut'), await rejoin.locator('code').innerText());
-  expect(end.exitCode, end.stderr).toBe(0);
-  for (const page of [old, main]) await expect(page.getByText('No server needs a rejoin.')).toBeVisible();
-  await goToSubscribers(old);
-  await findSubscriber(old, 'rania');
+    await expect(headline(page)).toContainText('failover: 1 new subscriber, 1 renewal, 1 invoice and 1 change.');
+    await expectStep(page, 'Subscriber: maya');
+    await button(page, 'Delete on main').click();
+    await expectStep(page, 'Subscriber: nour');
+    await button(page, 'Renew once more').click();
+    await expect(page.getByRole('cell', { name: 'Moved house' })).toBeVisible();
+    await button(page, 'Keep Beirut’s').click();
+    await expectStep(page, 'Subscriber: karim');
+    await expect(page.getByText('Service: “Home 20”')).toBeVisible();
+    await button(page, 'It is already there').click();
+    await expectStep(page, 'Invoice: karim');
+    await button(page, 'Give it up').click();
+    for (const each of [page, main]) await expectStep(each, 'Resume automatic failover');
+    expect(
+      await tripoli.postgres.query('SELECT service_id, expires_at, note FROM subscribers WHERE id IN (1, 3)'),
+    ).toEqual([{ service_id: 2, expires_at: new Date('2040-03-01T12:00:00Z'), note: 'Paid in cash' }]);
+  });
 });

@@ -150,8 +150,9 @@ test('after the failover: its report and its checklist, in Arabic', async ({ bro
   await expect(page.getByText(`${STANDBY} is the main server.`)).toBeVisible({ timeout: 60_000 });
   const change = new URL(page.url()).pathname;
   expect(change).toMatch(/\/change\/[^/]+$/);
-  await page.getByRole('link', { name: 'Recovery' }).click();
-  await page.getByRole('button', { name: 'Skip… Notify your team' }).click();
+  await page.getByRole('link', { name: 'Recovery', exact: true }).click();
+  await page.getByRole('button', { name: 'Notify your team' }).click();
+  await page.getByRole('button', { name: 'Skip…' }).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   const list = new URL(page.url()).pathname.replace('/leave-out', '');
   const addresses = [change, list, `${list}/leave-out?line=tell`];

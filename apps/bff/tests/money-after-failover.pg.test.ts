@@ -140,7 +140,7 @@ test('the SQL file leaves out each row that main may have', async () => {
 test('the command line asks before a rejoin ends going back, and points to Recovery', async () => {
   const { other: old } = pair;
   const { exitCode, stdout } = await cliOnTerminal(old, 'n', 'rejoin');
-  expect(stdout).toContain('Main still lacks 1 new subscriber, 3 invoices, 4 payments, 1 change and 21 sessions.');
+  expect(stdout).toContain('1 change and 21 sessions exist only on DC2 Standby. After a rejoin');
   expect(exitCode).not.toBe(0);
   expect(readNodeFile(old).join_script?.finished).not.toBe(false);
   expect(stdout).toContain('Nothing was done.');

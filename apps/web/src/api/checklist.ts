@@ -5,10 +5,11 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { call } from './client.ts';
 import { queryKeys } from './query-keys.ts';
 
-export function useChecklist(promotionId: string) {
+export function useChecklist(promotionId = '') {
   return useQuery({
     queryKey: queryKeys.checklist(promotionId),
     queryFn: ({ signal }) => call('checklist', { params: { id: promotionId }, signal }),
+    enabled: promotionId !== '',
     refetchInterval: 5_000,
   });
 }

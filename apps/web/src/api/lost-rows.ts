@@ -1,30 +1,28 @@
 /** Rows that only an old main had. They are read only when a page shows them. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import type { GoBackGap } from '@proxpanel/contracts/cluster/go-back';
-import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import type { AddAllResult, AddedRows, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import { queryOptions, useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { addressOf, call, ON_MAIN_MS } from './client.ts';
 import { sentenceOf } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
 import { saidText } from './said.ts';
+import { useViewerReasons } from './viewer.ts';
 
 /** The server makes the list in the background, some seconds after it has diverged. */
 const REFETCH_MS = 5_000;
 
+/** Only admins may read the lists. */
 export function useLostRowLists() {
   return useQuery({
+    enabled: useViewerReasons().length === 0,
     queryKey: queryKeys.lostRowLists,
     queryFn: ({ signal }) => call('lostRowLists', { signal }),
     refetchInterval: REFETCH_MS,
     refetchIntervalInBackground: false,
   });
-}
-
-/** null: no two servers differ, or it is not known where they part. */
-export function useParting() {
-  return useLostRowLists().data?.parting ?? null;
 }
 
 /** Each server may need two minutes for its list. */
@@ -68,27 +66,17 @@ export function useIsKept(list: LostRowList | null): boolean {
 const MAX_POLLED_ROWS = 2_000;
 
 interface RowOutcomes {
-  /** The rows that the other server still lacks. */
-  readonly missing: RowCounts;
-  /** Those of them that are not given up. */
+  /** The rows that are neither added nor given up. */
   readonly open: RowCounts;
-  /** undefined: main has not answered, or has an older panel. */
-  readonly givenUp: RowCounts | undefined;
-  /** The changes and deletions among each of these. */
-  readonly changes: Readonly<Record<'missing' | 'open' | 'givenUp', RowCounts>>;
+  /** undefined: main has not answered, or the list is of a comparison. */
+  readonly reply: AddedRows | undefined;
 }
 
 export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
   const size = list?.tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0) ?? 0;
-  const outcomesOf = (reply: ReplyOf<'addedRows'> | undefined): RowOutcomes => ({
-    missing: list === null ? {} : countMissingRows(list, reply?.counts),
+  const outcomesOf = (reply: AddedRows | undefined): RowOutcomes => ({
     open: list === null ? {} : countMissingRows(list, reply?.counts, reply?.given_up_counts),
-    givenUp: reply?.given_up_counts,
-    changes: {
-      missing: countsOf(reply?.open_changes, reply?.given_up_changes),
-      open: reply?.open_changes ?? {},
-      givenUp: reply?.given_up_changes ?? {},
-    },
+    reply,
   });
   const { data } = useQuery({
     ...addedRowsQuery(list?.id ?? ''),
@@ -100,12 +88,32 @@ export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
   return outcomesOf(data);
 }
 
+/** Returns whether the server of this list has not rejoined, and main has taken none of its rows. */
+export function useMayGoBack(list: LostRowList | null): boolean {
+  const isDiverged = useLostRowLists().data?.parting?.lists.some(({ id }) => id === list?.id) === true;
+  const { reply } = useRowOutcomes(list);
+  return isDiverged && reply?.added.some((row) => row.was_there !== true) !== true;
+}
+
+/** By then, main has usually counted the rows again for the headline. */
+const RECOUNT_MS = 2_500;
+
+/** Resolves when the outcomes are read. A new preview follows by itself if they have changed, and may take long. */
+async function refreshOutcomes(client: QueryClient, id: string): Promise<void> {
+  window.setTimeout(() => void client.invalidateQueries({ queryKey: queryKeys.clusterStatus }), RECOUNT_MS);
+  void client.invalidateQueries({ queryKey: queryKeys.panel });
+  await client.invalidateQueries({
+    queryKey: queryKeys.addedRows(id),
+    predicate: ({ queryKey }) => !queryKey.includes('preview'),
+  });
+}
+
 export function useGiveUpRows(id: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: BodyInputOf<'giveUpRows'>) =>
       call('giveUpRows', { params: { id }, body, timeout_ms: ON_MAIN_MS }),
-    onSettled: () => client.invalidateQueries({ queryKey: queryKeys.addedRows(id) }),
+    onSettled: () => refreshOutcomes(client, id),
   });
 }
 
@@ -114,11 +122,11 @@ export function useAddLostRow(id: string) {
   return useMutation({
     mutationFn: (body: BodyInputOf<'addLostRow'>) => call('addLostRow', { params: { id }, body }),
     // Also after a failure: the row may have been saved.
-    onSettled: () => client.invalidateQueries({ queryKey: queryKeys.addedRows(id) }),
+    onSettled: () => refreshOutcomes(client, id),
   });
 }
 
-/** Reads main's present values when a dialog opens, and after each attempt to add the row. */
+/** Reads main's present values when a row is shown, and after each attempt to add the row. */
 export function useRowConflicts(
   id: string,
   query: Pick<BodyInputOf<'addLostRow'>, 'number' | 'if_duplicate'>,
@@ -145,24 +153,32 @@ export function useAddAllPreview(id: string, missing: number, enabled: boolean) 
   return useQuery({
     queryKey: [...queryKeys.addedRows(id), 'preview', missing],
     queryFn: ({ client }) => callAddAll(client, id, { preview: true }),
+    placeholderData: (last, query) => (query?.queryKey.includes(id) === true ? last : undefined),
     enabled,
     staleTime: Infinity,
     gcTime: 0,
   });
 }
 
-export function useAddAllRows(id: string) {
+/** Returns whether "Add all" settles any row. */
+export const hasRows = ({ added, changed, already_there: there }: AddAllResult): boolean =>
+  totalOf({ ...added, ...changed, ...there }) > 0;
+
+/** The mutation takes the id of a list. */
+export function useAddAllRows(onSuccess: (result: AddAllResult) => void) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: async () => {
+    mutationFn: async (id: string) => {
       let sum = await callAddAll(client, id, {});
       while (sum.next !== null) sum = sumOf(sum, await callAddAll(client, id, { after: sum.next }));
       return sum;
     },
-    onSettled: () => {
-      void client.invalidateQueries({ queryKey: queryKeys.panel });
-      void client.invalidateQueries({ queryKey: queryKeys.addedRows(id), exact: true });
-    },
+    onSuccess,
+    onSettled: (result, _error, id) =>
+      // If main has skipped every row after all, the outcomes are the same, but the preview is out of date.
+      result !== undefined && !hasRows(result)
+        ? client.invalidateQueries({ queryKey: queryKeys.addedRows(id) })
+        : refreshOutcomes(client, id),
   });
 }
 

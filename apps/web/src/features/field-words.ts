@@ -70,6 +70,7 @@ const fields = (): Readonly<Record<string, string>> => ({
   reseller: t`Reseller`,
   subscriber: t`Subscriber`,
   kept: t`Kept`,
+  actor: t`By`,
 });
 
 /** Returns the name of a field in words. A newer server may have more fields: they are shown as it names them. */

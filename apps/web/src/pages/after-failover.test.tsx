@@ -3,8 +3,9 @@ import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { checklist, PROMOTION_ID, router } from '../testing/checklist-fixtures.ts';
+import { checklist, line as task, PROMOTION_ID, router } from '../testing/checklist-fixtures.ts';
 import { openPanel, refusal, serveInTests, server, shownAddress, statusIs } from '../testing/panel.tsx';
+import { openStep, press, stepLines, unfold } from '../testing/recovery-page.ts';
 import { tookOver } from '../testing/scenes.ts';
 
 serveInTests();
@@ -34,7 +35,7 @@ function listIs(list: Checklist = checklist()): { sent: unknown[] } {
   return { sent };
 }
 
-const lineOf = (name: string | RegExp) => screen.findByRole('listitem', { name });
+const stepText = (): string => screen.getByRole('region', { name: 'Recovery' }).textContent;
 
 test('the Overview says that a server took over, and leads to the list', async () => {
   listIs();
@@ -42,34 +43,55 @@ test('the Overview says that a server took over, and leads to the list', async (
   const verdict = await screen.findByRole('region', { name: 'State of the cluster' });
   expect(verdict.textContent).toContain('DC2 Secondary took over from DC1 Primary');
   await user.click(within(verdict).getByRole('link', { name: 'Open checklist' }));
-  await screen.findByRole('heading', { name: 'DC2 Secondary took over from DC1 Primary' });
+  await screen.findByRole('heading', { name: 'Update DNS for panel.north.example' });
   expect(shownAddress()).toBe(address);
 });
 
-test('what happened stands in one row, and each line says how it is known', async () => {
+test('shows the facts, and a step for each task that needs a person', async () => {
   listIs();
-  openPanel(address);
+  const user = openPanel(address);
+  await unfold(user, 'About the failover');
   const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
   expect(facts.textContent).toContain('Outage2 min 2 sabout');
   expect(facts.textContent).toContain('Lost184 kB');
-  const writes = await lineOf('Accept writes');
-  expect(writes.textContent).toMatch(/done.*The database took a write at/);
-  expect(within(writes).queryByRole('button')).toBeNull();
-  const old = await lineOf('Rejoin DC1 Primary');
-  expect(old.textContent).toMatch(/not yet.*Silent since/);
-  expect(within(old).queryByRole('button', { name: /^Done/ }), 'the server itself sees when this is done').toBeNull();
-  expect((await lineOf('Resume backups')).textContent).toMatch(/rania skipped this at .*: The nightly one runs/);
-  const tower = await lineOf('Check router Tower 3');
-  expect(tower.textContent).toContain('/radius set [find] address=10.0.0.2');
-  expect(within(tower).getByRole('button', { name: /Copy.*the line for Tower 3/ })).toHaveProperty('disabled', false);
+  expect(stepLines()).toEqual([
+    'Update DNS for panel.north.example (not yet)',
+    'Check the routers (not yet)',
+    'Resume backups (skipped)',
+    'Notify your team (not yet)',
+    'Rejoin DC1 Primary (not yet)',
+    'Resume automatic failover (not yet)',
+  ]);
+  await openStep(user, 'Rejoin DC1 Primary');
+  expect(stepText()).toContain('Silent since');
+  expect(screen.queryByRole('button', { name: /^Done/ }), 'the server itself sees when this is done').toBeNull();
+  await openStep(user, 'Resume backups');
+  expect(stepText()).toMatch(/rania skipped this at .*: The nightly one runs/);
+  await openStep(user, 'Check the routers');
+  expect(stepText()).toContain('/radius set [find] address=10.0.0.2');
+});
+
+test.each([
+  ['redis', 'Promote Redis'],
+  ['kept_rows', 'Review the rows that only DC1 Primary had'],
+])('shows the task %s if nothing else would end it', async (kind, name) => {
+  listIs(checklist({ lines: [task({ kind, name: 'DC1 Primary', sentence: 'Not yet.' })] }));
+  statusIs(() => tookOver({ failover: null }));
+  openPanel(address);
+  await screen.findByRole('heading', { name });
+  expect(screen.getByRole('button', { name: 'Skip…' })).toBeTruthy();
 });
 
 test('a person ticks a line off, and takes that back', async () => {
   const { sent } = listIs();
   const user = openPanel(address);
-  await user.click(await screen.findByRole('button', { name: 'Done Notify your team' }));
+  await openStep(user, 'Notify your team');
+  await press(user, 'Done');
+  // The step that the admin has passed over comes last.
+  await screen.findByRole('heading', { name: 'Check the routers' });
+  await openStep(user, 'Notify your team');
   await screen.findByText(/admin ticked this off/);
-  await user.click(screen.getByRole('button', { name: 'Reopen Notify your team' }));
+  await press(user, 'Reopen');
   await waitFor(() => {
     expect(sent).toEqual([
       { keys: ['tell'], state: 'done' },
@@ -81,7 +103,8 @@ test('a person ticks a line off, and takes that back', async () => {
 test('a line is left out with a reason only', async () => {
   const { sent } = listIs();
   const user = openPanel(address);
-  await user.click(await screen.findByRole('button', { name: 'Skip… Rejoin DC1 Primary' }));
+  await openStep(user, 'Rejoin DC1 Primary');
+  await press(user, 'Skip…');
   const dialog = await screen.findByRole('dialog', { name: 'Skip this task?' });
   expect(within(dialog).getByRole('button', { name: 'Skip' })).toHaveProperty('disabled', true);
   await user.type(within(dialog).getByLabelText('Reason'), 'Its disk is dead');
@@ -90,7 +113,7 @@ test('a line is left out with a reason only', async () => {
     expect(screen.queryByRole('dialog')).toBeNull();
   });
   expect(sent).toEqual([{ keys: ['old_main'], state: 'waived', reason: 'Its disk is dead' }]);
-  expect((await lineOf('Rejoin DC1 Primary')).textContent).toContain('admin skipped this');
+  expect(stepLines()).toContain('Rejoin DC1 Primary (skipped)');
   expect(shownAddress()).toBe(address);
 });
 
@@ -102,23 +125,28 @@ test('the name of the panel is asked for, and a wrong one is refused beside its 
     ),
   );
   const user = openPanel(address);
-  await user.click(await screen.findByRole('button', { name: 'Change the name…' }));
+  await press(user, 'Change the name…');
   const field = screen.getByLabelText('Name of the panel');
   await user.clear(field);
   await user.type(field, 'https://x');
-  await user.click(screen.getByRole('button', { name: 'Look it up' }));
+  await press(user, 'Look it up');
   expect(await screen.findByText('Type only the name, such as panel.example.net.')).toBeTruthy();
   expect(field.getAttribute('aria-invalid')).toBe('true');
 });
 
-test('what stands in a field stays there when the page gets news, also if a program has filled it in', async () => {
+test('a poll that brings an earlier step leaves the admin in the field', async () => {
   const lines = checklist().lines.map((line) => (line.kind === 'dns' ? { ...line, name: null } : line));
   listIs(checklist({ panel_name: null, lines }));
+  let status = tookOver({ poll_after_ms: 500 });
+  statusIs(() => status);
   const user = openPanel(address);
   const field = await screen.findByLabelText<HTMLInputElement>('Name of the panel');
+  await user.click(field);
+  // As a password manager does it.
   field.value = 'panel.example.net';
-  await user.click(screen.getByRole('button', { name: 'Done Notify your team' }));
-  await screen.findByText(/admin ticked this off/);
+  status = { ...status, nodes: status.nodes.map((node) => (node.is_self ? node : { ...node, status: 'diverged' })) };
+  await screen.findByText('Choose the main server');
+  expect(document.activeElement).toBe(field);
   expect(field.value).toBe('panel.example.net');
 });
 
@@ -132,9 +160,9 @@ test('Resume acknowledges the failover', async () => {
     }),
   );
   const user = openPanel(address);
-  const part = await screen.findByRole('region', { name: 'Resume automatic failover' });
-  expect(part.textContent).toContain('Automatic failover is paused until');
-  await user.click(within(part).getByRole('button', { name: 'Resume' }));
+  await openStep(user, 'Resume automatic failover');
+  expect(stepText()).toContain('Automatic failover is paused until');
+  await press(user, 'Resume');
   await waitFor(() => {
     expect(acknowledged).toBe(true);
   });
@@ -142,10 +170,11 @@ test('Resume acknowledges the failover', async () => {
 
 test.each([
   [{}, 'LostNothing'],
-  [{ subscribers: 3, invoices: 1 }, 'Lost3 subscribers, 1 invoice'],
+  [{ subscribers: 3, invoices: 1 }, 'Lost3 new subscribers and 1 invoice'],
 ])('the loss is told in rows once they are known: %j', async (rows, text) => {
   listIs(checklist({ takeover: { ...checklist().takeover, proved_lost_bytes: 56, missing_rows: rows } }));
-  openPanel(address);
+  const user = openPanel(address);
+  await unfold(user, 'About the failover');
   const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
   // Only this fact: the times beside it may have any digits.
   const loss = within(facts).getByText('Lost').parentElement?.textContent;
@@ -156,26 +185,30 @@ test.each([
 test('the address of the repair shows the same tasks', async () => {
   listIs();
   const user = openPanel('/settings/cluster/repair');
-  expect(await screen.findByRole('button', { name: 'Done Update DNS for panel.north.example' })).toBeTruthy();
+  expect(await screen.findByRole('heading', { name: 'Update DNS for panel.north.example' })).toBeTruthy();
   expect(screen.getByRole('link', { name: 'Recovery' }).getAttribute('aria-current')).toBe('page');
-  await user.click(screen.getByRole('button', { name: 'Skip… Rejoin DC1 Primary' }));
+  await openStep(user, 'Rejoin DC1 Primary');
+  await press(user, 'Skip…');
   expect(await screen.findByRole('dialog', { name: 'Skip this task?' })).toBeTruthy();
 });
 
-test('many routers have a card of their own, and one click for all', async () => {
+test('many routers are one step, with one click for all', async () => {
   const routers = Array.from({ length: 12 }, (_none, index) => router(index + 1, `Tower ${String(index + 1)}`));
   const { sent } = listIs(
     checklist({ lines: [...checklist().lines.filter(({ kind }) => kind !== 'router'), ...routers] }),
   );
   const user = openPanel(address);
-  const card = await screen.findByRole('region', { name: 'Routers' });
-  expect(card.textContent).toContain('12 tasks open');
-  await user.click(within(card).getByRole('button', { name: 'All 12 are done' }));
-  await within(card).findByText('all done');
-  expect(sent).toEqual([{ keys: routers.map(({ key }) => key), state: 'done' }]);
+  await openStep(user, 'Check the routers');
+  await press(user, 'Done Check router Tower 1');
+  await press(user, 'All 11 are done');
+  await expect.poll(stepLines).toContain('Check the routers (done)');
+  expect(sent).toEqual([
+    { keys: ['router:1'], state: 'done' },
+    { keys: routers.slice(1).map(({ key }) => key), state: 'done' },
+  ]);
 });
 
-test('a list that is not there is said to be so', async () => {
+test('shows the 404 of an unknown checklist', async () => {
   statusIs(() => tookOver());
   server.use(http.get(path, () => refusal(404, 'NOT_FOUND', 'There is no checklist of such a failover.')));
   openPanel(address);
@@ -191,8 +224,9 @@ test('Recovery says why it cannot show the open list', async () => {
 
 test('an obsolete list keeps its facts, and offers no task or router command', async () => {
   listIs(checklist({ is_obsolete: true }));
-  openPanel(address);
+  const user = openPanel(address);
+  await unfold(user, 'About the failover');
   await screen.findByText(/its tasks no longer apply/);
-  expect(screen.getByRole('heading', { name: 'DC2 Secondary took over from DC1 Primary' })).toBeTruthy();
+  expect(await screen.findByRole('heading', { name: 'DC2 Secondary took over from DC1 Primary' })).toBeTruthy();
   expect(screen.queryByText(/radius set/)).toBeNull();
 });

@@ -109,7 +109,7 @@ function Change() {
 }
 
 /** Shows the script that copies main's data or repairs this server, until the script has ended. */
-export function Joining() {
+function Joining() {
   const status = useStatus((newest) => (newest.join?.finished === false ? newest : null));
   const join = status?.join ?? null;
   if (status === null || join === null) return null;

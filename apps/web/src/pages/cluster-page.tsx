@@ -8,7 +8,7 @@ import { areRowsMissing, isRepairNeeded } from '../features/cluster/divergence/s
 import { Freshness } from '../features/cluster/verdict/freshness.tsx';
 import { ShownSecretDialog } from '../features/cluster/secret/shown-secret.tsx';
 import { openListIn } from '../features/cluster/shown-findings.ts';
-import { CLUSTER_SETTINGS, CLUSTER_TAB, pageBehind } from '../stores/cluster-address.ts';
+import { CLUSTER_SETTINGS, CLUSTER_TAB, isRecoveryPage, pageBehind } from '../stores/cluster-address.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useSkeleton } from '../ui/skeleton.tsx';
@@ -44,7 +44,7 @@ function Shown({ server }: { server: string }) {
       </div>
       <Suspense fallback={<ClusterPageSkeleton />}>
         {/* If one page has failed, the key makes sure that the other pages can still open. */}
-        <ErrorBoundary key={page} part={t`This page`}>
+        <ErrorBoundary key={isRecoveryPage(page) ? 'recovery' : page} part={t`This page`}>
           <Outlet />
         </ErrorBoundary>
       </Suspense>
@@ -63,7 +63,7 @@ const pages = () => [
 /** "Recovery" appears only while two servers hold different rows, main lacks saved rows, or a failover has open tasks. */
 function recovery(status: ClusterStatus, pathname: string) {
   const repair = `${CLUSTER_TAB}/repair`;
-  const isOpen = pathname === repair || pathname.startsWith(`${CLUSTER_TAB}/after/`);
+  const isOpen = isRecoveryPage(pathname);
   if (!isOpen && !isRepairNeeded(status) && !areRowsMissing(status) && openListIn(status) === null) return [];
   return [{ address: isOpen ? pathname : repair, name: t`Recovery` }];
 }

@@ -1,135 +1,97 @@
 import { t } from '@lingui/core/macro';
+import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
-import { useParams } from 'react-router';
+import { Link, useParams } from 'react-router';
 import { useChecklist } from '../api/checklist.ts';
-import { isRunning } from '../api/cluster-status.ts';
+import { runningChange } from '../api/cluster-status.ts';
 import { ApiError } from '../api/errors.ts';
-import { useParting } from '../api/lost-rows.ts';
+import { useLostRowLists } from '../api/lost-rows.ts';
 import { membersOf } from '../api/members.ts';
 import { notLoaded } from '../api/not-loaded.ts';
-import { AfterList } from '../features/cluster/after/after-list.tsx';
-import { FormerMainQuestion } from '../features/cluster/after/former-main-question.tsx';
-import { ResumeStep } from '../features/cluster/after/resume-step.tsx';
 import { TakeoverFacts } from '../features/cluster/after/takeover-facts.tsx';
-import { LastChange } from '../features/cluster/change/change-card.tsx';
-import { BothSides } from '../features/cluster/divergence/both-sides.tsx';
-import { ChooseMain } from '../features/cluster/divergence/choose-main.tsx';
-import { ListCard, LostRows } from '../features/cluster/divergence/lost-rows.tsx';
-import { RejoinStep } from '../features/cluster/divergence/rejoin-step.tsx';
-import {
-  differenceOf,
-  isRepairNeeded,
-  lostNothing,
-  repairPageOf,
-  recommendedOf,
-  sidesOf,
-} from '../features/cluster/divergence/sides.ts';
+import { AddedNote } from '../features/cluster/divergence/add-all.tsx';
+import { LostRows } from '../features/cluster/divergence/lost-rows.tsx';
+import { useRowPlan } from '../features/cluster/divergence/use-row-plan.ts';
+import { StepCard } from '../ui/step-card.tsx';
+import { StepHeading, StepText } from '../ui/step.tsx';
+import { useRepair } from '../features/cluster/divergence/use-repair.ts';
+import { useSteps } from './cluster-recovery-steps.tsx';
 import { openListIn } from '../features/cluster/shown-findings.ts';
+import { CLUSTER_TAB } from '../stores/cluster-address.ts';
+import { buttonClass } from '../ui/button.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
+import { useLast } from '../ui/use-last.ts';
 import { ClusterContent } from './cluster-content.tsx';
-import { Joining } from './cluster-evidence.tsx';
 import { ClusterVerdict } from './cluster-verdict.tsx';
 import { useClusterView } from './cluster-view.ts';
 
-/**
- * The way from a failover or a split brain back to a protected cluster: what differs, which server stays, add the other's rows,
- * rejoin, resume. Only the steps that apply are shown (docs/failover.md#recovery).
- */
+/** The way from a failover or a split brain back to a protected cluster, one step at a time (docs/failover.md#recovery). */
 export function ClusterRecoveryPage() {
   const { status, verdict } = useClusterView();
-  const parting = useParting();
-  const promotionId = usePromotionId(status);
-  const difference = differenceOf(status);
-  const goingBack = status.operation?.goes_back === true ? status.operation : null;
-  const isGoingBack = goingBack !== null && isRunning(goingBack);
-  const differs = parting !== null || isRepairNeeded(status);
-  // A third server only follows main, and has no part in the repair.
-  const isSide = differs && (difference !== null || status.server.role === 'main');
-  const sides = sidesOf(status, parting);
-  const hasSteps = isSide && !isGoingBack;
-  const old =
-    hasSteps && difference !== 'split'
-      ? sides.find(({ node }) => node.is_self === (difference === 'diverged'))
-      : undefined;
-  const main = sides.find((side) => side !== old)?.node.display_name ?? t`the other server`;
-  const name = old?.node.display_name ?? '';
-  const hasRows = hasSteps && !lostNothing(old?.list ?? null);
-  const isRejoining = status.join?.finished === false;
-  // Adding a row rules out going back.
-  const isMainAdvised = goingBack?.state === 'completed' || recommendedOf(sides, old) !== old;
-  const step = (number: number, title: string): string => (hasRows ? `${String(number)}. ${title}` : title);
+  const lists = useLostRowLists();
+  const askedId = useParams()['promotionId'];
+  // A checklist stays on the page when its last task is done.
+  const openId = useLast(openListIn(status)?.params['promotion_id']?.toString());
+  const checklist = useChecklist(askedId ?? openId);
+  // After going back, the failover that this page has shown is undone.
+  const isGone = checklist.error instanceof ApiError && checklist.error.code === 'NOT_FOUND';
+  const isOver = isGone && (askedId === undefined || checklist.data !== undefined);
+  const missing = [lists, ...(isOver ? [] : [checklist])].find((query) => query.isEnabled && query.data === undefined);
+  const isReady = useLast([lists, checklist].every((query) => query.isFetched || !query.isEnabled) || undefined);
   return (
-    <ClusterContent head={<ClusterVerdict verdict={verdict} change={isGoingBack ? goingBack : null} />}>
-      {goingBack === null || (!isGoingBack && goingBack.state === 'completed') ? null : (
-        <LastChange operation={goingBack} nodes={status.nodes} isTold={false} />
-      )}
-      <FormerMainQuestion />
-      {isSide || isGoingBack ? null : <NoSteps status={status} differs={differs} />}
-      {hasRows ? (
-        <>
-          <BothSides key={name} title={step(1, t`What differs`)} status={status} parting={parting} sides={sides} />
-          <ChooseMain title={step(2, t`Which server stays main?`)} status={status} sides={sides} old={old} />
-          {old?.list == null ? null : (
-            <ListCard
-              key={old.list.id}
-              list={old.list}
-              title={step(3, t`Add the missing rows to ${main}`)}
-              isNext={isMainAdvised}
-            />
-          )}
-        </>
+    // The other findings would repeat the steps. The Overview has them.
+    <ClusterContent head={<ClusterVerdict verdict={{ ...verdict, also: [] }} change={runningChange(status)} />}>
+      {isReady === true ? (
+        <Recovery status={status} checklist={isOver ? undefined : checklist.data} isKnown={missing === undefined} />
       ) : null}
-      {old === undefined || isRejoining ? null : (
-        // A tick counts only for the list that the admin has seen.
-        <RejoinStep
-          key={`rejoin ${old.list?.id ?? ''}`}
-          title={step(4, t`Rejoin ${name}`)}
-          status={status}
-          old={old}
-          main={main}
-        />
-      )}
-      <Joining />
-      {isGoingBack || difference === 'split' ? null : (
-        <ResumeStep title={step(5, t`Resume automatic failover`)} status={status} isNext={!differs} />
-      )}
-      {promotionId === null ? null : <Checklist promotionId={promotionId} />}
-      <LostRows except={hasRows ? old?.list?.id : undefined} />
+      {askedId !== undefined && checklist.data?.is_obsolete === true ? (
+        <StepText>{t`The main server has changed since this failover, so its tasks no longer apply.`}</StepText>
+      ) : null}
+      {missing === undefined ? null : <NotLoaded {...notLoaded(missing)} />}
     </ClusterContent>
   );
 }
 
-/** Returns the failover in the address, or else the one with open tasks. It stays on the page when its last task is done. */
-function usePromotionId(status: ClusterStatus): string | null {
-  const open = openListIn(status)?.params['promotion_id'];
-  const [seen, setSeen] = useState<string | null>(null);
-  if (typeof open === 'string' && open !== seen) setSeen(open);
-  return useParams()['promotionId'] ?? seen;
+interface RecoveryProps {
+  status: ClusterStatus;
+  checklist: Checklist | undefined;
+  /** False: the rows or the tasks could not be read, so steps may be missing. */
+  isKnown: boolean;
 }
 
-function NoSteps({ status, differs }: { status: ClusterStatus; differs: boolean }) {
-  const members = membersOf(status);
-  const main = members.find((node) => node.is_main);
-  if (differs && main !== undefined) {
-    return <a href={repairPageOf(main)} className="text-accent underline">{t`Open ${{ name: main.display_name }}`}</a>;
-  }
-  // A server that is silent or joining may still turn out to have rows of its own.
-  const isKnown = members.every((node) => node.status === 'online');
-  return isKnown ? <p className="text-muted">{t`No server needs a rejoin.`}</p> : null;
-}
-
-function Checklist({ promotionId }: { promotionId: string }) {
-  const list = useChecklist(promotionId);
-  const isAskedFor = useParams()['promotionId'] !== undefined;
-  // After going back, the failover that this page has shown is undone.
-  const isGone = list.error instanceof ApiError && list.error.code === 'NOT_FOUND';
-  if (!isAskedFor && (isGone || list.data?.is_obsolete === true)) return null;
-  if (list.data === undefined) return <NotLoaded {...notLoaded(list)} />;
+function Recovery(props: RecoveryProps) {
+  const { status, checklist } = props;
+  const [chosenListId, chooseList] = useState<string>();
+  const repair = useRepair(status, chosenListId);
+  const plan = useRowPlan(repair.list, repair.isListOpen);
+  if (chosenListId !== undefined && plan.openCount === 0) chooseList(undefined);
+  const steps = useSteps(status, repair, plan, checklist?.is_obsolete === true ? undefined : checklist);
   return (
     <>
-      <AfterList list={list.data} />
-      <TakeoverFacts takeover={list.data.takeover} />
+      <StepCard
+        label={t`Recovery`}
+        steps={steps}
+        end={<End {...props} />}
+        note={<AddedNote results={plan.results} />}
+      />
+      <div className="flex flex-wrap gap-x-6 gap-y-2 px-1 empty:hidden">
+        <LostRows status={status} repair={repair} onChoose={chooseList} />
+        {checklist === undefined ? null : <TakeoverFacts takeover={checklist.takeover} />}
+      </div>
+    </>
+  );
+}
+
+function End({ status, checklist, isKnown }: RecoveryProps) {
+  if (!isKnown || (checklist?.lines.length === 0 && checklist.is_obsolete !== true))
+    return <StepText>{t`Checking the tasks…`}</StepText>;
+  // A server that is silent or joining may still turn out to have rows of its own.
+  const isFinished = openListIn(status) === null && membersOf(status).every((node) => node.status === 'online');
+  return (
+    <>
+      <StepHeading>{isFinished ? t`Nothing is left to do.` : t`No step is open now.`}</StepHeading>
+      <Link to={CLUSTER_TAB} className={`${buttonClass('primary')} self-start`}>{t`Go to the Overview`}</Link>
     </>
   );
 }

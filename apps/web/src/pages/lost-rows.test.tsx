@@ -1,16 +1,23 @@
 import type { AddedRow, LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
-import { screen, within } from '@testing-library/react';
+import { fireEvent, screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
+import { openStep, press, stepLines, unfold } from '../testing/recovery-page.ts';
 import { divergedStatus, lostRowList, lostRows, splitStatus } from '../testing/repair-fixtures.ts';
 import { agoIso, allowed, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
+import { service } from '../testing/panel-fixtures.ts';
 import { mainStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
 
 const listsAre = (...lists: ReturnType<typeof lostRowList>[]) =>
   http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists }));
+
+const listIsOpen = () =>
+  http.get('/api/cluster/lost-rows', () =>
+    HttpResponse.json({ lists: [lostRowList({ node_name: 'DC0' })], open_ids: [lostRowList().id] }),
+  );
 
 test('main shows the rows that the old main had, also after its repair', async () => {
   statusIs(() => mainStatus());
@@ -23,6 +30,7 @@ test('main shows the rows that the old main had, also after its repair', async (
     }),
   );
   const user = openPanel('/settings/cluster/repair');
+  await unfold(user, 'All rows');
   const counts = within(await screen.findByRole('region', { name: /^Rows by table \(DC1 Primary/ }));
   expect(
     counts
@@ -34,7 +42,7 @@ test('main shows the rows that the old main had, also after its repair', async (
   expect(screen.getByRole('link', { name: 'SQL file' }).getAttribute('href')).toBe(
     '/api/cluster/lost-rows/44444444-4444-4444-8444-444444444444/rows.sql',
   );
-  await user.click(screen.getByRole('button', { name: 'Show Rows of Subscribers' }));
+  await press(user, 'Show Rows of Subscribers');
   const rows = within(await screen.findByRole('region', { name: /^Rows of Subscribers \(DC1 Primary/ }));
   expect(rows.getByText('Username: “ranya” → “rania”')).toBeTruthy();
   expect(rows.getByText('Main has changed this row too.')).toBeTruthy();
@@ -53,13 +61,15 @@ test('Rejoin waits until the admin has the rows, or does not need them', async (
     }),
   );
   const user = openPanel('/settings/cluster/repair');
+  await openStep(user, 'Rejoin DC1 Primary');
+  await screen.findByText('Only on DC1 Primary: 1 new subscriber and 1 change.');
   const tick = await screen.findByRole('checkbox', {
-    name: 'Rejoin although DC2 Secondary lacks rows: 1 subscriber; changes to 1 subscriber',
+    name: 'Rejoin although DC2 Secondary lacks rows',
   });
   const rejoin = screen.getByRole('button', { name: 'Rejoin' });
   expect(rejoin).toHaveProperty('disabled', true);
   await user.click(tick);
-  await user.click(rejoin);
+  await press(user, 'Rejoin');
   expect(await screen.findByText('This server is busy.')).toBeTruthy();
   expect(bodies).toEqual([{ without_list: false }]);
 });
@@ -76,11 +86,11 @@ test('without a list, Rejoin makes it first, unless the admin wants none', async
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await screen.findByRole('region', { name: /^Rows that only “DC1 Primary” had/ });
-  await user.click(screen.getByRole('button', { name: 'Rejoin' }));
+  await openStep(user, 'Rejoin DC1 Primary');
+  await press(user, 'Rejoin');
   expect(await screen.findByText('The list could not be made.')).toBeTruthy();
   await user.click(screen.getByRole('checkbox', { name: 'Rejoin even without a list' }));
-  await user.click(screen.getByRole('button', { name: 'Rejoin' }));
+  await press(user, 'Rejoin');
   await expect.poll(() => bodies).toEqual([{ without_list: false }, { without_list: true }]);
 });
 
@@ -102,11 +112,11 @@ test('an admin adds a row to main, with a new number only after a second questio
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Show Rows of Subscribers' }));
-  await user.click(await screen.findByRole('button', { name: 'Add to main: omar' }));
-  const dialog = within(await screen.findByRole('dialog'));
-  await user.click(dialog.getByRole('button', { name: 'Add to main' }));
-  await user.click(await dialog.findByRole('button', { name: 'Add with a new number' }));
+  await unfold(user, 'All rows');
+  await press(user, 'Show Rows of Subscribers');
+  await press(user, 'Add to main: omar');
+  await press(user, 'Add to main');
+  await press(user, 'Add with a new number');
   expect(await screen.findByText(/Its new number is 57\. Set this again: Password\./)).toBeTruthy();
   expect(bodies).toEqual([false, true].map((withNewKey) => ({ number: 1, with_new_key: withNewKey })));
   await expect.poll(() => screen.queryAllByRole('button', { name: /^Add to main: / })).toHaveLength(1);
@@ -134,7 +144,9 @@ function partingIs(before: Partial<Parting>, compared: Parting['lists']) {
   const kept = before.lists ?? [];
   let lists = kept;
   server.use(
-    http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: kept, parting: { ...parting, lists } })),
+    http.get('/api/cluster/lost-rows', () =>
+      HttpResponse.json({ lists: kept, open_ids: kept.map(({ id }) => id), parting: { ...parting, lists } }),
+    ),
     http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: lostRows(), next: null })),
     http.post('/api/cluster/lost-rows/:id/add-all', () =>
       HttpResponse.json({ ...nothingAdded, added: { subscribers: 1 } }),
@@ -152,9 +164,10 @@ test('main’s rows are listed without a click, say what they cover, and are onl
   statusIs(() => divergedStatus());
   partingIs({ lists: [lostRowList()], promoted: [{ node_id: 2, at: '2024-06-06T03:14:06.000Z' }] }, [ofOther]);
   const user = openPanel('/settings/cluster/repair');
+  await unfold(user, 'All rows');
   const card = within(await screen.findByRole('region', { name: 'Rows that only “DC2 Secondary” has' }));
-  expect(side('DC1 Primary')).toContain('1 subscriber; changes to 1 subscriber');
-  expect(side('DC2 Secondary')).toMatch(/At least 1 subscriber; changes to 1 subscriberBecame main.*2024/);
+  expect(screen.getByText('Only on DC2 Secondary: at least 1 new subscriber and 1 change.')).toBeTruthy();
+  expect(side('DC2 Secondary')).toMatch(/Became main.*2024/);
   expect(card.getByText(/^Changes after/)).toBeTruthy();
   expect(card.getByText('It covers only the beginning.')).toBeTruthy();
   await user.click(card.getByRole('button', { name: 'Show Rows of Subscribers' }));
@@ -166,10 +179,11 @@ test('main’s rows are listed without a click, say what they cover, and are onl
 test('after a split, the admin sees the rows of both servers before the choice', async () => {
   statusIs(() => splitStatus());
   partingIs({}, [lostRowList({ bytes: 1_000, tables: [] }), ofOther]);
-  openPanel('/settings/cluster/repair');
+  const user = openPanel('/settings/cluster/repair');
+  await unfold(user, 'All rows');
   await screen.findByText('Recommended: keep DC2 Secondary. It has more business changes.');
-  expect(side('DC2 Secondary')).toMatch(/At least 1 subscriber.* or later$/);
-  expect(side('DC1 Primary')).toContain('Nothing');
+  expect(side('DC2 Secondary')).toMatch(/ or later$/);
+  expect(screen.getByText('Only on DC1 Primary: nothing.')).toBeTruthy();
 });
 
 test('if no row differs, main’s page says so, and one click rejoins the other server', async () => {
@@ -181,23 +195,24 @@ test('if no row differs, main’s page says so, and one click rejoins the other 
   const user = openPanel('/settings/cluster/history');
   await user.click(await screen.findByRole('link', { name: 'Recovery' }));
   await screen.findByText(/^Nothing was lost\./);
-  await user.click(screen.getByRole('button', { name: 'Rejoin' }));
-  expect(await screen.findByText(/DC2 Secondary is rejoining/)).toBeTruthy();
+  await press(user, 'Rejoin');
+  expect(await screen.findByText('Waiting for DC2 Secondary')).toBeTruthy();
 });
 
 test('an empty list with a gap does not say that no row differs', async () => {
   statusIs(() => divergedStatus());
   partingIs({ lists: [lostRowList({ tables: [], gaps: ofOther.gaps })] }, []);
-  openPanel('/settings/cluster/repair');
+  const user = openPanel('/settings/cluster/repair');
+  await press(user, 'Keep DC2 Secondary');
   await screen.findByText('It covers only the beginning.');
-  expect(side('DC1 Primary')).toContain('Unknown');
+  expect(screen.getByText('Only on DC1 Primary: unknown.')).toBeTruthy();
   expect(screen.getByRole('button', { name: 'Rejoin' })).toHaveProperty('disabled', true);
 });
 
-test('Add all calls main until a long list is done, and shows the sum', async () => {
+test('Add all calls main until an older, long list is done, and names the effects', async () => {
   statusIs(() => mainStatus());
   const bodies: unknown[] = [];
-  const part = { ...nothingAdded, added: { subscribers: 2 } };
+  const part = { ...nothingAdded, added: { subscribers: 2 }, without_secret: 2 };
   server.use(
     listsAre(lostRowList()),
     http.post('/api/cluster/lost-rows/:id/add-all', async ({ request }) =>
@@ -205,10 +220,10 @@ test('Add all calls main until a long list is done, and shows the sum', async ()
     ),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
-  await screen.findByText('Adds at least 2 subscribers.');
-  await user.click(screen.getByRole('button', { name: 'Add all' }));
-  await screen.findByText('Added: 4 subscribers');
+  await unfold(user, 'All rows');
+  await press(user, 'Add all…');
+  await press(user, 'Add all');
+  await screen.findByText('Without a password, which you must set again: 4');
   expect(bodies).toEqual([{ preview: true }, {}, { after: 7 }]);
 });
 
@@ -230,7 +245,7 @@ test('the side with more business changes is recommended, and going back needs i
   );
   const user = openPanel('/settings/cluster/repair');
   await screen.findByText('Recommended: go back to DC1 Primary. It has more business changes.');
-  await user.click(screen.getByRole('button', { name: 'Go back to DC1 Primary…' }));
+  await press(user, 'Go back to DC1 Primary…');
   const confirm = within(await screen.findByRole('dialog')).getByRole('button', { name: 'Go back to DC1 Primary' });
   expect(confirm).toHaveProperty('disabled', true);
   await user.keyboard('DC1 Primary');
@@ -245,7 +260,7 @@ test('going back is not recommended while main would refuse it, and the button s
   server.use(http.get('/api/cluster/lost-rows/:id/go-back', () => HttpResponse.json({ reasons })));
   openPanel('/settings/cluster/repair');
   await screen.findByText('Rows were added already.');
-  await screen.findByText('1 subscriber');
+  await screen.findByText('Only on DC2 Secondary: 1 new subscriber.');
   expect(screen.getByRole('button', { name: 'Go back to DC1 Primary…' })).toHaveProperty('disabled', true);
   expect(screen.queryByText(/^Recommended/)).toBeNull();
 });
@@ -265,9 +280,10 @@ test('main stays on a tie; Add all takes the changes too, and then Rejoin needs 
   );
   const user = openPanel('/settings/cluster/repair');
   await screen.findByText(/^Recommended: keep DC2 Secondary/);
-  await screen.findByText('Adds 1 subscriber; changes to 1 subscriber.');
-  await user.click(screen.getByRole('button', { name: 'Add all' }));
-  await screen.findByText('Nothing is missing');
+  await press(user, 'Keep DC2 Secondary');
+  await screen.findByText('After this, you cannot go back to DC1 Primary.');
+  await press(user, 'Add all');
+  await screen.findByRole('heading', { name: 'Rejoin DC1 Primary' });
   expect(screen.getByRole('button', { name: 'Rejoin' })).toHaveProperty('disabled', false);
   expect(bodies).toEqual([{ preview: true, with_changes: true }, { with_changes: true }]);
 });
@@ -275,7 +291,8 @@ test('main stays on a tie; Add all takes the changes too, and then Rejoin needs 
 test('the rows differ since the oldest of them, not since the promotion', async () => {
   statusIs(() => divergedStatus());
   partingIs({ lists: [withRows(lostRowList(), { oldest_at: '2023-06-06T03:14:06.000Z' })] }, [ofOther]);
-  openPanel('/settings/cluster/repair');
+  const user = openPanel('/settings/cluster/repair');
+  await unfold(user, 'All rows');
   expect(await screen.findByText(/^since .*2023/)).toBeTruthy();
 });
 
@@ -291,22 +308,21 @@ test('one Resume ends both the pause after the failover and the one of going bac
     http.delete('/api/cluster/hold', () => HttpResponse.json({ hold: calls.push('end') > 0 ? hold : null })),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Resume' }));
+  await press(user, 'Resume');
   await expect.poll(() => calls.toSorted()).toEqual(['acknowledge', 'end']);
 });
 
-test('a suspected duplicate is added only on the admin’s word, and a changed invoice number is named', async () => {
+test('a suspected duplicate is added only on the admin’s word', async () => {
   statusIs(() => mainStatus());
   const bodies: unknown[] = [];
   const [row] = lostRows();
   const reason = { code: 'SUSPECTED_DUPLICATE', sentence: 'This may be a duplicate.' };
   const skipped = [{ number: row?.number, table: 'subscribers', name: 'rania', reason }];
-  const numbers = { added: { invoices: 1 }, renumbered: 1, new_numbers: [{ from: 'INV-000034', to: 'INV-000038' }] };
   server.use(
-    listsAre(lostRowList()),
+    listIsOpen(),
     http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: [row], next: null })),
     http.post('/api/cluster/lost-rows/:id/add-all', () =>
-      HttpResponse.json({ ...nothingAdded, ...numbers, skipped, skipped_count: 1 }),
+      HttpResponse.json({ ...nothingAdded, skipped, skipped_count: 1 }),
     ),
     http.post('/api/cluster/lost-rows/:id/added', async ({ request }) => {
       bodies.push(await request.json());
@@ -314,14 +330,10 @@ test('a suspected duplicate is added only on the admin’s word, and a changed i
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
-  await screen.findByText('INV-000034 is now INV-000038.');
-  await user.click(screen.getByRole('button', { name: 'Decide… rania' }));
-  const dialog = within(await screen.findByRole('dialog'));
-  expect(dialog.getByRole('status').textContent).toBe(reason.sentence);
-  await user.click(dialog.getByRole('button', { name: 'It is already there' }));
-  await dialog.findByText('This server is busy.');
-  await user.click(dialog.getByRole('button', { name: 'Add it anyway' }));
+  await screen.findByText(reason.sentence);
+  await press(user, 'It is already there');
+  await screen.findByText('This server is busy.');
+  await press(user, 'Add it anyway');
   await expect.poll(() => bodies).toMatchObject([{ if_duplicate: 'already_there' }, { if_duplicate: 'add' }]);
 });
 
@@ -330,7 +342,8 @@ test('Recovery has a tab while rows are missing, and the rest can be given up', 
   statusIs(() => mainStatus({ verdict: { ...verdict, code: 'rows_missing' } }));
   const bodies: unknown[] = [];
   server.use(
-    listsAre(lostRowList()),
+    listIsOpen(),
+    http.post('/api/cluster/lost-rows/:id/add-all', () => HttpResponse.json(nothingAdded)),
     http.get('/api/cluster/lost-rows/:id/added', () =>
       HttpResponse.json({ added: [], given_up: [], given_up_counts: bodies.length === 0 ? {} : { subscribers: 2 } }),
     ),
@@ -340,9 +353,11 @@ test('Recovery has a tab while rows are missing, and the rest can be given up', 
   );
   const user = openPanel('/settings/cluster');
   await user.click(await screen.findByRole('link', { name: 'Recovery' }));
-  await user.click(await screen.findByRole('button', { name: 'Give up the rest…' }));
+  await press(user, 'Give up the rest…');
   await user.click(within(await screen.findByRole('dialog')).getByRole('button', { name: 'Give up the rest' }));
-  await screen.findByText('Given up: 2 subscribers');
+  await expect.poll(stepLines).toEqual(['Decide the rest (skipped)']);
+  await unfold(user, 'All rows');
+  await screen.findByText('Given up: 2 new subscribers');
   expect([bodies, screen.queryByText('Nothing is missing')]).toEqual([[{ number: 'all' }], null]);
 });
 
@@ -350,7 +365,7 @@ test('shows the preview of a list while the WAL is read, without Add all', async
   statusIs(() => divergedStatus());
   partingIs({ preview: lostRowList({ gaps: [{ code: 'still_reading', sentence: 'Still being read.' }] }) }, []);
   openPanel('/settings/cluster/repair');
-  await screen.findByText('At least 1 subscriber; changes to 1 subscriber');
+  await screen.findByText('Only on DC1 Primary: at least 1 new subscriber and 1 change.');
   await screen.findByText('Still being read.');
   expect(screen.queryByRole('button', { name: /^Add all/ })).toBeNull();
 });
@@ -369,13 +384,12 @@ test("going back with a gap needs main's name too", async () => {
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await expect.poll(() => screen.getByRole('button', { name: /^Go back/ })).toHaveProperty('disabled', false);
-  await user.click(screen.getByRole('button', { name: /^Go back/ }));
+  await press(user, /^Go back/);
   const dialog = within(await screen.findByRole('dialog'));
   await user.type(dialog.getByLabelText(/“DC1 Primary”/), 'DC1 Primary');
   expect(dialog.getByRole('button', { name: /^Go back/ })).toHaveProperty('disabled', true);
   await user.type(dialog.getByLabelText(/“DC2”/), 'DC2');
-  await user.click(dialog.getByRole('button', { name: /^Go back/ }));
+  await press(user, /^Go back/);
   await expect.poll(() => bodies).toEqual([{ confirm: 'DC1 Primary', accept_gap: 'DC2' }]);
 });
 
@@ -387,7 +401,7 @@ test('a row that is already there may have a conflict, which is shown anew if ma
     { number: row.number, table: 'subscribers', name: 'omar', reason: { code: 'DUPLICATE', sentence: 'Same name.' } },
   ];
   server.use(
-    listsAre(lostRowList()),
+    listIsOpen(),
     http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: [row], next: null })),
     http.post('/api/cluster/lost-rows/:id/add-all', () =>
       HttpResponse.json({ ...nothingAdded, skipped, skipped_count: 1 }),
@@ -403,11 +417,51 @@ test('a row that is already there may have a conflict, which is shown anew if ma
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await user.click(await screen.findByRole('button', { name: 'Add all…' }));
-  await user.click(await screen.findByRole('button', { name: 'Decide… omar' }));
-  await user.click(await screen.findByRole('button', { name: 'It is already there' }));
-  await user.click(await screen.findByRole('button', { name: /^Keep .* the old main/ }));
-  await screen.findByText('Note: “v2”');
-  expect(within(screen.getByRole('dialog')).queryByRole('button', { pressed: true })).toBeNull();
+  await press(user, 'It is already there');
+  await press(user, 'Keep DC0’s');
+  await screen.findByText('“v2”');
   expect(bodies[1]).toMatchObject({ if_duplicate: 'already_there', keep: { v1: 'old' } });
+});
+
+test('the next step takes the focus, and ignores a click that comes at once', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [ofOther]);
+  const user = openPanel('/settings/cluster/repair');
+  await press(user, 'Keep DC2 Secondary');
+  await openStep(user, 'DC2 Secondary is main');
+  fireEvent.click(screen.getByRole('button', { name: /^Add the missing rows/ }));
+  const add = screen.getByRole('button', { name: 'Add all' });
+  expect(add.closest('fieldset')).toHaveProperty('disabled', true);
+  expect(document.activeElement?.textContent).toBe('Add the missing rows to DC2 Secondary');
+  await expect.poll(() => add.closest('[disabled]')).toBeNull();
+});
+
+test('a row can wait until later, and each warns that it rules out going back', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [ofOther]);
+  server.use(http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added: [], manual: [0, 1] })));
+  const user = openPanel('/settings/cluster/repair');
+  await openStep(user, 'Decide the rest');
+  await screen.findByRole('heading', { name: 'Subscriber: rania' });
+  await press(user, 'Later');
+  await screen.findByRole('heading', { name: 'Subscriber: omar' });
+  expect(screen.getByText('After this, you cannot go back to DC1 Primary.')).toBeTruthy();
+});
+
+test('names a new service from the list, not main’s service with the same id', async () => {
+  statusIs(() => mainStatus());
+  const columns = [{ name: 'service_id', is_key: false, is_counted: false, is_generated: false }];
+  const tables = ['services', 'subscribers'].flatMap((name) => withRows(lostRowList(), { name, columns }).tables);
+  server.use(
+    listsAre(lostRowList({ tables })),
+    http.get('/api/services', () => HttpResponse.json({ services: [service({ id: 5, name: 'Main’s' })] })),
+    http.get('/api/cluster/lost-rows/:id/rows', ({ request }) => {
+      const old = request.url.includes('services') ? { id: '5', name: 'Fibre' } : { username: 'omar', service_id: '5' };
+      return HttpResponse.json({ rows: [{ ...lostRows()[1], old }], next: null });
+    }),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await unfold(user, 'All rows');
+  await press(user, 'Show Rows of Subscribers');
+  expect(await screen.findByText('Service: “Fibre”')).toBeTruthy();
 });

@@ -1,10 +1,9 @@
 import { useLocation } from 'react-router';
 import { usePolledStatus } from '../api/cluster-status.ts';
 import { IncidentBanner, isIncident } from '../features/cluster/verdict/incident-banner.tsx';
-import { pageOfFinding } from '../features/cluster/verdict/page-of-finding.ts';
 import { useShownVerdict } from '../features/cluster/verdict/shown-verdict.ts';
 import { ReadOnlyBanner } from '../features/cluster/writes/read-only-banner.tsx';
-import { CLUSTER_TAB, pageBehind } from '../stores/cluster-address.ts';
+import { CLUSTER_TAB, isRecoveryPage, pageBehind } from '../stores/cluster-address.ts';
 
 /** At most one banner above a page: an incident for those who may see the cluster, or else that this server is read-only. */
 export function PanelBanners({ seesAll }: { seesAll: boolean }) {
@@ -16,8 +15,7 @@ export function PanelBanners({ seesAll }: { seesAll: boolean }) {
 function WithVerdict({ page }: { page: string }) {
   const verdict = useShownVerdict();
   if (!isIncident(verdict)) return <ReadOnly page={page} />;
-  const isRepairing = verdict.act?.code === 'compare' && page === pageOfFinding(verdict);
-  return page === CLUSTER_TAB || isRepairing ? null : <IncidentBanner verdict={verdict} />;
+  return page === CLUSTER_TAB || isRecoveryPage(page) ? null : <IncidentBanner verdict={verdict} />;
 }
 
 /** The pages of the Cluster tab say themselves what cannot be changed on this server. */

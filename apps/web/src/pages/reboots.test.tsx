@@ -35,8 +35,10 @@ test.each(['', '/configure', '/repair'])(
     }));
     const requests = record('endHold', { hold: null });
     const user = openPanel(`/settings/cluster${page}`);
-    for (const button of (await screen.findAllByRole('button', { name: 'Resume…' })).slice(-1))
+    for (const button of (await screen.findAllByRole('button', { name: 'Resume…' })).slice(-1)) {
+      await expect.poll(() => button.closest('[disabled]')).toBeNull();
       await user.click(button);
+    }
     const dialog = within(await screen.findByRole('dialog'));
     expect(dialog.getByText(/two mains/)).toBeTruthy();
     expect(requests).toEqual([]);

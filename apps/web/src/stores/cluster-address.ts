@@ -53,6 +53,11 @@ export function afterAddress(promotionId: string): string {
   return `${CLUSTER_TAB}/after/${encodeURIComponent(promotionId)}`;
 }
 
+/** The page Recovery has two addresses. */
+export function isRecoveryPage(page: string): boolean {
+  return page === `${CLUSTER_TAB}/repair` || page.startsWith(`${CLUSTER_TAB}/after/`);
+}
+
 export type ClusterDialog =
   | { kind: 'promote' }
   | { kind: 'rehearse' }

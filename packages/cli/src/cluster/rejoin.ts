@@ -3,8 +3,6 @@ import { spawn } from 'node:child_process';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { isListOf, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf } from '@proxpanel/contracts/cluster/missing-rows';
-import { sayRows, tallyOfList } from '@proxpanel/contracts/cluster/row-tally';
-import { namesInWords } from '@proxpanel/contracts/messages/say';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { recoveryPageOf } from './evaluate-status.ts';
 import { askPatiently } from './retry.ts';
@@ -42,7 +40,7 @@ export async function runRejoin(
   const list = await sayOwnRows(panel, terminal, status);
   // A script that has called this command without --run was never asked, and must go on working.
   const mayAsk = options.yes !== true && terminal.interactive && status.divergence !== null;
-  const warning = mayAsk ? await warnOfMissingRows(panel, list) : null;
+  const warning = mayAsk ? await warnOfMissingRows(panel, list, status) : null;
   if (warning !== null)
     terminal.say(
       `${warning} After a rejoin you cannot go back to this server. Decide first: ${recoveryPageOf(status)}`,
@@ -112,12 +110,21 @@ export async function sayOwnRows(
 }
 
 /** Returns null if each row is on main or given up. */
-async function warnOfMissingRows(panel: OpenPanel, list: LostRowList | undefined): Promise<string | null> {
+async function warnOfMissingRows(
+  panel: OpenPanel,
+  list: LostRowList | undefined,
+  { verdict }: ClusterStatus,
+): Promise<string | null> {
   if (list === undefined || list.gaps.length > 0) return 'Main may lack rows of this server that are in no list.';
   if (totalOf(countMissingRows(list)) === 0) return null;
   try {
-    const rows = sayRows(tallyOfList(list, await panel.api.call('addedRows', { params: { id: list.id } })));
-    return rows.length === 0 ? null : `Main still lacks ${namesInWords(rows.map(({ sentence }) => sentence))}.`;
+    const { counts, given_up_counts: givenUp } = await panel.api.call('addedRows', { params: { id: list.id } });
+    const count = totalOf(countMissingRows(list, counts, givenUp));
+    if (count === 0) return null;
+    // The headline has the provider's words, but may be a few seconds behind.
+    return verdict.params['missing_rows'] === count
+      ? verdict.sentence
+      : `Main still lacks ${String(count)} of these rows.`;
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     return `Main does not say which of these rows it has: ${error.message}`;

@@ -4,7 +4,8 @@
  * fence (the stop of its writes) and its "diverged" mark are removed.
  */
 import { summarizeList } from '@proxpanel/contracts/cluster/lost-row-kinds';
-import { sayRows, tallyOfList } from '@proxpanel/contracts/cluster/row-tally';
+import { tallyOfList } from '@proxpanel/contracts/cluster/row-tally';
+import { sayRows } from '@proxpanel/failover/health/missing-rows';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import type { Reason } from '@proxpanel/contracts/primitives';

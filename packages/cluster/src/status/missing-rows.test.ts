@@ -2,7 +2,7 @@
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault } from '@proxpanel/contracts/fault';
-import { sayRows } from '@proxpanel/contracts/cluster/row-tally';
+import { sayRows } from '@proxpanel/failover/health/missing-rows';
 import { expect, test, vi } from 'vitest';
 import type { Membership } from '../ports/node-file.ts';
 import { giveUpRows } from '../replication/lost-rows/give-up-rows.ts';

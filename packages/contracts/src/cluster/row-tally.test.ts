@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AddedRows, LostRow, LostTable } from './lost-rows.ts';
-import { isRenewal, sayRows, tallyOfList } from './row-tally.ts';
+import { isRenewal, tallyOfList, type RowTally } from './row-tally.ts';
 
 const [JANUARY, MARCH] = [{ expires_at: '2040-01-01 12:00:00+00' }, { expires_at: '2040-03-01 12:00:00+00' }];
 
@@ -30,10 +30,10 @@ const partly = {
   open_changes: { subscribers: 2 },
 };
 
-test.each<[string, AddedRows | undefined, string[]]>([
-  ['a whole list', undefined, ['2 new subscribers', '3 renewals', '1 change', '2 sessions']],
-  ['the open rows', { ...partly, open_renewals: 1 }, ['1 renewal', '1 change']],
-  ['renewals as changes, as an older main’s headline does', partly, ['2 changes']],
-])('counts %s', (_title, outcomes, words) => {
-  expect(sayRows(tallyOfList({ tables }, outcomes)).map(({ sentence }) => sentence)).toEqual(words);
+test.each<[string, AddedRows | undefined, Partial<RowTally>]>([
+  ['a whole list', undefined, { subscribers: 2, changes: 4, renewals: 3, others: 2, sessions: 2 }],
+  ['the open rows', { ...partly, open_renewals: 1 }, { subscribers: 0, changes: 2, renewals: 1, others: 0 }],
+  ['renewals as changes, as an older main’s headline does', partly, { changes: 2, renewals: 0 }],
+])('counts %s', (_title, outcomes, tally) => {
+  expect(tallyOfList({ tables }, outcomes)).toMatchObject(tally);
 });

@@ -1,6 +1,5 @@
-/** Counts an old main's rows in the provider's words. The verdict, the page and the command line all use this one count. */
+/** Counts an old main's rows by what they mean to a provider. The verdict and the page both use this one count. */
 import type { MissingRows } from '../health/shared-verdict.ts';
-import { say, type Sentence } from '../messages/say.ts';
 import type { AddedRows, LostRow, LostRowList } from './lost-rows.ts';
 import { countMissingRows, type RowCounts } from './missing-rows.ts';
 
@@ -42,24 +41,4 @@ export function tallyOfList({ tables }: Pick<LostRowList, 'tables'>, outcomes?: 
   if (outcomes?.open_changes !== undefined) return tallyOf(open, outcomes.open_changes, outcomes.open_renewals);
   const changes = countMissingRows({ tables: tables.map((table) => ({ ...table, created: 0 })) });
   return tallyOf(open, changes, tables.find(({ name }) => name === 'subscribers')?.renewed);
-}
-
-/** "2 new subscribers", "3 renewals", "1 payment", for the rows of one or more lists. Empty: there is no row. */
-export function sayRows(...tallies: readonly RowTally[]): Sentence[] {
-  const sumOf = (kind: keyof RowTally): number => tallies.reduce((sum, tally) => sum + (tally[kind] ?? 0), 0);
-  const [subscribers, invoices, payments] = [sumOf('subscribers'), sumOf('invoices'), sumOf('payments')];
-  const [renewals, sessions] = [sumOf('renewals'), sumOf('sessions')];
-  const [changes, others] = [sumOf('changes') - renewals, sumOf('others') - invoices - sessions];
-  const named = [
-    subscribers > 0 &&
-      (subscribers === 1 ? say('1 new subscriber') : say('{count} new subscribers', { count: subscribers })),
-    renewals > 0 && (renewals === 1 ? say('1 renewal') : say('{count} renewals', { count: renewals })),
-    invoices > 0 && (invoices === 1 ? say('1 invoice') : say('{count} invoices', { count: invoices })),
-    payments > 0 && (payments === 1 ? say('1 payment') : say('{count} payments', { count: payments })),
-    changes > 0 && (changes === 1 ? say('1 change') : say('{count} changes', { count: changes })),
-    sessions > 0 && (sessions === 1 ? say('1 session') : say('{count} sessions', { count: sessions })),
-  ].filter((part) => part !== false);
-  if (others === 0) return named;
-  if (named.length === 0) return [others === 1 ? say('1 row') : say('{count} rows', { count: others })];
-  return [...named, others === 1 ? say('1 other row') : say('{count} other rows', { count: others })];
 }

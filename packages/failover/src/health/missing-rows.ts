@@ -1,10 +1,30 @@
 /** Sentences about the rows that only an old main has. Both servers use them, so that they say the same. */
-import { sayRows } from '@proxpanel/contracts/cluster/row-tally';
+import type { RowTally } from '@proxpanel/contracts/cluster/row-tally';
 import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 export function totalOf({ subscribers, payments, changes, others }: MissingRows): number {
   return subscribers + payments + changes + others;
+}
+
+/** "2 new subscribers", "3 renewals", "1 payment", for the rows of one or more lists. Empty: there is no row. */
+export function sayRows(...tallies: readonly RowTally[]): Sentence[] {
+  const sumOf = (kind: keyof RowTally): number => tallies.reduce((sum, tally) => sum + (tally[kind] ?? 0), 0);
+  const [subscribers, invoices, payments] = [sumOf('subscribers'), sumOf('invoices'), sumOf('payments')];
+  const [renewals, sessions] = [sumOf('renewals'), sumOf('sessions')];
+  const [changes, others] = [sumOf('changes') - renewals, sumOf('others') - invoices - sessions];
+  const named = [
+    subscribers > 0 &&
+      (subscribers === 1 ? say('1 new subscriber') : say('{count} new subscribers', { count: subscribers })),
+    renewals > 0 && (renewals === 1 ? say('1 renewal') : say('{count} renewals', { count: renewals })),
+    invoices > 0 && (invoices === 1 ? say('1 invoice') : say('{count} invoices', { count: invoices })),
+    payments > 0 && (payments === 1 ? say('1 payment') : say('{count} payments', { count: payments })),
+    changes > 0 && (changes === 1 ? say('1 change') : say('{count} changes', { count: changes })),
+    sessions > 0 && (sessions === 1 ? say('1 session') : say('{count} sessions', { count: sessions })),
+  ].filter((part) => part !== false);
+  if (others === 0) return named;
+  if (named.length === 0) return [others === 1 ? say('1 row') : say('{count} rows', { count: others })];
+  return [...named, others === 1 ? say('1 other row') : say('{count} other rows', { count: others })];
 }
 
 /** @param missing undefined: there is no complete list. */

@@ -4,13 +4,12 @@
  */
 import { LAG_LIMIT_SECONDS } from './indicators.ts';
 import { nextToUpdate } from '../versions/next-update.ts';
-import { sayRows } from '@proxpanel/contracts/cluster/row-tally';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { sayStart } from './start-database.ts';
 import type { CopyFacts, VerdictFacts } from './facts.ts';
 import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
 import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
-import { sayDivergence, sayRepair, totalOf } from './missing-rows.ts';
+import { sayDivergence, sayRepair, sayRows, totalOf } from './missing-rows.ts';
 import { row, type VerdictRow } from './rule.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
 

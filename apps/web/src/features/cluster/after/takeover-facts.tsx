@@ -1,9 +1,9 @@
 import { t } from '@lingui/core/macro';
 import type { Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { locale, ownOrder } from '../../../stores/language.ts';
+import { Disclosure } from '../../../ui/disclosure.tsx';
 import { bytesText, dateTimeText, durationText, unknownText } from '../../../ui/format.ts';
-import { rowsText } from '../table-words.ts';
-import { isByPerson, isNothingLost, reasonText, withoutWritesMs } from './takeover-words.ts';
+import { isByPerson, isNothingLost, lostRowsText, reasonText, withoutWritesMs } from './takeover-words.ts';
 
 interface Fact {
   label: string;
@@ -12,30 +12,32 @@ interface Fact {
   title?: string;
 }
 
-/** Shows what happened, in one row: from the last sign of the old main to the first write of the new main. */
+/** Shows what happened, from the last sign of the old main to the first write of the new main. */
 export function TakeoverFacts({ takeover }: { takeover: Takeover }) {
   const { from_name: from, to_name: to } = takeover;
   const reason = reasonText(takeover);
   return (
-    <section aria-labelledby="takeover" className="overflow-hidden rounded-lg border border-line bg-surface">
-      <h2 id="takeover" className="px-5 pt-4 text-lg font-semibold max-md:px-3.5">
-        {from === null ? t`${to} took over` : t`${to} took over from ${from}`}
-      </h2>
-      {reason === null || reason === '' ? null : <p className="max-w-prose px-5 text-muted max-md:px-3.5">{reason}</p>}
-      <dl className="mt-3.5 grid grid-cols-2 gap-px border-t border-line bg-line md:grid-cols-6 forced-color-adjust-none">
-        {factsOf(takeover).map(({ label, value, note, title }) => (
-          <div key={label} className="bg-surface px-5 py-3 max-md:px-3.5 md:px-4 md:first:ps-5">
-            <dt className="text-xs text-ink-2">{label}</dt>
-            <dd title={title}>
-              <span className={`text-lg font-semibold break-words ${value === unknownText() ? 'text-muted' : ''}`}>
-                {value}
-              </span>
-              <span className="block text-xs text-muted">{note}</span>
-            </dd>
-          </div>
-        ))}
-      </dl>
-    </section>
+    <Disclosure title={t`About the failover`}>
+      <section aria-labelledby="takeover">
+        <h2 id="takeover" className="font-semibold">
+          {from === null ? t`${to} took over` : t`${to} took over from ${from}`}
+        </h2>
+        {reason === null || reason === '' ? null : <p className="max-w-prose text-muted">{reason}</p>}
+        <dl className="mt-3.5 grid grid-cols-2 gap-4 md:grid-cols-3">
+          {factsOf(takeover).map(({ label, value, note, title }) => (
+            <div key={label}>
+              <dt className="text-xs text-ink-2">{label}</dt>
+              <dd title={title}>
+                <span className={`text-lg font-semibold break-words ${value === unknownText() ? 'text-muted' : ''}`}>
+                  {value}
+                </span>
+                <span className="block text-xs text-muted">{note}</span>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </section>
+    </Disclosure>
   );
 }
 
@@ -66,8 +68,8 @@ function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
 
 function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
   if (isNothingLost(takeover)) return { value: t`Nothing`, note: t`confirmed by the old main` };
-  const rows = rowsText(takeover.missing_rows, takeover.missing_changes);
-  if (rows !== null) return { value: rows, note: t`new or changed; you can add them` };
+  const rows = lostRowsText(takeover);
+  if (rows !== null) return { value: rows, note: t`you can add them` };
   return { value: bytesText(takeover.proved_lost_bytes ?? takeover.lost_bytes), note: lossNote(takeover) };
 }
 

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
+import { tallyOf } from '@proxpanel/contracts/cluster/row-tally';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { bytesText, dateTimeText, durationText } from '../../../ui/format.ts';
 import { saidText, sentenceIn } from '../said.tsx';
@@ -29,10 +30,13 @@ export function isNothingLost({ missing_rows: rows, proved_lost_bytes: proved }:
   return rows === undefined ? proved === 0 : totalOf(rows) === 0;
 }
 
+export const lostRowsText = (takeover: Takeover): string | null =>
+  rowsText(tallyOf(takeover.missing_rows, takeover.missing_changes, takeover.missing_renewals));
+
 function lossText(takeover: Takeover, old: string): string {
   const { lost_bytes: forecast, lost_known_at: knownAt, proved_lost_bytes: proved = null } = takeover;
   if (isNothingLost(takeover)) return t`Nothing was lost.`;
-  const rows = rowsText(takeover.missing_rows, takeover.missing_changes);
+  const rows = lostRowsText(takeover);
   if (rows !== null) return t`Only ${old} had: ${rows}.`;
   if (proved === null && forecast === null) return t`How much of the last changes is lost is not known.`;
   const lost = bytesText(proved ?? forecast);

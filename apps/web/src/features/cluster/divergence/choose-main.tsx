@@ -1,38 +1,55 @@
 import { t } from '@lingui/core/macro';
+import type { Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import type { ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { isSameName } from '@proxpanel/contracts/messages/names';
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
+import { Link } from 'react-router';
 import { shownFault } from '../../../api/faults.ts';
 import { useGoBackPreview } from '../../../api/lost-rows.ts';
 import { haveVersionsThatDiffer } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
+import { changeAddress } from '../../../stores/cluster-address.ts';
 import { Banner } from '../../../ui/banner.tsx';
-import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
+import { Button, buttonClass, ReasonedButton } from '../../../ui/button.tsx';
+import { ClickGuard } from '../../../ui/click-guard.tsx';
 import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { NameField } from '../../../ui/confirm-fields.tsx';
-import { Said } from '../said.tsx';
+import { FormFault } from '../../../ui/form-fault.tsx';
+import { StepHeading, StepText } from '../../../ui/step.tsx';
+import { Said, sentenceIn } from '../said.tsx';
+import { useSidesComparison } from './both-sides.tsx';
+import { Gaps, OnlyOn } from './list-notes.tsx';
 import { recommendedOf, repairPageOf, type Side } from './sides.ts';
 
 interface ChooseMainProps {
-  title: string;
   status: ClusterStatus;
+  parting: Parting | null;
   sides: readonly Side[];
   /** The server that has diverged. undefined: both were main in one term, and neither is now. */
   old: Side | undefined;
+  /** The admin has chosen the present main, and may still think again. */
+  isChosen: boolean;
+  onKeep: () => void;
+  onClaimed: () => void;
 }
 
 /**
  * Either server may stay main. A present main stays unless the admin goes back. Without one, a server must claim the role itself, so
  * the other choice is a link.
  */
-export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
+export function ChooseMain({ status, parting, sides, old, isChosen, onKeep, onClaimed }: ChooseMainProps) {
   const [isAsked, setAsked] = useState(false);
   const close = (): void => {
     setAsked(false);
   };
-  const [claim, goBack] = [useApiAction('claimMain', close), useApiAction('goBack', close)];
+  const claim = useApiAction('claimMain', () => {
+    close();
+    onClaimed();
+  });
+  const goBack = useApiAction('goBack', close);
+  const comparison = useSidesComparison(status, parting);
   const [typed, setTyped] = useState('');
   const [accepted, setAccepted] = useState('');
   // An older main does not know the question.
@@ -42,43 +59,51 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
   const reasons = old === undefined ? blockedBy(status.actions.claim_main) : goBackReasons;
   const name = old?.node.display_name ?? status.server.display_name ?? '';
   const main = old === undefined ? undefined : sides.find((side) => side !== old)?.node.display_name;
-  const isChosen = status.operation?.goes_back === true && status.operation.state === 'completed';
-  const best = isChosen ? null : recommendedOf(sides, old);
-  const isPossible = best !== null && (best !== old || reasons.length === 0);
+  const recommended = isChosen ? null : recommendedOf(sides, old);
+  const best = recommended === old && reasons.length > 0 ? null : recommended;
   return (
-    <Card title={title}>
-      <div className="flex flex-col gap-3">
-        {isPossible ? <p className="font-medium">{adviceOf(best, old)}</p> : null}
-        <p className="max-w-prose text-muted">
-          {main === undefined
-            ? t`Nothing is deleted. Next, you add the other server’s rows and rejoin it.`
-            : t`${main} is main. To keep it, go on with the next step. After that, you cannot go back.`}
-        </p>
-        <div className="flex flex-wrap items-start gap-2">
-          {(old === undefined ? sides : [old]).map((side) => {
-            const { id, display_name: each, is_self: isSelf } = side.node;
-            const kind = side === best ? 'primary' : 'plain';
-            return isSelf || old !== undefined ? (
-              <ReasonedButton
-                key={id}
-                kind={kind}
-                reasons={reasons}
-                onClick={() => {
-                  setTyped('');
-                  setAccepted('');
-                  setAsked(true);
-                }}
-              >
-                {old === undefined ? t`Keep ${{ name: each }}…` : t`Go back to ${{ name: each }}…`}
-              </ReasonedButton>
-            ) : (
-              <a key={id} href={repairPageOf(side.node)} className={buttonClass(kind)}>
-                {t`Keep ${{ name: each }}, on its page`}
-              </a>
-            );
-          })}
-        </div>
-      </div>
+    <>
+      <StepHeading>{t`Which server stays main?`}</StepHeading>
+      {sides.map(({ node, list }) => {
+        const shown = list ?? (parting?.preview?.node_id === node.id ? parting.preview : null);
+        return (
+          <Fragment key={node.id}>
+            <OnlyOn name={node.display_name} list={shown} />
+            <Gaps list={shown} />
+          </Fragment>
+        );
+      })}
+      {best === null ? null : <p className="font-medium">{adviceOf(best, old)}</p>}
+      <StepText>{t`Nothing is deleted. Next, you add the other server’s rows and rejoin it.`}</StepText>
+      <ClickGuard subject={`${name} ${String(best?.node.id)}`}>
+        {main === undefined || isChosen ? null : (
+          <Button kind={best === old ? 'plain' : 'primary'} onClick={onKeep}>{t`Keep ${{ name: main }}`}</Button>
+        )}
+        {(old === undefined ? sides : [old]).map((side) => {
+          const { id, display_name: each, is_self: isSelf } = side.node;
+          const kind = side === best ? 'primary' : 'plain';
+          return isSelf || old !== undefined ? (
+            <ReasonedButton
+              key={id}
+              kind={kind}
+              reasons={reasons}
+              onClick={() => {
+                setTyped('');
+                setAccepted('');
+                setAsked(true);
+              }}
+            >
+              {old === undefined ? t`Keep ${{ name: each }}…` : t`Go back to ${{ name: each }}…`}
+            </ReasonedButton>
+          ) : (
+            <a key={id} href={repairPageOf(side.node)} className={buttonClass(kind)}>
+              {t`Keep ${{ name: each }}, on its page`}
+            </a>
+          );
+        })}
+      </ClickGuard>
+      <FormFault fault={shownFault(comparison?.error ?? null)} />
+      <FailedGoingBack operation={status.operation} />
       {isAsked ? (
         <ConfirmDialog
           title={main === undefined ? t`I am the only main` : t`Go back to ${name}`}
@@ -114,8 +139,34 @@ export function ChooseMain({ title, status, sides, old }: ChooseMainProps) {
           )}
         </ConfirmDialog>
       ) : null}
-    </Card>
+    </>
   );
+}
+
+export function GoingBack({ operation }: { operation: ShownOperation }) {
+  return (
+    <>
+      <StepHeading>{t`Going back…`}</StepHeading>
+      <StepText>
+        {t`The next step appears by itself.`} <StepsLink operation={operation} />
+      </StepText>
+    </>
+  );
+}
+
+function FailedGoingBack({ operation }: Pick<ClusterStatus, 'operation'>) {
+  if (operation?.goes_back !== true || (operation.change ?? operation).state === 'completed') return null;
+  return (
+    <Banner tone="warn" role="status">
+      <p>
+        {t`Going back has failed.`} <Said of={sentenceIn(operation, 'outcome')} /> <StepsLink operation={operation} />
+      </p>
+    </Banner>
+  );
+}
+
+function StepsLink({ operation }: { operation: ShownOperation }) {
+  return <Link to={changeAddress(operation.id)} className="underline">{t`Show its steps`}</Link>;
 }
 
 function adviceOf(best: Side, old: Side | undefined): string {

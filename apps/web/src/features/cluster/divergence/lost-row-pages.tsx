@@ -14,14 +14,16 @@ import { notLoaded } from '../../../api/not-loaded.ts';
 import { useAddedRows } from '../../../api/lost-rows.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Button } from '../../../ui/button.tsx';
+import { Dialog } from '../../../ui/dialog.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { fieldWord } from '../../field-words.ts';
 import { listText } from '../words.ts';
-import { AddRowDialog } from './add-row-dialog.tsx';
-import { actText, secretField, valuesOf } from './row-words.ts';
+import { RowDecision } from './row-decision.tsx';
+import { actText, fieldOfColumn, rowTitle, valuesOf, type RowWords } from './row-words.ts';
+import { useRowWords } from './use-row-words.ts';
 import { thingsIn } from '../table-words.ts';
 
 const SHOWN_VALUES = 6;
@@ -42,6 +44,8 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
   });
   const added = useAddedRows(list.id, canAdd);
   const [adding, setAdding] = useState<NumberedRow | null>(null);
+  const words = useRowWords(list, table);
+  const close = (): void => setAdding(null);
   if (rows.data === undefined) return <NotLoaded {...notLoaded(rows)} skeleton={null} />;
   const addedAs = ({ number }: NumberedRow) => added.data?.added.find((each) => each.number === number);
   const remarkOf = (row: NumberedRow): string | null => {
@@ -57,7 +61,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
       addedAs(row) === undefined ? (
         <Button
           compact
-          aria-label={t`Add to main: ${{ row: nameOfRow(row.old ?? row.main) ?? valuesOf(table, row).slice(0, 2).join(' · ') }}`}
+          aria-label={t`Add to main: ${{ row: nameOfRow(row.old ?? row.main) ?? valuesOf(table, row, words).slice(0, 2).join(' · ') }}`}
           onClick={() => {
             setAdding(row);
           }}
@@ -71,20 +75,22 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
       {added.isError ? <p className="text-sm text-muted">{t`Main does not say now which rows were added.`}</p> : null}
       <Table
         label={`${t`Rows of ${{ table: thingsIn(table.name) }}`} (${list.node_name}, ${dateTimeText(list.made_at)})`}
-        columns={[...columnsFor(table, addedAs, remarkOf), ...(canAdd ? [add] : [])]}
+        columns={[...columnsFor(table, words, addedAs, remarkOf), ...(canAdd ? [add] : [])]}
         rows={rows.data.rows}
         rowKey={({ number }) => number}
       />
       <Pager pages={pages} next={rows.data.next?.toString() ?? null} busy={rows.isFetching} />
       {adding === null ? null : (
-        <AddRowDialog
-          list={list}
-          table={table}
-          row={adding}
-          onClose={() => {
-            setAdding(null);
-          }}
-        />
+        <Dialog
+          wide
+          focusSelf
+          title={t`Add to main`}
+          description={rowTitle(adding)}
+          footer={<Button onClick={close}>{t`Cancel`}</Button>}
+          onClose={close}
+        >
+          <RowDecision list={list} table={table} row={adding} onDecided={close} />
+        </Dialog>
       )}
     </div>
   );
@@ -92,6 +98,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
 
 function columnsFor(
   table: LostTable,
+  words: RowWords,
   addedAs: (row: NumberedRow) => AddedRow | undefined,
   remarkOf: (row: NumberedRow) => string | null,
 ): Column<NumberedRow>[] {
@@ -110,7 +117,7 @@ function columnsFor(
           <span className="block font-medium wrap-anywhere">
             <bdi>{nameOfRow(row.old ?? row.main)}</bdi>
           </span>
-          <bdi className="text-sm wrap-anywhere">{valuesOf(table, row).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
+          <bdi className="text-sm wrap-anywhere">{valuesOf(table, row, words).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
           <Remark row={row} remark={remarkOf(row)} added={addedAs(row)} />
         </>
       ),
@@ -135,7 +142,7 @@ function Remark({ row, remark, added }: { row: LostRow; remark: string | null; a
       {newKey === null ? null : newKeyText(row, Object.values(newKey).join(' '))}{' '}
       {secrets.length === 0
         ? null
-        : t`Set this again: ${{ secrets: listText(secrets.map((column) => fieldWord(secretField(column)))) }}.`}
+        : t`Set this again: ${{ secrets: listText(secrets.map((column) => fieldWord(fieldOfColumn(column)))) }}.`}
     </span>
   );
 }

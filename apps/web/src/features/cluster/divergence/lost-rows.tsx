@@ -1,23 +1,33 @@
 import { t } from '@lingui/core/macro';
-import { acceptableGaps } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
-import { useState } from 'react';
+import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
+import { tallyOf } from '@proxpanel/contracts/cluster/row-tally';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { useId, useState } from 'react';
 import { lostRowsAddress, useIsKept, useLostRowLists, useRowOutcomes } from '../../../api/lost-rows.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Button, buttonClass } from '../../../ui/button.tsx';
-import { Card } from '../../../ui/card.tsx';
+import { Disclosure } from '../../../ui/disclosure.tsx';
 import { countText, dateTimeText } from '../../../ui/format.ts';
 import { Table, type Column } from '../../../ui/table.tsx';
-import { Said } from '../said.tsx';
-import { AddAll } from './add-all.tsx';
+import type { Repair } from './use-repair.ts';
+import { BothSides } from './both-sides.tsx';
 import { GiveUpAll } from './give-up-all.tsx';
+import { Gaps } from './list-notes.tsx';
 import { LostRowPages } from './lost-row-pages.tsx';
 import { actText } from './row-words.ts';
 import { lacksNothing } from './sides.ts';
-import { byImportance, thingsIn } from '../table-words.ts';
+import { byImportance, rowsText, thingsIn } from '../table-words.ts';
 
-/** Shows the lists of a comparison, and the kept lists, which stay after a repair. `except`: the list that the steps show. */
-export function LostRows({ except }: { except: string | undefined }) {
+interface LostRowsProps {
+  status: ClusterStatus;
+  repair: Repair;
+  /** Makes another list the subject of the steps. */
+  onChoose: (listId: string) => void;
+}
+
+/** Unfolds to the lists of a comparison, and the kept lists, which stay after a repair. */
+export function LostRows({ status, repair, onChoose }: LostRowsProps) {
   const { data } = useLostRowLists();
   const preview = data?.parting?.preview;
   const lists = new Map(
@@ -25,61 +35,62 @@ export function LostRows({ except }: { except: string | undefined }) {
       (list) => [list.id, list],
     ),
   );
-  return [...lists.values()]
-    .filter((list) => list.id !== except && list.tables.length + list.gaps.length > 0)
-    .map((list) => <ListCard key={list.id} list={list} />);
-}
-
-/** The rows of a kept list may be added to main. The list of a comparison is only for reading. `title`: it is a step. */
-export function ListCard({ list, title, isNext = false }: { list: LostRowList; title?: string; isNext?: boolean }) {
-  const isKept = useIsKept(list);
-  const isSettled = lacksNothing(list, useRowOutcomes(list).missing);
-  const [shown, setShown] = useState<string | null>(null);
-  const table = list.tables.find(({ name }) => name === shown);
+  const shown = [...lists.values()].filter((list) => list.tables.length + list.gaps.length > 0);
+  if (shown.length + repair.sides.length === 0) return null;
   return (
-    <Card
-      title={
-        title ??
-        (isKept
-          ? t`Rows that only “${{ name: list.node_name }}” had on ${{ time: dateTimeText(list.made_at) }}`
-          : t`Rows that only “${{ name: list.node_name }}” has`)
-      }
-      beside={isKept && isSettled ? <Badge tone="good">{t`Nothing is missing`}</Badge> : null}
-      aside={list.tables.length === 0 ? null : <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />}
-    >
-      <div className="flex flex-col gap-3">
-        {isKept ? <AddAll list={list} isStep={title !== undefined} isNext={isNext} /> : null}
-        {isKept ? <GiveUpAll list={list} /> : null}
-        {list.gaps.length === 0 ? null : (
-          <ul className="list-disc ps-5">
-            {list.gaps.map((gap) => (
-              <li key={gap.code}>
-                <Said of={gap} />
-              </li>
-            ))}
-            {isOnlyWalMissing(list) ? (
-              <li>{t`Subscribers, invoices, payments, services and routers are complete: they come from the change journal.`}</li>
-            ) : null}
-          </ul>
-        )}
-        {list.tables.length === 0 ? null : (
-          <>
-            <Table
-              label={`${t`Rows by table`} (${list.node_name}, ${dateTimeText(list.made_at)})`}
-              columns={columnsOf(shown, setShown)}
-              rows={byImportance(list)}
-              rowKey={({ name }) => name}
-            />
-            {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} canAdd={isKept} />}
-          </>
-        )}
-        <p className="text-sm text-muted">{noteOf(list, isKept)}</p>
-      </div>
-    </Card>
+    <Disclosure title={t`All rows`}>
+      {shown.map((list) => (
+        <OneList
+          key={list.id}
+          list={list}
+          onChoose={repair.isListOpen && list.id === repair.list?.id ? null : () => onChoose(list.id)}
+        />
+      ))}
+      {repair.sides.length === 0 ? null : <BothSides status={status} parting={repair.parting} sides={repair.sides} />}
+    </Disclosure>
   );
 }
 
-const isOnlyWalMissing = (list: LostRowList): boolean => acceptableGaps(list).length === list.gaps.length;
+/** The rows of a kept list may be added to main. The list of a comparison is only for reading. */
+function OneList({ list, onChoose }: { list: LostRowList; onChoose: (() => void) | null }) {
+  const titleId = useId();
+  const isKept = useIsKept(list);
+  const { open, reply } = useRowOutcomes(list);
+  const givenUp = rowsText(tallyOf(reply?.given_up_counts, reply?.given_up_changes, reply?.given_up_renewals));
+  const [shown, setShown] = useState<string | null>(null);
+  const table = list.tables.find(({ name }) => name === shown);
+  return (
+    <section aria-labelledby={titleId} className="flex flex-col gap-3">
+      <div className="flex flex-wrap items-center gap-2">
+        <h2 id={titleId} className="me-auto font-semibold">
+          {isKept
+            ? t`Rows that only “${{ name: list.node_name }}” had on ${{ time: dateTimeText(list.made_at) }}`
+            : t`Rows that only “${{ name: list.node_name }}” has`}
+        </h2>
+        {isKept && givenUp === null && lacksNothing(list, open) ? (
+          <Badge tone="good">{t`Nothing is missing`}</Badge>
+        ) : null}
+        <GiveUpAll list={list} />
+        {isKept && onChoose !== null && totalOf(open) > 0 ? <Button onClick={onChoose}>{t`Add all…`}</Button> : null}
+        {list.tables.length === 0 ? null : <Downloads list={list} formats={isKept ? FORMATS : ['csv']} />}
+      </div>
+      {givenUp === null ? null : <p>{t`Given up: ${{ rows: givenUp }}`}</p>}
+      <Gaps list={list} />
+      {list.tables.length === 0 ? null : (
+        <>
+          <Table
+            label={`${t`Rows by table`} (${list.node_name}, ${dateTimeText(list.made_at)})`}
+            columns={columnsOf(shown, setShown)}
+            rows={byImportance(list)}
+            rowKey={({ name }) => name}
+          />
+          {table === undefined ? null : <LostRowPages key={table.name} list={list} table={table} canAdd={isKept} />}
+        </>
+      )}
+      <p className="text-sm text-muted">{noteOf(list, isKept)}</p>
+    </section>
+  );
+}
 
 function noteOf({ made_at: madeAt }: LostRowList, isKept: boolean): string {
   const time = dateTimeText(madeAt);

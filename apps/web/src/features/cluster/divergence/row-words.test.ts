@@ -5,7 +5,11 @@ import { valuesOf } from './row-words.ts';
 
 function wordsOf(name: string, old: RowValues, main: RowValues | null = null): string[] {
   const columns = Object.keys(old).map((each) => ({ name: each, is_key: each === 'id', is_generated: false }));
-  return valuesOf({ name, columns } as LostTable, { act: main === null ? 'created' : 'changed', old, main } as LostRow);
+  return valuesOf(
+    { name, columns } as LostTable,
+    { act: main === null ? 'created' : 'changed', old, main } as LostRow,
+    { currency: 'USD', names: { service_id: { 1: 'Home 20' }, reseller_id: { 4: 'shop' } } },
+  );
 }
 
 test('a renewal reads as in the audit log, without the columns that the database maintains', () => {
@@ -17,12 +21,25 @@ test('a renewal reads as in the audit log, without the columns that the database
   ]);
 });
 
-test('an invoice has its number and amount, and a table that the panel does not know keeps its values', () => {
-  const invoice = { id: '12', subscriber_name: 'omar', amount_minor: '2500', status: 'paid' };
-  expect(wordsOf('invoices', invoice)).toEqual([
-    'Number: “INV-000012”',
-    expect.stringMatching(/^Amount: 25\.00/),
-    'Status: paid',
+test('shows a reference by its name, or by its number if the name is not known', () => {
+  const omar = { id: '7', username: 'omar', service_id: '1' };
+  expect(wordsOf('subscribers', omar)).toEqual(['Service: “Home 20”']);
+  expect(wordsOf('subscribers', { ...omar, service_id: '9' }, omar)).toEqual(['Service: “Home 20” → no. 9']);
+  const payment = { id: '3', reseller_id: '4', amount_minor: '5000' };
+  expect(wordsOf('reseller_transactions', payment)).toEqual(['Reseller: “shop”', 'Amount: $50.00']);
+});
+
+test('shows switches, numbers and times with an offset as such', () => {
+  const row = { name: 'Tower', coa_enabled: 't', coa_port: '3799', due_at: '2027-02-01 12:00:00+02' };
+  expect(wordsOf('nas_devices', row)).toEqual([
+    'Disconnect and CoA: yes',
+    'CoA port: 3799',
+    `Due at: ${dateTimeText('2027-02-01T10:00:00Z')}`,
   ]);
+});
+
+test('an invoice has its number and amount, and a table that the panel does not know keeps its values', () => {
+  const invoice = { id: '12', subscriber_id: '7', subscriber_name: 'omar', amount_minor: '2500', status: 'paid' };
+  expect(wordsOf('invoices', invoice)).toEqual(['Number: INV-000012', 'Amount: $25.00', 'Status: paid']);
   expect(wordsOf('tickets', { id: '3', due_at: 'soon' })).toEqual(['Id: 3', 'Due at: “soon”']);
 });

@@ -6,7 +6,6 @@ import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { dateTimeText } from '../../../ui/format.ts';
-import { rowsText } from '../table-words.ts';
 
 /**
  * - `diverged`: another server is main, and this server has rows that main does not have.
@@ -35,6 +34,16 @@ export function differenceOf({ divergence, verdict }: ClusterStatus): Difference
 /** Returns whether any two servers hold different rows. */
 export function isRepairNeeded(status: ClusterStatus): boolean {
   return differenceOf(status) !== null || status.nodes.some((node) => node.status === 'diverged');
+}
+
+/** Returns whether the rejoin of the diverged server has begun, on whichever page, or by itself. */
+export function isRejoining({ join, verdict }: ClusterStatus, { node }: Side): boolean {
+  return (
+    join?.finished === false ||
+    [verdict, ...verdict.also].some(
+      ({ code, params }) => params['node_id'] === node.id && (code === 'script_waits' || params['is_copying'] === 1),
+    )
+  );
 }
 
 /** Returns whether main lacks rows of an old main that has rejoined. */
@@ -102,16 +111,6 @@ export const lacksNothing = (list: LostRowList, missing: RowCounts): boolean =>
 /** Returns whether the server of this list wrote nothing but logs and counters. */
 export const lostNothing = (list: LostRowList | null): boolean =>
   list !== null && lacksNothing(list, countMissingRows(list));
-
-export function missingText(list: LostRowList, missing: RowCounts, changes: RowCounts): string {
-  const { tables, gaps } = list;
-  const created = countMissingRows({ tables: tables.map((table) => ({ ...table, changed: 0, deleted: 0 })) });
-  // Nobody counts the `changes` of a comparison, and nor does an older main.
-  const isWhole = totalOf(missing) === totalOf(countMissingRows(list));
-  const rows = rowsText(missing, isWhole ? countMissingRows(list, created) : changes);
-  if (gaps.length === 0) return rows ?? t`Nothing`;
-  return rows === null ? t`Unknown` : t`At least ${rows}`;
-}
 
 /**
  * Returns the side with more business changes, so that fewer rows must be added and fewer can conflict. Main wins a tie, because
