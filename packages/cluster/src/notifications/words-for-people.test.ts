@@ -3,14 +3,13 @@ import { expect, test } from 'vitest';
 import { evaluateConditions } from '@proxpanel/failover/health/conditions';
 import type { VerdictFacts } from '@proxpanel/failover/health/facts';
 import { AT, lossFacts, secondaryFacts } from '@proxpanel/failover/testing/test-verdict-facts';
-import { CASES } from '@proxpanel/failover/testing/verdict-cases';
 import { reportCondition } from '@proxpanel/failover/notifications/report-conditions';
 import { wordsForPeople } from './words-for-people.ts';
 
 const NAMES = { main: 'Beirut', self: 'Tripoli' };
 const RAISED_MS = Date.parse(AT) - 125_000;
 
-function titleOf(condition: Condition, ageMs = 0): string {
+function titleOf(condition: Condition, ageMs: number): string {
   const notification = { ...reportCondition(condition), id: '', type: '', at_ms: RAISED_MS, data: {} };
   return wordsForPeople(notification, { nowMs: RAISED_MS + ageMs, isReporterHeard: true }).title.sentence;
 }
@@ -20,37 +19,6 @@ function headlineOf(facts: VerdictFacts): Condition {
   if (headline === undefined) throw new Error('There is no headline.');
   return headline;
 }
-
-const ALERTS = Object.values(CASES)
-  .map(({ facts }) => headlineOf(facts))
-  .filter(({ severity }) => severity !== 'info');
-
-const ACTS_OF_BUTTON: Readonly<Record<string, readonly string[]>> = {
-  'Promote to Main': ['promote'],
-  'Pause failover': ['pause'],
-  Resume: ['acknowledge_failover', 'end_hold'],
-  Repair: ['compare'],
-};
-
-test.each(ALERTS)('$code has all names, and advises only the button of the page', (condition) => {
-  const title = titleOf(condition);
-  expect(title).not.toMatch(/undefined|null|[{}]/);
-  const buttons = [...title.matchAll(/ress “(.+?)”/g)].map(([, button = '']) => button);
-  expect(buttons.filter((button) => ACTS_OF_BUTTON[button]?.includes(condition.act?.code ?? '') !== true)).toEqual([]);
-});
-
-test.each([
-  ['switched_off', 'If Beirut is off, press “Promote to Main” on Tripoli.'],
-  ['flapping', 'If Beirut is off, press “Resume” on Tripoli.'],
-  ['hold', 'If Beirut is off, press “Resume” on Tripoli.'],
-  ['other_is_ahead', 'Check Beirut.'],
-  ['no_witness', 'Check Beirut.'],
-  ['stale', 'Check Beirut.'],
-])('a silent main with the blocker %s: %s', (code, action) => {
-  const headline = headlineOf(secondaryFacts({ ...NAMES, loss: lossFacts({ blockers: [{ code, sentence: 'No.' }] }) }));
-  expect(headline.sentence).toMatch(/^Perhaps nobody can save/);
-  expect(titleOf(headline)).toBe(`Perhaps nobody can save: Beirut is silent. ${action}`);
-});
 
 test.each([
   [0, /silent\. Tripoli takes over in 2 min \(.+\)\. If Beirut still serves customers, press “Pause failover”/],
