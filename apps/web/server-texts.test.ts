@@ -1,15 +1,14 @@
 import { expect, test } from 'vitest';
 import { serverTexts } from './server-texts.ts';
 
-async function textsOf(code: string): Promise<(string | undefined)[]> {
+async function textsOf(
+  code: string,
+  file = 'a.ts',
+  head = "import { say } from './say.ts';",
+): Promise<(string | undefined)[]> {
   const found: (string | undefined)[] = [];
   const context = {} as Parameters<typeof serverTexts.extract>[3];
-  await serverTexts.extract(
-    'a.ts',
-    `import { say } from './say.ts';\n${code}`,
-    ({ message }) => found.push(message),
-    context,
-  );
+  await serverTexts.extract(file, `${head}\n${code}`, ({ message }) => found.push(message), context);
   return found;
 }
 
@@ -17,6 +16,10 @@ test('each text of a server is found, also the two of a condition', async () => 
   const code =
     "const why = (ok: boolean) => say(ok ? 'It runs.' : '{name} is down.', { name }); inTurn(say('No.'), why);";
   expect(await textsOf(code)).toEqual(['It runs.', '{name} is down.', 'No.']);
+});
+
+test('finds the texts of say.ts itself', async () => {
+  expect(await textsOf("say('Hello.');", 'messages/say.ts', '')).toEqual(['Hello.']);
 });
 
 test('a text that nobody could find is refused', async () => {

@@ -13,7 +13,7 @@ const repository = new URL('../..', import.meta.url).pathname;
 export const serverTexts: Extractor = {
   match: (file) => /^(packages\/[^/]+|apps\/bff)\/src\/(?!.*(\.test\.|\/testing\/))/.test(relative(repository, file)),
   async extract(file, code, found) {
-    if (!/\/say(\.ts)?';/.test(code)) return;
+    if (!/\/say(\.ts)?';/.test(code) && !file.endsWith('/say.ts')) return;
     // The loader of lingui.config.ts cannot load Vite at the start.
     const { parseAst } = await import('vite');
     for (const message of textsIn(parseAst(code, { lang: 'ts' }))) {
