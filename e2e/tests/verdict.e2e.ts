@@ -45,6 +45,15 @@ test('a healthy Overview fits 1280 × 800 in 150 words', async ({ browser }) => 
   await expectAccessible(page, 'the unfolded Overview');
 });
 
+test('on a phone, one row of tabs stands above the headline', async ({ browser }) => {
+  const page = await openClusterTab(browser, testbed().server('main'));
+  await page.setViewportSize({ width: 360, height: 640 });
+  expect(await bottomOf(verdictOf(page))).toBeLessThan(640);
+  const tabs = page.getByRole('navigation').getByRole('link');
+  await expect(tabs).toHaveText(['Overview', 'History', 'Settings']);
+  expect(await bottomOf(tabs.last())).toBe(await bottomOf(tabs.first()));
+});
+
 test('the paths have room at every width', async ({ browser }) => {
   const page = await openClusterTab(browser, testbed().server('main'));
   for (const width of [360, 768, 900, 1_024, 1_100]) {

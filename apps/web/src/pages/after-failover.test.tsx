@@ -42,7 +42,7 @@ test('the Overview says that a server took over, and leads to the list', async (
   const user = openPanel('/settings/cluster');
   const verdict = await screen.findByRole('region', { name: 'State of the cluster' });
   expect(verdict.textContent).toContain('DC2 Secondary took over from DC1 Primary');
-  await user.click(within(verdict).getByRole('link', { name: 'Open checklist' }));
+  await user.click(within(verdict).getByRole('link', { name: 'Open Recovery' }));
   await screen.findByRole('heading', { name: 'Update DNS for panel.north.example' });
   expect(shownAddress()).toBe(address);
 });

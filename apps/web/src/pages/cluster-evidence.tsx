@@ -101,6 +101,8 @@ function Change() {
   }));
   if (operation === null) return null;
   const runs = isRunning(operation);
+  // That headline has the time and the outage.
+  if (code === 'took_over' && !runs && operation.state === 'completed') return null;
   // True if the verdict above already reports the change.
   const isTold = runs ? level === 'changing' : reportCodes.has(code);
   // Do not show the report of an earlier change during a new emergency.
@@ -117,12 +119,12 @@ function Joining() {
   return <JoinedWizard status={status} join={join} />;
 }
 
-/** Shown while the writes wait for a standby that does not answer. */
+/** Shown while the writes wait for a standby that does not answer, unless the headline says so. */
 function Stalled() {
-  const status = useStatus((newest) => (newest.durability?.state === 'stalled' ? newest : null));
-  return status === null ? null : (
-    <DurabilityCard status={status} isActTold={status.verdict.act?.code === 'allow_async'} />
+  const status = useStatus((newest) =>
+    newest.durability?.state === 'stalled' && newest.verdict.act?.code !== 'allow_async' ? newest : null,
   );
+  return status === null ? null : <DurabilityCard status={status} />;
 }
 
 function Lost() {

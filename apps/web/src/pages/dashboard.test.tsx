@@ -29,7 +29,7 @@ test('after a failover, the dashboard leads to what is left to do', async () => 
   statusIs(() => tookOver());
   server.use(http.get('/api/dashboard', () => HttpResponse.json(dashboard())));
   openPanel('/dashboard');
-  const link = await screen.findByRole('link', { name: 'Open checklist' });
+  const link = await screen.findByRole('link', { name: 'Open Recovery' });
   expect(link.getAttribute('href')).toBe(`/settings/cluster/after/${PROMOTION_ID}`);
   expect(link.parentElement?.textContent).toMatch(/^DC2 Secondary took over from DC1 Primary at/);
 });
@@ -41,7 +41,7 @@ test.each([
   statusIs(() => tookOver({ verdict: { ...tookOver().verdict, level } }));
   server.use(http.get('/api/dashboard', () => HttpResponse.json(dashboard())));
   openPanel('/dashboard');
-  const link = await screen.findByRole('link', { name: 'Open checklist' });
+  const link = await screen.findByRole('link', { name: 'Open Recovery' });
   expect(link.closest('.bg-warn-soft') !== null).toBe(isAmber);
 });
 

@@ -246,3 +246,10 @@ test('the large figure of a running change says what it counts', async () => {
   openPanel('/settings/cluster');
   expect((await stateOfCluster()).getByText('so far; last time 2.9 s in all')).toBeTruthy();
 });
+
+test('a command that two findings share is shown once', async () => {
+  const remedy = { act: { code: 'copy_command' }, params: { command: 'resume-replay' } } as const;
+  statusIs(() => mainStatus({ verdict: urgent({ ...remedy, also: [urgent({ ...remedy, code: 'replay_paused' })] }) }));
+  openPanel('/settings/cluster');
+  expect((await stateOfCluster()).getAllByText('resume-replay')).toHaveLength(1);
+});

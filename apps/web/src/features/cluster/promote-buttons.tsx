@@ -7,8 +7,8 @@ import { Button, type ButtonProps } from '../../ui/button.tsx';
 import { firmBlockers } from './promote-facts.ts';
 
 /**
- * "Promote to Main" starts a switchover if main answers, otherwise an emergency promotion; its dialog says which. The reasons
- * against it take a whole line of the parent, because a server's card is narrow.
+ * "Promote to Main" starts a switchover if main answers, otherwise an emergency promotion; its dialog says which. On a
+ * server's card, the reasons against it are folded: the card is narrow, and the headline mostly has the cause.
  */
 export function PromoteButton(props: Pick<ButtonProps, 'kind' | 'compact' | 'className'>) {
   const id = useId();
@@ -30,9 +30,15 @@ export function PromoteButton(props: Pick<ButtonProps, 'kind' | 'compact' | 'cla
         {t`Promote to Main`}
       </Button>
       {isBlocked ? (
-        <p id={id} className="mt-1 w-full max-w-prose text-sm text-muted print:hidden">
-          {reasons.join(' ')}
-        </p>
+        <details
+          open={props.compact !== true}
+          className="relative mt-1 w-full max-w-prose text-sm text-muted print:hidden"
+        >
+          <summary className="w-fit">{t`Why it cannot be promoted`}</summary>
+          <p id={id} className="break-words">
+            {reasons.join(' ')}
+          </p>
+        </details>
       ) : null}
     </>
   );

@@ -32,12 +32,10 @@ const states = (): Record<DurabilityStatus['state'], string> => ({
 
 interface DurabilityProps {
   status: ClusterStatus;
-  /** The verdict above already has the button "Allow async". A second button with nearly the same name would confuse. */
-  isActTold?: boolean;
 }
 
 /** Shows whether commits wait for a standby now, and lets an admin change that (docs/safety.md#durability). */
-export function DurabilityRow({ status, isActTold = false }: DurabilityProps) {
+export function DurabilityRow({ status }: DurabilityProps) {
   const { durability, actions } = status;
   if (durability === null) return null;
   const isFailing = durability.state === 'degraded' || durability.state === 'stalled';
@@ -48,15 +46,13 @@ export function DurabilityRow({ status, isActTold = false }: DurabilityProps) {
       help={isFailing ? undefined : <State durability={durability} />}
       act={
         <>
-          {isActTold ? null : (
-            <RowButton
-              opens={durability.wanted === 'sync' ? 'async' : 'sync'}
-              reasons={blockedBy(actions.change_settings)}
-            >
-              {durability.wanted === 'sync' ? t`Switch to async…` : t`Switch to sync…`}
-            </RowButton>
-          )}
-          {!isActTold && (durability.state === 'stalled' || actions.allow_async.allowed) ? (
+          <RowButton
+            opens={durability.wanted === 'sync' ? 'async' : 'sync'}
+            reasons={blockedBy(actions.change_settings)}
+          >
+            {durability.wanted === 'sync' ? t`Switch to async…` : t`Switch to sync…`}
+          </RowButton>
+          {durability.state === 'stalled' || actions.allow_async.allowed ? (
             <RowButton opens={{ kind: 'allow_async' }} reasons={blockedBy(actions.allow_async)}>
               {t`Allow async…`}
             </RowButton>

@@ -46,6 +46,7 @@ function pathsTo(secondaryId: number, status: ClusterStatus) {
         kind: path.kind,
         state: path.state,
         text: pathText(path, ends),
+        isGood: path.state === 'ok' && path.main.works === true && path.secondary.works === true,
         inChange: isJoining(secondary, status) ? pathInJoin(path) : pathInChange(path, runningChange(status), ends),
       })),
   };
@@ -78,7 +79,7 @@ interface PathLineProps extends Pick<ShownPaths, 'names'> {
   secondaryId: number;
 }
 
-function PathLine({ path: { kind, state: measured, text, inChange }, names, secondaryId }: PathLineProps) {
+function PathLine({ path: { kind, state: measured, text, isGood, inChange }, names, secondaryId }: PathLineProps) {
   const state = inChange?.state ?? measured;
   const { line, sign: Sign, colour } = looks[state];
   const isAlive = state === 'ok' || state === 'late' || state === 'moving';
@@ -95,7 +96,7 @@ function PathLine({ path: { kind, state: measured, text, inChange }, names, seco
       </div>
       <p className="flex justify-between gap-3 text-2xs text-muted @max-3xl:justify-start @3xl:min-h-4 @3xl:px-3">
         {/* The ends of a good path only repeat its state. During a change, they say what was true before the present step. */}
-        {inChange !== null || state === 'ok' ? null : (
+        {inChange !== null || isGood ? null : (
           <>
             <End kind={kind} secondaryId={secondaryId} side="main" name={names.main} />
             <End kind={kind} secondaryId={secondaryId} side="secondary" name={names.secondary} />

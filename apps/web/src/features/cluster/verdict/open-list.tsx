@@ -21,7 +21,7 @@ export function OpenList() {
       <p>
         {findingText(finding).sentence}{' '}
         <Link to={page} className="font-medium underline">
-          {t`Open checklist`}
+          {t`Open Recovery`}
         </Link>
       </p>
     </Banner>

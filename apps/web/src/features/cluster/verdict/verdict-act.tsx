@@ -52,7 +52,7 @@ export function VerdictAct({ finding }: { finding: Finding }) {
     case 'go_on_with_list':
       return (
         <Link to={page} className={buttonClass('primary')}>
-          {t`Open checklist`}
+          {t`Open Recovery`}
         </Link>
       );
     case 'pause':

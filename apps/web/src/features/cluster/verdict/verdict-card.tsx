@@ -83,7 +83,8 @@ function wordsOf(verdict: Verdict): { sentence: ReactNode; consequence: ReactNod
   return { sentence, consequence: unbroken(consequence) };
 }
 
-function Also({ verdict: { also } }: { verdict: Verdict }) {
+function Also({ verdict }: { verdict: Verdict }) {
+  const { also } = verdict;
   // Paper has space for all of them.
   const most = usePrinting() ? also.length : SHOWN_ALSO;
   if (also.length === 0) return null;
@@ -101,7 +102,7 @@ function Also({ verdict: { also } }: { verdict: Verdict }) {
           <div className="min-w-0">
             {finding.level === 'protected' ? null : <span className="sr-only">{findingLevelText(finding)}: </span>}
             <FindingLink finding={finding} />
-            <Command finding={finding} />
+            {commandOf(finding) === commandOf(verdict) ? null : <Command finding={finding} />}
           </div>
         </li>
       ))}
