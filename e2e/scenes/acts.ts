@@ -12,6 +12,10 @@ import { findPostmaster } from '@proxpanel/testbed/postmaster';
 import { commandLineOf, withDescendants } from '@proxpanel/testbed/processes';
 import { places, type Place, type SceneCluster } from './cluster.ts';
 
+export const SHORT_TIMERS = { late_after_ms: 3_000, offline_after_ms: 6_000 };
+/** With these limits, a silent server counts as late only after 20 minutes. */
+export const LONG_TIMERS = { late_after_ms: 1_200_000, offline_after_ms: 2_400_000 };
+
 /** Sends a request to a server's API, as its page does. Throws if the server refuses. */
 export function ask<Body>(
   cluster: SceneCluster,

@@ -1,9 +1,10 @@
 /** Photographs the Cluster page, and checks that it shows the expected state at that moment. */
 import { join } from 'node:path';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Page } from 'playwright';
 import { waitUntilDrawn } from '../drawn-page.ts';
 import type { SceneCluster } from './cluster.ts';
-import type { Scene } from './scene.ts';
+import { shownCode, type Scene } from './scene.ts';
 
 export type Language = 'en' | 'ar';
 
@@ -55,11 +56,11 @@ export async function photograph(cluster: SceneCluster, scene: Scene, directory:
   const close = (): void => void page.close();
   cluster.signal.addEventListener('abort', close);
   try {
-    const shown = watchCode(page);
+    const shown = watchCode(page, scene);
     let opened: Shot | null = null;
     const shots = shotsOf(code);
     for (const shot of shots) {
-      await page.setViewportSize({ width: shot.width, height: shot.width === 360 ? 780 : 900 });
+      await page.setViewportSize({ width: shot.width, height: shot.width === 360 ? 780 : 800 });
       await page.emulateMedia({ colorScheme: shot.theme, reducedMotion: 'reduce' });
       // Load the page again for another width: some parts, such as the row of tabs, look at it only when they appear.
       if (shot.language !== opened?.language || shot.width !== opened.width) {
@@ -96,13 +97,13 @@ interface Shown {
 }
 
 /** Keeps the code of each status that the page gets. */
-function watchCode(page: Page): Shown {
+function watchCode(page: Page, scene: Scene): Shown {
   const shown: Shown = { code: null };
   page.on('response', (response) => {
     if (!response.url().endsWith('/api/cluster/status') || !response.ok()) return;
     response.json().then(
-      (status: { verdict: { code: string } }) => {
-        shown.code = status.verdict.code;
+      (status: ClusterStatus) => {
+        shown.code = shownCode(status.verdict, scene);
       },
       // The page was closed before the whole reply came.
       () => undefined,

@@ -141,7 +141,7 @@ export function leaseOf(is: Place | null): Fact {
     is: is === null ? null : places[is],
     read: async (cluster) => {
       const range = { key: base64('/proxpanel/'), range_end: base64('/proxpanel0') };
-      const reply = await cluster.arbiter.client.call('/v3/kv/range', range);
+      const reply = await cluster.arbiter.callAsRoot('/v3/kv/range', range);
       const pairs = (reply['kvs'] ?? []) as { key: string; value: string }[];
       const main = pairs.find(({ key }) => Buffer.from(key, 'base64').toString().endsWith('/main'));
       if (main === undefined) return null;

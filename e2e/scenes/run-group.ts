@@ -3,7 +3,7 @@ import type { Browser } from 'playwright';
 import { photograph } from './camera.ts';
 import { openCluster, places, type SceneCluster } from './cluster.ts';
 import { waitForFacts } from './facts.ts';
-import type { Group, Scene, Scenario } from './scene.ts';
+import { shownCode, type Group, type Scene, type Scenario } from './scene.ts';
 
 export interface RunOptions {
   readonly browser: Browser;
@@ -94,7 +94,7 @@ async function show(scene: Scene, cluster: SceneCluster, { say, directory }: Run
   if (scene.whileOpen !== undefined) return photograph(cluster, scene, directory);
   const readVerdict = async () => {
     const { verdict } = await cluster.status(scene.on);
-    return { code: verdict.code, level: verdict.level, sentence: verdict.sentence };
+    return { code: shownCode(verdict, scene), level: verdict.level, sentence: verdict.sentence };
   };
   const { level, sentence } = await cluster.waitFor(readVerdict, {
     describe: `the verdict ${scene.code}`,

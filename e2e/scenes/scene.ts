@@ -1,4 +1,5 @@
 /** What a scene of the gallery is. The scenes themselves are in `groups/`. */
+import type { Verdict } from '@proxpanel/contracts/health/verdict';
 import type { Place, SceneCluster, ClusterOptions } from './cluster.ts';
 import type { Fact } from './facts.ts';
 
@@ -8,6 +9,8 @@ export type Act = (cluster: SceneCluster) => Promise<unknown>;
 export interface Scene {
   /** The code that the page must show as its headline. */
   readonly code: string;
+  /** The cause of this state does more harm, so the code may stand below the headline. */
+  readonly isAlso?: true;
   /** The server whose page is photographed. */
   readonly on: Place;
   /** Makes the state by real means. Missing: the state of the cluster or of the scene before is already the right one. */
@@ -16,6 +19,11 @@ export interface Scene {
   readonly facts: readonly Fact[];
   /** Happens while the page is open. Only for `no_news`: the page itself finds that out, and no server says it. */
   readonly whileOpen?: Act;
+}
+
+/** Returns the scene's code if the verdict shows it, and otherwise that of the headline. */
+export function shownCode({ code, also }: Verdict, scene: Scene): string {
+  return scene.isAlso === true && also.some((finding) => finding.code === scene.code) ? scene.code : code;
 }
 
 /** Scenes that continue each other, in this order. */

@@ -1,6 +1,6 @@
 /** A switchover, and changes that do not succeed. */
 import { hang, promoteInEmergency, release, switchTo, waitForNodeFile, waitUntilSwitchable } from '../acts.ts';
-import { inRecovery, runs } from '../facts.ts';
+import { inRecovery, runs, waitForFacts } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
 
 export const changes: readonly Scenario[] = [
@@ -39,6 +39,11 @@ export const changes: readonly Scenario[] = [
       {
         code: 'change_taken_back',
         on: 'beirut',
+        // While the receiver hangs, that is the headline.
+        make: async (cluster) => {
+          await waitForFacts(cluster, [inRecovery('beirut', false)]);
+          release(cluster);
+        },
         facts: [inRecovery('beirut', false), inRecovery('tripoli', true)],
       },
     ],

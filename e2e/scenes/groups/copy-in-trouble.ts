@@ -1,12 +1,8 @@
 /** Main works, and its copy does not keep up or is away. */
-import { ask, hang, hold, release, setSettings, writeWal } from '../acts.ts';
+import { ask, hang, hold, LONG_TIMERS, release, setSettings, SHORT_TIMERS, writeWal } from '../acts.ts';
 import { inRecovery, replayPaused, runs, standby } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
 import type { SceneCluster } from '../cluster.ts';
-
-const short = { late_after_ms: 3_000, offline_after_ms: 6_000 };
-/** With these limits, a silent server counts as late only after 20 minutes. */
-const long = { late_after_ms: 1_200_000, offline_after_ms: 2_400_000 };
 
 const query = (cluster: SceneCluster, sql: string) => cluster.server('tripoli').postgres.query(sql);
 
@@ -86,15 +82,17 @@ export const copyInTrouble: readonly Scenario[] = [
     scenes: [
       {
         code: 'not_armed',
+        isAlso: true,
         on: 'beirut',
         make: async (cluster) => {
-          await setSettings(cluster, 'beirut', long);
+          await setSettings(cluster, 'beirut', LONG_TIMERS);
           await cluster.server('tripoli').kill();
         },
         facts: [inRecovery('beirut', false), runs('tripoli', 'postgres', false), runs('tripoli', 'panel', false)],
       },
       {
         code: 'wal_fills_disk',
+        isAlso: true,
         on: 'beirut',
         make: (cluster) => writeWal(cluster, 'beirut', 600),
         facts: [inRecovery('beirut', false), standby('beirut', 'tripoli', null)],
@@ -114,7 +112,7 @@ export const copyInTrouble: readonly Scenario[] = [
       release(cluster);
       // The last scene starts this server. If that scene was not wanted, the server is still down.
       await cluster.server('tripoli').start();
-      await setSettings(cluster, 'beirut', short);
+      await setSettings(cluster, 'beirut', SHORT_TIMERS);
     },
   },
 ];

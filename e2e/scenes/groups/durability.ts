@@ -1,5 +1,5 @@
 /** Commits wait for a second server (`durability = sync`). */
-import { ask, setSettings } from '../acts.ts';
+import { ask, LONG_TIMERS, setSettings } from '../acts.ts';
 import { places } from '../cluster.ts';
 import { commitsHang, inRecovery, runs, synchronous } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
@@ -17,7 +17,7 @@ export const durability: readonly Scenario[] = [
         code: 'commits_wait',
         on: 'beirut',
         make: async (cluster) => {
-          await setSettings(cluster, 'beirut', { late_after_ms: 1_200_000, offline_after_ms: 2_400_000 });
+          await setSettings(cluster, 'beirut', LONG_TIMERS);
           await cluster.server('tripoli').postgres.kill();
           cluster.goOnWith(
             cluster.panel('beirut').post('/api/subscribers', { username: 'waits' }, { timeoutMs: 300_000 }),
@@ -27,6 +27,7 @@ export const durability: readonly Scenario[] = [
       },
       {
         code: 'sync_degraded',
+        isAlso: true,
         on: 'beirut',
         // The secondary promises to wait, and then its machine is lost too.
         make: async (cluster) => {

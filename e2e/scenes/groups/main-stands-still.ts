@@ -1,5 +1,5 @@
 /** The server that is main does not take writes for the moment. */
-import { hang, release, writeWal } from '../acts.ts';
+import { hang, LONG_TIMERS, release, setSettings, SHORT_TIMERS, writeWal } from '../acts.ts';
 import { inRecovery, runs, startsUp } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
 
@@ -22,6 +22,8 @@ export const mainStandsStill: readonly Scenario[] = [
         on: 'beirut',
         make: async (cluster) => {
           const { postgres } = cluster.server('beirut');
+          // A secondary whose WAL is late would become the headline.
+          await setSettings(cluster, 'beirut', LONG_TIMERS);
           await writeWal(cluster, 'beirut', 300);
           await postgres.kill();
           cluster.goOnWith(postgres.start());
@@ -33,6 +35,8 @@ export const mainStandsStill: readonly Scenario[] = [
     end: async (cluster) => {
       release(cluster);
       await cluster.waitForStarted();
+      await cluster.waitUntilWell();
+      await setSettings(cluster, 'beirut', SHORT_TIMERS);
     },
   },
   {

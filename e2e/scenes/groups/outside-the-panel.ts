@@ -25,6 +25,7 @@ export const outsideThePanel: readonly Scenario[] = [
       },
       {
         code: 'not_compared',
+        isAlso: true,
         on: 'tripoli',
         make: async (cluster) => {
           await cluster.server('beirut').bff.stop();

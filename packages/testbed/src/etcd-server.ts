@@ -155,10 +155,10 @@ export class EtcdServer {
   }
 
   /** Calls etcd's JSON API as its admin. Needs the option `authentication`. */
-  async callAsRoot(path: string, body: object): Promise<void> {
+  async callAsRoot(path: string, body: object): Promise<Record<string, unknown>> {
     const login = { name: 'root', password: this.#setup.account?.rootPassword };
     const { token } = await this.client.call('/v3/auth/authenticate', login);
-    await this.client.call(path, body, String(token));
+    return this.client.call(path, body, String(token));
   }
 
   isRunning(): boolean {
