@@ -208,6 +208,14 @@ test('many routers are one step, with one click for all', async () => {
   ]);
 });
 
+test('shows the routers’ command once, and a note for another make in its row', async () => {
+  const cisco = router(3, 'Core', { command: '# Core is no MikroTik router' });
+  listIs(checklist({ lines: [router(1, 'Tower 1'), router(2, 'Tower 2'), cisco] }));
+  await openStep(openPanel(address), 'Check the routers');
+  expect((await screen.findByRole('list', { name: 'Check the routers' })).textContent).toContain(cisco.command);
+  expect(screen.getAllByRole('button', { name: /^Copy/ })).toHaveLength(1);
+});
+
 test('shows the 404 of an unknown checklist', async () => {
   statusIs(() => tookOver());
   server.use(http.get(path, () => refusal(404, 'NOT_FOUND', 'There is no checklist of such a failover.')));

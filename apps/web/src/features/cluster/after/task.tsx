@@ -22,6 +22,9 @@ interface TaskProps {
   list: Checklist;
 }
 
+/** All MikroTik routers share one command. Any other router has a comment of its own instead. */
+const isComment = (command: string | null): boolean => command?.startsWith('#') === true;
+
 /** One task of the checklist: what is known about it, and what a person can do. */
 export function Task({ title, lines, list }: TaskProps) {
   const [viewerReason] = useViewerReasons();
@@ -29,7 +32,9 @@ export function Task({ title, lines, list }: TaskProps) {
   const line = open[0] ?? lines[0];
   if (line === undefined) return null;
   const isGroup = lines.length > 1;
-  const commands = [...new Set(open.flatMap(({ command }) => command ?? []))];
+  const commands = [...new Set(open.flatMap(({ command }) => command ?? []))].filter(
+    (command) => !isGroup || !isComment(command),
+  );
   return (
     <>
       <StepHeading>{title}</StepHeading>
@@ -44,6 +49,11 @@ export function Task({ title, lines, list }: TaskProps) {
               <p className="min-w-0 flex-1 basis-24 text-sm wrap-anywhere text-muted">
                 <bdi className="block w-fit text-base font-medium text-ink">{each.name}</bdi>{' '}
                 {each.state === 'open' && each.sentence === line.sentence ? null : howKnown(each)}
+                {each.state === 'open' && isComment(each.command) ? (
+                  <code dir="ltr" className="block font-mono">
+                    {each.command}
+                  </code>
+                ) : null}
               </p>
               <ClickGuard subject={each.key}>
                 <SettleButtons lines={[each]} list={list} name={lineText(each)} />
