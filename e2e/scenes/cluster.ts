@@ -229,8 +229,8 @@ async function addArbiter(testbed: Testbed, { arbiter: where, servers: [first] }
   const host = where === 'beside_main' && first !== undefined ? testbed.server(first).host : undefined;
   const arbiter =
     host === undefined
-      ? await testbed.addArbiter('arbiter', { authentication: true })
-      : await startEtcd({ name: 'arbiter', workspace: testbed.workspace, host, authentication: true });
+      ? await testbed.addArbiter('arbiter', { authentication: true, tls: true })
+      : await startEtcd({ name: 'arbiter', workspace: testbed.workspace, host, authentication: true, tls: true });
   await Promise.all(testbed.servers.map(({ bff }) => bff.restart(arbiter.environment)));
   return arbiter;
 }

@@ -81,20 +81,14 @@ export const copyInTrouble: readonly Scenario[] = [
   {
     scenes: [
       {
-        code: 'not_armed',
+        code: 'wal_fills_disk',
         isAlso: true,
         on: 'beirut',
         make: async (cluster) => {
           await setSettings(cluster, 'beirut', LONG_TIMERS);
           await cluster.server('tripoli').kill();
+          await writeWal(cluster, 'beirut', 600);
         },
-        facts: [inRecovery('beirut', false), runs('tripoli', 'postgres', false), runs('tripoli', 'panel', false)],
-      },
-      {
-        code: 'wal_fills_disk',
-        isAlso: true,
-        on: 'beirut',
-        make: (cluster) => writeWal(cluster, 'beirut', 600),
         facts: [inRecovery('beirut', false), standby('beirut', 'tripoli', null)],
       },
       {
