@@ -35,3 +35,13 @@ test("an older panel's notification keeps its words", () => {
   const notification = { ...words, id: '', type: '', at_ms: 0, data: {} };
   expect(wordsForPeople(notification, { nowMs: 0, isReporterHeard: true })).toEqual(words);
 });
+
+test.each([
+  ['Make sure that the old main is off.', 'Make sure that the old main is off.'],
+  ['Press “Repair”.', 'Check the present state.'],
+])('without its reporter, the action "%s" reads "%s"', (action, expected) => {
+  const none = { sentence: '' };
+  const brief = { effect: none, action: { sentence: action }, text: none };
+  const notification = { title: none, text: none, brief, id: '', type: '', at_ms: 0, data: {} };
+  expect(wordsForPeople(notification, { nowMs: 0, isReporterHeard: false }).title.sentence).toBe(expected);
+});

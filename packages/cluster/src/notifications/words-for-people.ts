@@ -18,7 +18,9 @@ export function wordsForPeople(
   if (brief === undefined) return { title: inTurn(title, age), text };
   const { effect, takeover } = brief;
   const isOverdue = takeover !== undefined && Date.parse(takeover.at) <= nowMs;
-  const action = isOverdue || !isReporterHeard ? say('Check the present state.') : brief.action;
+  // A warning or a remedy holds without the reporter. Its countdown and its buttons do not.
+  const needsReporter = takeover !== undefined || /\bpress /i.test(brief.action.sentence);
+  const action = isOverdue || (needsReporter && !isReporterHeard) ? say('Check the present state.') : brief.action;
   const countdown = takeover && sayTakeover({ ...takeover, is_certain: takeover.is_certain && isReporterHeard }, nowMs);
   const urgency = data['severity'] === 'critical' ? say('Severity: critical.') : null;
   return { title: inTurn(effect, age, countdown ?? null, action), text: inTurn(brief.text, urgency) };

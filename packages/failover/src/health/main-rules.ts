@@ -96,7 +96,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     level: 'act_now',
     topic: 'main',
     act: 'allow_async',
-    when: ({ durability, copies }) => (durability === 'stalled' ? { others: copies.map(({ name }) => name) } : null),
+    when: ({ durability, copies, main }) =>
+      durability === 'stalled' ? { main, others: copies.map(({ name }) => name) } : null,
     words: (params) => [
       say(
         params.others.length > 1
@@ -106,7 +107,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       ),
       inTurn(
         say('Nothing is lost, and nobody can save.'),
-        say('Bring {others} back, or press “Allow async” to go on without a second server.', params),
+        say('Bring {others} back. If no other server can have taken over, press “Allow async” to go on alone.', params),
       ),
     ],
   }),

@@ -2,7 +2,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { expect, test } from 'vitest';
 import { evaluateConditions } from '../health/conditions.ts';
 import type { VerdictFacts } from '../health/facts.ts';
-import { lossFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
+import { lossFacts, mainFacts, secondaryFacts } from '../testing/test-verdict-facts.ts';
 import { CASES } from '../testing/verdict-cases.ts';
 import { briefCondition } from './brief-condition.ts';
 
@@ -48,4 +48,10 @@ test.each([
   const headline = headlineOf(secondaryFacts({ ...NAMES, loss: lossFacts({ blockers: [{ code, sentence: 'No.' }] }) }));
   expect(headline.sentence).toMatch(/^Perhaps nobody can save/);
   expect(titleOf(headline)).toBe(`Perhaps nobody can save: Beirut is silent. ${action}`);
+});
+
+test('a main whose commits wait allows for a takeover behind a cut link', () => {
+  const { effect, text } = briefCondition(headlineOf(mainFacts({ main: 'Beirut', durability: 'stalled' })));
+  expect(effect.sentence).toBe('Nobody can save on Beirut.');
+  expect(text.sentence).toContain('If no other server can have taken over, press “Allow async”');
 });
