@@ -91,7 +91,7 @@ function End({ status, checklist, isKnown }: RecoveryProps) {
   return (
     <>
       <StepHeading>{isFinished ? t`Nothing is left to do.` : t`No step is open now.`}</StepHeading>
-      <Link to={CLUSTER_TAB} className={`${buttonClass('primary')} self-start`}>{t`Go to the Overview`}</Link>
+      <Link to={CLUSTER_TAB} className={`${buttonClass('primary')} self-start`}>{t`Open the Overview`}</Link>
     </>
   );
 }

@@ -421,6 +421,8 @@ test('a row that is already there may have a conflict, which is shown anew if ma
   await press(user, 'Keep DC0’s');
   await screen.findByText('“v2”');
   expect(bodies[1]).toMatchObject({ if_duplicate: 'already_there', keep: { v1: 'old' } });
+  await press(user, 'They are not the same');
+  await screen.findByRole('button', { name: 'Add it anyway' });
 });
 
 test('the next step takes the focus, and ignores a click that comes at once', async () => {

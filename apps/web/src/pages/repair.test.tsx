@@ -90,18 +90,27 @@ test('waits for the list of rows before it offers the rejoin', async () => {
   expect(screen.queryByRole('button', { name: 'Rejoin' })).toBeNull();
 });
 
-test('a failed rejoin offers Try again', async () => {
+test('Try again skips the list of rows only on the admin’s word', async () => {
   const { join } = cloningStatus();
   if (join === null) throw new Error('The fixture has no join.');
   const phases: typeof join.phases = [
     { phase: 'rolled_back', state: 'completed', detail: 'No space.', at: agoIso(5_000) },
   ];
   statusIs(() => divergedStatus({ join: { ...join, script_path: '/tmp/rejoin.sh', runs: 'offered', phases } }));
-  server.use(http.post('/api/cluster/rejoin', () => refusal(409, 'BUSY', 'This server is busy.')));
+  const bodies: unknown[] = [];
+  server.use(
+    http.post('/api/cluster/rejoin', async ({ request }) => {
+      bodies.push(await request.json());
+      return refusal(409, 'CONFIRMATION_NEEDED', 'The list is outdated.');
+    }),
+  );
   const user = openPanel('/settings/cluster/repair');
   await screen.findByText('The rejoin has failed. The old data is back.');
   await press(user, 'Try again');
-  expect(await screen.findByText('This server is busy.')).toBeTruthy();
+  await screen.findByText('The list is outdated.');
+  await user.click(screen.getByRole('checkbox', { name: 'Rejoin even without a list' }));
+  await press(user, 'Try again');
+  await expect.poll(() => bodies).toEqual([{ without_list: false }, { without_list: true }]);
 });
 
 test('a third server leads to main’s page', async () => {

@@ -39,7 +39,8 @@ export function RejoinStep({ status, node, old, main }: RejoinStepProps) {
       <StepText>{t`The next step appears when ${name} follows ${main}.`}</StepText>
       {node.is_self ? null : (
         <StepText>
-          {t`Its own page shows the progress, and lets you repeat a failed rejoin.`} <PageLink node={node} />
+          {t`Its own page shows the progress and any command to run, and lets you repeat a failed rejoin.`}{' '}
+          <PageLink node={node} />
         </StepText>
       )}
     </>

@@ -87,6 +87,16 @@ export function RowDecision({ list, table, row, reason, onDecided, children }: R
     return (
       <>
         <Conflicts {...asked.data} list={list} busy={busy} onResolve={(keep) => send(sameRow ?? 'add', keep)}>
+          {sameRow === 'already_there' ? (
+            <Button
+              kind="quiet"
+              disabled={busy}
+              onClick={() => {
+                setSameRow(undefined);
+                add.reset();
+              }}
+            >{t`They are not the same`}</Button>
+          ) : null}
           {children}
         </Conflicts>
         <FormFault fault={shownFault(add.variables?.keep === undefined ? null : add.error)} />

@@ -1,6 +1,8 @@
 import { t } from '@lingui/core/macro';
 import type { JoinProgress } from '@proxpanel/contracts/health/status';
+import { useState } from 'react';
 import { useStatus } from '../../../api/cluster-status.ts';
+import { ApiError } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
@@ -10,6 +12,7 @@ import { Card } from '../../../ui/card.tsx';
 import { ClickGuard } from '../../../ui/click-guard.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
 import { Disclosure } from '../../../ui/disclosure.tsx';
+import { CheckField } from '../../../ui/field.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { PhaseList } from '../../../ui/phase-list.tsx';
 import { Said, sentenceIn } from '../said.tsx';
@@ -37,13 +40,14 @@ export function RejoinCard({ join, runsAgain }: RejoinCardProps) {
 /** `isFolded`: the script's steps and text are one click away. */
 export function RejoinProgress({ join, runsAgain, isFolded = false }: RejoinCardProps & { isFolded?: boolean }) {
   const renew = useApiAction('rejoin');
+  const [withoutList, setWithoutList] = useState(false);
   const open = useOpenDialog();
   const viewerReasons = useViewerReasons();
   const isDatabaseUp = useStatus(({ database }) => database.state === 'recovery');
   const onRenew = (): void => {
     if (join.is_clone_again === true) open({ kind: 'clone_again' });
-    // The admin has decided about this server's rows already.
-    else renew.mutate({ body: { without_list: true } });
+    // The list may have become outdated since the last attempt, which no admin may have begun.
+    else renew.mutate({ body: { without_list: withoutList } });
   };
   const failure = failedRun(join);
   const isByPanel = join.runs === 'running';
@@ -96,6 +100,13 @@ export function RejoinProgress({ join, runsAgain, isFolded = false }: RejoinCard
       ) : (
         byHand
       )}
+      {withoutList || (renew.error instanceof ApiError && renew.error.code === 'CONFIRMATION_NEEDED') ? (
+        <CheckField
+          label={t`Rejoin even without a list`}
+          checked={withoutList}
+          onChange={({ currentTarget }) => setWithoutList(currentTarget.checked)}
+        />
+      ) : null}
       {isFolded ? (
         <p role="status" className="text-ink-2 empty:hidden">
           {steps.find(({ state }) => state === 'running')?.name}
