@@ -319,7 +319,7 @@ test('a late alert is still sent while its end is unknown', async () => {
   see(1, 1, { mainsDatabase: 'down' });
   await titles(20_000);
   await one.stop();
-  expect(await titles(MINUTE)).toEqual([expect.stringMatching(/^Nobody can save on Beirut. Check the present state/)]);
+  expect(await titles(MINUTE)).toEqual([expect.stringMatching(/^Nobody can save on Beirut. Start PostgreSQL/)]);
 });
 
 test.each([

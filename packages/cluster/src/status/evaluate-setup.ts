@@ -133,12 +133,13 @@ function evaluateBackups({ members, otherBackupTool: tool }: SetupFacts): Found 
   const isFirst = !members.some(({ has_backup_schedule: has }) => has === true);
   if (isFirst && tool !== null) return done(say('{tool} makes the backups.', { tool }));
   // An installation by hand has no `proxpanel-backup`.
-  const needsScript = members.some(
+  const byHand = members.find(
     ({ commands, has_backup_schedule: has }) => commands.installed_by === 'hand' && has === false,
   );
-  const howTo = needsScript
+  const howTo = byHand
     ? say(
-        'Back up the database every night, for example with pg_dump, and the key and files with "proxpanel-cluster backup FILE". End your script with this command, which only records the backup.',
+        'Back up the database every night, for example with pg_dump, and the key and files with "{backup}". End your script with this command, which only records the backup.',
+        { backup: panelCommand(byHand.commands, 'backup FILE') },
       )
     : null;
   const nothing = members.every(({ commands }) => commands.installed_by === 'hand')

@@ -3,8 +3,12 @@ import { expect, test } from 'vitest';
 import { wordText } from '../../../ui/format.ts';
 import { typeText } from './event-words.ts';
 
-test('in English, the kind of an event is named as in the API and in exported files, but a hold is a pause', () => {
-  const pauses: Record<string, string> = { hold_set: 'Pause started', hold_ended: 'Pause ended' };
+test('event types are named as in the API, except for Pause and Resume', () => {
+  const pauses: Record<string, string> = {
+    hold_set: 'Pause started',
+    hold_ended: 'Pause ended',
+    failover_acknowledged: 'Resumed after a failover',
+  };
   expect(eventTypeSchema.options.map(typeText)).toEqual(
     eventTypeSchema.options.map((type) => pauses[type] ?? wordText(type)),
   );
