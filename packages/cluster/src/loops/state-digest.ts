@@ -31,6 +31,8 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.isolation,
     [status.headline?.code, status.headline?.level, status.headline?.node_id, status.headline?.subject],
     status.missing_rows,
+    // Main shows the old main's headline, which repeats this count.
+    status.headline?.params['missing_rows'],
     status.followed_lists ?? [],
     // A removed server notices only that main refuses its probes. The heartbeat that follows tells it why.
     status.sees?.members.map(({ node_id: id, wal }) => [wal, memory.probes.get(id)?.lastFailedAtMs === null]),
