@@ -43,6 +43,9 @@ async function splitBrain(
   const { onePanel: old, otherPanel: main } = await joinPair(beirut, tripoli, { names });
   const status = () => main.expectOk(main.get<ClusterStatus>('/api/cluster/status'));
   await expect.poll(async () => (await status()).verdict.level, { timeout: 90_000 }).toBe('protected');
+  // Main locks the shared login one tick after the join. A role that changes after the cut would be a gap in the list.
+  const sharedLogin = "SELECT FROM pg_roles WHERE rolname = 'proxpanel_panel' AND rolcanlogin";
+  await expect.poll(() => tripoli.postgres.query(sharedLogin)).toEqual([]);
   await testbed.cutLink(beirut, tripoli);
   await expect.poll(async () => (await status()).verdict.code, { timeout: 90_000 }).toBe('took_over');
   await work(old, main);
@@ -117,6 +120,7 @@ test.describe('with RUN_SCRIPTS', () => {
       '“Home 20”',
       '“Home 50”',
     ]);
+    await expect(page.getByText('the other server’s change is dropped')).toBeVisible();
     await press(button(page, 'Keep Beirut’s'));
 
     await expectStep(page, 'Rejoin Beirut');

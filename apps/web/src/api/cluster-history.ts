@@ -93,7 +93,12 @@ export function useScript(file: keyof typeof scriptCalls, madeFor: string) {
 export function useOperation(id: string | null) {
   return useQuery<ShownOperation>({
     queryKey: queryKeys.operation(id ?? 'none'),
-    queryFn: ({ signal }) => call('operation', { params: { id: id ?? '' }, signal }),
+    queryFn: async ({ client, signal }) => {
+      const operation = await call('operation', { params: { id: id ?? '' }, signal });
+      // Until its next poll, the status would name the former main.
+      if (!isRunning(operation)) void client.invalidateQueries({ queryKey: queryKeys.clusterStatus, exact: true });
+      return operation;
+    },
     enabled: id !== null,
     refetchInterval: ({ state: { data } }) => (data === undefined || isRunning(data) ? 1_000 : false),
   });

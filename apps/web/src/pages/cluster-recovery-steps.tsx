@@ -1,7 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { isRunning } from '../api/cluster-status.ts';
 import { useViewerReasons } from '../api/viewer.ts';
 import { buttonClass } from '../ui/button.tsx';
 import { useFormerMainStep } from '../features/cluster/after/former-main-question.tsx';
@@ -36,7 +35,7 @@ export function useSteps(
     return [{ key: 'elsewhere', title: t`Repair`, state: 'open', mayWait: true, content }, ...resume, ...tasks];
   }
   // Every other step depends on which server is main.
-  const isGoingBack = status.operation?.goes_back === true && isRunning(status.operation);
+  const isGoingBack = choice.some(({ isRunning }) => isRunning === true);
   if (isGoingBack || (repair.sides.length > 0 && repair.old === undefined)) return choice;
   const rejoin = rejoinStep(status, repair);
   const awaited = rejoin.length === 0 ? taskStep(checklist, 'old_main') : [];

@@ -2,6 +2,7 @@ import type { AddedRow, LostRowList, Parting } from '@proxpanel/contracts/cluste
 import { fireEvent, screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
+import { promotion } from '../testing/operation-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
 import { openStep, press, stepLines, unfold } from '../testing/recovery-page.ts';
 import { divergedStatus, lostRowList, lostRows, splitStatus } from '../testing/repair-fixtures.ts';
@@ -237,7 +238,9 @@ test('the side with more business changes is recommended, and going back needs i
   statusIs(() => divergedStatus());
   partingIs({ lists: [lostRowList()] }, [withRows(ofOther, { name: 'radacct', created: 500 })]);
   const bodies: unknown[] = [];
+  let operation = promotion({ id: ofOther.id, kind: 'switchover', goes_back: true });
   server.use(
+    http.get('/api/cluster/operations/:id', () => HttpResponse.json(operation)),
     http.post(`/api/cluster/lost-rows/${lostRowList().id}/go-back`, async ({ request }) => {
       bodies.push(await request.json());
       return HttpResponse.json({ operation_id: ofOther.id }, { status: 202 });
@@ -251,6 +254,10 @@ test('the side with more business changes is recommended, and going back needs i
   await user.keyboard('DC1 Primary');
   await user.click(confirm);
   await expect.poll(() => bodies).toEqual([{ confirm: 'DC1 Primary' }]);
+  // Only main knows of it so far.
+  await screen.findByRole('heading', { name: 'Going back…' });
+  operation = { ...operation, change: undefined, state: 'rolled_back', outcome: 'The list is incomplete.' };
+  await screen.findByText(/Going back has failed.*The list is incomplete/);
 });
 
 test('going back is not recommended while main would refuse it, and the button says why', async () => {

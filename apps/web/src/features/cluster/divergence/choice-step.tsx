@@ -1,12 +1,12 @@
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
-import { isRunning } from '../../../api/cluster-status.ts';
 import { useMayGoBack } from '../../../api/lost-rows.ts';
 import { useLast } from '../../../ui/use-last.ts';
 import { ChooseMain, GoingBack } from './choose-main.tsx';
 import { isRejoining, lostNothing } from './sides.ts';
 import type { Step } from '../../../ui/step.tsx';
+import { useGoingBack } from './use-going-back.ts';
 import type { Repair } from './use-repair.ts';
 
 /** Keeping main changes nothing on the servers. So only this page knows that choice, until the first row is added. */
@@ -16,12 +16,12 @@ export function useChoiceStep(status: ClusterStatus, { sides, old, parting, main
   const listId = old?.list?.id ?? null;
   const [keptFor, setKeptFor] = useState<string | null>();
   const [hasClaimed, setClaimed] = useState(false);
+  const { runningId, failed, onBegun } = useGoingBack(operation);
   const mayGoBack = useMayGoBack(old?.list ?? null);
   const isNeeded = sides.length > 0 && !lostNothing(old?.list ?? null);
   const wasNeeded = useLast(isNeeded || undefined) ?? false;
   const step = { key: 'choice', title: t`Choose the main server`, state: 'open' } as const;
-  if (operation?.goes_back === true && isRunning(operation))
-    return [{ ...step, content: <GoingBack operation={operation} /> }];
+  if (runningId !== null) return [{ ...step, isRunning: true, content: <GoingBack id={runningId} /> }];
   const done = { ...step, title: t`${{ name: mainName }} is main`, state: 'done' } as const;
   const isFinal = !isNeeded || (listId !== null && !mayGoBack);
   if (isFinal) return wasNeeded ? [{ ...done, content: null }] : [];
@@ -35,6 +35,8 @@ export function useChoiceStep(status: ClusterStatus, { sides, old, parting, main
       sides={sides}
       old={old}
       isChosen={isChosen}
+      failed={failed}
+      onGoingBack={onBegun}
       onKeep={() => setKeptFor(listId)}
       onClaimed={() => setClaimed(true)}
     />

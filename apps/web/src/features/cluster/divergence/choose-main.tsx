@@ -31,6 +31,9 @@ interface ChooseMainProps {
   old: Side | undefined;
   /** The admin has chosen the present main, and may still think again. */
   isChosen: boolean;
+  /** The last attempt to go back, if it has failed. */
+  failed: ShownOperation | null;
+  onGoingBack: (operationId: string) => void;
   onKeep: () => void;
   onClaimed: () => void;
 }
@@ -39,7 +42,17 @@ interface ChooseMainProps {
  * Either server may stay main. A present main stays unless the admin goes back. Without one, a server must claim the role itself, so
  * the other choice is a link.
  */
-export function ChooseMain({ status, parting, sides, old, isChosen, onKeep, onClaimed }: ChooseMainProps) {
+export function ChooseMain({
+  status,
+  parting,
+  sides,
+  old,
+  isChosen,
+  failed,
+  onGoingBack,
+  onKeep,
+  onClaimed,
+}: ChooseMainProps) {
   const [isAsked, setAsked] = useState(false);
   const close = (): void => {
     setAsked(false);
@@ -48,7 +61,10 @@ export function ChooseMain({ status, parting, sides, old, isChosen, onKeep, onCl
     close();
     onClaimed();
   });
-  const goBack = useApiAction('goBack', close);
+  const goBack = useApiAction('goBack', ({ operation_id: id }) => {
+    close();
+    onGoingBack(id);
+  });
   const comparison = useSidesComparison(status, parting);
   const [typed, setTyped] = useState('');
   const [accepted, setAccepted] = useState('');
@@ -103,7 +119,7 @@ export function ChooseMain({ status, parting, sides, old, isChosen, onKeep, onCl
         })}
       </ClickGuard>
       <FormFault fault={shownFault(comparison?.error ?? null)} />
-      <FailedGoingBack operation={status.operation} />
+      {failed === null ? null : <FailedGoingBack operation={failed} />}
       {isAsked ? (
         <ConfirmDialog
           title={main === undefined ? t`I am the only main` : t`Go back to ${name}`}
@@ -143,30 +159,29 @@ export function ChooseMain({ status, parting, sides, old, isChosen, onKeep, onCl
   );
 }
 
-export function GoingBack({ operation }: { operation: ShownOperation }) {
+export function GoingBack({ id }: { id: string }) {
   return (
     <>
       <StepHeading>{t`Going back…`}</StepHeading>
       <StepText>
-        {t`The next step appears by itself.`} <StepsLink operation={operation} />
+        {t`The next step appears by itself.`} <StepsLink id={id} />
       </StepText>
     </>
   );
 }
 
-function FailedGoingBack({ operation }: Pick<ClusterStatus, 'operation'>) {
-  if (operation?.goes_back !== true || (operation.change ?? operation).state === 'completed') return null;
+function FailedGoingBack({ operation }: { operation: ShownOperation }) {
   return (
     <Banner tone="warn" role="status">
       <p>
-        {t`Going back has failed.`} <Said of={sentenceIn(operation, 'outcome')} /> <StepsLink operation={operation} />
+        {t`Going back has failed.`} <Said of={sentenceIn(operation, 'outcome')} /> <StepsLink id={operation.id} />
       </p>
     </Banner>
   );
 }
 
-function StepsLink({ operation }: { operation: ShownOperation }) {
-  return <Link to={changeAddress(operation.id)} className="underline">{t`Show its steps`}</Link>;
+function StepsLink({ id }: { id: string }) {
+  return <Link to={changeAddress(id)} className="underline">{t`Show its steps`}</Link>;
 }
 
 function adviceOf(best: Side, old: Side | undefined): string {

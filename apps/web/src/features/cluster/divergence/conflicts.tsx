@@ -94,6 +94,11 @@ export function Conflicts({ conflicts, names, list, busy, onResolve, children }:
           ))}
         </tbody>
       </table>
+      {columns.length > 1 && old !== null && main !== null ? (
+        <p className="text-ink-2">
+          {t`These values are kept together, so the other server’s change is dropped. If you need both, or if it was invoiced, make it again afterwards.`}
+        </p>
+      ) : null}
       <NoWayBack list={list} />
       <ClickGuard subject={id}>
         {keepLabels(conflict, columns, servers).map(([side, label]) => buttonFor(side, label))}
