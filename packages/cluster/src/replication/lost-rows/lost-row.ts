@@ -148,7 +148,7 @@ export function gapsOf(missing: MissingRows, unknownRows: number): Reason[] {
     count > 0
       ? {
           code: 'unknown_rows',
-          ...say('{count} changes are missing, because neither server has these rows any more.', { count }),
+          ...say('Changes that are missing, because neither server has their rows any more: {count}.', { count }),
         }
       : null,
     removedTables > 0
@@ -168,11 +168,11 @@ export function gapsOf(missing: MissingRows, unknownRows: number): Reason[] {
     elsewhere > 0
       ? {
           code: 'other_databases',
-          ...say('{count} changes were made in other databases. They are not in this list.', { count: elsewhere }),
+          ...say('Changes in other databases, which are not in this list: {count}.', { count: elsewhere }),
         }
       : null,
     shortened > 0
-      ? { code: 'long_values', ...say('{count} values were too long for this list.', { count: shortened }) }
+      ? { code: 'long_values', ...say('Values that were too long for this list: {count}.', { count: shortened }) }
       : null,
   ].filter((gap) => gap !== null);
 }
