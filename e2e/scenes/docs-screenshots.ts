@@ -5,7 +5,7 @@
  *   node e2e/scenes/docs-screenshots.ts                        those that both have
  *   node e2e/scenes/docs-screenshots.ts held-1280-light-en     also this one
  *
- * A screenshot of a narrow page shows only the first screen, and the README's only the verdict and the servers.
+ * A screenshot of a narrow page shows only the first screen, and the README's ends above the charts.
  */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, parse } from 'node:path';
@@ -17,7 +17,7 @@ const from = join(import.meta.dirname, '../gallery');
 const to = join(import.meta.dirname, '../../docs/screenshots');
 const phone = { x: 0, y: 0, width: 360, height: 780 };
 const README_SCREENSHOT = 'protected-1280-light-en';
-const README_CLIP = { x: 0, y: 0, width: 1_280, height: 544 };
+const README_CLIP = { x: 0, y: 0, width: 1_280, height: 560 };
 
 // After `--only`, the gallery has few screenshots.
 const taken = new Set((await readdir(from)).filter((file) => file.endsWith('.png')));
