@@ -103,7 +103,7 @@ test('what main has too is not in the list, and what nobody has any more is coun
   ]);
   expect(list && countOf(list)).toBe(3);
   expect(list?.gaps).toMatchObject([
-    { code: 'unknown_rows', sentence: '4 changes are missing, because neither server has these rows any more.' },
+    { code: 'unknown_rows', sentence: 'Changes that are missing, because neither server has their rows any more: 4.' },
   ]);
 });
 
