@@ -1,10 +1,10 @@
 /** Tests role changes while the new main cannot finish a checkpoint (docs/safety.md#end-of-wal, docs/safety.md#durability). */
 import { expect, test } from 'vitest';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { arbiterOf, makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { pauseBackend } from '@proxpanel/testbed/pause-backend';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { addSubscriber, readNodeFile, readStatus, subscribersOf, waitForStatus } from './support/panel-status.ts';
+import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from './support/panel-status.ts';
 import { promoteWhenLost, readOperation } from './support/promotions.ts';
 import { askToSwitch, waitForOperation } from './support/switchovers.ts';
 
@@ -23,6 +23,12 @@ async function isCommitHeld(main: TestServer, username: string) {
   sender.resume();
   await commit;
   return seen.isHeld;
+}
+
+async function readRecordedState(pair: Pair) {
+  const key = btoa(`/proxpanel/${readNodeFile(pair.one).membership?.cluster_id ?? ''}/durability`);
+  const { kvs } = (await arbiterOf(pair).client.call('/v3/kv/range', { key })) as { kvs: [{ value: string }] };
+  return (JSON.parse(atob(kvs[0].value)) as { state: string }).state;
 }
 
 /** The secondary's page shows the arbiter's record. */
@@ -44,7 +50,11 @@ test('a switchover ends before the checkpoint, and sync is recorded only when co
   const senders = () => other.postgres.query('SELECT sync_state FROM pg_stat_replication');
   await expect.poll(senders).toEqual([{ sync_state: 'quorum' }]);
   expect(await isCommitHeld(other, 'alone')).toBe(false);
-  for (const panel of [onePanel, otherPanel]) expect((await readStatus(panel)).durability?.state).toBe('degraded');
+  expect(await readRecordedState(pair)).toBe('async');
+  const known = await waitForStatus(otherPanel, 'a known state', ({ durability }) => durability?.state !== 'unknown');
+  expect(known.durability?.state).toBe('degraded');
+  // The secondary has the record of its last look at the arbiter.
+  await waitForStatus(onePanel, 'degraded', ({ durability }) => durability?.state === 'degraded');
   expect(readNodeFile(other).membership?.durability?.state).not.toBe('sync');
 
   checkpointer.resume();
