@@ -170,6 +170,8 @@ test.describe('without RUN_SCRIPTS', () => {
     const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
     await splitBrain(testbed(), async (old, main) => {
       for (const each of [old, main]) await sell(each, ['karim']);
+      // The only row that Add all could take.
+      await beirut.panel().signIn();
       await beirut.postgres.query(`DELETE FROM subscribers WHERE username = 'maya'`);
       await change(old, 1, { ...RENEWAL, note: 'Paid in cash' });
       await change(main, 1, { ...RENEWAL, note: 'Moved house', service_id: 2 });

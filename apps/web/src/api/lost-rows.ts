@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import type { GoBackGap } from '@proxpanel/contracts/cluster/go-back';
 import type { AddAllResult, AddedRows, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
+import { countMissingRows, isMissed, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import { queryOptions, useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { addressOf, call, ON_MAIN_MS } from './client.ts';
 import { sentenceOf } from './errors.ts';
@@ -160,9 +160,9 @@ export function useAddAllPreview(id: string, missing: number, enabled: boolean) 
   });
 }
 
-/** Returns whether "Add all" settles any row. */
+/** Returns whether "Add all" settles any row that counts as missing. A sign-in alone is not worth a step. */
 export const hasRows = ({ added, changed, already_there: there }: AddAllResult): boolean =>
-  totalOf({ ...added, ...changed, ...there }) > 0;
+  Object.keys({ ...added, ...changed, ...there }).some((table) => isMissed({ table, act: 'created' }));
 
 /** The mutation takes the id of a list. */
 export function useAddAllRows(onSuccess: (result: AddAllResult) => void) {
