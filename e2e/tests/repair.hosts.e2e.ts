@@ -124,6 +124,7 @@ test.describe('with RUN_SCRIPTS', () => {
     await press(button(page, 'Keep Beirut’s'));
 
     await expectStep(page, 'Rejoin Beirut');
+    await expect(page.getByText('Dropped for hadi: Service “Home 50”.')).toBeVisible();
     await press(button(page, 'Rejoin'));
 
     await expectStep(page, 'Resume automatic failover');
@@ -142,6 +143,7 @@ test.describe('with RUN_SCRIPTS', () => {
     await page.getByLabel('Reason').fill('We use the address.');
     await button(page, 'Skip').click();
     await expectStep(page, 'Notify your team');
+    await expect(card(page, 'Recovery').getByRole('blockquote')).toContainText('Tripoli took over from Beirut');
     await expect(page.getByRole('heading', { name: 'Notify your team' })).toBeFocused();
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');

@@ -4,7 +4,14 @@ import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import type { GoBackGap } from '@proxpanel/contracts/cluster/go-back';
 import type { AddAllResult, AddedRows, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, isMissed, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
-import { queryOptions, useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
+import {
+  queryOptions,
+  useMutation,
+  useMutationState,
+  useQuery,
+  useQueryClient,
+  type QueryClient,
+} from '@tanstack/react-query';
 import { addressOf, call, ON_MAIN_MS } from './client.ts';
 import { sentenceOf } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
@@ -117,13 +124,32 @@ export function useGiveUpRows(id: string) {
   });
 }
 
+/** A reminder must outlast the repair, and a visit to the subscriber's page. */
+const REMINDER_MS = 3_600_000;
+
+interface RowToAdd {
+  readonly body: BodyInputOf<'addLostRow'>;
+  /** What the admin must still know when the row is added. */
+  readonly reminder: string | null;
+}
+
 export function useAddLostRow(id: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: BodyInputOf<'addLostRow'>) => call('addLostRow', { params: { id }, body }),
+    mutationKey: ['addLostRow'],
+    gcTime: REMINDER_MS,
+    mutationFn: ({ body }: RowToAdd) => call('addLostRow', { params: { id }, body }),
     // Also after a failure: the row may have been saved.
     onSettled: () => refreshOutcomes(client, id),
   });
+}
+
+/** Returns the reminders of the rows that this browser tab has added lately. */
+export function useReminders(): string[] {
+  return useMutationState({
+    filters: { mutationKey: ['addLostRow'], status: 'success' },
+    select: ({ state }) => (state.variables as RowToAdd).reminder,
+  }).filter((reminder) => reminder !== null);
 }
 
 /** Reads main's present values when a row is shown, and after each attempt to add the row. */

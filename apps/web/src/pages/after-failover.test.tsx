@@ -52,7 +52,7 @@ test('shows the facts, and a step for each task that needs a person', async () =
   const user = openPanel(address);
   await unfold(user, 'About the failover');
   const facts = await screen.findByRole('region', { name: 'DC2 Secondary took over from DC1 Primary' });
-  expect(facts.textContent).toContain('Outage2 min 2 sabout');
+  expect(facts.textContent).toContain('Outage2 min 2 san estimate');
   expect(facts.textContent).toContain('Lost184 kB');
   expect(stepLines()).toEqual([
     'Update DNS for panel.north.example (not yet)',

@@ -82,7 +82,7 @@ test('shows four charts, and the present lag only once', async () => {
   await waitFor(async () => {
     expect(await tile('Heartbeats')).toBe('Heartbeats48 of 48, 1 late');
   });
-  expect(await tile('Peak lag, last hour')).toBe('Peak lag, last hour3.0 s limit 5 s');
+  expect(await tile('Peak lag, last hour')).toBe('Peak lag, last hour3.0 s warns above 5 s');
   expect(await tile('Writes')).toMatch(/^Writes\d+ kB\/s$/);
   expect(await tile('WAL kept')).toBe('WAL kept64.0 MB of 212 GBSpace for 9 days offline');
   expect(screen.getAllByText(/\b0 B\b/).map(({ textContent }) => textContent)).toEqual(['Lag 0 B']);

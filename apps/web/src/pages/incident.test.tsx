@@ -104,5 +104,5 @@ test.each([
   server.use(http.get('/api/auth/me', () => HttpResponse.json({ ...me('admin'), accounts_from_main_since: since })));
   openPanel('/settings/appearance');
   await screen.findByRole('button', { name: 'Sign out' });
-  expect(screen.queryByText(/accounts and passwords count here/) !== null).toBe(isShown);
+  expect(screen.queryByText(/uses its accounts and passwords/) !== null).toBe(isShown);
 });

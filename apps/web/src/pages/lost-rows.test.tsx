@@ -1,6 +1,6 @@
 import type { AddedRow, LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import { fireEvent, screen, within } from '@testing-library/react';
-import { http, HttpResponse } from 'msw';
+import { delay, http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { promotion } from '../testing/operation-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
@@ -430,6 +430,49 @@ test('a row that is already there may have a conflict, which is shown anew if ma
   expect(bodies[1]).toMatchObject({ if_duplicate: 'already_there', keep: { v1: 'old' } });
   await press(user, 'They are not the same');
   await screen.findByRole('button', { name: 'Add it anyway' });
+});
+
+test.each([
+  ['Keep DC0’s', 'Dropped for omar: Service “Home 50”.'],
+  ['Keep DC1 Primary’s', 'Dropped for omar: Expires 1 Mar 2040'],
+])('after “%s”, the dropped change stays named, also after a visit to another page', async (choice, reminder) => {
+  statusIs(() => mainStatus({ verdict: { ...mainStatus().verdict, code: 'rows_missing' } }));
+  const earlier = { service_id: '1', expires_at: '2040-02-01 12:00:00+00' };
+  const row = { ...lostRows()[1], earlier };
+  const [old, main] = [
+    { ...earlier, expires_at: '2040-03-01 12:00:00+00' },
+    { ...earlier, service_id: '2' },
+  ];
+  const names = { service_id: { 1: 'Home 20', 2: 'Home 50' } };
+  server.use(
+    listIsOpen(),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: [row], next: null })),
+    http.post('/api/cluster/lost-rows/:id/add-all', () => HttpResponse.json(nothingAdded)),
+    http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added: [], manual: [row.number] })),
+    http.get('/api/cluster/lost-rows/:id/conflicts', () =>
+      HttpResponse.json({ conflicts: [{ id: 'plan', earlier, old, main }], names }),
+    ),
+    http.post('/api/cluster/lost-rows/:id/added', () =>
+      HttpResponse.json({ number: row.number, at: agoIso(0), by: 'admin', new_key: null, missing_secrets: [] }),
+    ),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await press(user, choice);
+  await screen.findByText(reminder, { exact: false });
+  await user.click(screen.getByRole('link', { name: 'History' }));
+  await expect.poll(() => screen.queryByText(reminder, { exact: false })).toBeNull();
+  await user.click(screen.getByRole('link', { name: 'Recovery' }));
+  await screen.findByText(reminder, { exact: false });
+});
+
+test('recommends no server while main’s rows are being compared', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, []);
+  server.use(http.post('/api/cluster/lost-rows/comparison', () => delay('infinite')));
+  openPanel('/settings/cluster/repair');
+  const step = within(await screen.findByRole('region', { name: 'Recovery' }));
+  await step.findByText('Comparing…');
+  expect(step.getByRole('button', { name: 'Keep DC2 Secondary' }).className).not.toContain('bg-ink');
 });
 
 test('the next step takes the focus, and ignores a click that comes at once', async () => {

@@ -174,7 +174,7 @@ function AccountsNote({ since }: { since: string }) {
   if (!isNews) return null;
   return (
     <p className="px-2.5 text-sm text-muted">
-      {t`Since ${{ time: dateTimeText(since) }} the main server’s accounts and passwords count here.`}
+      {t`This server joined the cluster on ${{ time: dateTimeText(since) }}, and uses its accounts and passwords.`}
     </p>
   );
 }

@@ -8,7 +8,7 @@ interface TileProps {
   figure: string | null;
   /** Shown smaller beside the figure, for example "of 48". */
   beside?: string | undefined;
-  /** The chart, 40 px high. */
+  /** The chart, or a short text. */
   children: ReactNode;
 }
 
@@ -27,7 +27,7 @@ export function Tile({ label, figure, beside, children }: TileProps) {
           <span className="text-sm font-normal text-ink-2"> {beside}</span>
         )}
       </p>
-      <div className="mt-auto flex h-10 flex-col justify-center pt-1.5">{children}</div>
+      <div className="mt-auto flex min-h-10 flex-col justify-center pt-1.5">{children}</div>
     </div>
   );
 }

@@ -96,7 +96,8 @@ export function subscribersText(number: number | null): string {
 /** Names who did something. The servers themselves have fixed names for what no person did. */
 export function actorText(actor: string): string {
   if (actor === 'automatic failover') return t`automatic failover`;
-  return actor === 'system' ? t`system` : actor;
+  // A member's name is stored in quotes.
+  return actor === 'system' ? t`system` : actor.replace(/^"(.*)"$/, '$1');
 }
 
 /** Returns the task of a checklist's line (`titleOfLine`). */

@@ -51,7 +51,7 @@ function factsOf(takeover: Takeover): Fact[] {
     {
       label: t`Outage`,
       value: pauseMs === null ? unknownText() : durationText(pauseMs),
-      note: t`about, if the old main was down`,
+      note: t`an estimate; less if the old main kept serving`,
     },
     { label: t`Lost`, ...lossOf(takeover) },
     isByPerson(takeover)

@@ -68,6 +68,11 @@ export function Task({ title, lines, list }: TaskProps) {
           {t`Start it again, or repair its link.`} {t`The next step appears by itself.`}
         </StepText>
       ) : null}
+      {line.kind === 'tell' && open.length > 0 ? (
+        <blockquote className="max-w-prose border-s-2 border-line ps-3 text-sm whitespace-pre-line text-ink-2">
+          {summaryOf(list)}
+        </blockquote>
+      ) : null}
       {commands.map((command) => (
         <CommandLine key={command} command={command} />
       ))}

@@ -26,7 +26,10 @@ export function SecondServerStep({ status }: { status: ClusterStatus }) {
   return (
     <>
       <ul aria-label={t`Still to be done`} className="flex flex-col divide-y divide-line border-t border-line">
-        <Line state={stateOf(isKnown ? restart.length === 0 : null)} title={t`Restart PostgreSQL once`}>
+        <Line
+          state={stateOf(isKnown ? restart.length === 0 : null)}
+          title={isKnown && restart.length === 0 ? t`PostgreSQL needs no restart` : t`Restart PostgreSQL once`}
+        >
           {isKnown ? restartText(restart) : saidText(database)}
           {database.restart_command === null ? null : <CommandLine command={database.restart_command} />}
         </Line>
@@ -56,10 +59,8 @@ export function SecondServerStep({ status }: { status: ClusterStatus }) {
   );
 }
 
-function restartText(settings: readonly string[]): string {
-  return settings.length === 0
-    ? t`No setting waits for a restart.`
-    : t`These settings wait for it: ${{ names: settings.join(', ') }}.`;
+function restartText(settings: readonly string[]): string | null {
+  return settings.length === 0 ? null : t`These settings wait for it: ${{ names: settings.join(', ') }}.`;
 }
 
 function HowToJoin({ status }: { status: ClusterStatus }) {

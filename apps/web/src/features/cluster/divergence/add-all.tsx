@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { AddAllResult, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { shownFault } from '../../../api/faults.ts';
+import { useReminders } from '../../../api/lost-rows.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { ClickGuard } from '../../../ui/click-guard.tsx';
@@ -52,15 +53,21 @@ export function AddAll({
 const passwordsText = (count: number): string | null =>
   count === 0 ? null : t`Without a password, which you must set again: ${{ count: countText(count) }}`;
 
-/** Names the effects of "Add all" that customers will notice. */
+/** Names the effects of the added rows that customers will notice. */
 export function AddedNote({ results }: { results: readonly AddAllResult[] }) {
+  const reminders = useReminders();
   const numbers = results.flatMap((result) => result.new_numbers ?? []);
   const passwords = passwordsText(results.reduce((sum, result) => sum + result.without_secret, 0));
-  if (numbers.length === 0 && passwords === null) return null;
+  const tasks = [...new Set([...reminders, ...(passwords === null ? [] : [passwords])])];
+  if (numbers.length === 0 && tasks.length === 0) return null;
   return (
-    <Banner role="status" tone={passwords === null ? 'neutral' : 'warn'}>
+    <Banner role="status" tone={tasks.length === 0 ? 'neutral' : 'warn'}>
       <ul tabIndex={0} className="flex max-h-20 flex-wrap gap-x-3 overflow-y-auto text-sm print:max-h-none">
-        {passwords === null ? null : <li className="basis-full">{passwords}</li>}
+        {tasks.map((task) => (
+          <li key={task} className="basis-full">
+            {task}
+          </li>
+        ))}
         {numbers.map(({ from, to }) => (
           <li key={from}>{t`${from} is now ${{ to: to ?? '' }}.`}</li>
         ))}

@@ -76,6 +76,7 @@ export function ChooseMain({
   const name = old?.node.display_name ?? status.server.display_name ?? '';
   const main = old === undefined ? undefined : sides.find((side) => side !== old)?.node.display_name;
   const recommended = isChosen ? null : recommendedOf(sides, old);
+  const isComparing = comparison?.isFetching === true;
   const best = recommended === old && reasons.length > 0 ? null : recommended;
   return (
     <>
@@ -90,10 +91,14 @@ export function ChooseMain({
         );
       })}
       {best === null ? null : <p className="font-medium">{adviceOf(best, old)}</p>}
+      {best === null && isComparing ? <StepText>{t`Comparing…`}</StepText> : null}
       <StepText>{t`Nothing is deleted. Next, you add the other server’s rows and rejoin it.`}</StepText>
       <ClickGuard subject={`${name} ${String(best?.node.id)}`}>
         {main === undefined || isChosen ? null : (
-          <Button kind={best === old ? 'plain' : 'primary'} onClick={onKeep}>{t`Keep ${{ name: main }}`}</Button>
+          <Button
+            kind={best === old || (best === null && isComparing) ? 'plain' : 'primary'}
+            onClick={onKeep}
+          >{t`Keep ${{ name: main }}`}</Button>
         )}
         {(old === undefined ? sides : [old]).map((side) => {
           const { id, display_name: each, is_self: isSelf } = side.node;

@@ -9,15 +9,15 @@ import { ClickGuard } from '../../../ui/click-guard.tsx';
 import { dateText } from '../../../ui/format.ts';
 import { fieldWord } from '../../field-words.ts';
 import { NoWayBack } from './list-notes.tsx';
-import { cellText, fieldOfColumn, isoTime } from './row-words.ts';
+import { cellText, fieldOfColumn, isoTime, type RowWords } from './row-words.ts';
 
 type Choices = Record<string, ConflictChoice>;
 
 interface ConflictsProps extends ReplyOf<'rowConflicts'> {
   list: LostRowList;
   busy: boolean;
-  /** Called when each conflict has a choice. */
-  onResolve: (keep: Choices) => void;
+  /** Called when each conflict has a choice. `dropped` names the changes that neither server keeps. */
+  onResolve: (keep: Choices, dropped: string[]) => void;
   /** Further buttons. */
   children: ReactNode;
 }
@@ -38,11 +38,16 @@ export function Conflicts({ conflicts, names, list, busy, onResolve, children }:
     setChoices(next);
     lead.current?.focus();
   };
+  const resolve = (keep: Choices): void =>
+    onResolve(
+      keep,
+      conflicts.flatMap((each) => droppedBy(each, keep[each.id], words)),
+    );
   const buttonFor = (choice: ConflictChoice, label: string): ReactNode => (
     <Button
       key={choice}
       disabled={busy}
-      onClick={() => (open.length > 1 ? turnTo : onResolve)({ ...choices, [id]: choice })}
+      onClick={() => (open.length > 1 ? turnTo : resolve)({ ...choices, [id]: choice })}
     >
       {label}
     </Button>
@@ -60,10 +65,10 @@ export function Conflicts({ conflicts, names, list, busy, onResolve, children }:
         {conflictText(conflict)}{' '}
         {renewsTo === undefined
           ? null
-          : t`If the subscriber has paid twice, renew once more: until ${{ date: dateText(renewsTo) }}.`}{' '}
+          : t`If the subscriber has paid twice, renew once more: until ${{ date: dateText(renewsTo) }}. That makes no invoice.`}{' '}
         {renewsTo === undefined || columns.length === 1
           ? null
-          : t`That continues ${{ name: servers[renews] }}’s version.`}{' '}
+          : t`It continues ${{ name: servers[renews] }}’s version.`}{' '}
         {conflicts.length === 1
           ? null
           : t`Choice ${{ number: conflicts.indexOf(conflict) + 1 }} of ${{ count: conflicts.length }}; the last one saves them all.`}
@@ -118,6 +123,16 @@ function conflictText({ old, main, renews_to: renewsTo }: RowConflict): string {
 }
 
 type SideName = 'old' | 'main';
+
+/** Returns the other server's changes to fields that the kept version has not changed. */
+function droppedBy(conflict: RowConflict, choice: ConflictChoice | undefined, words: RowWords): string[] {
+  const { earlier, old, main, renews = 'main' } = conflict;
+  if (old === null || main === null) return [];
+  const [kept, other] = (choice === 'renew' ? renews : choice) === 'old' ? [old, main] : [main, old];
+  return Object.keys(earlier)
+    .filter((column) => kept[column] === earlier[column] && other[column] !== earlier[column])
+    .map((column) => `${fieldWord(fieldOfColumn(column))} ${cellText(other, column, words)}`);
+}
 
 /** A button names the date if that alone tells the versions apart. Two equal versions need only one button. */
 function keepLabels(

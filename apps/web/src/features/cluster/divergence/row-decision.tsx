@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
 import {
+  nameOfRow,
   SUSPECTED_DUPLICATE,
   UNIQUE_NAMES,
   type ConflictChoice,
@@ -19,9 +20,10 @@ import { ClickGuard } from '../../../ui/click-guard.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { StepText } from '../../../ui/step.tsx';
 import { saidText } from '../said.tsx';
+import { listText } from '../words.ts';
 import { Conflicts } from './conflicts.tsx';
 import { NoWayBack } from './list-notes.tsx';
-import { valuesOf } from './row-words.ts';
+import { rowTitle, valuesOf } from './row-words.ts';
 import { useRowWords } from './use-row-words.ts';
 
 interface RowDecisionProps {
@@ -53,6 +55,14 @@ function suspicionIn(reason: Reason | undefined, { act, earlier, table }: LostRo
   return reason.code === SUSPECTED_DUPLICATE || hasNamesake ? saidText(reason) : null;
 }
 
+function reminderOf(row: LostRow, dropped: readonly string[]): string | null {
+  if (dropped.length === 0) return null;
+  const name = nameOfRow(row.old) ?? rowTitle(row);
+  return t`Dropped for ${name}: ${{ changes: listText(dropped) }}. Enter it again if it is needed.`;
+}
+
+const MONEY_TABLES: ReadonlySet<string> = new Set(['invoices', 'reseller_transactions']);
+
 /** Shows the whole row before it goes to main. Asks again if it may be a duplicate, if it conflicts, or if main has given its number to another row. */
 export function RowDecision({ list, table, row, reason, onDecided, children }: RowDecisionProps) {
   const words = useRowWords(list, table);
@@ -68,10 +78,20 @@ export function RowDecision({ list, table, row, reason, onDecided, children }: R
     { number: row.number, if_duplicate: sameRow },
     row.earlier !== undefined && !add.isPending && !add.isSuccess,
   );
-  const send = (choice: 'add' | 'already_there', keep?: Record<string, ConflictChoice>): void => {
+  const send = (
+    choice: 'add' | 'already_there',
+    keep?: Record<string, ConflictChoice>,
+    dropped: string[] = [],
+  ): void => {
+    // Only a main that has asked knows these fields.
+    const body = {
+      number: row.number,
+      with_new_key: withNewKey,
+      keep,
+      ...(suspicion === null ? {} : { if_duplicate: choice }),
+    };
     add.mutate(
-      // Only a main that has asked knows these fields.
-      { number: row.number, with_new_key: withNewKey, keep, ...(suspicion === null ? {} : { if_duplicate: choice }) },
+      { body, reminder: reminderOf(row, dropped) },
       {
         onSuccess: () => onDecided?.(),
         onError: (error) => {
@@ -86,7 +106,12 @@ export function RowDecision({ list, table, row, reason, onDecided, children }: R
   if (asked.data !== undefined && asked.data.conflicts.length > 0) {
     return (
       <>
-        <Conflicts {...asked.data} list={list} busy={busy} onResolve={(keep) => send(sameRow ?? 'add', keep)}>
+        <Conflicts
+          {...asked.data}
+          list={list}
+          busy={busy}
+          onResolve={(keep, dropped) => send(sameRow ?? 'add', keep, dropped)}
+        >
           {sameRow === 'already_there' ? (
             <Button
               kind="quiet"
@@ -99,7 +124,7 @@ export function RowDecision({ list, table, row, reason, onDecided, children }: R
           ) : null}
           {children}
         </Conflicts>
-        <FormFault fault={shownFault(add.variables?.keep === undefined ? null : add.error)} />
+        <FormFault fault={shownFault(add.variables?.body.keep === undefined ? null : add.error)} />
       </>
     );
   }
@@ -113,7 +138,10 @@ export function RowDecision({ list, table, row, reason, onDecided, children }: R
         {isDeletion ? t`Deleted on ${{ name: list.node_name }}.` : null}{' '}
         {withNewKey
           ? t`Main has given this number to another row, so this row needs a new number.`
-          : (obstacle ?? effectOf(row.act))}
+          : (obstacle ?? effectOf(row.act))}{' '}
+        {suspicion !== null && !withNewKey && MONEY_TABLES.has(row.table)
+          ? t`If it was paid twice, add it. If it was only entered twice, it is already there.`
+          : null}
       </p>
       <ul className="gap-x-6 rounded-md border border-line p-3 text-sm empty:hidden sm:columns-2">
         {valuesOf(table, row, words).map((value) => (
@@ -128,7 +156,7 @@ export function RowDecision({ list, table, row, reason, onDecided, children }: R
           <Button disabled={busy} onClick={() => send('already_there')}>{t`It is already there`}</Button>
         )}
         <Button
-          kind={isDeletion || suspicion !== null ? 'danger' : 'primary'}
+          kind={isDeletion ? 'danger' : suspicion === null ? 'primary' : 'plain'}
           busy={add.isPending}
           disabled={busy}
           onClick={() => send('add')}

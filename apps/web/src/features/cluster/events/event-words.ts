@@ -10,7 +10,7 @@ export function groupText(group: EventGroup): string {
   const words: Record<EventGroup, string> = {
     change_of_main: t`Role change`,
     members: t`Members`,
-    trouble: t`Trouble`,
+    trouble: t`Health`,
     settings: t`Settings`,
   };
   return words[group];

@@ -44,7 +44,7 @@ export function ConfirmStep({ input, test, ownSubscriberCount, reasons, join, on
           label={
             <Trans>
               I understand that this server’s own database (<strong>{own}</strong>) will be replaced by the main
-              server’s. The old one is kept beside it, and you are told where.
+              server’s. The old one is kept until you delete it.
             </Trans>
           }
           error={

@@ -3,7 +3,6 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { membersOf } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
-import { RemoveButton } from '../remove-button.tsx';
 import { RowButton } from '../row-button.tsx';
 
 /** The actions that change who is in the cluster. A secondary has only Leave, also if its cluster no longer exists. */
@@ -25,8 +24,17 @@ export function MembershipRows({ status }: { status: ClusterStatus }) {
         >{t`The old secret stops working.`}</ActRow>
       ) : null}
       {removable.map((node) => (
-        <ActRow key={node.id} title={t`Remove a server`} act={<RemoveButton node={node} />}>
-          <bdi>{node.display_name}</bdi>
+        <ActRow
+          key={node.id}
+          title={t`Remove a server`}
+          act={
+            <RowButton
+              opens={{ kind: 'remove_node', nodeId: node.id }}
+              reasons={blockedBy(node.remove)}
+            >{t`Remove ${{ name: node.display_name }}`}</RowButton>
+          }
+        >
+          {t`It stops replicating and cannot take over.`}
         </ActRow>
       ))}
       {server.role === 'secondary' || actions.leave.allowed ? (

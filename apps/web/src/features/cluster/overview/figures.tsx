@@ -114,7 +114,11 @@ function Lag({ node }: { node: Secondary }) {
     return lags.length === 0 ? null : secondsText(Math.max(...lags));
   });
   return (
-    <Tile label={t`Peak lag, last hour`} figure={peak} beside={t`limit ${{ limit: spanText(lagScale.limit * 1_000) }}`}>
+    <Tile
+      label={t`Peak lag, last hour`}
+      figure={peak}
+      beside={t`warns above ${{ limit: spanText(lagScale.limit * 1_000) }}`}
+    >
       <Hour lagOf={node.id} />
     </Tile>
   );
@@ -161,7 +165,7 @@ function KeptWal({ node }: { node: Secondary }) {
     ).data ?? null;
   return (
     <Tile label={t`WAL kept`} figure={kept?.figure ?? null} beside={kept?.beside}>
-      <p className="mb-1 h-4.5 truncate text-xs text-muted">{kept?.note}</p>
+      <p className="mb-1 min-h-4.5 text-xs text-muted">{kept?.note}</p>
       {kept === null || kept.percent === null ? null : (
         <Fill label={t`Part of the limit`} percent={kept.percent} text={kept.figure} />
       )}
