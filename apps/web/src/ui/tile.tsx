@@ -24,7 +24,10 @@ export function Tile({ label, figure, beside, children }: TileProps) {
       <p className={`mt-0.5 text-2xl/6.5 md:truncate font-semibold ${figure === null ? 'text-muted' : ''}`}>
         {figure ?? unknownText()}
         {beside === undefined || figure === null ? null : (
-          <span className="text-sm font-normal text-ink-2"> {beside}</span>
+          <span className="text-sm font-normal text-ink-2">
+            {' '}
+            <span className="max-md:inline-block">{beside}</span>
+          </span>
         )}
       </p>
       <div className="mt-auto flex min-h-10 flex-col justify-center pt-1.5">{children}</div>

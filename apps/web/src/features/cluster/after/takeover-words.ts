@@ -5,7 +5,7 @@ import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { tallyOf } from '@proxpanel/contracts/cluster/row-tally';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import { bytesText, dateTimeText, durationText } from '../../../ui/format.ts';
-import { saidText, sentenceIn } from '../said.tsx';
+import { saidText } from '../said.tsx';
 import { rowsText } from '../table-words.ts';
 import { lineText } from '../words.ts';
 
@@ -22,7 +22,9 @@ export function isByPerson({ kind }: Takeover): boolean {
 export function reasonText(takeover: Takeover): string {
   const reason = takeover.reason ?? '';
   if (reason === '') return '';
-  return isByPerson(takeover) ? withLocalTimes(reason) : saidText(sentenceIn(takeover, 'reason'));
+  if (isByPerson(takeover)) return withLocalTimes(reason);
+  // The checklist stores only the English. The cluster's reasons have no values, so that is the key of the translation.
+  return saidText({ sentence: reason, said: [{ text: reason, values: {} }] });
 }
 
 /** An idle main writes a little WAL too, so its rows decide where they are known. */

@@ -62,7 +62,7 @@ export function AddedNote({ results }: { results: readonly AddAllResult[] }) {
   if (numbers.length === 0 && tasks.length === 0) return null;
   return (
     <Banner role="status" tone={tasks.length === 0 ? 'neutral' : 'warn'}>
-      <ul tabIndex={0} className="flex max-h-20 flex-wrap gap-x-3 overflow-y-auto text-sm print:max-h-none">
+      <ul tabIndex={0} className="flex max-h-40 lg:max-h-20 flex-wrap gap-x-3 overflow-y-auto text-sm print:max-h-none">
         {tasks.map((task) => (
           <li key={task} className="basis-full">
             {task}
