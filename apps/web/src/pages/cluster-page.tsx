@@ -68,17 +68,10 @@ function recovery(status: ClusterStatus, pathname: string) {
   return [{ address: isOpen ? pathname : repair, name: t`Recovery` }];
 }
 
-/** Returns the pages that have a link. */
-function shownPages(status: ClusterStatus, pathname: string) {
-  const isAlone = status.cluster === null && status.events.length === 0 && !status.actions.leave.allowed;
-  return isAlone ? [] : [...pages(), ...recovery(status, pathname)];
-}
-
-/** The links to the tab's pages. A server that was never in a cluster shows no links. */
+/** A standalone server has these links too, because its notifications are under Settings. */
 function Pages() {
   const page = pageBehind(useLocation().pathname);
-  const shown = useStatus((status) => shownPages(status, page));
-  if (shown.length === 0) return <span />;
+  const shown = useStatus((status) => [...pages(), ...recovery(status, page)]);
   return (
     <nav aria-label={t`Cluster`} className="flex min-w-0 sm:gap-1">
       {shown.map(({ address, name }) => (

@@ -2,7 +2,7 @@ import { screen, within } from '@testing-library/react';
 import { http } from 'msw';
 import { expect, test } from 'vitest';
 import { openPanel, refusal, server, serveInTests, shownAddress, statusIs } from '../testing/panel.tsx';
-import { mainStatus } from '../testing/status-fixtures.ts';
+import { mainStatus, standaloneStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
 
@@ -21,6 +21,14 @@ test.each([
   const names = tabs.getAllByRole('link', { hidden: true }).map(({ textContent }) => textContent);
   expect(names).toEqual(['Overview', 'History', 'Settings']);
   expect(tabs.getByRole('link', { hidden: true, current: 'page' }).textContent).toBe(name);
+});
+
+test('a server that was never in a cluster reaches its notifications', async () => {
+  statusIs(() => standaloneStatus());
+  const user = openPanel(TAB);
+  const tabs = within(await screen.findByRole('navigation', { name: 'Cluster' }));
+  await user.click(tabs.getByRole('link', { name: 'Settings' }));
+  expect(await screen.findByRole('button', { name: 'Add channel' })).toBeTruthy();
 });
 
 test.each([
