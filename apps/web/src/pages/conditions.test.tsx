@@ -29,3 +29,10 @@ test('the Overview shows each condition once, and no suppressed one', async () =
   expect(shown.map(({ sentence }) => screen.getAllByText(sentence).length)).toEqual([1, 1, 1, 1, 1, 1]);
   expect(screen.queryByText(suppressed.sentence)).toBeNull();
 });
+
+test('a finding that the headline quotes is not listed below it', async () => {
+  const headline = { ...slot('a'), sentence: 'Nobody takes over. Nobody reads b.' };
+  statusIs(() => mainStatus({ verdict: { ...headline, also: [slot('b'), slot('c')] } }));
+  openPanel('/settings/cluster');
+  expect((await screen.findByRole('list', { name: 'Also' })).textContent).toBe('At risk: Nobody reads c.');
+});

@@ -28,7 +28,7 @@ export function Topology() {
         <ServerCard nodeId={main} />
         <div className="flex min-w-0 flex-col gap-4">
           {secondaries.map((id, index) => (
-            <div key={id} className="grid gap-y-3 @3xl:grid-cols-[minmax(0,1fr)_17rem]">
+            <div key={id} className="grid gap-y-4.5 @3xl:grid-cols-[minmax(0,1fr)_17rem]">
               <div className="flex min-w-0 flex-col justify-center gap-3 @max-3xl:gap-1.5">
                 {index === 0 ? <Arbiter /> : null}
                 <Paths secondaryId={id} />

@@ -83,15 +83,21 @@ function wordsOf(verdict: Verdict): { sentence: ReactNode; consequence: ReactNod
   return { sentence, consequence: unbroken(consequence) };
 }
 
+/** A headline quotes the finding that blocks a failover. */
+function isQuoted(finding: Finding, verdict: Verdict): boolean {
+  return verdict.sentence.endsWith(` ${finding.sentence}`) && [null, commandOf(verdict)].includes(commandOf(finding));
+}
+
 function Also({ verdict }: { verdict: Verdict }) {
   const { also } = verdict;
   // Paper has space for all of them.
   const most = usePrinting() ? also.length : SHOWN_ALSO;
-  if (also.length === 0) return null;
+  const shown = also.slice(0, most).filter((finding) => !isQuoted(finding, verdict));
+  if (shown.length === 0) return null;
   const more = also.length - most;
   return (
     <ul aria-label={t`Also`} className="mt-3 flex flex-col gap-1 border-t border-line pt-3 text-sm">
-      {also.slice(0, most).map((finding, index) => (
+      {shown.map((finding, index) => (
         <li key={`${finding.code} ${String(index)}`} className="flex items-start gap-2">
           {/* A note has the level `protected`, but a green shield would contradict a warning above it. */}
           {finding.level === 'protected' ? (
