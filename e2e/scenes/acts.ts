@@ -126,18 +126,22 @@ export function addSubscriber(cluster: SceneCluster, place: Place, username: str
   return cluster.server(place).postgres.query('INSERT INTO subscribers (username) VALUES ($1)', [username]);
 }
 
+const TITLES = {
+  walreceiver: /^postgres: walreceiver/,
+  walsender: /^postgres: walsender/,
+  // A sender that is paused before it streams never appears in pg_stat_replication.
+  'streaming walsender': /^postgres: walsender .* streaming /,
+  startup: /^postgres: startup/,
+};
+
 /** Pauses a process of this server's PostgreSQL (SIGSTOP): it hangs, and keeps its connections. */
-export async function hang(
-  cluster: SceneCluster,
-  place: Place,
-  backend: 'walreceiver' | 'walsender' | 'startup',
-): Promise<void> {
+export async function hang(cluster: SceneCluster, place: Place, backend: keyof typeof TITLES): Promise<void> {
   const { postgres } = cluster.server(place);
   const pid = await cluster.waitFor(
     () => {
       const postmaster = findPostmaster(postgres.dataDirectory);
       const family = postmaster === undefined ? [] : withDescendants(postmaster);
-      return family.find((each) => commandLineOf(each.pid)?.startsWith(`postgres: ${backend}`))?.pid;
+      return family.find((each) => TITLES[backend].test(commandLineOf(each.pid) ?? ''))?.pid;
     },
     { describe: `the ${backend} of ${places[place]}`, intervalMs: 1 },
   );

@@ -66,6 +66,7 @@ export const withArbiter: Group = {
           make: (cluster) => cluster.arbiter.forget(),
           facts: [arbiterRuns(true), inRecovery('beirut', false)],
         },
+        { code: 'not_armed', isAlso: true, on: 'beirut', facts: [arbiterRuns(true), inRecovery('beirut', false)] },
       ],
     },
   ],

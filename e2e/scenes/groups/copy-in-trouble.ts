@@ -1,6 +1,6 @@
 /** Main works, and its copy does not keep up or is away. */
 import { ask, hang, hold, LONG_TIMERS, release, setSettings, SHORT_TIMERS, writeWal } from '../acts.ts';
-import { inRecovery, replayPaused, runs, standby } from '../facts.ts';
+import { inRecovery, replayPaused, runs, standby, waitForFacts } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
 import type { SceneCluster } from '../cluster.ts';
 
@@ -96,7 +96,7 @@ export const copyInTrouble: readonly Scenario[] = [
         on: 'beirut',
         make: async (cluster) => {
           const started = cluster.server('tripoli').start();
-          await hang(cluster, 'beirut', 'walsender');
+          await hang(cluster, 'beirut', 'streaming walsender');
           await started;
         },
         facts: [inRecovery('tripoli', true), standby('beirut', 'tripoli', 'catchup')],
@@ -106,6 +106,7 @@ export const copyInTrouble: readonly Scenario[] = [
       release(cluster);
       // The last scene starts this server. If that scene was not wanted, the server is still down.
       await cluster.server('tripoli').start();
+      await waitForFacts(cluster, [standby('beirut', 'tripoli', 'streaming')]);
       await setSettings(cluster, 'beirut', SHORT_TIMERS);
     },
   },

@@ -65,7 +65,6 @@ export const healthyPair: readonly Scenario[] = [
         make: (cluster) => cluster.server('tripoli').bff.restart({ PANEL_VERSION: '1.1.0' }),
         facts: [...healthy, panelVersion('tripoli', '1.1.0')],
       },
-      { code: 'not_armed', isAlso: true, on: 'beirut', facts: healthy },
     ],
     end: (cluster) => cluster.server('tripoli').bff.restart({ PANEL_VERSION: '2.0.0' }),
   },
