@@ -1,6 +1,6 @@
 import type { AddedRow, LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import { fireEvent, screen, within } from '@testing-library/react';
-import { delay, http, HttpResponse } from 'msw';
+import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { promotion } from '../testing/operation-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, statusIs } from '../testing/panel.tsx';
@@ -459,7 +459,7 @@ test.each([
   const user = openPanel('/settings/cluster/repair');
   await press(user, choice);
   await screen.findByText(reminder, { exact: false });
-  await user.click(screen.getByRole('link', { name: 'History' }));
+  await user.click(screen.getByRole('link', { name: 'Overview' }));
   await expect.poll(() => screen.queryByText(reminder, { exact: false })).toBeNull();
   await user.click(screen.getByRole('link', { name: 'Recovery' }));
   await screen.findByText(reminder, { exact: false });
@@ -467,12 +467,17 @@ test.each([
 
 test('recommends no server while main’s rows are being compared', async () => {
   statusIs(() => divergedStatus());
-  partingIs({ lists: [lostRowList()] }, []);
-  server.use(http.post('/api/cluster/lost-rows/comparison', () => delay('infinite')));
+  partingIs({ lists: [lostRowList()] }, [lostRowList({ id: ofOther.id, node_id: 2 })]);
+  const comparison = Promise.withResolvers<undefined>();
+  // Without a reply of its own, this handler passes the request on to the one above.
+  server.use(http.post('/api/cluster/lost-rows/comparison', () => comparison.promise));
   openPanel('/settings/cluster/repair');
   const step = within(await screen.findByRole('region', { name: 'Recovery' }));
   await step.findByText('Comparing…');
   expect(step.getByRole('button', { name: 'Keep DC2 Secondary' }).className).not.toContain('bg-ink');
+  comparison.resolve(undefined);
+  await step.findByText(/^Recommended: keep DC2 Secondary/);
+  expect(step.getByRole('button', { name: 'Keep DC2 Secondary' }).className).toContain('bg-ink');
 });
 
 test('the next step takes the focus, and ignores a click that comes at once', async () => {
