@@ -70,7 +70,7 @@ async function configure(page: Page, main: TestServer): Promise<string> {
   await expect(restart.getByRole('code')).toContainText(main.postgres.dataDirectory);
   await main.postgres.stop('fast');
   await main.postgres.start();
-  await expect(left.first()).toContainText('PostgreSQL needs no restart', { timeout: 60_000 });
+  await expect(left.first()).toContainText('No setting waits for a restart', { timeout: 60_000 });
   await page.getByRole('link', { name: 'Open the Overview' }).click();
   await expect(serverCard(page, MAIN)).toContainText('Takes writes');
   await expectEvent(page, 'Main configured');

@@ -28,7 +28,7 @@ export function SecondServerStep({ status }: { status: ClusterStatus }) {
       <ul aria-label={t`Still to be done`} className="flex flex-col divide-y divide-line border-t border-line">
         <Line
           state={stateOf(isKnown ? restart.length === 0 : null)}
-          title={isKnown && restart.length === 0 ? t`PostgreSQL needs no restart` : t`Restart PostgreSQL once`}
+          title={isKnown && restart.length === 0 ? t`No setting waits for a restart` : t`Restart PostgreSQL once`}
         >
           {isKnown ? restartText(restart) : saidText(database)}
           {database.restart_command === null ? null : <CommandLine command={database.restart_command} />}
