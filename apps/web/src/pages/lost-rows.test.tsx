@@ -344,6 +344,26 @@ test('a suspected duplicate is added only on the admin’s word', async () => {
   await expect.poll(() => bodies).toMatchObject([{ if_duplicate: 'already_there' }, { if_duplicate: 'add' }]);
 });
 
+test('a suspected duplicate invoice says when to add it, and neither answer is preferred', async () => {
+  statusIs(() => mainStatus());
+  const list = withRows(lostRowList(), { name: 'invoices' });
+  const row = { ...lostRows()[1], table: 'invoices' };
+  const reason = { code: 'SUSPECTED_DUPLICATE', sentence: 'This may be a duplicate.' };
+  const skipped = [{ number: row.number, table: 'invoices', name: 'omar', reason }];
+  server.use(
+    http.get('/api/cluster/lost-rows', () => HttpResponse.json({ lists: [list], open_ids: [list.id] })),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: [row], next: null })),
+    http.post('/api/cluster/lost-rows/:id/add-all', () =>
+      HttpResponse.json({ ...nothingAdded, skipped, skipped_count: 1 }),
+    ),
+  );
+  openPanel('/settings/cluster/repair');
+  await screen.findByText(/^This may be a duplicate\. If it was paid twice, add it\./);
+  expect(screen.getByRole('button', { name: 'Add it anyway' }).className).toBe(
+    screen.getByRole('button', { name: 'It is already there' }).className,
+  );
+});
+
 test('Recovery has a tab while rows are missing, and the rest can be given up', async () => {
   const { verdict } = mainStatus();
   statusIs(() => mainStatus({ verdict: { ...verdict, code: 'rows_missing' } }));
