@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 
 const SECRET = 'a-secret-of-the-router';
 const WRONG_ADDRESS = '192.0.2.1';
@@ -17,7 +17,9 @@ let main: SystemdMachine;
 let secondary: SystemdMachine;
 let password: string;
 let formerSettings: string;
-const [installMain = '', installSecondary = '', , remove = ''] = await shellBlocksOf('install-debian.md');
+const installMain = blockNamed('install-main');
+const installSecondary = blockNamed('install-secondary');
+const remove = blockNamed('remove');
 
 async function bash(machine: SystemdMachine, block: string, input = ''): Promise<string> {
   const script = block.replaceAll('203.0.113.10', main.host.address).replaceAll('203.0.113.11', secondary.host.address);

@@ -1,11 +1,12 @@
 /** The import of subscribers on a real server, by command and by API (docs/import.md). */
-import { readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SAMPLE_IMPORT_FILE } from '@proxpanel/contracts/panel/import-sample';
 import { MAX_IMPORT_BYTES } from '@proxpanel/contracts/panel/subscriber-import';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { run } from '@proxpanel/testbed/command';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
@@ -40,8 +41,7 @@ const manyRows = (prefix: string, length: number): string =>
   `username,note\n${Array.from({ length }, (_, index) => `${prefix}${index},\n`).join('')}`;
 
 test("the manual's file is checked, imported, and left alone the second time", async () => {
-  const manual = readFileSync(join(import.meta.dirname, '../../../docs/import.md'), 'utf8');
-  writeFileSync(path, /```csv\n([^`]+)/.exec(manual)?.[1] ?? '');
+  writeFileSync(path, blockNamed('import-example'));
   expect((await importByCommand(server, path, '--dry-run')).stdout).toContain('nothing was saved: 2 added');
   expect(await stored('')).toEqual([]);
   expect(await importByCommand(server, path)).toMatchObject({

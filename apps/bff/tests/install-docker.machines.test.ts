@@ -10,11 +10,11 @@ import { runChecked } from '@proxpanel/testbed/command';
 import { buildImages, DockerHost } from '@proxpanel/testbed/docker-host';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 import { lookingCommands, restartCommands } from './support/printed-commands.ts';
 import { promoteWhenLost } from './support/promotions.ts';
 
@@ -27,11 +27,16 @@ let main: DockerHost;
 let secondary: DockerHost;
 let directory: string;
 let password: string;
-let commands: { installMain: string; installSecondary: string; https: string; update: string; remove: string };
+const commands = {
+  installMain: blockNamed('docker-install-main'),
+  installSecondary: blockNamed('docker-install-secondary'),
+  https: blockNamed('docker-https'),
+  update: blockNamed('docker-update'),
+  remove: blockNamed('docker-remove'),
+};
 
 beforeAll(async () => {
   workspace = await openWorkspace();
-  commands = await readCommands();
   const files = workspace.makeDirectory('package');
   await runChecked(['tar', '--extract', '--file', process.env['PROXPANEL_DOCKER'] ?? '', '--directory', files]);
   directory = join(files, 'proxpanel');
@@ -43,13 +48,6 @@ beforeAll(async () => {
 }, 1_800_000);
 
 afterAll(() => workspace.dispose());
-
-async function readCommands() {
-  const blocks = await shellBlocksOf('install-docker.md');
-  const [installMain = '', installSecondary = '', https = '', update = '', remove = '', ...others] = blocks;
-  expect(others).toEqual([]);
-  return { installMain, installSecondary, https, update, remove };
-}
 
 /**
  * Runs commands of the document, with the addresses of the hosts. Debian's compose is a program of its own, and a test has no
@@ -288,7 +286,8 @@ const waitUntilProtected = (server: DockerHost) =>
   );
 
 test('each server takes its token of the arbiter, and no PostgreSQL restarts', async () => {
-  const [setUp = '', , connect = ''] = await shellBlocksOf('arbiter.md');
+  const setUp = blockNamed('arbiter-set-up');
+  const connect = blockNamed('docker-arbiter-connect');
   const arbiter = await bootMachine(workspace, await network.addHost('arbiter'));
   const files = join(workspace.makeDirectory('machines'), 'arbiter');
   await installPackages(files, ['--download-only', 'etcd-server', 'etcd-client', 'openssl']);
@@ -371,7 +370,7 @@ test('security.md#only-https: both panels move to port 443, and find each other 
 });
 
 test('a backup passes its test restore', async () => {
-  const [, , turnOn = ''] = await shellBlocksOf('backup.md');
+  const turnOn = blockNamed('docker-backup-on');
   // These hosts have no systemd.
   const said = await follow(secondary, turnOn.replace('/var/backups/proxpanel', 'backups --no-timer'));
   expect(said).toContain('passed its test restore');
@@ -398,7 +397,7 @@ test('after the last command, nothing of the server is left', async () => {
 });
 
 test('after the loss of both servers, the backup brings back the accounts and RADIUS', async () => {
-  const [, , , restore = ''] = await shellBlocksOf('backup.md');
+  const restore = blockNamed('docker-restore');
   await secondary.crash();
   await follow(main, `cp backups/*.tar .; ${restore}`);
   await waitUntilItTakesWrites(main);

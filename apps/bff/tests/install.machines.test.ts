@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 import { withHigherVersion } from './support/packages.ts';
 import { lookingCommands, restartCommands } from './support/printed-commands.ts';
 
@@ -24,11 +24,15 @@ let main: SystemdMachine;
 let secondary: SystemdMachine;
 let newer: string;
 let password: string;
-let commands: { installMain: string; installSecondary: string; update: string; remove: string };
+const commands = {
+  installMain: blockNamed('install-main'),
+  installSecondary: blockNamed('install-secondary'),
+  update: blockNamed('update-panel'),
+  remove: blockNamed('remove'),
+};
 
 beforeAll(async () => {
   workspace = await openWorkspace();
-  commands = await readCommands();
   newer = await withHigherVersion(older, join(workspace.makeDirectory('package'), 'newer'));
   const network = await openHostNetwork(workspace);
   [main, secondary] = await bootMachines(workspace, network, ['main', 'secondary']);
@@ -37,13 +41,6 @@ beforeAll(async () => {
 });
 
 afterAll(() => workspace.dispose());
-
-async function readCommands() {
-  const blocks = await shellBlocksOf('install-debian.md');
-  const [installMain = '', installSecondary = '', update = '', remove = '', ...others] = blocks;
-  expect(others).toEqual([]);
-  return { installMain, installSecondary, update, remove };
-}
 
 /** Runs commands of the document, with the addresses of the machines. apt must not ask: a test cannot answer. */
 const follow = (machine: SystemdMachine, block: string, input = '') => {

@@ -7,12 +7,12 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runChecked } from '@proxpanel/testbed/command';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { root } from '@proxpanel/testbed/paths';
 import { bootMachine, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 
 const LIMIT_MS = 240_000;
 const BACKUPS = '/var/backups/proxpanel';
@@ -89,8 +89,7 @@ const faultsOf = async (machine: SystemdMachine) => {
 };
 
 test('security.md#ports: the two servers reach each other through the firewall, and non-members do not', async () => {
-  const [firewall = '', ...others] = await shellBlocksOf('security.md#ports');
-  expect(others).toEqual([]);
+  const firewall = blockNamed('firewall');
   const isReached = async () => {
     const knock = ['timeout', '5', 'bash', '-c', `</dev/tcp/${main.host.address}/5432`];
     return (await third.run(knock)).exitCode === 0;
@@ -119,7 +118,7 @@ const lastReport = (machine: SystemdMachine) =>
   sql(machine, "SELECT message FROM cluster_events WHERE type = 'nightly_backup' ORDER BY at DESC LIMIT 1");
 
 test('backup.md: main makes a verified backup while rows are written, and the secondary makes none', async () => {
-  const [everyNight = ''] = await shellBlocksOf('backup.md');
+  const everyNight = blockNamed('backup-on');
   await follow(main, "sed -i 's/^PANEL_ENCRYPTION_KEY=/export &/' /etc/proxpanel/panel.env");
   await sql(
     main,
@@ -295,9 +294,8 @@ test("a main that once joined refuses a mistyped address, and a secondary refuse
 });
 
 test('backup.md: after everything was lost, a new server has the data, the privileges and RADIUS', async () => {
-  // install-docker.machines.test.ts runs the two blocks for docker.
-  const [, restore = '', , , restoreTwoFiles = '', ...others] = await shellBlocksOf('backup.md');
-  expect(others).toEqual([]);
+  const restore = blockNamed('restore');
+  const restoreTwoFiles = blockNamed('restore-two-files');
   fresh = await boot('fresh', '--download-only', 'freeradius', 'freeradius-postgresql', 'freeradius-utils');
   const name = 'proxpanel-clear.tar';
   for (const machine of [fresh, third]) {
@@ -380,8 +378,3 @@ test('500 subscribers that SQL has deleted come back from an encrypted backup, w
   expect(await readRows()).toBe(before);
   expect(await signIn('drill', 'of-the-drill')).toContain('Received Access-Accept');
 }, 600_000);
-
-test('failover.md#failover-drill: each command can be run', async () => {
-  const [before = '', after = '', ...others] = await shellBlocksOf('failover.md#failover-drill');
-  expect([before.trim(), after.trim(), others]).toEqual(['proxpanel-cluster doctor', 'proxpanel-cluster status', []]);
-});

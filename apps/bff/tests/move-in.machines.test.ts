@@ -8,15 +8,17 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { noisePng } from '@proxpanel/panel/testing/png';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachine, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 
 const LIMIT_MS = 400_000;
 const ROUTER_SECRET = 'a-secret-of-the-router';
-const [setUpArbiter = '', connect = '', , removeLogin = '', ...otherBlocks] = await shellBlocksOf('arbiter.md');
+const setUpArbiter = blockNamed('arbiter-set-up');
+const connect = blockNamed('arbiter-connect');
+const removeLogin = blockNamed('arbiter-remove-login');
 const transcript: string[] = [];
 
 let workspace: Workspace;
@@ -98,7 +100,8 @@ const waitUntilProtected = () =>
   });
 
 test('two servers are installed', async () => {
-  const [first = '', second = ''] = await shellBlocksOf('install-debian.md');
+  const first = blockNamed('install-main');
+  const second = blockNamed('install-secondary');
   const said = await follow(main, first);
   password = /as admin with the password (\w+)/.exec(said)?.[1] ?? '';
   expect(await follow(secondary, second, `${said.split('\n').at(-1) ?? ''}\n`)).toContain('streaming');
@@ -113,7 +116,6 @@ test('a machine with a panel, or with data of another etcd, does not become the 
 });
 
 test('one command makes the arbiter; a repetition keeps its tokens and its process', async () => {
-  expect(otherBlocks).toEqual([]);
   tokens = await follow(arbiter, setUpArbiter);
   const pid = await pidOf(arbiter, 'etcd');
   expect(await bash(arbiter, setUpArbiter)).toBe(tokens);
@@ -162,8 +164,7 @@ test('an etcd of somebody else is left alone; a rebuilt arbiter keeps its tokens
 });
 
 test('20 000 subscribers are imported, and reach the secondary', async () => {
-  const [importFile = '', ...others] = await shellBlocksOf('import.md');
-  expect(others).toEqual([]);
+  const importFile = blockNamed('import-file');
   const panel = await new PanelClient(`http://${main.host.managementAddress}`, password).signIn();
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret: ROUTER_SECRET }));
   await panel.expectOk(panel.post('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 }));
@@ -182,7 +183,8 @@ test('20 000 subscribers are imported, and reach the secondary', async () => {
 });
 
 test('both servers are lost; a new one is restored with the logo, and signs a subscriber in', async () => {
-  const [turnOn = '', restore = ''] = await shellBlocksOf('backup.md');
+  const turnOn = blockNamed('backup-on');
+  const restore = blockNamed('restore');
   const logo = Buffer.from(noisePng(400, 300));
   const { url, token = '' } = await new PanelClient(`http://${main.host.managementAddress}`, password).signIn();
   const headers = { authorization: `Bearer ${token}`, 'content-type': 'image/png' };

@@ -1,10 +1,10 @@
 /** The main role moves by itself on a real pair (docs/failover.md#planning-the-main-role). */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli } from './support/command-line.ts';
-import { readDocument } from './support/documents.ts';
 import { readNodeFile, waitForStatus } from './support/panel-status.ts';
 import { expectNothingLost, startClients } from './support/switchovers.ts';
 
@@ -52,13 +52,9 @@ test(
 
 test('a member that is never promoted automatically says so, and a scheduled switchover makes it main', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  const sections = await Promise.all([
-    readDocument('failover.md#preferred-main'),
-    readDocument('failover.md#scheduled-switchover'),
-    readDocument('failover.md#never-promote-automatically'),
-  ]);
+  const blocks = [blockNamed('prefer-main'), blockNamed('schedule-switchover'), blockNamed('never-promote')];
   let said = '';
-  for (const [, line = ''] of sections.join('').matchAll(/^proxpanel-cluster (.*)/gm)) {
+  for (const [, line = ''] of blocks.join('').matchAll(/^proxpanel-cluster (.*)/gm)) {
     said += await run(secondary, ...(line.match(/"[^"]*"|\S+/g) ?? []).map((word) => word.replaceAll('"', '')));
   }
   expect(said).toMatch(/preferred main is "DC1 Primary".*is scheduled for.*is never promoted automatically/s);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startDaemon } from '@proxpanel/testbed/daemon';
 import { reservePort } from '@proxpanel/testbed/free-port';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { readProcess, signalProcess } from '@proxpanel/testbed/processes';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -25,7 +26,7 @@ beforeAll(async () => {
   ({ token } = await panel.expectOk(panel.post<{ token: string }>('/api/cluster/tokens', body)));
   const { workspace } = pair.testbed;
   const cwd = workspace.makeDirectory('prometheus');
-  const [, example = ''] = /```yaml\n(.*?)```/s.exec(readFileSync(join(ROOT, 'docs/monitoring.md'), 'utf8')) ?? [];
+  const example = blockNamed('prometheus-job');
   const targets = JSON.stringify([pair.one, pair.other].map(({ url }) => new URL(url).host));
   const job = example.replace(/targets: .*/, `targets: ${targets}`).replace('15s', '2s');
   expect(job).toContain(targets);

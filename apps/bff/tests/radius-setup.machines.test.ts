@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 import { record } from './support/radius.ts';
 
 const DIRECTORY = '/etc/freeradius/proxpanel';
@@ -61,8 +61,7 @@ beforeAll(async () => {
   await panel.expectOk(
     panel.post('/api/subscribers', { username: 'anna', password: 'anna-password', service_id: service.id }),
   );
-  const [byHand = '', ...others] = await shellBlocksOf('radius-setup.md#by-hand');
-  expect(others).toEqual([]);
+  const byHand = blockNamed('radius-by-hand');
   await bash(first, byHand.replace('radius --directory', 'radius --port 1645 --spool /var/spool/own --directory'));
 });
 

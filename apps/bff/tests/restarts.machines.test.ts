@@ -12,10 +12,10 @@ import {
 } from '@proxpanel/testbed/ha/package-cluster';
 import { whileWriting } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 
 let workspace: Workspace;
 let pair: [Member, Member];
@@ -55,7 +55,7 @@ const AS_PANEL = 'setpriv --reuid=proxpanel --regid=proxpanel --clear-groups';
 
 test("security.md#https: each command works without a restart, and a renewal in certbot's files is followed", async () => {
   const [{ machine: main }] = await waitUntilProtected(pair);
-  const [block = ''] = await shellBlocksOf('security.md#https');
+  const block = blockNamed('https');
   const [selfSigned = '', fromFiles = '', off = ''] = block.split(/(?<!\\)\n/);
   const pid = await bash(main, 'systemctl show --property=MainPID proxpanel');
   const redirect = 'curl -s -o /dev/null -w "%{redirect_url}" -H "Accept: text/html" http://127.0.0.1/login';

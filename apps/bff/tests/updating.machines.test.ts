@@ -14,7 +14,7 @@ import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-ma
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { readDocument } from './support/documents.ts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { withHigherVersion } from './support/packages.ts';
 
 const LIMIT_MS = 240_000;
@@ -31,11 +31,16 @@ let secondary: SystemdMachine;
 let gateway: string;
 let newer: string;
 let password: string;
-let commands: { update: string; index: string; updateAll: string; downgrade: string; updateDebian: string };
+const commands = {
+  update: blockNamed('update-panel'),
+  index: blockNamed('apt-index'),
+  updateAll: blockNamed('update-from-index'),
+  downgrade: blockNamed('downgrade'),
+  updateDebian: blockNamed('update-debian'),
+};
 
 beforeAll(async () => {
   workspace = await openWorkspace();
-  commands = await readCommands();
   // The release's own commit has the release's version. Its package would be no update.
   newer = await withHigherVersion(
     process.env['PROXPANEL_PACKAGE'] ?? '',
@@ -62,18 +67,6 @@ beforeAll(async () => {
 });
 
 afterAll(() => workspace.dispose());
-
-async function readCommands() {
-  const sections = await Promise.all([
-    readDocument('updating.md#a-new-version-of-the-panel'),
-    readDocument('updating.md#back-to-the-version-before'),
-    readDocument('updating.md#debians-own-updates'),
-  ]);
-  const blocks = [...sections.join('').matchAll(/^```\w+\n(.*?)^```/gms)].map(([, block = '']) => block);
-  const [update = '', index = '', updateAll = '', downgrade = '', updateDebian = '', ...others] = blocks;
-  expect(others).toEqual([]);
-  return { update, index, updateAll, downgrade, updateDebian };
-}
 
 const bash = (machine: SystemdMachine, script: string, input = '') =>
   machine.check(['bash', '-c', `export DEBIAN_FRONTEND=noninteractive; set -e; cd ~; ${script}`], {

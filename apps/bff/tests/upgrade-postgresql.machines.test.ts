@@ -9,11 +9,11 @@ import { installPackages, outside } from '@proxpanel/testbed/debian-tree';
 import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
 import { startWriters, whileWriting } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { shellBlocksOf } from './support/documents.ts';
 
 const LIMIT_MS = 240_000;
 /** Without `set -e`, like the shell into which an admin pastes a block. */
@@ -29,18 +29,19 @@ let main: SystemdMachine;
 let secondary: SystemdMachine;
 let gateway: string;
 let password: string;
-let commands: Record<
-  'install' | 'upgrade' | 'analyze' | 'joinAgain' | 'dropOld' | 'back' | 'saveSecond' | 'setAside',
-  string
->;
+const commands = {
+  install: blockNamed('postgresql-install'),
+  upgrade: blockNamed('postgresql-upgrade-main'),
+  analyze: blockNamed('postgresql-analyze'),
+  joinAgain: blockNamed('postgresql-join-again'),
+  dropOld: blockNamed('postgresql-drop-old'),
+  back: blockNamed('postgresql-roll-back'),
+  saveSecond: blockNamed('postgresql-promote-second'),
+  setAside: blockNamed('postgresql-set-aside'),
+};
 
 beforeAll(async () => {
   workspace = await openWorkspace();
-  const blocks = await shellBlocksOf('updating.md#upgrading-postgresql');
-  const [install = '', upgrade = '', analyze = '', joinAgain = '', dropOld = '', back = '', ...more] = blocks;
-  const [saveSecond = '', setAside = '', ...others] = more;
-  expect(others).toEqual([]);
-  commands = { install, upgrade, analyze, joinAgain, dropOld, back, saveSecond, setAside };
   const network = await openHostNetwork(workspace);
   gateway = network.gatewayAddress;
   [main, secondary] = await bootMachines(workspace, network, ['main', 'secondary']);

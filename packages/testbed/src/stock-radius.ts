@@ -1,10 +1,10 @@
 import { cp, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { blockNamed } from './manual-blocks.ts';
 import { RadiusServer } from './radius-server.ts';
 
 /** The configuration of Debian's package. Only root and FreeRADIUS' own user may read it. */
 const PACKAGE_DIRECTORY = '/etc/freeradius/3.0';
-const DOCUMENT = new URL('../../../docs/radius-setup.md', import.meta.url);
 
 /**
  * A FreeRADIUS with the configuration of its own package. It gets the changes that docs/radius-setup.md tells an admin to make. Beside
@@ -40,7 +40,7 @@ export class StockRadius extends RadiusServer {
 
   /** Turns the package's module `sql` on, and changes its files with the commands of the document. */
   async #applyDocument(): Promise<void> {
-    const commands = [...(await readFile(DOCUMENT, 'utf8')).matchAll(/^sed -i '(.*)' (\S+)$/gm)];
+    const commands = [...blockNamed('radius-stock').matchAll(/^sed -i '(.*)' (\S+)$/gm)];
     if (commands.length === 0) throw new Error('docs/radius-setup.md has no sed command');
     for (const [, script = '', name = ''] of commands) {
       await this.server.run(['sed', '-i', script, join(this.stockDirectory, name)]);

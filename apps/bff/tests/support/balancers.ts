@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { reservePort } from '@proxpanel/testbed/free-port';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -23,19 +24,12 @@ const serverPlaces = ['192.0.2.1:80', '192.0.2.2:80'];
 /** HAProxy's backends in `startHaproxy`. */
 export const BACKENDS = ['main', 'bare', 'master', 'leader', 'read-write'];
 
-/** An example of the page as it stands there. */
-export function exampleOf(kind: 'haproxy' | 'nginx' | 'keepalived'): string {
-  const block = new RegExp(`\`\`\`${kind}\n([^]*?)\`\`\``).exec(readFileSync(page, 'utf8'))?.[1];
-  if (block === undefined) throw new Error(`docs/load-balancers.md has no settings for ${kind}`);
-  return block;
-}
-
 /** An example of the page, with the addresses of this test. */
 function settingsFor(kind: 'haproxy' | 'nginx', servers: readonly TestServer[], port: number): string {
   const places = serverPlaces.map((place, index) => [place, new URL(servers[index]?.url ?? '').host] as const);
   return [[balancerPlace, `127.0.0.1:${String(port)}`] as const, ...places].reduce(
     (text, [place, real]) => text.replaceAll(place, real),
-    exampleOf(kind),
+    kind === 'haproxy' ? blockNamed('haproxy') : blockNamed('nginx'),
   );
 }
 
@@ -194,7 +188,7 @@ export function startChecks(servers: readonly TestServer[], logDirectory: string
   const checks: Check[] = [];
   let isStopped = false;
   const runOn = async (server: TestServer): Promise<void> => {
-    const script = /script "(.*)"/.exec(exampleOf('keepalived'))?.[1] ?? '';
+    const script = /script "(.*)"/.exec(blockNamed('keepalived'))?.[1] ?? '';
     const command = script.replace('127.0.0.1:80', new URL(server.url).host);
     for (let count = 0; !isStopped; count += 1) {
       const path = checkedPaths[count % checkedPaths.length] ?? '';

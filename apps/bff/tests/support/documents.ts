@@ -1,4 +1,4 @@
-/** Reads the commands of a document, so that a test runs exactly what a reader would type. */
+/** Reads the manual, for tests that compare its text with the product. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { anchorsOf } from '@proxpanel/config/tidy/link-checks.ts';
@@ -18,10 +18,4 @@ export async function readDocument(address: string): Promise<string> {
   if (start === undefined) throw new Error(`${page} has no section ${anchor}`);
   const end = headings.find(({ index, level }) => index > start.index && level <= start.level);
   return text.slice(start.index, end?.index);
-}
-
-/** Returns the shell blocks of a page or section, in their order. */
-export async function shellBlocksOf(address: string): Promise<string[]> {
-  const text = await readDocument(address);
-  return [...text.matchAll(/^```sh\n(.*?)^```/gms)].map(([, block = '']) => block);
 }

@@ -1,30 +1,21 @@
 /** PgBouncer and HAProxy in front of two PostgreSQL servers, with the settings of docs/load-balancers.md#pgbouncer. */
-import { readFileSync } from 'node:fs';
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
 import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { reservePort } from '@proxpanel/testbed/free-port';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { untilSecondaryIsOut } from './balancers.ts';
 
-const page = new URL('../../../../docs/load-balancers.md', import.meta.url);
-
-/** Returns the example of the page that begins with `start`, with the places of this test. */
-function exampleWith(start: string, places: Readonly<Record<string, string>>): string {
-  const text = readFileSync(page, 'utf8')
-    .split('```')
-    .find((block) => block.replace(/^\w+\n/, '').startsWith(start));
-  if (text === undefined) throw new Error(`docs/load-balancers.md has no example that begins with ${start}`);
-  return Object.entries(places).reduce(
-    (settings, [place, real]) => {
-      if (!settings.includes(place)) throw new Error(`the example has no ${place}`);
-      return settings.replaceAll(place, real);
-    },
-    text.replace(/^\w+\n/, ''),
-  );
+/** Returns an example of docs/load-balancers.md, with the places of this test. */
+function withPlaces(example: string, places: Readonly<Record<string, string>>): string {
+  return Object.entries(places).reduce((settings, [place, real]) => {
+    if (!settings.includes(place)) throw new Error(`the example has no ${place}`);
+    return settings.replaceAll(place, real);
+  }, example);
 }
 
 /** Starts both programs. Returns the port of PgBouncer. */
@@ -44,7 +35,7 @@ export async function startPgbouncer(
     `${address}:${String(own.postgres)} check port ${String(own.bff)}`;
   await writeFile(
     pathOf('haproxy.cfg'),
-    exampleWith('listen postgresql', {
+    withPlaces(blockNamed('haproxy-postgresql'), {
       '127.0.0.1:5000': `127.0.0.1:${String(balancerPort)}`,
       '192.0.2.1:5432 check port 80': placeOf(one),
       '192.0.2.2:5432 check port 80': placeOf(other),
@@ -52,7 +43,7 @@ export async function startPgbouncer(
   );
   await writeFile(
     pathOf('pgbouncer.ini'),
-    exampleWith('[databases]', {
+    withPlaces(blockNamed('pgbouncer'), {
       'port=5000': `port=${String(balancerPort)}`,
       '192.0.2.10': '127.0.0.1',
       '6432': String(port),

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { exampleOf } from './balancers.ts';
 
 /** A server took the address, or let it go. */
 export interface AddressChange {
@@ -24,7 +24,7 @@ export interface VirtualAddress {
 export async function startKeepalived(servers: readonly TestServer[]): Promise<VirtualAddress> {
   // Hosts have the numbers from 10 to 39 of this network.
   const address = servers[0]?.address.replace(/\d+$/, '100') ?? '';
-  const settings = exampleOf('keepalived').replace('192.0.2.10/24', `${address}/25`);
+  const settings = blockNamed('keepalived').replace('192.0.2.10/24', `${address}/25`);
   const fileOf = (server: TestServer, name: string) => join(server.directory, `keepalived.${name}`);
   for (const server of servers) {
     await writeFile(fileOf(server, 'conf'), settings);
