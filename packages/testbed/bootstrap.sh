@@ -56,7 +56,8 @@ requirements_of() {
     bench-failover) echo servers etcd namespaces mounts strip machines ;;
     bench-flood) echo servers etcd namespaces mounts ;;
     bench-radius | bench-writes) echo servers etcd namespaces mounts radius ;;
-    bench | gallery) echo servers etcd namespaces mounts browser ;;
+    bench) echo servers etcd namespaces mounts browser ;;
+    gallery) echo servers etcd namespaces mounts browser radius ;;
     *) fail "There is no command \"$1\": see the scripts in package.json." ;;
   esac
 }
