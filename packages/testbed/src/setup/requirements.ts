@@ -96,6 +96,8 @@ export const requirements = {
     program('docker-compose'),
     program('radclient', 'freeradius-utils'),
     program('tcpdump'),
+    program('kill', 'procps'),
+    program('openssl'),
     program('age'),
     curl,
   ],
