@@ -17,13 +17,15 @@ const MADE = new Set([
 ]);
 
 const TEXT = '**/*.{ts,tsx,js,cjs,mjs,json,css,html,sh,sql,md,yaml,yml,txt,service,conf}';
+/** `**` does not enter directories whose name begins with a dot. */
+const HIDDEN = ['.ci/*', '.devcontainer/*', '.github/workflows/*'];
 
 /**
  * Returns all text files that people wrote, without the lockfile. Includes files that are not in git yet, so that a check
  * finds problems before the commit.
  */
 export function readRepository(root: string = repositoryRoot): SourceText[] {
-  const found = globSync([TEXT, '.ci/*'], { cwd: root, exclude: (name) => MADE.has(path.basename(name)) });
+  const found = globSync([TEXT, ...HIDDEN], { cwd: root, exclude: (name) => MADE.has(path.basename(name)) });
   return found
     .map((file) => file.split(path.sep).join('/'))
     .filter((file) => file !== 'pnpm-lock.yaml')
