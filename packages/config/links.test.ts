@@ -16,6 +16,7 @@ test('every link and every mention of a page can be followed', { timeout: 60_000
 const pages: readonly SourceText[] = [
   { path: 'README.md', text: '# Panel\n' },
   { path: 'docs/safety.md', text: '# Rules\n\n### grant\n\n```sh\n# no heading\n```\n' },
+  { path: 'docs/guide/join.md', text: '# Join\n' },
 ];
 const check = createLinkCheck(pages, (file) => file === 'docs/screenshots/two.svg');
 
@@ -24,12 +25,11 @@ test.each([
   ['a heading that is gone', 'docs/a.md', '[x](safety.md#grand)'],
   ['a heading of this page that is gone', 'README.md', '[x](#install)'],
   ['an image that is gone', 'docs/a.md', '![x](screenshots/three.svg)'],
+  ['a link of the guide that lacks "../"', 'docs/guide/a.md', '[x](safety.md)'],
+  ['a heading of the guide in a comment', 'a.ts', '/** See docs/guide/join.md#leave. */'],
   ['a page in a comment', 'a.ts', '/** Why: docs/gone.md. */'],
   ['a heading in a comment', 'a.ts', '/** The point of no return (docs/safety.md#grand). */'],
   ["a heading in a test's name", 'a.test.ts', "test('safety.md#no-heading: it holds', f);"],
-  ['a paper that is not here', 'a.ts', '/** See SAFETY §3. */'],
-  ['a section of nobody', 'a.ts', '/** See §3. */'],
-  ['an issue of elsewhere', 'a.md', 'See issue 14.'],
 ])('%s is found', (_what, from, text) => {
   expect(check({ path: from, text })).toHaveLength(1);
 });
@@ -37,9 +37,10 @@ test.each([
 test.each([
   ['docs/a.md', '[x](safety.md), [y](safety.md#grant), [z](../README.md#panel), ![p](screenshots/two.svg)'],
   ['docs/a.md', '[x](https://etcd.io/docs/none.md#none) and [mail](mailto:a@example.com)'],
-  ['a.ts', '/** See docs/safety.md#grant and README.md#panel. */'],
+  ['docs/guide/a.md', '[x](join.md#join), [y](../safety.md#grant), ![p](../screenshots/two.svg)'],
+  ['a.ts', '/** See docs/safety.md#grant, docs/guide/join.md#join and README.md#panel. */'],
   ['a.test.ts', "test('safety.md#grant: it holds', f);"],
-  ['a.test.ts', "const samples = ['a.md', 'x/b.md']; // NOT_FOUND"],
+  ['a.test.ts', "const samples = ['a.md', 'x/b.md'];"],
 ])('in %s this can be followed: %s', (from, text) => {
   expect(check({ path: from, text })).toEqual([]);
 });

@@ -9,19 +9,13 @@ const MARKDOWN_LINK = /\]\((?![a-z][a-z0-9+.-]*:)([^()\s]+)\)/g;
  */
 const MENTION = /(?<![\w/.-])(?:docs\/[\w/-]+\.md(?:#[\w-]+)?|(?:[\w.-]+\/)*[\w-]+\.md#[\w-]+)/g;
 
-// Each word is in two parts. Otherwise the check would find it in this file.
-const PAPER = new RegExp(
-  `\\b(DES${'IGN'}|SAF${'ETY'}|HOU${'SE'}|STA${'CK'}|FOU${'ND'})\\b|(?<!\\w)${'\u00a7'} ?\\d|\\bissue ${'#?'}\\d+\\b`,
-);
-
 interface Target {
   readonly file: string;
   readonly anchor: string | undefined;
 }
 
 /**
- * Finds references that a reader cannot follow: to a missing file or heading, or to a document that is not in the
- * repository.
+ * Finds references that a reader cannot follow: to a missing file or heading.
  *
  * @param isThere says whether a path of the repository exists. Needed for images, because `sources` contains only text
  * files.
@@ -38,10 +32,11 @@ export function createLinkCheck(
   return ({ path: from, text }) =>
     text.split('\n').flatMap((line, index) => {
       const dead = linksOf(from, line).filter(({ targets }) => !targets.some(leadsSomewhere));
-      const messages = dead.map(({ written }) => `a link that leads nowhere: ${written}`);
-      const paper = PAPER.exec(line)?.[0];
-      if (paper !== undefined) messages.push(`a mention of what is not in the repository: ${paper}`);
-      return messages.map((message) => ({ path: from, line: index + 1, message }));
+      return dead.map(({ written }) => ({
+        path: from,
+        line: index + 1,
+        message: `a link that leads nowhere: ${written}`,
+      }));
     });
 }
 
