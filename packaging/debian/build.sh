@@ -55,8 +55,7 @@ for script in preinst postinst prerm postrm; do
 done
 put 0644 dpkg/templates DEBIAN/templates
 put 0644 dpkg/conffiles DEBIAN/conffiles
-installed_kb=$(du -sk --exclude=DEBIAN "$tree" | cut -f1)
-sed "s/@VERSION@/$version/; s/@ARCHITECTURE@/$architecture/; s/@INSTALLED_KB@/$installed_kb/" dpkg/control >"$tree/DEBIAN/control"
+sh write-control.sh "$tree" "$version" "$architecture"
 
 # At level 6 the package is 2 % smaller and takes three times as long. Tests use zstd, which takes a second.
 dpkg-deb --root-owner-group -Z"${COMPRESSION:-xz}" -z3 --build "$tree" "$target" >&2
