@@ -115,7 +115,7 @@ function rememberDataDirectory({ database, nodeFile, log }: OwnServerParts): () 
     nodeFile
       .update((file) => withDataDirectory(file, dataDirectory))
       .catch((error: unknown) => {
-        log.warn(errorFields(error), 'where PostgreSQL keeps its data could not be written down');
+        log.warn(errorFields(error), "saving PostgreSQL's data directory path to node.json failed");
       });
   });
   return () => known;

@@ -34,7 +34,7 @@ export async function watchMain(
     // Equivalent mutant (BooleanLiteral 1): A watch always ends with an error, and then this value is set again.
     let wasQuiet = false;
     const onLine = () => {
-      if (isAway) log.info({}, 'the watch of the arbiter stands again');
+      if (isAway) log.info({}, 'arbiter watch reconnected');
       isAway = false;
       stood = true;
       onChange();
@@ -45,7 +45,8 @@ export async function watchMain(
       logIfDefect(log, error, 'the watch of the arbiter failed');
       if (signal.aborted) return;
       // Log each interruption only once. If a watch was open and then only brought no data, that is no interruption.
-      if (!stood && !isAway) log.warn({ reason: reasonOf(error, timeoutMs) }, 'the arbiter cannot be watched');
+      if (!stood && !isAway)
+        log.warn({ reason: reasonOf(error, timeoutMs) }, 'opening the arbiter watch failed; retrying');
       isAway = !stood;
       wasQuiet = stood && isTimeout(error);
     }

@@ -68,7 +68,7 @@ test('it stands again after a restart of etcd that has forgotten its token, and 
   const again = watched.changes();
   await take(watched.arbiter, 1);
   await watched.next(again, 'a change after the restart');
-  expect(said).toEqual(['the arbiter cannot be watched', 'the watch of the arbiter stands again']);
+  expect(said).toEqual(['opening the arbiter watch failed; retrying', 'arbiter watch reconnected']);
   await watched.end();
 });
 

@@ -47,7 +47,7 @@ export function sendSignsOfLife(notifySocket: string | null, log: LogPort): () =
     const onEnd = (reason: unknown): void => {
       if (messenger !== child.stdin) return;
       messenger = null;
-      log.warn({ reason: String(reason) }, 'the program that sends signs of life to systemd has ended');
+      log.warn({ reason: String(reason) }, 'the systemd watchdog helper exited; restarting it at the next ping');
     };
     child.once('error', onEnd).once('exit', onEnd);
     child.stdin.on('error', onEnd);

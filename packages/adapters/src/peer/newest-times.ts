@@ -71,7 +71,7 @@ export function createNewestTimes(parts: {
   function writeSoon(): void {
     timer ??= setTimeout(() => {
       write().catch((error: unknown) => {
-        log.error(errorFields(error), 'the newest times of callers could not be written to node.json');
+        log.error(errorFields(error), "saving the peers' replay protection timestamps to node.json failed; retrying");
         writeSoon();
       });
     }, WRITE_EVERY_MS);

@@ -123,7 +123,7 @@ async function exchangeInTime(parts: Parts, request: Call, timeoutMs: number): P
   // the same server.
   parts.log.info(
     { peer: request.target.apiUrl, said: challenge.error },
-    'a peer asks for a fresh proof; its nonce is signed',
+    "peer refused the request's timestamp (CLOCK_SKEW); retrying with its nonce",
   );
   const left = Math.max(1, Math.ceil(request.deadline - parts.clock.steadyMs()));
   return exchangeOnce(parts, request, left, challenge.nonce);

@@ -42,7 +42,7 @@ export function createRedisTunnel(parts: Parts): RedisTunnel {
   const onEnd = (error: Error | undefined): void => {
     const reason = error === undefined ? null : messageOf(error);
     // Redis tries again every second. Log each new reason once.
-    if (reason !== null && reason !== fault) parts.log.warn({ reason }, "the tunnel to main's Redis has ended");
+    if (reason !== null && reason !== fault) parts.log.warn({ reason }, "the tunnel to main's Redis failed");
     fault = reason;
   };
   const close = (): void => {

@@ -28,7 +28,10 @@ export async function rewriteConfig(connection: RedisConnection, log: LogPort): 
     return true;
   } catch (error) {
     if (!(error instanceof Fault) || error.code !== 'NOT_AVAILABLE') throw error;
-    log.info({ reason: error.message }, "Redis's settings are not kept over its restart; they are set again then");
+    log.info(
+      { reason: error.message },
+      'Redis CONFIG REWRITE failed; the settings will be applied again after Redis restarts',
+    );
     return false;
   } finally {
     for (const user of users) await setMayCopy(connection, user, true);

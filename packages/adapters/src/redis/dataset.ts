@@ -62,7 +62,7 @@ export function createDataset(
       } else if (found === null && membershipNow()?.redis_seen_run_id === info.runId) {
         // Redis has not restarted since the last check. So somebody, or Redis itself, has deleted the key, and the replicas
         // have lost it too.
-        log.info({}, "the name of Redis's data was gone without a restart, and is set again");
+        log.info({}, 'the dataset ID key was deleted from Redis; restoring it');
         await connection.send('SET', DATASET_KEY, known);
       } else if (found !== known) {
         return alertOf(info, known, found);

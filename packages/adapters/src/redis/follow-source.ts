@@ -36,7 +36,7 @@ export async function followSource(parts: Parts, source: FollowSource): Promise<
   await connection.send('CONFIG', 'SET', 'masterauth', login.password);
   if (!follows) {
     await connection.send('REPLICAOF', host, port);
-    log.info({ host, port, name }, "Redis follows the main server's");
+    log.info({ host, port, name }, 'started Redis replication from main');
   }
   await rewriteConfig(connection, log);
 }
@@ -46,7 +46,7 @@ export async function stopFollowing({ connection, log }: Pick<Parts, 'connection
   const { source } = await readInfo(connection);
   if (source !== null) {
     await connection.send('REPLICAOF', 'NO', 'ONE');
-    log.info({}, 'Redis follows nobody now');
+    log.info({}, 'stopped Redis replication (REPLICAOF NO ONE)');
   }
   let forgot = false;
   for (const name of ['masteruser', 'masterauth']) {

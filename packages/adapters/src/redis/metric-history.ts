@@ -62,7 +62,8 @@ async function orElse<Value>(fallback: Value, log: LogPort, work: () => Promise<
     if (!(error instanceof Fault)) throw error;
     // The connection already logs when Redis cannot be reached. So log only when Redis refuses a command, for example
     // because its memory is full.
-    if (error.code !== 'REDIS_DOWN') log.warn({ reason: error.message }, 'figures are kept in memory alone');
+    if (error.code !== 'REDIS_DOWN')
+      log.warn({ reason: error.message }, 'Redis refused a metric history command; using the history in memory');
     return fallback;
   }
 }

@@ -46,7 +46,7 @@ export function connectToRedis(
   client.on('error', (error: unknown) => {
     const reason = safeMessage(error);
     // Log each new reason once, and not every attempt.
-    if (reason !== lastFault) log.warn({ reason }, 'Redis cannot be reached; trying on');
+    if (reason !== lastFault) log.warn({ reason }, 'connecting to Redis failed; retrying');
     lastFault = reason;
   });
   client.on('ready', () => {

@@ -16,7 +16,7 @@ export function createHookPort(
 ): HookPort {
   const path = join(stateDir, 'hooks.json');
   const warn = (error: unknown): null => {
-    log.warn({ path, ...errorFields(error) }, 'the progress of hooks is not kept; they may run again');
+    log.warn({ path, ...errorFields(error) }, 'reading or saving the hook state failed; hooks may run again');
     return null;
   };
   return {

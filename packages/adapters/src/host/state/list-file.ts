@@ -54,10 +54,7 @@ async function read<Entry>(path: string, { name, entry, log }: ListFileParts<Ent
   } catch (error) {
     if (error instanceof NewerFormatFault) throw error;
     if (!isFileError(error, 'ENOENT')) {
-      log.error(
-        { file: path, ...errorFields(error) },
-        'a file of this server cannot be understood; it counts as empty',
-      );
+      log.error({ file: path, ...errorFields(error) }, 'reading a state file failed; treating it as empty');
     }
     return [];
   }

@@ -92,7 +92,10 @@ async function save(
     // it.
     if (valid.kind === 'hand_over') {
       operations.set(valid.id, valid);
-      log.warn({ operation_id: valid.id, ...errorFields(error) }, 'a hand-over is held in memory alone');
+      log.warn(
+        { operation_id: valid.id, ...errorFields(error) },
+        "saving the hand-over's operation file failed; keeping it in memory",
+      );
       return;
     }
     throw new Fault('HOST_FAULT', `${path} cannot be written: ${messageOf(error)}.`, { cause: error });

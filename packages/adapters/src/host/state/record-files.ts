@@ -36,7 +36,7 @@ export async function readRecordFiles<Content>(
       records.push(schema.parse(content));
     } catch (error) {
       if (error instanceof NewerFormatFault) newer.set(name, error);
-      log.warn({ file, ...errorFields(error) }, `${what} cannot be understood`);
+      log.warn({ file, ...errorFields(error) }, `reading ${what} failed; skipping it`);
     }
   }
   const refuseIfNewer = (id: string): void => {

@@ -53,7 +53,7 @@ export function createReserve(options: ReserveOptions): Reserve {
       }
       isWhole = true;
     } catch (error) {
-      log.warn(errorFields(error), 'no space could be reserved for a full disk');
+      log.warn(errorFields(error), 'creating the disk space reserve failed');
     }
   }
 

@@ -182,7 +182,7 @@ class Watch implements DatabaseWatch {
       const row = await this.#query(deadlineMs);
       return viewOf(row);
     } catch (error) {
-      logIfDefect(this.#options.log, error, 'a look at the database failed');
+      logIfDefect(this.#options.log, error, "checking PostgreSQL's state failed");
       void this.#forget();
       // The open connection may have ended with the old PostgreSQL, while a new one already answers. So try again with a new
       // connection.
@@ -248,7 +248,7 @@ class Watch implements DatabaseWatch {
     if (client === null) return;
     await pTimeout(client.end(), { milliseconds: CLOSE_LIMIT_MS, fallback: () => undefined }).catch(
       (error: unknown) => {
-        this.#options.log.info(errorFields(error), 'the watched connection was already closed');
+        this.#options.log.info(errorFields(error), 'closing the database monitoring connection failed');
       },
     );
   }

@@ -62,7 +62,7 @@ async function writeLocked(session: Session, lines: readonly string[], log: LogP
     if (!left.bytes.equals(old.bytes)) await writeBytes(session, old.path, old.bytes);
     throw error;
   }
-  log.info({ path: old.path, lines }, 'the block of the cluster in pg_hba.conf was changed');
+  log.info({ path: old.path, lines }, "updated the cluster's block in pg_hba.conf");
   await reloadConfiguration(session);
 }
 

@@ -40,7 +40,7 @@ async function inspectRadius(
   const unlessFailed = <Result>(work: Promise<Result>): Promise<Result | undefined> =>
     untilAborted(signal, work).catch((error: unknown) => {
       logIfDefect(log, error, 'the inspection of RADIUS failed');
-      log.debug({ reason: messageOf(error) }, 'a fact about RADIUS could not be read');
+      log.debug({ reason: messageOf(error) }, 'reading a part of the RADIUS status failed');
       return undefined;
     });
   const installation = await unlessFailed(readRadiusInstallation(stateDir));
