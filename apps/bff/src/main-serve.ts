@@ -75,7 +75,7 @@ async function start(): Promise<void> {
       .then(
         () => process.exit(0),
         (error: unknown) => {
-          context.cluster.log.error({ err: error }, 'the shutdown met a fault');
+          context.cluster.log.error({ err: error }, 'graceful shutdown failed');
           process.exit(1);
         },
       );

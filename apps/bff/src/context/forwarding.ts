@@ -54,7 +54,7 @@ export function connectWriteForwarding(cluster: ClusterContext, panel: Panel, po
         if (isReplayed && /^\/api\/(auth|people|resellers)\b/.test(path)) await panel.accounts.look();
         if (isReplayed && path.includes('/sessions/')) await panel.revocations.synchronize(true);
       } catch (error) {
-        log.warn(errorFields(error), 'a forwarded write is saved, but shows here only later');
+        log.warn(errorFields(error), 'refreshing local state after a forwarded write failed; main has saved the write');
       }
     },
   };

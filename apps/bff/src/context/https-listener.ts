@@ -73,7 +73,11 @@ export function createHttpsListener(environment: HttpsEnvironment, parts: Parts)
     if (isDeepStrictEqual(state, saved)) return;
     await files.state.write(state);
     saved = state;
-    if (memory.https !== null) log.info({ ...memory.https, problem: memory.https.problem?.sentence }, 'https');
+    if (memory.https !== null)
+      log.info(
+        { ...memory.https, problem: memory.https.problem?.sentence },
+        'the state of the HTTPS listener has changed',
+      );
   };
 
   return {

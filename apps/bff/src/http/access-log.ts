@@ -81,7 +81,7 @@ export function createRefusalLog(
       return false;
     }
     left -= 1;
-    if (leftOut > 0) log.info({ count: leftOut }, 'so many refusals were not logged');
+    if (leftOut > 0) log.info({ count: leftOut }, 'suppressed log lines of refused requests');
     leftOut = 0;
     return true;
   };

@@ -50,7 +50,7 @@ export function createAccountList({ users, startTimer, log, pauseMs = LOOK_PAUSE
     } catch (error) {
       logIfDefect(log, error, 'reading the accounts failed');
       // Log this only once. Otherwise the log would fill up while the database cannot be reached.
-      if (!isTold) log.warn(errorFields(error), 'the accounts cannot be read; those of before count');
+      if (!isTold) log.warn(errorFields(error), 'reading the accounts failed; using the cached accounts');
       isTold = true;
     }
   }

@@ -72,8 +72,8 @@ const STORE_LIMIT_MS = 2_000;
 export function createRevocations(deps: RevocationDeps): Revocations {
   const { list, database, cache, mayStore, nowMs } = deps;
   const attempt = createAttempts(deps.log, {
-    fails: 'revoked sessions do not reach it now; they are refused here all the same',
-    works: 'revoked sessions reach it again',
+    fails: 'synchronizing revoked sessions failed; this server still refuses them',
+    works: 'synchronizing revoked sessions works again',
   });
   const own = createOwnCopy(deps, attempt);
 

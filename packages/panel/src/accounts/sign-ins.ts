@@ -51,8 +51,8 @@ export interface SignInsDeps {
 export function createSignIns(deps: SignInsDeps): SignIns {
   const { store, mayStore, isOpen } = deps;
   const attempt = createAttempts(deps.log, {
-    fails: 'new sessions do not reach it now; they are valid, but other servers do not list them',
-    works: 'new sessions reach it again',
+    fails: 'storing new sessions failed; they are valid, but other servers do not list them',
+    works: 'storing new sessions works again',
   });
   const waiting = createWaiting(deps, attempt);
 

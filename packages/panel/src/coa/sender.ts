@@ -61,7 +61,8 @@ export function createSender(deps: SenderDeps): Sender {
     const { isOn, needsPlan, hasDue } = await queue.backlog();
     const hasWork = needsPlan || hasDue;
     const { heldCount, hasMore } = needsPlan ? await queue.plan() : { heldCount: 0, hasMore: false };
-    if (heldCount > 0) log.warn({ count: heldCount }, 'disconnects wait for an admin, on the page Routers');
+    if (heldCount > 0)
+      log.warn({ count: heldCount }, 'disconnects are held until an admin confirms them on the Routers page');
     if (!isOn) return 'off';
     if (hasWork) await startBatches(signal);
     if (deps.bootMs() - prunedMs >= PRUNE_INTERVAL_MS) {
@@ -82,7 +83,8 @@ export function createSender(deps: SenderDeps): Sender {
         if (!(error instanceof Fault)) throw error;
         pace = 'idle';
         faults += 1;
-        if (faults === FAULTS_BEFORE_WARNING) log.warn({ reason: error.message }, 'Disconnect and CoA cannot work');
+        if (faults === FAULTS_BEFORE_WARNING)
+          log.warn({ reason: error.message }, 'processing the Disconnect and CoA queue keeps failing');
       }
     },
   };
@@ -100,7 +102,10 @@ export async function sendBatch(
   try {
     return await deps.send({ target, secret: deps.seal.open(target.sealedSecret), requests, maySend, signal });
   } catch (error) {
-    deps.log.warn({ router_id: target.routerId, ...errorFields(error) }, 'nothing could be sent to a router');
+    deps.log.warn(
+      { router_id: target.routerId, ...errorFields(error) },
+      'sending Disconnect or CoA requests to a router failed',
+    );
     return requests.map(() => ({ outcome: 'no_answer', error_cause: null }));
   }
 }

@@ -36,8 +36,8 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
   const { store, revocations, mayStore, nowMs, log } = deps;
   const mirror = createTokenMirror(deps);
   const attempt = createAttempts(log, {
-    fails: 'a revoked API token cannot be deleted now; it is refused all the same',
-    works: 'revoked API tokens are deleted again',
+    fails: 'deleting a revoked API token failed; it is still refused',
+    works: 'deleting revoked API tokens works again',
   });
   /** Who revoked the tokens whose rows still exist, for the audit log. */
   const revokers = new Map<string, string>();

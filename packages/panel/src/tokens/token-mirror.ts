@@ -26,8 +26,8 @@ interface TokenMirror {
 
 export function createTokenMirror({ store, file, startTimer, log }: TokenMirrorDeps): TokenMirror {
   const attempt = createAttempts(log, {
-    fails: 'API tokens cannot be mirrored; the known ones stay valid',
-    works: 'API tokens are mirrored again',
+    fails: 'refreshing the API token cache failed; the cached tokens stay valid',
+    works: 'refreshing the API token cache works again',
   });
   let known = file.found;
   let savedText: string | null = JSON.stringify(known);
