@@ -57,7 +57,8 @@ test('where the fence is impossible the gate is shut all the same, no write is a
       mainPanel,
       'the page to say that the fence failed, and to list the event',
       ({ notices, events }) =>
-        notices.some(({ code }) => code === 'fence') && events.some(({ message }) => message.startsWith('Superseded')),
+        notices.some(({ code }) => code === 'fence') &&
+        events.some(({ message }) => message.includes('reported a newer main server')),
     );
     const sentence = status.notices.find(({ code }) => code === 'fence')?.sentence;
     expect(sentence).toMatch(/restart_after_crash/);
@@ -96,7 +97,7 @@ test('once the fence is possible it happens by itself, and outlasts restarts of 
   );
   expect(status.server.effective_role).toBe('secondary');
   // There is only one event, although the panel tried the fence several times.
-  expect(status.events.filter(({ message }) => message.startsWith('Superseded'))).toHaveLength(1);
+  expect(status.events.filter(({ message }) => message.includes('reported a newer main server'))).toHaveLength(1);
 
   await main.bff.kill();
   await main.postgres.stop('immediate');
@@ -124,7 +125,7 @@ test('its database is shut again when somebody opens it, and that is told', asyn
   );
   expect(events.filter(({ type }) => type === 'main_fenced')).toMatchObject([
     { severity: 'critical', message: expect.stringContaining('came up writable') },
-    { severity: 'critical', message: expect.stringMatching(/^Superseded/) },
+    { severity: 'critical', message: expect.stringContaining('reported a newer main server') },
   ]);
 });
 

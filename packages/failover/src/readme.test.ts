@@ -24,14 +24,15 @@ test('the README lists every transition, in its order and under its table', () =
   expect(listed).toEqual(ALL_RULES.map((rule) => [rule, ofTable(rule)]));
 });
 
-test('the README lists every reason against a promotion, in the order of the table, for those whom it names', () => {
-  const listed = [...readme.matchAll(/^\| `(\w+)` \| ([ahse ]+) \|/gm)].map(([, code, blocks]) => [code, blocks]);
-  const letters = { automatic: 'a', hand_over: 'h', planned: 's', emergency: 'e' } as const;
+test('failover-blockers.md lists every blocker in order, with the promotions that it blocks', () => {
+  const page = readFileSync(path.resolve(import.meta.dirname, '../../../docs/failover-blockers.md'), 'utf8');
+  const listed = [...page.matchAll(/^\| `(\w+)` \| ([^|]+) \|/gm)].map(([, code, blocks]) => [code, blocks]);
+  const words = { automatic: 'failover', hand_over: 'hand-over', planned: 'switchover', emergency: 'emergency' };
   const rows = new Map<string, string[]>();
   for (const { code, blocks } of BLOCK_ROWS) {
-    rows.set(code, [...(rows.get(code) ?? []), ...blocks.map((asker) => letters[asker])]);
+    rows.set(code, [...(rows.get(code) ?? []), ...blocks.map((asker) => words[asker])]);
   }
-  expect(listed).toEqual([...rows].map(([code, blocks]) => [code, blocks.join(' ')]));
+  expect(listed).toEqual([...rows].map(([code, blocks]) => [code, blocks.join(', ')]));
 });
 
 test('no number is given twice', () => {
@@ -46,7 +47,7 @@ test('the example of the README is in its transcript', () => {
     '28.21  Tripoli   took the lease',
     '28.47  Tripoli   takes writes',
     '60.03  Beirut    ! "Beirut" must rejoin',
-    '60.24  Beirut    the rows that only this server has are kept',
+    '60.24  Beirut    saved the list of rows that only this server has',
   ]) {
     expect(transcript).toContain(moment);
   }

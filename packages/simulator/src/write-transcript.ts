@@ -10,7 +10,7 @@ const WIDTH = 118;
 const BEGINS_MS = 12_000;
 /** Of these lines there are many, and they tell only that something is tried again. */
 const REPEATED =
-  /^(?!DEFECT).*(put off|a tick failed|was not asked for its promise|did not take the heartbeat|did not take main's position)/;
+  /^(?!DEFECT).*(cluster action|background task|a tick|its promise not to be promoted|heartbeat to main|WAL position to the arbiter) failed/;
 
 export async function writeTranscript(example: Example): Promise<string> {
   const { title, about, script, lengthMs } = example;

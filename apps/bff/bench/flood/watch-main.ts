@@ -167,7 +167,7 @@ function newTimed(): Timed {
 }
 
 function heartbeatsRefused({ secondary }: Watched): number {
-  return secondary.bff.readLog().split('main did not take the heartbeat').length - 1;
+  return secondary.bff.readLog().split('sending the heartbeat to main failed').length - 1;
 }
 
 async function time(timed: Timed, ask: () => Promise<Reply>): Promise<void> {

@@ -58,7 +58,7 @@ export async function sendHeartbeat(context: HeartbeatContext, signal: AbortSign
     }
     // Log each reason only once. Otherwise a main that does not answer for a whole night would fill the log.
     if (context.memory.lastHeartbeatFailure?.sentence !== messageOf(error)) {
-      context.log.warn({ ...errorFields(error), main: main.api_url }, 'main did not take the heartbeat');
+      context.log.warn({ ...errorFields(error), main: main.api_url }, 'sending the heartbeat to main failed');
     }
     context.memory.lastHeartbeatFailure = sentenceOf(error);
     await findMovedMain(context);

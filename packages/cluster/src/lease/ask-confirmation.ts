@@ -56,7 +56,10 @@ export async function askConfirmation(context: LeaseContext): Promise<Confirmati
         contact.confirmsMain = null;
         if (error instanceof Fault && error.code === 'NODE_REMOVED') removals += 1;
         if (error instanceof Fault && !NO_ANSWER.has(error.code)) isRefused = true;
-        context.log.info({ node_id: peer.node_id, ...errorFields(error) }, 'did not say whether this is still main');
+        context.log.info(
+          { node_id: peer.node_id, ...errorFields(error) },
+          'asking a peer to confirm this server as main failed',
+        );
       }
     }),
   );

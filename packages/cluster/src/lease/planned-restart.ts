@@ -44,7 +44,7 @@ export async function extendLeaseForRestart(context: LeaseContext, isSystemStopp
   if (context.memory.lease === null) return;
   const reason = isSystemStopping ? 'The machine shuts down.' : await whyNotWithoutHold(context, membership);
   if (reason !== null) {
-    context.log.info({ reason }, 'the lease is not extended');
+    context.log.info({ reason }, 'not extending the lease for this shutdown or restart');
     return;
   }
   await stopRestoring(context);

@@ -35,7 +35,10 @@ export async function askPromises(context: LeaseContext, wantedMs: number): Prom
         const { body: reply } = await context.peers.call('promise', targetOf(membership, peer), body, { timeoutMs });
         recordContact(context, peer.node_id);
         if (!reply.promised) {
-          context.log.warn({ node_id: peer.node_id, reason: reply.reason }, 'does not promise');
+          context.log.warn(
+            { node_id: peer.node_id, reason: reply.reason },
+            'peer refused to promise that it will not be promoted',
+          );
           return;
         }
         const contact = contactWith(context, peer.node_id);
@@ -43,7 +46,10 @@ export async function askPromises(context: LeaseContext, wantedMs: number): Prom
         contact.promisedForMs = durationMs;
       } catch (error) {
         recordNoAnswer(context, peer.node_id, askedMs, error);
-        context.log.info({ node_id: peer.node_id, ...errorFields(error) }, 'was not asked for its promise');
+        context.log.info(
+          { node_id: peer.node_id, ...errorFields(error) },
+          'asking a peer for its promise not to be promoted failed',
+        );
       }
     }),
   );

@@ -37,7 +37,10 @@ export async function readArbiter(context: LeaseContext, signal: AbortSignal): P
     const before = arbiter.view ?? arbiter.kept;
     const forgot = before !== null && (before.arbiterId !== view.arbiterId || view.revision < before.revision);
     if (forgot) {
-      context.log.error({ before: before.revision, now: view.revision }, 'the arbiter has forgotten what it knew');
+      context.log.error(
+        { before: before.revision, now: view.revision },
+        'the arbiter has lost data: its cluster ID changed or its revision went back',
+      );
       const held = arbiter.view?.main ?? null;
       const heldMs = held === null || held.nodeId === membership.node_id ? 0 : held.grantedTtlMs;
       // It may forget again while this server still waits for the end of that lease.

@@ -140,6 +140,6 @@ export async function ignoringFaults(context: ClusterContext, work: () => Promis
     await work();
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn({ code: error.code, reason: error.message }, 'put off to the next tick');
+    context.log.warn({ code: error.code, reason: error.message }, 'background task failed; retrying at the next tick');
   }
 }

@@ -111,7 +111,7 @@ export async function watchArbiter(context: ClusterContext, signal: AbortSignal)
     });
     const look = (): void => {
       readArbiter(context, inner.signal).catch((error: unknown) => {
-        context.log.error({ err: error }, 'a look at the arbiter failed');
+        context.log.error({ err: error }, 'reading the arbiter failed');
       });
     };
     try {

@@ -21,7 +21,7 @@ export async function watchFence(context: ClusterContext, signal: AbortSignal): 
     if (view.state !== 'writable' || membership?.fence == null) return;
     const cameUp = before.state !== 'writable';
     shutAgain(context, membership, { cameUp, wasPromoted }).catch((error: unknown) => {
-      context.log.error(errorFields(error), 'the fence failed');
+      context.log.error(errorFields(error), 'fencing PostgreSQL failed');
     });
   });
   await new Promise<void>((resolve) => {

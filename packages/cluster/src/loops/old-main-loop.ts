@@ -30,7 +30,10 @@ export function createOldMainTask(context: ClusterContext): Task {
         if (signal.aborted) return;
         if (!(error instanceof Fault)) throw error;
         hasFailed = true;
-        context.log.warn({ code: error.code, reason: error.message }, 'this old main could not rejoin now');
+        context.log.warn(
+          { code: error.code, reason: error.message },
+          'automatic rejoin of this former main failed; retrying',
+        );
       }
     },
   };

@@ -32,7 +32,7 @@ export function prepareForShutdown(context: ClusterContext): Promise<void> {
   memory.shutdown = shutdown;
   log.info({}, 'this machine is shutting down');
   const work = prepare(context, shutdown).catch((error: unknown) => {
-    log.warn(errorFields(error), 'the shutdown goes on unprepared');
+    log.warn(errorFields(error), 'preparing for the shutdown failed; the shutdown continues');
   });
   resolve(waitAtMost(clock, PREPARE_LIMIT_MS, work));
   void expire(context, shutdown);

@@ -39,7 +39,7 @@ async function resume(context: ClusterContext, stopped: readonly Operation[]): P
     if (ending.aborted) return true;
     const sentence = inTurn(say('A promotion that was cut off could not go on:'), messageOf(error));
     memory.standingFaults.set('resume', sentence);
-    log.error({ err: error }, 'a promotion that was cut off could not go on');
+    log.error({ err: error }, 'resuming an interrupted operation failed');
     return !(error instanceof Fault);
   }
 }

@@ -73,7 +73,7 @@ async function keepRunning(
     try {
       return await service.run(signal);
     } catch (error) {
-      log.error({ loop: service.name, reason: messageOf(error), err: error }, 'a loop ended by a fault');
+      log.error({ loop: service.name, reason: messageOf(error), err: error }, 'background loop failed; restarting it');
     }
     await clock.sleep(RESTART_PAUSE_MS, signal);
   }

@@ -76,7 +76,7 @@ export async function acceptJoin(
 async function openRedis(context: MembershipContext): Promise<void> {
   await copyMemberRows(context);
   await context.redis.ensureReplicationUsers().catch((error: unknown) => {
-    context.log.warn(errorFields(error), "the joining server's login of Redis could not be made yet");
+    context.log.warn(errorFields(error), "creating the joining server's Redis user failed; will retry");
   });
 }
 

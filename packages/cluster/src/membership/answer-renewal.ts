@@ -88,7 +88,7 @@ export async function openLoginHalf(
   await copyMemberRows(context);
   await context.redis.ensureReplicationUsers().catch((error: unknown) => {
     // The panel tries this again regularly. PostgreSQL already accepts the member.
-    context.log.warn(errorFields(error), "a member's login of Redis could not be made yet");
+    context.log.warn(errorFields(error), "creating a member's Redis user failed; will retry");
   });
   return logins;
 }
@@ -133,7 +133,7 @@ export async function lockSharedLogins(context: MembershipContext): Promise<void
   const locked = await context.rows.lockLogins(sharedDatabaseUsers);
   if (locked.length > 0) {
     await context.replication.endSessionsOf(locked);
-    context.log.info({ locked }, 'each member has logins of its own; the shared ones are locked');
+    context.log.info({ locked }, 'locked the shared database logins, because each member now has its own');
   }
   if (membership.redis_users?.[sharedRedisUser] === undefined) return;
   await context.rows.saveMember({ node_id: SHARED_ROW_ID, public_key: null, redis_users: {}, is_settled: true });

@@ -42,7 +42,7 @@ export async function joinCluster(context: MembershipContext, body: SetupSeconda
     const reply = await makeSetupScript(context, grant.database_bytes);
     // If Redis does not answer, the panel tries again regularly. The page shows the fault until Redis follows main.
     await followMainRedis(context).catch((error: unknown) => {
-      context.log.warn(errorFields(error), 'Redis does not follow main yet');
+      context.log.warn(errorFields(error), 'starting Redis replication from main failed; will retry');
     });
     if (context.own.runScripts && body.run_script !== false) startScript(context, reply.script_path);
     return context.arbiter.configured ? reply : { ...reply, missing_arbiter_host: test.preflight.arbiter_host };

@@ -119,7 +119,7 @@ async function takeOut(context: MembershipContext, row: ClusterNodeRow, event: L
   // In older versions all members shared one login. If the removed server was the last one that used this login, main can
   // lock it now.
   await ensureOwnLogins(context).catch((error: unknown) => {
-    context.log.warn(errorFields(error), 'the logins that all shared are locked later');
+    context.log.warn(errorFields(error), 'locking the shared logins failed; will retry');
   });
   context.memory.heartbeats.delete(row.id);
   context.memory.probes.delete(row.id);
@@ -139,7 +139,10 @@ async function dropSlotFirst({ replication, memory, log }: MembershipContext, ro
     await replication.dropSlot(row.slot_name ?? slotNameOf(row.id), SLOT_LIMIT_MS);
   } catch (error) {
     if (!(error instanceof Fault) || error.code !== 'BUSY') throw error;
-    log.warn({ node_id: row.id, reason: error.message }, 'a server that is removed holds on to its slot');
+    log.warn(
+      { node_id: row.id, reason: error.message },
+      "dropping the removed server's replication slot failed: still in use; will retry",
+    );
   }
 }
 
@@ -155,7 +158,7 @@ async function closeAccess(context: MembershipContext, row: ClusterNodeRow): Pro
   const { membership } = context.nodeFile.get();
   if (membership !== null) await context.replication.writeHbaBlock(hbaLinesFor(membership, context.own.databaseName));
   await context.redis.ensureReplicationUsers().catch((error: unknown) => {
-    logIfDefect(context.log, error, 'a login of Redis could not be locked');
+    logIfDefect(context.log, error, "disabling the removed server's Redis user failed; will retry");
     // The panel tries again regularly (`assertCluster`), and the page shows the fault until the login is locked.
     context.memory.standingFaults.set(
       'redis_replication',

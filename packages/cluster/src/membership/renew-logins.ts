@@ -89,7 +89,7 @@ async function renewOnSecondary(context: MembershipContext, membership: Membersh
     // still works.
     const opened = await ask('open', loginHalfOf(nodeId, membership.replication) ?? 'a');
     await useLogins(context, nodeId, opened);
-    context.log.warn({}, "main did not know this server's logins; it made them anew");
+    context.log.warn({}, "this server's database logins were refused; main has recreated them");
   } else if (isDue(membership) && !isScriptOpen(script)) {
     await useLogins(context, nodeId, await ask('open', nextHalf(membership)));
   }
@@ -169,7 +169,7 @@ async function endOnSecondary(context: MembershipContext, ask: Ask): Promise<voi
   if (membership.renewal !== 'old_open' || half === null || source === null || superuser === null) return;
   if (!(await restoreSource(context))) return;
   await followMainRedis(context).catch((error: unknown) => {
-    context.log.info(errorFields(error), 'Redis does not follow main by its new login yet');
+    context.log.info(errorFields(error), 'switching Redis replication to the new login failed; will retry');
   });
   const [onMain, here] = await Promise.all([
     context.replication.upstreamInRecovery(source),

@@ -45,6 +45,6 @@ async function completeRepair(context: MembershipContext): Promise<void> {
     await completeRejoin(context);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn({ code: error.code, ...errorFields(error) }, 'the repair is not complete yet');
+    context.log.warn({ code: error.code, ...errorFields(error) }, 'completing the rejoin failed; will retry');
   }
 }

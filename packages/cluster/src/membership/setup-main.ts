@@ -60,7 +60,7 @@ export async function setupMain(
     await copyMemberRows(context);
     // If Redis does not answer, the panel tries again regularly. The page shows the fault until the login works.
     await context.redis.ensureReplicationUsers().catch((error: unknown) => {
-      context.log.warn(errorFields(error), 'the login of Redis replication could not be made yet');
+      context.log.warn(errorFields(error), 'creating the Redis replication user failed; will retry');
     });
     context.log.info({ line: HBA_LINE }, 'each secondary needs this line in pg_hba.conf; its join adds it');
     return {

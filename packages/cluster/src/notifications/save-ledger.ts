@@ -21,7 +21,7 @@ export function createLedgerSaver(context: NotificationsContext, { file }: Notif
       notBeforeMs = 0;
     } catch (error) {
       notBeforeMs = bootMs(context) + RETRY_AFTER_MS;
-      context.log.warn(errorFields(error), 'the outbox is only in memory');
+      context.log.warn(errorFields(error), 'saving the notification outbox failed; keeping it in memory');
     }
   };
   return async () => {

@@ -52,7 +52,7 @@ export function writePositionToArbiter(context: ObservingContext, leaseId: strin
       (error: unknown) => {
         logIfDefect(context.log, error, 'a position could not be sent to the arbiter');
         if (!standingFaults.has('arbiter_position')) {
-          context.log.warn(errorFields(error), "the arbiter did not take main's position");
+          context.log.warn(errorFields(error), "writing main's WAL position to the arbiter failed");
         }
         standingFaults.set(
           'arbiter_position',

@@ -57,7 +57,7 @@ export async function markTookWrites(context: ObservingContext): Promise<void> {
   try {
     await untilAborted(context.clock.timeout(NOTED_WITHIN_MS), markUnproved(context, { reason, took_writes: true }));
   } catch (error) {
-    context.log.error(errorFields(error), 'node.json does not say that this secondary took writes');
+    context.log.error(errorFields(error), 'recording in node.json that this secondary took writes failed');
   }
 }
 

@@ -47,7 +47,7 @@ export function startOperation<Begun = Operation>(
         // If `begin` has failed, the caller gets this error. If `run` has failed, the caller already has its result, and
         // `reject` does nothing. The operation's file then says what happened.
         context.memory.hasStoppedOperation = true;
-        context.log.error({ operation: name.sentence, ...errorFields(error) }, 'an operation ended with a fault');
+        context.log.error({ operation: name.sentence, ...errorFields(error) }, 'an operation failed');
         reject(error instanceof Error ? error : new Error(messageOf(error)));
       });
   });

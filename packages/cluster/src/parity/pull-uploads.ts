@@ -46,7 +46,7 @@ export async function pullBeforeTakingOver(context: ParityContext): Promise<void
   });
   // The signal stops only a fetch that begins here. A fetch that runs already is not stopped, and continues after the 3 s.
   await Promise.race([oneAtATime(context, () => pullFrom(context, main, signal)), timeIsUp]);
-  if (signal.aborted) context.log.warn({ main: main.target.apiUrl }, "not all of main's images have come in time");
+  if (signal.aborted) context.log.warn({ main: main.target.apiUrl }, "fetching main's uploaded images timed out");
 }
 
 /** Fetches the image that this server has just forwarded to main. A slow fetch continues after the wait. */
@@ -129,7 +129,7 @@ async function takeOver(
     const { membership } = context.nodeFile.get();
     return configuredRole(membership) === 'secondary' && membership?.main_node_id === main.nodeId;
   });
-  context.log.info({ pictures: uploads.length }, "took over main's images");
+  context.log.info({ pictures: uploads.length }, 'synchronized the uploaded images from main');
 }
 
 /** Fetches one image, from where an earlier fetch ended. Throws BAD_REPLY if the received bytes are not that image. */

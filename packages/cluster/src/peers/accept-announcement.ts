@@ -51,7 +51,7 @@ export async function acceptAnnouncement(
   await changeMembership(context, (now) => withMainsEntry(now, body.main));
   if (body.promotion_id !== null) {
     await followMainRedis(context).catch((error: unknown) => {
-      logIfDefect(context.log, error, 'Redis does not follow main yet');
+      logIfDefect(context.log, error, 'starting Redis replication from main failed; will retry');
       // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
       // restart (docs/safety.md#redis).
       context.memory.standingFaults.set('redis_follow', `Redis does not follow the new main yet: ${messageOf(error)}`);

@@ -62,7 +62,7 @@ export function readEnd({
 export async function endMembership(context: PeersContext, sentence: Phrase): Promise<void> {
   await context.redis.stopFollowing().catch((error: unknown) => {
     // `assertCluster` tries again, and shows the fault.
-    context.log.warn(errorFields(error), 'Redis could not be told to stop following');
+    context.log.warn(errorFields(error), 'stopping Redis replication failed; will retry');
   });
   await context.nodeFile.update((file) => withoutCluster(file, context.clock.nowMs(), sentence));
   // Open the gate (the panel's own switch for writes). All reasons to shut it have ended with the membership.
@@ -89,7 +89,7 @@ export async function acceptRemoval(context: PeersContext): Promise<void> {
  */
 export async function stopWaitingForStandbys({ replication, log }: PeersContext): Promise<void> {
   await replication.setSynchronousNodes([]).catch((error: unknown) => {
-    log.warn(errorFields(error), 'commits may still wait for a standby (synchronous_standby_names)');
+    log.warn(errorFields(error), 'clearing synchronous_standby_names failed; commits may still wait for a standby');
   });
 }
 
@@ -137,7 +137,7 @@ async function leave(context: PeersContext, reason: string): Promise<void> {
     if (isHere) await shutDatabase(context);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn(errorFields(error), "the copy's database could not be shut yet");
+    context.log.warn(errorFields(error), 'fencing PostgreSQL on this copied server failed; retrying');
     return;
   }
   // The lease and the server id belong to the original server. So the copy does not end the lease at the arbiter, and takes

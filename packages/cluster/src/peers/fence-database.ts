@@ -46,7 +46,7 @@ export async function cancelPromotion({ replication, clock, log, database }: Pee
   try {
     await replication.cancelPromotion(clock.timeout(FENCE_LIMIT_MS));
   } catch (error) {
-    log.error(errorFields(error), 'a promotion that is not wanted any more may still end');
+    log.error(errorFields(error), 'cancelling the promotion failed; PostgreSQL may still complete it');
   }
   await database.look();
 }
@@ -64,7 +64,7 @@ async function forgetSource({ replication, clock, log }: PeersContext): Promise<
     await waitHalf().catch(waitHalf);
   } catch (error) {
     // The fence is more important.
-    log.warn(errorFields(error), 'PostgreSQL may still have a source of WAL');
+    log.warn(errorFields(error), 'clearing primary_conninfo failed; fencing continues');
   }
 }
 
@@ -91,7 +91,7 @@ export async function fenceWithoutRecord(context: PeersContext, recorded: Promis
   try {
     await untilAborted(context.clock.timeout(RECORDED_WITHIN_MS), recorded);
   } catch (error) {
-    context.log.error(errorFields(error), 'node.json does not say that this server is fenced');
+    context.log.error(errorFields(error), 'recording the fence in node.json failed; fencing anyway');
     await keepShutUntil(context, recorded);
   }
 }
@@ -140,7 +140,7 @@ async function shutDatabase(context: PeersContext): Promise<void> {
   try {
     await fenceDatabase(context);
   } catch (error) {
-    context.log.error(errorFields(error), 'the fence failed');
+    context.log.error(errorFields(error), 'fencing PostgreSQL failed');
   }
   await context.database.look();
 }

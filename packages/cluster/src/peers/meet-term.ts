@@ -82,7 +82,7 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
     });
     await recordEvent(context, { ...event, details, type: 'split_brain_detected', message });
   }
-  const message = say('Superseded: {said_by} knows of a newer main server, so "{name}" takes no writes any more.', {
+  const message = say('"{name}" no longer accepts writes, because {said_by} reported a newer main server.', {
     said_by: met.saidBy,
     name: membership.display_name,
   });
@@ -128,7 +128,7 @@ async function presentTermOf(context: PeersContext, membership: Membership, send
     const target = targetOf(membership, sender);
     return (await context.peers.call('peerStatus', target, undefined, { timeoutMs: ASK_LIMIT_MS })).body.term;
   } catch (error) {
-    context.log.warn(errorFields(error), 'a server that claims a new term does not answer; it is believed');
+    context.log.warn(errorFields(error), "verifying a peer's higher term failed; accepting the term");
     return null;
   }
 }

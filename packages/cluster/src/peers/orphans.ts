@@ -10,7 +10,7 @@ export async function endOrphans({ postgresControl, clock, log }: PeersContext):
   try {
     await postgresControl.endOrphans(clock.timeout(LIMIT_MS));
   } catch (error) {
-    log.warn(errorFields(error), "could not end the orphans of PostgreSQL's postmaster");
+    log.warn(errorFields(error), 'terminating orphaned PostgreSQL processes failed');
   }
 }
 

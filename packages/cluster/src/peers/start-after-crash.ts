@@ -52,7 +52,7 @@ export async function startAfterCrash(context: PeersContext): Promise<void> {
     memory.wasStoppedInOrder = memory.databaseSinceMs === databaseSinceMs;
     return;
   }
-  context.log.warn({ try: lately.length + 1 }, 'PostgreSQL crashed; it is started again');
+  context.log.warn({ try: lately.length + 1 }, 'PostgreSQL crashed; restarting it');
   try {
     await startDatabase(context);
   } catch (error) {
@@ -69,7 +69,7 @@ async function wasStoppedInOrder({ postgresControl, clock, log }: PeersContext):
     if (!(error instanceof Fault)) throw error;
     // A control file that cannot be read proves no crash: an admin may be moving or restoring the files.
     if (!error.message.includes('not shut down in order')) throw error;
-    log.info({ reason: error.message }, 'PostgreSQL was not stopped by anybody');
+    log.info({ reason: error.message }, 'the control file shows that PostgreSQL did not shut down cleanly');
     return false;
   }
 }

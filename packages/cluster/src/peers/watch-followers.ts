@@ -47,11 +47,11 @@ export async function helpStuckFollower(context: PeersContext, nodeId: number, s
   memory.stuckFollowers.set(nodeId, { sinceMs, helpedAfter });
   if (nowMs - sinceMs < STUCK_AFTER_MS || helpedAfter === promotion) return;
   memory.stuckFollowers.set(nodeId, { sinceMs, helpedAfter: promotion });
-  context.log.warn({ node_id: nodeId }, 'a node may follow and does not stream: this segment of WAL is ended');
+  context.log.warn({ node_id: nodeId }, 'an attached secondary is not streaming; switching to a new WAL segment');
   try {
     await context.replication.switchWal();
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn({ reason: error.message }, 'the segment of WAL could not be ended');
+    context.log.warn({ reason: error.message }, 'pg_switch_wal failed');
   }
 }

@@ -64,7 +64,7 @@ export function shareNodeFile({ write, log }: Written, opened: NodeFile): NodeFi
     const kept = applied.filter((waiting) => waiting.remember);
     for (const { failed } of applied.filter((waiting) => !waiting.remember)) failed(error);
     if (kept.length === 0) return;
-    log.warn(errorFields(error), 'a change of node.json is held in memory alone');
+    log.warn(errorFields(error), 'writing node.json failed; keeping the change in memory');
     const { next, applied: held } = applyAll(current, kept);
     current = next;
     tell(listeners, current, log);

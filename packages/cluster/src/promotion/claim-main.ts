@@ -144,7 +144,7 @@ export async function claimMain(
     // The operation did not begin, so this server must not keep the lease.
     if (tookLease)
       await releaseLease(context).catch((cause: unknown) =>
-        logIfDefect(context.log, cause, 'the lease could not be given back'),
+        logIfDefect(context.log, cause, 'releasing the lease failed'),
       );
     throw error;
   }
@@ -207,7 +207,7 @@ async function takeLeaseIfThere(
     refuseBesideForgottenLease(context);
     const away = await faultOf(takeLease(context, null, { change: choose }), 'ARBITER_AWAY');
     if (away === null) return true;
-    context.log.warn({ reason: away.message }, 'an admin claims main while the arbiter is away');
+    context.log.warn({ reason: away.message }, 'an admin claims main while the arbiter is unreachable');
     await askPromises(context, leaseTtlMs);
     if ((await faultOf(overrideArbiter(context), 'BLOCKED')) === null) return false;
     // The arbiter answers again, and may have given the lease. With it, this server becomes main. So a refusal would be untrue.

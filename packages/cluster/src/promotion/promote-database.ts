@@ -220,7 +220,10 @@ async function promoteOnce(context: PromotionContext, signal: AbortSignal): Prom
     return await context.replication.promote(PROMOTE_LIMIT_SECONDS, signal);
   } catch (error) {
     if (!(error instanceof Fault) || error.code !== 'DATABASE_DOWN') throw error;
-    context.log.warn({ reason: error.message }, 'the promotion is waited for');
+    context.log.warn(
+      { reason: error.message },
+      'pg_promote timed out or lost its connection; waiting for the promotion',
+    );
     await context.database.look();
     // The caller cancels the promotion: this PostgreSQL may only be slow.
     if (isMainsDatabaseAway(context)) return null;

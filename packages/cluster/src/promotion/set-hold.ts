@@ -92,7 +92,10 @@ async function spreadHold(context: PromotionContext, said: Omit<Hold, 'set_at'>)
       try {
         await context.peers.call('noteHold', targetOf(membership, peer), { hold }, { timeoutMs: PUSH_TIMEOUT_MS });
       } catch (error) {
-        context.log.warn({ node_id: peer.node_id, ...errorFields(error) }, 'was not told of the pause at once');
+        context.log.warn(
+          { node_id: peer.node_id, ...errorFields(error) },
+          'notifying a peer of the failover pause failed',
+        );
       }
     }),
   );

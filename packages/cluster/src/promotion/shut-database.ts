@@ -150,7 +150,7 @@ async function evaluateLongStop(context: PromotionContext, operationId: string, 
   const record = await context.postgresControl
     .shutdownRecord(context.clock.timeout(READ_LIMIT_MS))
     .catch((error: unknown) => {
-      context.log.warn(errorFields(error), 'the control file of a PostgreSQL that stops could not be read');
+      context.log.warn(errorFields(error), "reading the control file during PostgreSQL's shutdown failed");
       return null;
     });
   if (record !== null && shut?.operationId === operationId && isOfThisStop(record, shut)) {

@@ -21,6 +21,6 @@ export async function skipInvoiceNumbers(
     await rows.skipInvoiceNumbers(id, SKIPPED_NUMBERS);
   } catch (error) {
     // Writes matter more. An invoice whose number is taken gets a new one when it is added.
-    log.warn(errorFields(error), 'no invoice numbers were skipped');
+    log.warn(errorFields(error), 'skipping invoice numbers after the failover failed');
   }
 }

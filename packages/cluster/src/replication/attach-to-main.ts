@@ -236,7 +236,7 @@ async function attach(context: ReplicationContext, asked: Membership, history: R
   if (!isUnchanged()) return 'not_yet';
   await context.replication.setStandbySource(source);
   await followMainRedis(context).catch((error: unknown) => {
-    logIfDefect(context.log, error, 'Redis does not follow main yet');
+    logIfDefect(context.log, error, 'starting Redis replication from main failed; will retry');
     // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
     // restart (docs/safety.md#redis).
     context.memory.standingFaults.set(

@@ -65,7 +65,10 @@ export async function autoRejoin(context: ReplicationContext, signal: AbortSigna
   if (!context.arbiter.configured && !(await isConfirmedNow(context, membership, rejoin, list, signal))) return;
   await observeReplication(context);
   if (whyListIsOutdated(context) !== null) return compareAgain(context);
-  context.log.info({ list_id: list.id, bytes: membership.divergence.bytes_past_fork }, 'this old main rejoins');
+  context.log.info(
+    { list_id: list.id, bytes: membership.divergence.bytes_past_fork },
+    'starting the automatic rejoin of this former main',
+  );
   await beginRejoin(context, (rejoin?.attempt ?? 0) + 1);
 }
 
@@ -218,6 +221,6 @@ function isRepaired({ clock }: ReplicationContext, { divergence }: Membership, r
 function goOnAfterInterruption(context: ReplicationContext, rejoin: JoinScript | null): void {
   if (rejoin?.attempt === undefined) return;
   if (context.database.view().state !== 'down' || !isScriptUnderway(rejoin) || isTooSoon(context, rejoin)) return;
-  context.log.warn({ script: rejoin.script_path }, 'the repair was interrupted: its script runs again');
+  context.log.warn({ script: rejoin.script_path }, 'the rejoin was interrupted; running its script again');
   startScript(context, rejoin.script_path);
 }

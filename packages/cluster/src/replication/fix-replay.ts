@@ -72,7 +72,7 @@ async function raiseAndRestart(context: ReplicationContext): Promise<void> {
   const settings = sayLowerSettings(replay.lowerSettings);
   context.log.warn(
     { settings: settings.sentence },
-    "PostgreSQL is restarted with main's values, because it has stopped replaying",
+    "WAL replay stopped because settings are lower than main's; restarting PostgreSQL with main's values",
   );
   await restartStandby(context);
   await observeReplication(context);
@@ -112,7 +112,7 @@ export async function finishReplay(context: ReplicationContext, signal = context
       continue;
     }
     if (replay.state === 'paused_by_hand') {
-      context.log.warn({}, 'the replay was paused by hand and is resumed for the promotion');
+      context.log.warn({}, 'resuming manually paused WAL replay for the promotion');
       await context.replication.resumeReplay();
     }
     // Main may still write. So wait only for the WAL that this server had received at the first look.

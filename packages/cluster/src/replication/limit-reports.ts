@@ -15,7 +15,7 @@ const ABSENT_LIMIT_MS = 300_000;
 /** On a secondary: ends reports that have run for two hours. One of them may be a transaction that somebody has forgotten. */
 export async function endLongReports({ replication, log }: ReplicationContext): Promise<void> {
   const count = await replication.endLongReports(REPORT_LIMIT_MS);
-  if (count > 0) log.warn({ count }, 'clients were ended, because they had read one state of the data for two hours');
+  if (count > 0) log.warn({ count }, 'terminated database sessions that held a snapshot for two hours');
 }
 
 /** On main: keeps no old rows for the reports of a secondary that has been away for five minutes. */

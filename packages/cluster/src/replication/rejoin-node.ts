@@ -241,7 +241,10 @@ async function tellEnd(context: ReplicationContext, before: Membership): Promise
     nodeId: before.node_id,
     message:
       tookMs === null
-        ? say('"{name}" follows "{main}" again; what only it held is in its old data directory.', { name, main })
+        ? say(
+            '"{name}" rejoined, and follows "{main}" again. Any rows that were not replicated remain in its old data directory.',
+            { name, main },
+          )
         : sayReturn({ name, main, took_ms: tookMs }, list),
     details: {
       bytes_past_fork: divergence?.bytes_past_fork ?? null,

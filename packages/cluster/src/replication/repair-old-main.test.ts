@@ -141,7 +141,8 @@ test('safety.md#rejoin: the repair counts as ended once WAL arrives from main, a
     {
       type: 'rejoin_completed',
       node_id: 2,
-      message: '"DC1 Primary" follows "Node 1" again; what only it held is in its old data directory.',
+      message:
+        '"DC1 Primary" rejoined, and follows "Node 1" again. Any rows that were not replicated remain in its old data directory.',
       details: { bytes_past_fork: 5_632, fork_lsn: '0/3000000' },
     },
   ]);

@@ -23,7 +23,10 @@ export function createIndexJob(context: RetentionContext, port: SessionIndexPort
       }
       if (isBusy || (await whyWait(context)) !== null) return 'waits';
       if (state === 'missing' && !(await hasSpace(context, tableBytes))) {
-        context.log.warn({ needed_bytes: tableBytes }, 'the index of sessions waits for free disk space');
+        context.log.warn(
+          { needed_bytes: tableBytes },
+          'postponed building the session index: not enough free disk space',
+        );
         return 'rests';
       }
       try {
@@ -32,10 +35,10 @@ export function createIndexJob(context: RetentionContext, port: SessionIndexPort
         );
       } catch (error) {
         if (!(error instanceof Fault)) throw error;
-        context.log.warn({ reason: error.message }, 'the index of sessions is built again later');
+        context.log.warn({ reason: error.message }, 'building the session index failed; will retry');
         return 'rests';
       }
-      if (state === 'missing') context.log.info({ table_bytes: tableBytes }, 'the index of sessions is built');
+      if (state === 'missing') context.log.info({ table_bytes: tableBytes }, 'built the session index');
       return 'works';
     },
   };

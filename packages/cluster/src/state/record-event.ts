@@ -73,7 +73,7 @@ export async function recordEvent(ports: EventPorts, input: EventInput): Promise
       return event;
     } catch (error) {
       if (!(error instanceof Fault)) throw error;
-      ports.log.warn({ code: error.code }, 'the database did not take an event; it goes to the journal');
+      ports.log.warn({ code: error.code }, 'writing an event to the database failed');
     }
   }
   const entry = toJournalEvent(event);

@@ -135,6 +135,9 @@ async function trySettleRepeats(context: StatusContext, list: LostRowList): Prom
     await settleRepeats(context, list);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.warn({ ...errorFields(error), list_id: list.id }, 'repeated requests could not be noted yet');
+    context.log.warn(
+      { ...errorFields(error), list_id: list.id },
+      'marking the lost rows that main already has failed; will retry',
+    );
   }
 }

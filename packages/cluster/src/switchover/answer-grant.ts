@@ -33,7 +33,10 @@ export async function answerGrant(
   });
   if (reason !== null) {
     const { operation_id: id, received_lsn: received } = body;
-    context.log.warn({ operation_id: id, received_lsn: received, reason }, 'a grant was refused');
+    context.log.warn(
+      { operation_id: id, received_lsn: received, reason },
+      "refused the candidate's request for a promotion grant",
+    );
     return refused(reason);
   }
   const departs = isDeparting(context) && context.nodeFile.get().membership?.must_catch_up === 'as_former_main';

@@ -95,7 +95,10 @@ export async function askToDiscard(
     if (body.discarded) return { kind: 'discarded', term: body.term, reason: body.reason ?? null };
     return { kind: body.promoted ? 'promoted' : 'unsettled' };
   } catch (error) {
-    context.log.warn({ operation_id: operationId, ...errorFields(error) }, 'the candidate did not say what it did');
+    context.log.warn(
+      { operation_id: operationId, ...errorFields(error) },
+      'asking the candidate to cancel its promotion failed; its state is unknown',
+    );
     return { kind: 'silent' };
   }
 }

@@ -171,7 +171,7 @@ async function regainLease(
     return true;
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.info(errorFields(error), 'the lease is not back yet');
+    context.log.info(errorFields(error), 'taking the lease back failed; retrying');
     return false;
   }
 }
@@ -246,7 +246,7 @@ async function startAgain(context: SwitchoverContext, signal: AbortSignal): Prom
     await control.endStop(signal);
     await control.start(signal);
   } catch (error) {
-    context.log.warn(errorFields(error), 'PostgreSQL was not started again yet');
+    context.log.warn(errorFields(error), 'restarting PostgreSQL as a standby failed; retrying');
   }
 }
 
@@ -267,7 +267,7 @@ async function follows(context: SwitchoverContext, signal: AbortSignal): Promise
     return false;
   } catch (error) {
     if (!(error instanceof Fault) || error.code === 'BLOCKED') throw error;
-    context.log.info(errorFields(error), 'following the new main is tried again');
+    context.log.info(errorFields(error), 'attaching to the new main failed; retrying');
     return false;
   }
 }

@@ -68,7 +68,7 @@ export async function runsOnMain(context: SwitchoverContext, id: string, signal:
     const { body } = await context.peers.call('operationPart', targetOf(membership, main), undefined, options);
     return body.operation?.state === 'running';
   } catch (error) {
-    context.log.info(errorFields(error), 'main did not say whether its operation still runs');
+    context.log.info(errorFields(error), 'asking main for the state of its operation failed');
     return null;
   }
 }
@@ -87,7 +87,7 @@ export async function giveUpCandidacy(
   await undoPreparation(context, operation.id);
   await releaseLease(context).catch((error: unknown) => {
     // Continue: main can take the lease over from this server, or the lease runs out.
-    context.log.warn(errorFields(error), 'the lease could not be given back');
+    context.log.warn(errorFields(error), 'releasing the lease failed');
   });
   await recordEvent(context, {
     type: 'switchover_failed',
@@ -116,6 +116,6 @@ async function tellMain(context: SwitchoverContext, operationId: string, reason:
       return context.peers.call('discard', target, { operation_id: operationId }, options);
     });
   } catch (error) {
-    context.log.info(errorFields(error), 'main was not told that its candidate gave up');
+    context.log.info(errorFields(error), 'notifying main of the cancelled promotion failed');
   }
 }

@@ -87,7 +87,10 @@ const reachEnd =
       // step waits, so check each time.
       requireReplay(positions?.replay);
       if (signal.aborted) {
-        context.log.warn({ last_lsn: lastLsn, replayed_lsn: formatLsn(replayed) }, "main's last WAL is missing");
+        context.log.warn(
+          { last_lsn: lastLsn, replayed_lsn: formatLsn(replayed) },
+          "timed out waiting to replay main's last WAL",
+        );
         throw new Fault('BLOCKED', say("Not all of main's WAL was replayed in time."));
       }
       await context.clock.sleep(REPLAY_POLL_MS, signal);
@@ -208,7 +211,10 @@ async function askUntilAnswered(
       throw new Fault('GRANT_REFUSED', inTurn(say('Main refuses:'), reply.reason ?? say('It does not say why.')));
     } catch (error) {
       if (!isReplyLost(error) || signal.aborted) throw error;
-      context.log.warn({ operation_id: operation.id, ...errorFields(error) }, 'the grant is asked for again');
+      context.log.warn(
+        { operation_id: operation.id, ...errorFields(error) },
+        'no reply to the promotion grant request; retrying',
+      );
       await context.clock.sleep(REPLAY_POLL_MS, signal);
     }
   }

@@ -24,6 +24,6 @@ export function openGate({ roles, memory, lock, clock, log }: TickContext): void
   const sinceMs = leftGate !== null && nowMs - leftGate.seenMs <= LONGEST_PAUSE_MS ? leftGate.sinceMs : nowMs;
   memory.leftGate = { sinceMs, seenMs: nowMs };
   if (nowMs - sinceMs < LEFT_AFTER_MS) return;
-  log.warn({ shut_by: gateShutBy }, 'nobody has opened the gate, and this main may take writes');
+  log.warn({ shut_by: gateShutBy }, 'the write gate was left closed on a main that may take writes; opening it');
   roles.openGate(...allGateCodes);
 }

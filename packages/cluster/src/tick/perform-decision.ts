@@ -34,7 +34,10 @@ export function performDecision(context: TickContext, decision: Decision): void 
     const work = perform(context, action, decision)
       .catch((error: unknown) => {
         const level = error instanceof Fault ? 'warn' : 'error';
-        context.log[level]({ action: action.kind, rules: decision.rules, ...errorFields(error) }, 'put off');
+        context.log[level](
+          { action: action.kind, rules: decision.rules, ...errorFields(error) },
+          'cluster action failed',
+        );
       })
       .finally(() => runningActions.delete(action.kind));
     runningActions.set(action.kind, work);

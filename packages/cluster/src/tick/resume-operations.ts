@@ -50,7 +50,10 @@ async function resumeUnlessBusy(context: TickContext, id: string): Promise<boole
   if (context.lock.running() !== null) return false;
   const operation = await context.operationFiles.read(id);
   if (operation?.state !== 'running') return true;
-  context.log.warn({ operation_id: operation.id, kind: operation.kind }, 'an operation was cut off');
+  context.log.warn(
+    { operation_id: operation.id, kind: operation.kind },
+    'found an interrupted operation; recovering it',
+  );
   try {
     await resumeOne(context, operation);
     return true;

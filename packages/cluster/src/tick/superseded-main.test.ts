@@ -39,7 +39,7 @@ async function afterDecision({ hasArbiter, changes = {}, state = 'writable', sai
   const action = { kind: 'fence', cause: 'superseded', why: { sentence: 'Superseded.' } };
   performDecision(context, { actions: [action], rules: [20] } as unknown as Decision);
   await waitForStartedActions(context);
-  expect([...warn.mock.calls, ...error.mock.calls].flat()).not.toContain('put off');
+  expect([...warn.mock.calls, ...error.mock.calls].flat()).not.toContain('cluster action failed');
   return { fences, term: context.nodeFile.get().membership?.term };
 }
 

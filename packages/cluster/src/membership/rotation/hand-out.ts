@@ -61,7 +61,10 @@ async function handOutTo(context: MembershipContext, grant: RotationGrant, peer:
   }
   // Log each reason only once, because a member may be away for weeks.
   if (memory.handOutFailures.get(peer.node_id) !== reason) {
-    context.log.info({ node_id: peer.node_id, reason }, 'a member takes the new secret later');
+    context.log.info(
+      { node_id: peer.node_id, reason },
+      'sending the new cluster secret to a member failed; will retry',
+    );
   }
   memory.handOutFailures.set(peer.node_id, reason);
   return false;

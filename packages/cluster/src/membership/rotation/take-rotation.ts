@@ -92,7 +92,7 @@ export async function adopt(context: MembershipContext, grant: RotationGrant, gi
   if (left.length === 0) return;
   // Main has locked the logins of these servers, but a connection that is already open would stay open.
   await context.replication.endSessionsOf(left.flatMap((id) => databaseUsersOf(id))).catch((error: unknown) => {
-    context.log.warn(errorFields(error), 'connections of servers that left could not be ended');
+    context.log.warn(errorFields(error), 'terminating the database connections of removed members failed');
   });
 }
 

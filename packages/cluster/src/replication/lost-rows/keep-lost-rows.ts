@@ -57,6 +57,9 @@ async function keepOnce(context: ReplicationContext, signal: AbortSignal): Promi
     read: { fork: parseLsn(fork), end: parseLsn(end), signal },
     head,
   });
-  context.log.info({ list_id: list.id, tables: list.tables.length }, 'the rows that only this server has are kept');
+  context.log.info(
+    { list_id: list.id, tables: list.tables.length },
+    'saved the list of rows that only this server has',
+  );
   return list;
 }

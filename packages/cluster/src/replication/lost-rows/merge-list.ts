@@ -36,7 +36,8 @@ export async function requestMerge(
     after = reply.body.next;
   }
   const [first] = refused;
-  if (first !== undefined) context.log.warn({ list_id: list.id, row: first }, 'main has refused a row of this server');
+  if (first !== undefined)
+    context.log.warn({ list_id: list.id, row: first }, 'main refused to merge a row from this server');
   context.memory.merged = { listId: list.id, term: membership.term, outcome: first === undefined ? 'done' : 'refused' };
 }
 

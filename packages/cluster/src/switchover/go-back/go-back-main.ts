@@ -146,7 +146,7 @@ async function isCompared(context: SwitchoverContext, signal: AbortSignal): Prom
     await askMain(context, requireMembership(context.nodeFile.get()), signal);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
-    context.log.info(errorFields(error), 'the comparison with the new main is tried again');
+    context.log.info(errorFields(error), 'comparing histories with the new main failed; retrying');
   }
   return false;
 }
