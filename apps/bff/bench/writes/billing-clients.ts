@@ -15,8 +15,17 @@ export interface Tally {
   staleReads: number;
 }
 
-/** Each client keeps to one address, and every second one sends keys. Returns the function that stops them. */
-export function startClients(cluster: HaCluster, resellerId: number, perServer: number): () => Promise<Tally> {
+/**
+ * Every second client sends keys. Returns the function that stops them.
+ *
+ * @param target `own`: each client keeps to one address. `main`: it asks who is main before each write, like an ideal load balancer.
+ */
+export function startClients(
+  cluster: HaCluster,
+  resellerId: number,
+  perServer: number,
+  target: 'own' | 'main',
+): () => Promise<Tally> {
   const tally: Tally = { notes: [], waitsMs: [], errors: [], staleReads: 0 };
   const stop = new AbortController();
   const pay = async (panel: PanelClient, hasKey: boolean): Promise<void> => {
@@ -37,7 +46,10 @@ export function startClients(cluster: HaCluster, resellerId: number, perServer: 
     Array.from({ length: perServer }, async (_, index) => {
       while (!stop.signal.aborted) {
         await delay(2 * PAUSE_MS * Math.random());
-        await pay(panel, index % 2 === 0).catch((error: unknown) => tally.errors.push(String(error)));
+        const chosen = target === 'own' ? Promise.resolve(panel) : findMain(cluster);
+        await chosen
+          .then((server) => pay(server, index % 2 === 0))
+          .catch((error: unknown) => tally.errors.push(String(error)));
       }
     }),
   );
@@ -46,6 +58,11 @@ export function startClients(cluster: HaCluster, resellerId: number, perServer: 
     await Promise.all(running);
     return tally;
   };
+}
+
+async function findMain({ nodes }: HaCluster): Promise<PanelClient> {
+  for (const { panel } of nodes) if ((await panel.get('/primary')).status === 200) return panel;
+  throw new Error('write: no server is main');
 }
 
 /** The list is newest first, so others' payments can push this one to a later page. */

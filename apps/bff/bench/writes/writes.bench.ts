@@ -16,13 +16,12 @@ const CLIENTS_PER_SERVER = 8;
 const SUBSCRIBERS = 5_000;
 const SIGN_INS_PER_SECOND = 20;
 const CALM_MS = 1_000;
-const BASELINE_SWITCHOVERS = 2;
 
 const program = new Command('bench:writes');
 const count = (text: string): number =>
   /^\d+$/.test(text) ? Number(text) : program.error(`"${text}" is no whole number`);
 const options = program
-  .option('--switchovers <count>', 'with forward_writes on', count, 20)
+  .option('--switchovers <count>', 'with forward_writes on, and again with it off', count, 20)
   .option('--link-ms <ms>', 'round trip between the servers', count, 0)
   .parse()
   .opts<{ switchovers: number; linkMs: number }>();
@@ -39,12 +38,13 @@ row('round trip between the servers', 'ms', [Number(connect.stdout) * 1_000]);
 
 await measure('on', options.switchovers);
 await panel.expectOk(panel.patch('/api/cluster/settings', { forward_writes: false }));
-await measure('off', BASELINE_SWITCHOVERS);
+await measure('off', options.switchovers);
 
 async function measure(setting: 'on' | 'off', switchovers: number): Promise<void> {
   using router = new StrictRouter({ entries: cluster.nodes.map(radiusOf).map(entryOf), secret: SECRET });
   const endRadius = startLoad(router, SUBSCRIBERS, SIGN_INS_PER_SECOND);
-  const endClients = startClients(cluster, reseller.id, CLIENTS_PER_SERVER);
+  // Without forwarding, a secondary refuses every write. Those errors would say nothing about switchovers.
+  const endClients = startClients(cluster, reseller.id, CLIENTS_PER_SERVER, setting === 'on' ? 'own' : 'main');
   for (let round = 1; round <= switchovers; round += 1) {
     const [main, next] = await pairOf(cluster);
     await delay(CALM_MS);
