@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatBenchTable, parseBenchRow, replaceBenchSection, type BenchRow } from './bench-table.ts';
+import { formatBenchTable, parseBenchRow, type BenchRow } from './bench-table.ts';
 
 const row: BenchRow = {
   what: 'join',
@@ -32,15 +32,4 @@ test('a goal that is missed says so, and figures have three digits', () => {
     ok: true,
   };
   expect(formatBenchTable([single])[1]).toEqual(['bundle', '138 kB', '', '', 'x', 'yes']);
-});
-
-test('only what stands between the marks of the page changes, and again the next time', () => {
-  const page = 'before\n<!-- bench:start -->\nold\n<!-- bench:end -->\nafter\n';
-  const once = replaceBenchSection(page, formatBenchTable([row]), '2026-11-22. 2 cores.');
-  expect(once).toContain('| join | 4.12 s (4 – 5) | bare 3.5 s | 1.18 | at most 1.15 × bare | MISSED |');
-  expect(once).not.toContain('old');
-  expect(once.startsWith('before\n')).toBe(true);
-  expect(once.endsWith('\nafter\n')).toBe(true);
-  expect(replaceBenchSection(once, formatBenchTable([row]), '2026-11-22. 2 cores.')).toBe(once);
-  expect(() => replaceBenchSection('no marks', [], '')).toThrow('bench:start');
 });

@@ -1,5 +1,4 @@
-/** The result table of `npm run bench`: reads the rows, formats them, and writes them into docs/measured.md. */
-import { TestbedError } from '../errors.ts';
+/** The result table of `npm run bench`: reads the rows and formats them. */
 
 /** One measurement. A benchmark prints it as a line of JSON. */
 export interface BenchRow {
@@ -50,36 +49,4 @@ export function formatBenchTable(rows: readonly BenchRow[]): string[][] {
 /** Formats a number with three digits, because the measurements are not more exact. */
 function figure(value: number): string {
   return Math.abs(value) >= 100 ? value.toFixed(0) : Number(value.toPrecision(3)).toString();
-}
-
-const opening = '<!-- bench:start -->';
-const closing = '<!-- bench:end -->';
-
-/**
- * Replaces the text between the two marks with the table and a line about the machine and date.
- *
- * @throws TestbedError `MISUSE` when the text has no such marks.
- */
-export function replaceBenchSection(
-  text: string,
-  table: readonly (readonly string[])[],
-  circumstances: string,
-): string {
-  const start = text.indexOf(opening);
-  const end = text.indexOf(closing);
-  if (start < 0 || end < start) throw new TestbedError('MISUSE', `docs/measured.md has no ${opening} … ${closing}`);
-  const [heading = [], ...rows] = table;
-  const lines = [heading, heading.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
-  const section = [
-    opening,
-    '',
-    '## Page, API and join',
-    '',
-    `\`npm run bench\` on ${circumstances}`,
-    '',
-    ...lines,
-    '',
-    closing,
-  ];
-  return text.slice(0, start) + section.join('\n') + text.slice(end + closing.length);
 }

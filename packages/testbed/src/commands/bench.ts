@@ -2,22 +2,16 @@
  * `npm run bench`: runs all benchmarks one after the other and prints one table. A benchmark is a program that prints its
  * rows as lines of JSON (`BenchRow`). Its other output is shown at once.
  *
- *   npm run bench -- join            only benchmarks whose path contains this word
- *   npm run bench -- --write-docs    writes the table, with its date, into docs/measured.md
+ *   npm run bench -- join    only benchmarks whose path contains this word
  */
-import { glob, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { glob } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
-import { TestbedError } from '../errors.ts';
 import { describeLoad, describeMachine, runBenchmark } from './run-benchmark.ts';
-import { formatBenchTable, replaceBenchSection, type BenchRow } from './bench-table.ts';
+import { formatBenchTable, type BenchRow } from './bench-table.ts';
 import { root } from '../paths.ts';
 import { abortOnSignals, formatDuration, formatTable } from './steps.ts';
 
-const { values, positionals: filters } = parseArgs({
-  options: { 'write-docs': { type: 'boolean', default: false } },
-  allowPositionals: true,
-});
+const { positionals: filters } = parseArgs({ allowPositionals: true });
 const signal = abortOnSignals();
 const rows: BenchRow[] = [];
 const failures: string[] = [];
@@ -35,7 +29,6 @@ const machine = `${describeMachine()}; load ${loadBefore} before, ${describeLoad
 process.stdout.write(`\n${formatTable(table)}\n\n${machine}; ${formatDuration(performance.now() - started)}\n`);
 for (const path of failures) process.stdout.write(`failed: ${path}\n`);
 if (rows.length === 0) process.stdout.write('no benchmark has printed a row\n');
-if (values['write-docs']) await writeDocs();
 process.exitCode = failures.length === 0 && rows.length > 0 && rows.every(({ ok }) => ok) ? 0 : 1;
 
 async function benchmarks(): Promise<string[]> {
@@ -45,17 +38,4 @@ async function benchmarks(): Promise<string[]> {
     if (filters.every((word) => path.includes(word))) found.push(path);
   }
   return found.sort();
-}
-
-async function writeDocs(): Promise<void> {
-  if (failures.length > 0 || filters.length > 0) {
-    throw new TestbedError(
-      'MISUSE',
-      'docs/measured.md takes a whole table only: all benchmarks, and all ran to their end',
-    );
-  }
-  const path = join(root, 'docs/measured.md');
-  const date = new Date().toISOString().slice(0, 10);
-  await writeFile(path, replaceBenchSection(await readFile(path, 'utf8'), table, `${date}. ${machine}.`));
-  process.stdout.write('written into docs/measured.md\n');
 }
