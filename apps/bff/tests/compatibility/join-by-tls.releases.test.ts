@@ -1,11 +1,11 @@
-/** A server of the last release joins a cluster as today's set-up makes it: with TLS from the start (docs/security.md#tls). */
+/** A server of a recent release joins a cluster as today's set-up makes it: with TLS from the start (docs/security.md#tls). */
 import { expect, test } from 'vitest';
 import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { buildRelease, mainPathIn, releases } from './releases.ts';
 
-test.each(releases.slice(-1))(
+test.each(releases.slice(releases.indexOf('0334a928')))(
   'a server of %s joins a main that requires TLS',
   { timeout: 900_000 },
   async (release) => {
