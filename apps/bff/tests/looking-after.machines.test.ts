@@ -1,5 +1,5 @@
 /**
- * Runs the commands of docs/security.md#ports, backup.md and failover.md#failover-drill on Debian machines: a cluster of two, and
+ * Runs the commands of docs/security.md#ports and of the backups on Debian machines: a cluster of two, and
  * new servers that are made out of a backup after everything else was lost.
  */
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * Differences from a release that are meant. docs/updating.md#what-changes-with-an-update has those that admins can notice, and
+ * Differences from a release that are meant. CHANGELOG.md has those that admins can notice, and
  * also three that no schema shows: `GET /`, a refresh without a token, and the way back to the first release.
  */
 

@@ -37,7 +37,7 @@ async function expectWorking(pair: Pair, writers: Writers, main: TestServer): Pr
 /** The updated secondary forwards each of these calls that the old main offers. */
 async function expectForwarding(pair: Pair, release: string): Promise<void> {
   const panel = panelOf(pair, pair.other);
-  // The first release knows only the shared session key (docs/updating.md#clusters-with-shared-logins).
+  // The first release knows only the shared session key (CHANGELOG.md#clusters-with-shared-logins).
   const refused = { status: 409, body: { code: 'NOT_MAIN', error: expect.stringContaining('its own page') } };
   const served = { status: 200, body: { checks: expect.arrayContaining([expect.objectContaining({ ok: true })]) } };
   expect(await panel.post('/api/cluster/rehearse', {})).toMatchObject(release === '3729eb0f' ? refused : served);

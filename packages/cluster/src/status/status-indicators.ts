@@ -1,5 +1,5 @@
 /**
- * Returns the indicators of the admin's runbook for each secondary (docs/failover.md#at-3-am). If an indicator shows a
+ * Returns the indicators of the admin's runbook for each secondary (docs/guide/main-is-lost.md). If an indicator shows a
  * problem, the admin must find the cause before a failover.
  */
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';

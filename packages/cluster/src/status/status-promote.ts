@@ -17,7 +17,7 @@ import { warnOfDamage } from '../observing/damage.ts';
 
 type Promote = ClusterStatus['promote'];
 
-/** If the lag is longer, the admin has to type the server's name (docs/failover.md#at-3-am). */
+/** If the lag is longer, the admin has to type the server's name (docs/guide/main-is-lost.md). */
 const WARN_LAG_SECONDS = 5;
 
 /**

@@ -15,7 +15,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { lagSeenByMain, senderOf } from '../observing/observe-replication.ts';
 import { damageOf, warnOfDamage } from '../observing/damage.ts';
 
-/** If the candidate's lag is longer, the admin has to type the candidate's name (docs/failover.md#at-3-am). */
+/** If the candidate's lag is longer, the admin has to type the candidate's name (docs/guide/main-is-lost.md). */
 const WARN_LAG_SECONDS = 5;
 
 export interface SwitchoverEvaluation {

@@ -78,7 +78,7 @@ function lastKnown(line: Line): Line {
   return { ...line, state: 'unknown' };
 }
 
-/** If main is lost, bad checks are expected, and no reason to wait (docs/failover.md#at-3-am). */
+/** If main is lost, bad checks are expected, and no reason to wait (docs/guide/main-is-lost.md). */
 function isMainLost({ promote, failover }: ClusterStatus): boolean {
   return (promote.mode === 'emergency' && promote.confirm_name === null) || typeof failover?.countdown_ms === 'number';
 }
