@@ -86,9 +86,18 @@ export async function leaveListOut(cluster: SceneCluster, place: Place): Promise
   await cluster.waitFor(leaveOut, { describe: 'the checklist to be closed', intervalMs: 250 });
 }
 
+/** Dumps main's database, and reports that as an admin's own backup script does. */
+export async function backUp(cluster: SceneCluster, main: Place): Promise<void> {
+  const server = cluster.server(main);
+  const dump = join(server.directory, 'backup.dump');
+  await runChecked(['pg_dump', '--format=custom', `--file=${dump}`, server.postgres.url()]);
+  const { size } = await stat(dump);
+  await ask(cluster, main, 'post', 'backup-done', { tool: 'pg_dump', server: places[main], size_bytes: size });
+}
+
 /**
- * A quiet day of a pair: a backup, a rehearsal, and some writes until the page has its 48 heartbeats. The charts show an hour, so
- * for the docs' screenshots GALLERY_WRITE_MINUTES lets the writes go on for longer.
+ * A quiet day of a pair: a rehearsal, and some writes until the page has its 48 heartbeats. The charts show an hour, so
+ * GALLERY_WRITE_MINUTES lets the writes go on for longer.
  */
 export async function workAsUsual(cluster: SceneCluster, main: Place): Promise<void> {
   const untilMs = Date.now() + Number(process.env['GALLERY_WRITE_MINUTES'] ?? 0) * 60_000;
@@ -96,11 +105,6 @@ export async function workAsUsual(cluster: SceneCluster, main: Place): Promise<v
     await writeWal(cluster, main, 1 + Math.sin(Date.now() / 200_000) / 2 + Math.random() / 4);
     await pause(5_000, undefined, { signal: cluster.signal });
   }
-  const server = cluster.server(main);
-  const dump = join(server.directory, 'backup.dump');
-  await runChecked(['pg_dump', '--format=custom', `--file=${dump}`, server.postgres.url()]);
-  const { size } = await stat(dump);
-  await ask(cluster, main, 'post', 'backup-done', { tool: 'pg_dump', server: places[main], size_bytes: size });
   await ask(cluster, main, 'post', 'rehearse', {});
   const write = async (): Promise<number> => {
     await writeWal(cluster, main, 0.1 + Math.random() / 4);

@@ -4,7 +4,7 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Page } from 'playwright';
 import { waitUntilDrawn } from '../drawn-page.ts';
 import type { SceneCluster } from './cluster.ts';
-import { shownCode, type Scene } from './scene.ts';
+import { expectedCode, shownCode, type Scene, type View } from './scene.ts';
 
 export type Language = 'en' | 'ar';
 
@@ -12,6 +12,13 @@ interface Shot {
   readonly width: 1_280 | 360;
   readonly theme: 'light' | 'dark';
   readonly language: Language;
+}
+
+export interface Output {
+  /** Where the screenshots go. */
+  readonly directory: string;
+  /** Takes a name such as `held-1280-light-en`. */
+  readonly isWanted: (name: string) => boolean;
 }
 
 /** The languages of the page. */
@@ -45,12 +52,22 @@ function shotsOf(code: string): readonly Shot[] {
   );
 }
 
+function nameOf(code: string, { width, theme, language }: Shot): string {
+  return `${code}-${String(width)}-${theme}-${language}`;
+}
+
+/** Returns the names of all screenshots of a scene, without `.png`. */
+export function screenshotsOf({ code }: Scene): string[] {
+  return shotsOf(code).map((shot) => nameOf(code, shot));
+}
+
 /**
- * Takes all screenshots of a scene, and returns their number. Before and after each screenshot, the verdict in the last reply that
- * the page got must have the scene's code.
+ * Takes the wanted screenshots of a scene, and returns their number. Before and after each screenshot, the verdict in the last reply that
+ * the page got must have the expected code.
  */
-export async function photograph(cluster: SceneCluster, scene: Scene, directory: string): Promise<number> {
-  const { code, on, whileOpen } = scene;
+export async function photograph(cluster: SceneCluster, scene: Scene, output: Output): Promise<number> {
+  const { on, view, whileOpen } = scene;
+  const code = view?.verdictAfter ?? expectedCode(scene);
   const page = await cluster.browser(on).newPage();
   // A closed page also ends all waits of Playwright.
   const close = (): void => void page.close();
@@ -58,9 +75,9 @@ export async function photograph(cluster: SceneCluster, scene: Scene, directory:
   try {
     const shown = watchCode(page, scene);
     let opened: Shot | null = null;
-    const shots = shotsOf(code);
+    const shots = shotsOf(scene.code).filter((shot) => output.isWanted(nameOf(scene.code, shot)));
     for (const shot of shots) {
-      await page.setViewportSize({ width: shot.width, height: shot.width === 360 ? 780 : 800 });
+      await page.setViewportSize({ width: shot.width, height: shot.width === 360 ? 780 : (view?.heightPx ?? 800) });
       await page.emulateMedia({ colorScheme: shot.theme, reducedMotion: 'reduce' });
       // Load the page again for another width: some parts, such as the row of tabs, look at it only when they appear.
       if (shot.language !== opened?.language || shot.width !== opened.width) {
@@ -68,13 +85,17 @@ export async function photograph(cluster: SceneCluster, scene: Scene, directory:
         await openClusterPage(page, cluster, shot.language);
         if (whileOpen !== undefined) await loseNews(page, cluster, { shown, act: () => whileOpen(cluster) });
       }
+      if (view !== undefined) await openView(page, cluster, view);
       await cluster.waitFor(() => shown.code, { describe: `the page to get ${code}`, until: (seen) => seen === code });
-      await waitUntilDrawn(page, cluster.signal);
+      // An open dialog hides the rest of the page from this wait.
+      if (view === undefined) await waitUntilDrawn(page, cluster.signal);
       // The search button loads last. A narrow page does not show it.
       if (shot.width > 360) await page.locator('kbd').first().waitFor({ timeout: 30_000 });
-      if (shot.width > 360 && WITH_CHARTS.has(code)) await page.locator('canvas').first().waitFor({ timeout: 30_000 });
-      const path = join(directory, `${code}-${String(shot.width)}-${shot.theme}-${shot.language}.png`);
-      await page.screenshot({ path, fullPage: true, animations: 'disabled' });
+      if (shot.width > 360 && WITH_CHARTS.has(scene.code))
+        await page.locator('canvas').first().waitFor({ timeout: 30_000 });
+      const path = join(output.directory, `${nameOf(scene.code, shot)}.png`);
+      if (view?.part !== undefined) await view.part(page).screenshot({ path, animations: 'disabled' });
+      else await page.screenshot({ path, fullPage: view === undefined, animations: 'disabled' });
       await requireNoSidewaysScroll(page, shot.width);
       if (shown.code !== code) throw new Error(`the page changed to ${shown.code ?? 'nothing'} during the screenshot`);
     }
@@ -83,6 +104,14 @@ export async function photograph(cluster: SceneCluster, scene: Scene, directory:
     cluster.signal.removeEventListener('abort', close);
     await page.close();
   }
+}
+
+async function openView(page: Page, cluster: SceneCluster, view: View): Promise<void> {
+  await waitUntilDrawn(page, cluster.signal);
+  await view.open(page, cluster);
+  await page.waitForFunction(`document.querySelector('[aria-busy="true"]') === null`);
+  // Otherwise a button under the pointer is highlighted.
+  await page.mouse.move(0, 0);
 }
 
 async function requireNoSidewaysScroll(page: Page, widthPx: number): Promise<void> {

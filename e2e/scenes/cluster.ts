@@ -1,15 +1,25 @@
 /** The servers of a group of scenes, each on its own virtual host, with a browser that is signed in on each of them. */
+import { randomBytes } from 'node:crypto';
 import { makePerishableDisk } from '@proxpanel/testbed/ha/perishable-disk';
 import { startEtcd, type EtcdServer } from '@proxpanel/testbed/etcd-server';
+import { HostNetwork } from '@proxpanel/testbed/hosts';
 import { configureMain, joinSecondary } from '@proxpanel/testbed/join-servers';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
+import { RadiusServer } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
-import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor, type WaitForOptions } from '@proxpanel/testbed/wait-for';
+import { openWorkspace } from '@proxpanel/testbed/workspace';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Browser, BrowserContext } from 'playwright';
 import { showOwnLoad } from './own-load.ts';
 import { signInAsAdmin } from '../sign-in.ts';
+
+/** The release that the manual describes. Without it, the panel would show the number of its last commit. */
+export const SHOWN_VERSION = '2.1.0';
+
+/** The manual's network: the first server gets 203.0.113.10. The gallery has its own network namespace, so it is always free. */
+const SUBNET = '203.0.113';
 
 /** The display names of the servers. */
 export const places = { beirut: 'Beirut DC1', tripoli: 'Tripoli DC2', sidon: 'Sidon DC3' } as const;
@@ -23,6 +33,7 @@ export interface ClusterOptions {
   /** An etcd keeps main's lease: on a host of its own, or on that of the first server. Default: there is none. */
   readonly arbiter?: 'alone' | 'beside_main';
   readonly environment?: Readonly<Record<string, string>>;
+  readonly postgresSettings?: Readonly<Record<string, boolean>>;
   /** The first server gets a disk of its own with this size. Default: it shares the disk of this machine. */
   readonly diskMb?: number;
 }
@@ -32,8 +43,7 @@ export interface ClusterOptions {
  * photographed before that.
  */
 const environment = {
-  // Without it the panel shows the number of its last commit.
-  PANEL_VERSION: '2.0.0',
+  PANEL_VERSION: SHOWN_VERSION,
   AUTO_FAILOVER: 'true',
   FAILOVER_AFTER_MS: '120000',
   // A PostgreSQL that a scene stops must not make main hand over at once.
@@ -45,6 +55,8 @@ const subscribers = 240;
 interface Member {
   readonly server: TestServer;
   readonly panel: PanelClient;
+  /** Runs only after a scene has configured and started it. */
+  readonly radius: RadiusServer;
   /** A browser session that is signed in as admin. It was opened while all was well, so it also works without a database. */
   readonly browser: BrowserContext;
 }
@@ -55,6 +67,8 @@ export class SceneCluster {
   readonly hung: number[] = [];
   /** Ends all waits when the gallery is stopped. */
   readonly signal: AbortSignal;
+  /** What must be closed together with the servers. */
+  readonly resources = new AsyncDisposableStack();
   readonly #members: ReadonlyMap<Place, Member>;
   readonly #arbiter: EtcdServer | null;
   #endLoad = (): void => undefined;
@@ -82,6 +96,10 @@ export class SceneCluster {
 
   panel(place: Place): PanelClient {
     return this.#member(place).panel;
+  }
+
+  radius(place: Place): RadiusServer {
+    return this.#member(place).radius;
   }
 
   browser(place: Place): BrowserContext {
@@ -167,6 +185,7 @@ export class SceneCluster {
   async dispose(): Promise<void> {
     this.#endLoad();
     await Promise.all([...this.#members.values()].map(({ browser }) => browser.close()));
+    await this.resources.disposeAsync();
     await this.#arbiter?.client.close();
     await this.testbed.dispose();
   }
@@ -192,8 +211,11 @@ export async function openCluster(
   options: ClusterOptions,
   signal: AbortSignal,
 ): Promise<SceneCluster> {
-  const testbed = await createTestbed({ mode: 'hosts' });
+  const workspace = await openWorkspace();
+  const network = new HostNetwork(workspace, `pxp${randomBytes(3).toString('hex')}`, SUBNET);
+  const testbed = new Testbed(workspace, network);
   try {
+    await network.open();
     const [first] = options.servers;
     if (options.diskMb !== undefined && first !== undefined) {
       await makePerishableDisk(testbed.workspace, first, options.diskMb);
@@ -205,8 +227,7 @@ export async function openCluster(
           await testbed.addServer(place, {
             environment: { ...environment, ...options.environment },
             redisAppendOnly: true,
-            // A new installation lacks this setting, so Configure as Main asks for a restart.
-            postgresSettings: { wal_log_hints: options.joined ?? true },
+            postgresSettings: { ...options.postgresSettings },
           }),
         ] as const;
       }),
@@ -246,5 +267,6 @@ async function join(servers: readonly (readonly [Place, TestServer])[]): Promise
 async function signIn(browser: Browser, server: TestServer): Promise<Member> {
   const context = await browser.newContext({ baseURL: server.managementUrl, locale: 'en-GB', timezoneId: 'UTC' });
   await signInAsAdmin(context, server, server.managementUrl);
-  return { server, panel: await server.panel().signIn(), browser: context };
+  const radius = new RadiusServer(server, { authentication: 1_812, accounting: 1_813 });
+  return { server, panel: await server.panel().signIn(), radius, browser: context };
 }

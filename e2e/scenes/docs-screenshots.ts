@@ -1,40 +1,46 @@
-/**
- * Renews the screenshots of the docs from those of the gallery, which have the same names. Needs pngquant, a package of Debian.
- * Run it after `GALLERY_WRITE_MINUTES=45 pnpm gallery`, which fills the charts:
- *
- *   node e2e/scenes/docs-screenshots.ts                        those that both have
- *   node e2e/scenes/docs-screenshots.ts held-1280-light-en     also this one
- *
- * A screenshot of a narrow page shows only the first screen, and the README's ends above the charts.
- */
-import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, parse } from 'node:path';
+/** The screenshots of the manual, which `pnpm gallery --manual` renews. */
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { runChecked } from '@proxpanel/testbed/command';
-import { chromium } from 'playwright';
-import { chromiumOptions } from '../chromium.ts';
+import type { Browser } from 'playwright';
 
-const from = join(import.meta.dirname, '../gallery');
-const to = join(import.meta.dirname, '../../docs/screenshots');
-const phone = { x: 0, y: 0, width: 360, height: 780 };
-const README_SCREENSHOT = 'protected-1280-light-en';
-const README_CLIP = { x: 0, y: 0, width: 1_280, height: 560 };
+export const MANUAL_DIRECTORY = join(import.meta.dirname, '../../docs/screenshots');
 
-// After `--only`, the gallery has few screenshots.
-const taken = new Set((await readdir(from)).filter((file) => file.endsWith('.png')));
-const present = (await readdir(to)).filter((file) => taken.has(file)).map((file) => parse(file).name);
-const browser = await chromium.launch(chromiumOptions);
-try {
+export const MANUAL_SCREENSHOTS: readonly string[] = [
+  'protected-1280-light-en',
+  'protected-1280-light-ar',
+  'standalone-1280-light-en',
+  'copy_secret-1280-light-en',
+  'test_connection-1280-light-en',
+  'cloning-1280-light-en',
+  'routers-1280-light-en',
+  'notifications-1280-light-en',
+  'promote-1280-light-en',
+  'held-1280-light-en',
+  'main_lost_counting-1280-light-en',
+  'promote_emergency-1280-light-en',
+  'took_over-1280-dark-en',
+  'diverged_here-1280-light-en',
+  'no_wal-360-light-en',
+];
+
+const PHONE_CLIP = { x: 0, y: 0, width: 360, height: 780 };
+const ABOVE_CHARTS_CLIP = { x: 0, y: 0, width: 1_280, height: 560 };
+
+/**
+ * Copies these screenshots from the gallery's directory, and compresses them with pngquant, a package of Debian. That of a narrow
+ * page shows only the first screen, and that of a healthy cluster ends above the charts, which take an hour to fill.
+ */
+export async function copyToManual(browser: Browser, from: string, names: readonly string[]): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1_280, height: 900 } });
-  for (const name of new Set([...present, ...process.argv.slice(2)])) {
+  for (const name of names) {
     const png = await readFile(join(from, `${name}.png`), 'base64');
     await page.setContent(`<img style="position: absolute; inset: 0" src="data:image/png;base64,${png}">`);
-    const path = join(to, `${name}.png`);
-    if (name.includes('-360-')) await page.screenshot({ path, clip: phone });
-    else if (name === README_SCREENSHOT) await page.screenshot({ path, clip: README_CLIP });
+    const path = join(MANUAL_DIRECTORY, `${name}.png`);
+    if (name.includes('-360-')) await page.screenshot({ path, clip: PHONE_CLIP });
+    else if (/^(protected|held)-/.test(name)) await page.screenshot({ path, clip: ABOVE_CHARTS_CLIP });
     else await page.locator('img').screenshot({ path });
     await runChecked(['pngquant', '--quality=80-100', '--speed=1', '--strip', '--force', '--ext=.png', path]);
     process.stdout.write(`${name}: ${((await stat(path)).size / 1_000).toFixed(0)} kB\n`);
   }
-} finally {
-  await browser.close();
 }

@@ -1,14 +1,12 @@
 /** Runs the scenes of one group, one after the other, on as few clusters as possible. */
 import type { Browser } from 'playwright';
-import { photograph } from './camera.ts';
+import { photograph, type Output } from './camera.ts';
 import { openCluster, places, type SceneCluster } from './cluster.ts';
 import { waitForFacts } from './facts.ts';
-import { shownCode, type Group, type Scene, type Scenario } from './scene.ts';
+import { expectedCode, shownCode, type Group, type Scene, type Scenario } from './scene.ts';
 
-export interface RunOptions {
+export interface RunOptions extends Output {
   readonly browser: Browser;
-  /** Where the screenshots go. */
-  readonly directory: string;
   readonly isChosen: (scene: Scene) => boolean;
   readonly say: (line: string) => void;
   readonly signal: AbortSignal;
@@ -31,8 +29,11 @@ export async function runGroup(group: Group, options: RunOptions, outcomes: Outc
       if (scenes.length === 0) continue;
       if (options.signal.aborted) return;
       const told = await tell(scenes, options, async () => {
-        if (cluster === null) options.say(`\n=== ${group.name}: starting the servers`);
-        return (cluster ??= await openCluster(options.browser, group.cluster, options.signal));
+        if (cluster !== null) return cluster;
+        options.say(`\n=== ${group.name}: starting the servers`);
+        cluster = await openCluster(options.browser, group.cluster, options.signal);
+        await group.setUp?.(cluster);
+        return cluster;
       });
       outcomes.push(...told);
       const isGood = told.every(({ failure }) => failure === null) && (await end(scenario, cluster, options));
@@ -90,20 +91,20 @@ async function make({ make: act, facts }: Scene, cluster: SceneCluster, { say }:
 }
 
 /** Waits for the expected verdict, then takes the screenshots. Call it only after the facts are proved. */
-async function show(scene: Scene, cluster: SceneCluster, { say, directory }: RunOptions): Promise<number> {
-  if (scene.whileOpen !== undefined) return photograph(cluster, scene, directory);
+async function show(scene: Scene, cluster: SceneCluster, options: RunOptions): Promise<number> {
+  if (scene.whileOpen !== undefined) return photograph(cluster, scene, options);
   const readVerdict = async () => {
     const { verdict } = await cluster.status(scene.on);
     return { code: shownCode(verdict, scene), level: verdict.level, sentence: verdict.sentence };
   };
   const { level, sentence } = await cluster.waitFor(readVerdict, {
-    describe: `the verdict ${scene.code}`,
+    describe: `the verdict ${expectedCode(scene)}`,
     deadlineMs: 60_000,
     intervalMs: 200,
-    until: ({ code }) => code === scene.code,
+    until: ({ code }) => code === expectedCode(scene),
   });
-  say(`  ${level}: ${sentence}`);
-  return photograph(cluster, scene, directory);
+  options.say(`  ${level}: ${sentence}`);
+  return photograph(cluster, scene, options);
 }
 
 /** Returns whether the cluster can be used for the next scenario. */

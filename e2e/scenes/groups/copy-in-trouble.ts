@@ -10,19 +10,6 @@ export const copyInTrouble: readonly Scenario[] = [
   {
     scenes: [
       {
-        code: 'no_wal',
-        on: 'beirut',
-        make: (cluster) => hang(cluster, 'tripoli', 'walreceiver'),
-        facts: [runs('tripoli', 'panel', true), inRecovery('tripoli', true), standby('beirut', 'tripoli', null)],
-      },
-    ],
-    end: async (cluster) => {
-      release(cluster);
-    },
-  },
-  {
-    scenes: [
-      {
         code: 'behind',
         on: 'beirut',
         make: async (cluster) => {

@@ -1,21 +1,12 @@
 /** A pair that streams: who takes over, and what an admin has decided about that. */
-import { ask, hold, setSettings, workAsUsual } from '../acts.ts';
-import {
-  inRecovery,
-  panelVersion,
-  redisHasData,
-  runs,
-  setting,
-  standby,
-  subscriberCount,
-  type Fact,
-} from '../facts.ts';
-import { places } from '../cluster.ts';
+import { ask, setSettings } from '../acts.ts';
+import { inRecovery, panelVersion, redisHasData, runs, setting, standby, type Fact } from '../facts.ts';
+import { places, SHOWN_VERSION } from '../cluster.ts';
 import type { Scenario } from '../scene.ts';
 import { rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 
-const healthy: readonly Fact[] = [
+export const healthy: readonly Fact[] = [
   inRecovery('beirut', false),
   inRecovery('tripoli', true),
   standby('beirut', 'tripoli', 'streaming'),
@@ -24,27 +15,12 @@ const healthy: readonly Fact[] = [
 export const healthyPair: readonly Scenario[] = [
   {
     scenes: [
-      {
-        code: 'protected',
-        on: 'beirut',
-        make: (cluster) => workAsUsual(cluster, 'beirut'),
-        facts: [...healthy, subscriberCount('tripoli', 240)],
-      },
-    ],
-    end: () => Promise.resolve(),
-  },
-  {
-    scenes: [
       { code: 'no_news', on: 'beirut', facts: healthy, whileOpen: (cluster) => cluster.server('beirut').bff.kill() },
     ],
     end: async (cluster) => {
       await cluster.server('beirut').bff.start();
       await cluster.server('beirut').bff.waitUntilReady();
     },
-  },
-  {
-    scenes: [{ code: 'held', on: 'beirut', make: (cluster) => hold(cluster, 'beirut'), facts: healthy }],
-    end: (cluster) => ask(cluster, 'beirut', 'delete', 'hold'),
   },
   {
     scenes: [
@@ -66,7 +42,7 @@ export const healthyPair: readonly Scenario[] = [
         facts: [...healthy, panelVersion('tripoli', '1.1.0')],
       },
     ],
-    end: (cluster) => cluster.server('tripoli').bff.restart({ PANEL_VERSION: '2.0.0' }),
+    end: (cluster) => cluster.server('tripoli').bff.restart({ PANEL_VERSION: SHOWN_VERSION }),
   },
   {
     scenes: [

@@ -1,47 +1,84 @@
 /** From a server that stands alone to its first copy. */
-import { renewClusterSecret, waitForWrites } from '@proxpanel/testbed/join-servers';
+import { configureMain, renewClusterSecret, waitForWrites } from '@proxpanel/testbed/join-servers';
 import { ask, hang } from '../acts.ts';
 import { places, type SceneCluster } from '../cluster.ts';
-import { inRecovery, sendsBackup, slotCount, waitsForRestart } from '../facts.ts';
-import type { Scenario } from '../scene.ts';
+import { inRecovery, sendsBackup, setting, slotCount, waitsForRestart } from '../facts.ts';
+import type { Group } from '../scene.ts';
+import { startRadius, switchTlsOn } from '../set-up.ts';
+import { connectionTest, secretDialog } from '../views.ts';
 
 /** Large enough that the copy of the database can be stopped in its middle. */
 const databaseMb = 400;
 
-export const joining: readonly Scenario[] = [
-  {
-    scenes: [
-      { code: 'standalone', on: 'beirut', facts: [inRecovery('beirut', false), slotCount('beirut', 0)] },
-      {
-        code: 'restart_needed',
-        on: 'beirut',
-        make: (cluster) => ask(cluster, 'beirut', 'post', 'setup-main', { display_name: places.beirut }),
-        facts: [inRecovery('beirut', false), waitsForRestart('beirut', true)],
-      },
-      {
-        code: 'main_without_second',
-        on: 'beirut',
-        make: async (cluster) => {
-          await cluster.server('beirut').postgres.stop();
-          await cluster.server('beirut').postgres.start();
+const unjoined = { servers: ['beirut', 'tripoli'], joined: false } as const;
+const isStandalone = [inRecovery('beirut', false), slotCount('beirut', 0)];
+
+/** PostgreSQL's own default lacks this setting, so Configure as Main asks for a restart. */
+export const withRestart: Group = {
+  name: 'a server that was installed by hand',
+  cluster: { ...unjoined, servers: ['beirut'], postgresSettings: { wal_log_hints: false } },
+  scenarios: [
+    {
+      scenes: [
+        {
+          code: 'restart_needed',
+          on: 'beirut',
+          make: (cluster) => ask(cluster, 'beirut', 'post', 'setup-main', { display_name: places.beirut }),
+          facts: [inRecovery('beirut', false), waitsForRestart('beirut', true)],
         },
-        facts: [inRecovery('beirut', false), waitsForRestart('beirut', false), slotCount('beirut', 0)],
-      },
-      {
-        code: 'script_waits',
-        on: 'tripoli',
-        make: join,
-        facts: [inRecovery('tripoli', false), slotCount('beirut', 1), sendsBackup('beirut', false)],
-      },
-      {
-        code: 'cloning',
-        on: 'beirut',
-        make: copyHalf,
-        facts: [inRecovery('beirut', false), sendsBackup('beirut', true)],
-      },
-    ],
-  },
-];
+        {
+          code: 'main_without_second',
+          on: 'beirut',
+          make: async (cluster) => {
+            await cluster.server('beirut').postgres.stop();
+            await cluster.server('beirut').postgres.start();
+          },
+          facts: [inRecovery('beirut', false), waitsForRestart('beirut', false), slotCount('beirut', 0)],
+        },
+      ],
+    },
+  ],
+};
+
+export const joining: Group = {
+  name: 'the first two servers',
+  cluster: unjoined,
+  setUp: (cluster) => startRadius(cluster, 'beirut'),
+  scenarios: [
+    {
+      scenes: [
+        { code: 'standalone', on: 'beirut', facts: isStandalone },
+        { code: 'copy_secret', on: 'beirut', view: secretDialog, facts: isStandalone },
+      ],
+    },
+    {
+      scenes: [
+        {
+          code: 'test_connection',
+          on: 'tripoli',
+          view: connectionTest,
+          make: async (cluster) => {
+            await configureMain(cluster.server('beirut'), places.beirut);
+            await switchTlsOn(cluster);
+          },
+          facts: [...isStandalone, setting('beirut', 'tls', 'on')],
+        },
+        {
+          code: 'script_waits',
+          on: 'tripoli',
+          make: join,
+          facts: [inRecovery('tripoli', false), slotCount('beirut', 1), sendsBackup('beirut', false)],
+        },
+        {
+          code: 'cloning',
+          on: 'beirut',
+          make: copyHalf,
+          facts: [inRecovery('beirut', false), sendsBackup('beirut', true)],
+        },
+      ],
+    },
+  ],
+};
 
 async function join(cluster: SceneCluster): Promise<void> {
   const [main, secondary] = [cluster.server('beirut'), cluster.server('tripoli')];

@@ -1,20 +1,26 @@
 /** Main is gone: its secondary takes over, or says why it does not. */
-import { ask, hang, hold, leaveListOut, release, setSettings, waitForNodeFile } from '../acts.ts';
-import { inRecovery, replayPaused, runs, standby } from '../facts.ts';
+import { ask, hang, hold, setSettings, waitForNodeFile } from '../acts.ts';
+import { inRecovery, replayPaused, runs } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
 
-const mainIsDead = [runs('beirut', 'postgres', false), runs('beirut', 'panel', false), inRecovery('tripoli', true)];
+export const mainIsDead = [
+  runs('beirut', 'postgres', false),
+  runs('beirut', 'panel', false),
+  inRecovery('tripoli', true),
+];
 
 export const mainLost: readonly Scenario[] = [
   {
     scenes: [
       {
-        code: 'main_lost_counting',
+        code: 'main_lost_by_hand',
         on: 'tripoli',
-        make: (cluster) => cluster.server('beirut').kill(),
+        make: async (cluster) => {
+          await cluster.server('beirut').kill();
+          await hold(cluster, 'tripoli');
+        },
         facts: mainIsDead,
       },
-      { code: 'main_lost_by_hand', on: 'tripoli', make: (cluster) => hold(cluster, 'tripoli'), facts: mainIsDead },
       {
         code: 'main_lost_blocked',
         on: 'tripoli',
@@ -42,23 +48,6 @@ export const mainLost: readonly Scenario[] = [
           await cluster.server('beirut').kill();
         },
         facts: [runs('beirut', 'postgres', false), runs('beirut', 'panel', false)],
-      },
-      {
-        code: 'took_over',
-        on: 'tripoli',
-        make: async (cluster) => {
-          release(cluster);
-        },
-        facts: [runs('beirut', 'postgres', false), inRecovery('tripoli', false)],
-      },
-      {
-        code: 'failover_unseen',
-        on: 'tripoli',
-        make: async (cluster) => {
-          await cluster.server('beirut').start();
-          await leaveListOut(cluster, 'tripoli');
-        },
-        facts: [inRecovery('tripoli', false), inRecovery('beirut', true), standby('tripoli', 'beirut', 'streaming')],
       },
     ],
   },

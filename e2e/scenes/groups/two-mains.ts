@@ -2,6 +2,7 @@
 import { addSubscriber, leaveListOut, promoteInEmergency, waitForNodeFile } from '../acts.ts';
 import { inRecovery, runs, standby, subscriberCount, waitForFacts } from '../facts.ts';
 import type { Group, Scenario } from '../scene.ts';
+import { waitForRadius } from '../set-up.ts';
 
 export const cutLink: readonly Scenario[] = [
   {
@@ -26,7 +27,10 @@ export const cutLink: readonly Scenario[] = [
       {
         code: 'diverged_here',
         on: 'beirut',
-        make: (cluster) => cluster.testbed.healPort(cluster.server('tripoli'), 'bff'),
+        make: async (cluster) => {
+          await cluster.testbed.healPort(cluster.server('tripoli'), 'bff');
+          await waitForRadius(cluster, 'beirut', 2);
+        },
         facts: [inRecovery('beirut', true), subscriberCount('beirut', 241), subscriberCount('tripoli', 240)],
       },
       {
