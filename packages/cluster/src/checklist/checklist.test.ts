@@ -252,6 +252,24 @@ test.each([
   expect(lines()['backup']).toBe(line);
 });
 
+test.each([
+  [true, 'proxpanel-backup run DIRECTORY'],
+  [false, 'proxpanel-cluster backup-done --tool pg_dump'],
+  [undefined, 'proxpanel-cluster backup-done --tool pg_dump'],
+])(
+  'the backup task makes a backup where one is scheduled (%s), instead of only recording one',
+  async (has, command) => {
+    const { context, world } = aNewMain();
+    await updateChecklist(context);
+    Object.assign(context.memory, { parity: has === undefined ? null : { has_backup_schedule: has } });
+    const details = { tool: 'pg_dump', server: 'Node 1', size_bytes: null };
+    const events = [failover({ type: 'backup_done', at: ago(60_000), details })];
+    context.rows.listEvents = async ({ type }) => ({ events: type === 'backup_done' ? events : [], next_before: null });
+    await updateChecklist(context);
+    expect(world.lists.get(PROMOTION)?.lines.find(({ kind }) => kind === 'backup')?.command).toBe(command);
+  },
+);
+
 /** Gives main the old main's list. Returns the rows that were added from it, for the test to fill. */
 function receiveRows(context: ClusterContext) {
   const tables = ['subscribers', 'audit_log'].map((name) => ({ name, created: 1, changed: 0, deleted: 0 }));

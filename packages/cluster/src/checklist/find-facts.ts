@@ -4,7 +4,7 @@
  */
 import { certificateAge } from '@proxpanel/contracts/health/certificate-age';
 import type { Checklist } from '@proxpanel/contracts/cluster/checklist';
-import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { backupCommand, panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { AfterFailoverFacts, OldMainFacts, RouterFacts } from '@proxpanel/failover/operations/checklist';
 import { inTurn } from '@proxpanel/contracts/messages/say';
@@ -42,6 +42,7 @@ export async function findFacts(
   const { writesAllowed: allowed, sentence, said } = context.roles.view();
   const redis = await context.redis.look();
   const oldMain = findOldMain(context, membership, list, keptRows);
+  const isBackupScheduled = context.memory.parity?.has_backup_schedule === true;
   return {
     address,
     name,
@@ -50,7 +51,10 @@ export async function findFacts(
     oldMain,
     hadBackups: backup !== null,
     backup: backup !== null && Date.parse(backup.at) >= Date.parse(list.takeover.writing_at) ? backup : null,
-    backupCommand: panelCommand(context.own.commands, 'backup-done --tool pg_dump'),
+    isBackupScheduled,
+    backupCommand: isBackupScheduled
+      ? backupCommand(context.own.commands, 'run DIRECTORY')
+      : panelCommand(context.own.commands, 'backup-done --tool pg_dump'),
     // Main wrote the checklist to its database at `opened_at`. This proves that the database took writes at that time.
     writes: { allowed, sentence, said, tookWriteAt: withoutMs(list.opened_at) },
     redis: { isMain: redis.state === 'main', ...inTurn(redis.alert ?? redis) },

@@ -2,7 +2,7 @@
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import { setupNames, type SetupLine, type SetupName } from '@proxpanel/contracts/health/setup-list';
-import { panelCommand, quoted, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import { backupCommand, panelCommand, quoted, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RadiusState } from '@proxpanel/contracts/radius/status';
 import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
@@ -152,9 +152,8 @@ function evaluateBackups({ members, otherBackupTool: tool }: SetupFacts): Found 
       inTurn(isFirst ? nothing : say('None would be made while {servers} is main.', { servers }), howTo),
     command({ commands }) {
       if (commands.installed_by === 'hand') return panelCommand(commands, 'backup-done --tool YOUR-TOOL');
-      const program = commands.installed_by === 'docker' ? './proxpanel-backup' : 'proxpanel-backup';
       // A later server encrypts if the cluster does.
-      return `${program} on ${BACKUP_DIRECTORY}${isFirst ? ' --encrypt' : ''}`;
+      return backupCommand(commands, `on ${BACKUP_DIRECTORY}${isFirst ? ' --encrypt' : ''}`);
     },
   });
 }

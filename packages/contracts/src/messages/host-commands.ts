@@ -68,6 +68,14 @@ export function panelCommand({ in_panel: inPanel }: Pick<HostCommands, 'in_panel
   return `${inPanel}proxpanel-cluster ${words}`;
 }
 
+/** With docker, `proxpanel-backup` runs on the host, in the unpacked directory. */
+export function backupCommand(
+  { installed_by: installedBy }: Pick<HostCommands, 'installed_by'>,
+  words: string,
+): string {
+  return `${installedBy === 'docker' ? './' : ''}proxpanel-backup ${words}`;
+}
+
 /**
  * Returns the command that restarts the PostgreSQL of a main that has a secondary. Without the hold, main would give its role
  * away if the restart took longer than `db_down_after_ms` (docs/failover.md#restarting-mains-postgresql).

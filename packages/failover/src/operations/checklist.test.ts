@@ -10,6 +10,7 @@ const facts: AfterFailoverFacts = {
   hasSameImages: true,
   hadBackups: true,
   backup: null,
+  isBackupScheduled: false,
   backupCommand: 'proxpanel-cluster backup-done',
   name: { name: 'panel.example.net', addresses: ['10.0.0.2'], fault: null, server: null, isPassedOn: false },
   certificate: { daysLeft: 71, isDue: false, name: 'panel.example.net', isForName: true },
@@ -86,9 +87,13 @@ test('a router may go on asking the old main once that one follows', () => {
   expect(evaluated({ routers, oldMain })).toContain('router:3: asks_one');
 });
 
-test('the line about backups has the command that ends it', () => {
-  const backup = evaluateAfterFailover(facts).find(({ kind }) => kind === 'backup');
+test.each([
+  [false, 'Run your backup script'],
+  [true, 'Wait for the next scheduled one'],
+])('the backup task has the command that ends it (scheduled: %s)', (isBackupScheduled, advice) => {
+  const backup = evaluateAfterFailover({ ...facts, isBackupScheduled }).find(({ kind }) => kind === 'backup');
   expect(backup).toMatchObject({ command: 'proxpanel-cluster backup-done', isByHand: true, isDone: false });
+  expect(backup?.sentence).toContain(advice);
 });
 
 test.each<[string, Partial<AfterFailoverFacts>]>([

@@ -21,7 +21,9 @@ export interface AfterFailoverFacts {
   readonly hadBackups: boolean;
   /** The first backup since the failover. null: none is known. */
   readonly backup: { readonly tool: string; readonly server: string } | null;
-  /** The command with which a backup script tells the cluster that it has made a backup. */
+  /** True if `proxpanel-backup` is scheduled on this server. */
+  readonly isBackupScheduled: boolean;
+  /** The command that makes such a backup now, or else the one with which the admin's own script reports its backup. */
   readonly backupCommand: string;
   /** null: nobody has typed the panel's name yet, or the name needs no more checks. */
   readonly name: PanelNameFacts | null;
@@ -121,9 +123,13 @@ function byPerson(kind: string, question: Sentence): FoundLine {
   return line(question, { kind, code: 'by_hand', isDone: false, isByHand: true });
 }
 
-function evaluateBackup({ backup, backupCommand: command }: AfterFailoverFacts): FoundLine {
+function evaluateBackup({ backup, isBackupScheduled, backupCommand: command }: AfterFailoverFacts): FoundLine {
   if (backup === null) {
-    const question = say('No backup since the failover. Run your backup script on the new main, and end it with:');
+    const question = isBackupScheduled
+      ? say(
+          'No backup since the failover. Wait for the next scheduled one, or run this on the new main, with the directory of your backups:',
+        )
+      : say('No backup since the failover. Run your backup script on the new main, and end it with:');
     return { ...byPerson('backup', question), command };
   }
   const { tool, server } = backup;
