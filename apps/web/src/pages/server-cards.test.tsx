@@ -17,7 +17,8 @@ test('a card shows status, version, last seen and lag, and on main a × that rem
     expect(secondary.getByText(text)).toBeTruthy();
   }
   await user.click(secondary.getByRole('button', { name: 'Remove DC2 Secondary' }));
-  await screen.findByRole('dialog', { name: 'Remove DC2 Secondary?' });
+  const dialog = await screen.findByRole('dialog', { name: 'Remove DC2 Secondary?' });
+  expect(dialog.textContent).toContain('proxpanel-cluster user password NAME');
   expect(shownAddress()).toBe('/settings/cluster/remove/2');
 });
 

@@ -21,7 +21,7 @@ export function WhatItKeeps({ hasArbiter }: { hasArbiter: boolean }) {
       <ul className="list-disc ps-5">
         <li>
           {t`Password hashes of admins and resellers`}:{' '}
-          <CommandText command={panelCommand(commands, 'user add NAME --role admin')} />
+          <CommandText command={panelCommand(commands, 'user password NAME')} />
         </li>
         <li>{t`Secrets of routers, passwords of subscribers: enter new ones on their pages`}</li>
         <li>
