@@ -24,22 +24,26 @@ export const MANUAL_SCREENSHOTS: readonly string[] = [
   'no_wal-360-light-en',
 ];
 
-const PHONE_CLIP = { x: 0, y: 0, width: 360, height: 780 };
-const ABOVE_CHARTS_CLIP = { x: 0, y: 0, width: 1_280, height: 560 };
+/** The manual shows only a part of the screenshots with these names. */
+const CLIPS = [
+  // The first screen of a phone.
+  { names: /-360-/, clip: { x: 0, y: 0, width: 360, height: 780 } },
+  // Without the charts, which take an hour to fill.
+  { names: /^(protected|held)-/, clip: { x: 0, y: 0, width: 1_280, height: 560 } },
+  // Only the progress: the new server gets its RADIUS after the copy.
+  { names: /^cloning-/, clip: { x: 232, y: 0, width: 1_017, height: 232 } },
+] as const;
 
-/**
- * Copies these screenshots from the gallery's directory, and compresses them with pngquant, a package of Debian. That of a narrow
- * page shows only the first screen, and that of a healthy cluster ends above the charts, which take an hour to fill.
- */
+/** Copies these screenshots from the gallery's directory, and compresses them with pngquant, a package of Debian. */
 export async function copyToManual(browser: Browser, from: string, names: readonly string[]): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1_280, height: 900 } });
   for (const name of names) {
     const png = await readFile(join(from, `${name}.png`), 'base64');
     await page.setContent(`<img style="position: absolute; inset: 0" src="data:image/png;base64,${png}">`);
     const path = join(MANUAL_DIRECTORY, `${name}.png`);
-    if (name.includes('-360-')) await page.screenshot({ path, clip: PHONE_CLIP });
-    else if (/^(protected|held)-/.test(name)) await page.screenshot({ path, clip: ABOVE_CHARTS_CLIP });
-    else await page.locator('img').screenshot({ path });
+    const clip = CLIPS.find((each) => each.names.test(name))?.clip;
+    if (clip === undefined) await page.locator('img').screenshot({ path });
+    else await page.screenshot({ path, clip });
     await runChecked(['pngquant', '--quality=80-100', '--speed=1', '--strip', '--force', '--ext=.png', path]);
     process.stdout.write(`${name}: ${((await stat(path)).size / 1_000).toFixed(0)} kB\n`);
   }
