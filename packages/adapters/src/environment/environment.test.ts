@@ -1,5 +1,6 @@
 import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
+import packageJson from '../../../../package.json' with { type: 'json' };
 import { EnvironmentFault, readEnvironment } from './environment.ts';
 
 const least = {
@@ -40,7 +41,7 @@ test('two URLs are enough; everything else has the default of the design', () =>
     trustedProxies: [],
     arbiter: null,
     leaseTtlMs: 10_000,
-    panelVersion: '2.1.0',
+    panelVersion: packageJson.version,
     initialSettings: defaultClusterSettings,
     logLevel: 'info',
   });
