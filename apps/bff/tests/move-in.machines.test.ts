@@ -193,10 +193,11 @@ test('both servers are lost; a new one is restored with the logo, and signs a su
   await follow(secondary, turnOn);
   const fresh = await bootServer('fresh');
   await copy(main, await bash(main, 'ls /var/backups/proxpanel/proxpanel-*.tar'), fresh);
+  // The guard must stop too, or it writes standby.signal again while its directory is being removed.
   for (const machine of [secondary, main]) {
     await bash(
       machine,
-      "systemctl stop proxpanel freeradius 'postgresql*'; rm -r /etc/proxpanel /var/lib/{proxpanel,postgresql}",
+      "systemctl stop 'proxpanel*' freeradius 'postgresql*'; rm -r /etc/proxpanel /var/lib/{proxpanel,postgresql}",
     );
   }
 
