@@ -98,7 +98,7 @@ test("a reseller reaches neither others' subscribers nor fixed addresses", async
     preview: [],
     errors: [{ field: 'username' }, { field: 'fixed_ip' }, { field: 'reseller_name' }],
   });
-  await importByApi(shop, 'username,reseller\nsold,');
+  await importByApi(shop, 'username,reseller,IPv4\nsold,,10.1.1.1');
   expect((await shop.get('/api/subscribers')).body).toMatchObject({ subscribers: [{ username: 'sold' }] });
 });
 

@@ -17,7 +17,7 @@ beforeAll(() => import('@proxpanel/panel/testing/import-file'), 60_000);
 
 test.each(IMPORT_FILES.map((file) => [file.text, file] as const))('imports %j as the releases did', async (_, file) => {
   const results = withImport(releases)
-    .filter((release) => release !== file.wrongIn?.[0])
+    .filter((release) => file.wrongIn?.[0].includes(release) !== true)
     .map((release) => resultIn(release, file));
   // A refusal counts only if no release has read the file correctly.
   const accepted = results.filter((result) => Array.isArray(result));
@@ -27,7 +27,7 @@ test.each(IMPORT_FILES.map((file) => [file.text, file] as const))('imports %j as
 
 test('each wrong result of a release differs from that of today', async () => {
   for (const file of IMPORT_FILES) {
-    if (file.wrongIn === undefined) continue;
-    expect(await readImport(root, file), file.text).not.toEqual(resultIn(file.wrongIn[0], file));
+    for (const release of file.wrongIn?.[0] ?? [])
+      expect(await readImport(root, file), file.text).not.toEqual(resultIn(release, file));
   }
 });

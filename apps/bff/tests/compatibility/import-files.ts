@@ -4,8 +4,8 @@ import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import
 export interface ImportFile {
   readonly text: string;
   readonly options?: Partial<ImportOptions> | undefined;
-  /** The release that misread the file, and how. Today's result is then that of the other releases. */
-  readonly wrongIn?: readonly [release: string, fault: string];
+  /** The releases that misread the file, and how. Today's result is then that of the other releases. */
+  readonly wrongIn?: readonly [releases: readonly string[], fault: string];
 }
 
 const plain = (text: string): ImportFile => ({ text });
@@ -13,8 +13,8 @@ const chosenState = (heading: string): ImportFile => ({
   text: `user,"${heading}"\na,1\nb,0`,
   options: { is_active_column: '2' },
 });
-const wrongIn = (release: string, fault: string, files: readonly ImportFile[]): ImportFile[] =>
-  files.map((file) => ({ ...file, wrongIn: [release, fault] }));
+const wrongIn = (release: string | string[], fault: string, files: readonly ImportFile[]): ImportFile[] =>
+  files.map((file) => ({ ...file, wrongIn: [[release].flat(), fault] }));
 
 export const IMPORT_FILES: readonly ImportFile[] = [
   ...[
@@ -40,6 +40,14 @@ export const IMPORT_FILES: readonly ImportFile[] = [
     'user,note,الملاحظات\na,one,two',
     'login,State,Kind\na,blocked,dealer',
     'user,plan\na,باقة a',
+    'user,Block\na,F\nb,G',
+    'user,Block\na,0\nb,1\nc,2',
+    'user,Block\na,North\nb,No. 5',
+    'user,status,User Status\na,active,inactive',
+    'user,IPv4\na,10.0.0.0/24',
+    'user,IPv4\na,10.0.0.1\nb,10.0.0.1',
+    'user,IPv4\na,10.0.0.1\nb',
+    'user,IPv4\na,',
   ].map(plain),
   {
     text: 'a,x,03/04/2027',
@@ -75,6 +83,18 @@ export const IMPORT_FILES: readonly ImportFile[] = [
     ...['Disabled', 'Block', 'State (1=disabled)', 'Disabled: 0=no, 1=yes', 'Disabled (0/1)'].map(chosenState),
   ]),
   ...wrongIn(
+    ['ff7b3c7b', '4f359799'],
+    'blocked subscribers became active',
+    [
+      'user,Account Status\na,active\nb,suspended\nc,expired',
+      'user,Blocked\na,no\nb,yes\nc,yes (debt)',
+      'user,status,Blocked\na,active,yes\nb,active,yes (debt)',
+      'user,Block\na,no\nb,yes',
+      'user,Block\na,0\nb,1',
+    ].map(plain),
+  ),
+  ...wrongIn('4f359799', 'the states were inverted', [chosenState('Status (1/0 = active/blocked)')]),
+  ...wrongIn(
     'ff7b3c7b',
     'a field was left out',
     [
@@ -83,6 +103,7 @@ export const IMPORT_FILES: readonly ImportFile[] = [
       'user,Expire Date\na,31/02/2027',
       'user,Expire Date\na,2027-01-31\nb',
       'user,Plan Name\na,Unknown',
+      'user,IPv4,Remote IP\na,10.0.0.1,10.0.0.2',
     ].map(plain),
   ),
   ...wrongIn(

@@ -11,7 +11,7 @@ import { AmbiguousFile } from './question.ts';
 import { ACTIVE_KEYS, exactKeyOf, INACTIVE_KEYS, isOppositeHeading, keyOf, keysOf } from './words.ts';
 
 export type Columns = ImportReport['columns'];
-/** By a column's index: the first row whose cell contradicts the heading. 0: it is empty, and has a rival. */
+/** By a column's index: the first row whose cell contradicts the heading. 0: no single row is the reason. */
 export type UnfitColumns = ReadonlyMap<number, number>;
 
 /** "Name" and "State" are missing on purpose: in some files they are a person's name and a part of the address. */
@@ -38,14 +38,19 @@ const WEAKER_SYNONYMS: Readonly<Record<ImportField, string>> = {
     تاريخ النهاية, ينتهي في, صالح حتى, صالح لغاية`,
   is_active: [...ACTIVE_KEYS, ...INACTIVE_KEYS, 'status']
     .flatMap((word) => ['', 'is', 'account', 'user', 'حساب'].map((prefix) => prefix + word))
-    // Alone, it is a part of an address.
-    .filter((heading) => heading !== 'block')
     .concat('حالة الحساب', 'حالة المشترك', 'حالة الاشتراك')
     .join(),
   fixed_ip: 'static ip address, framed ip, remote ip, عنوان IP, عنوان IP ثابت, IP ثابت',
   note: 'تعليق',
 };
-/** Parts of a heading that is in neither list. */
+/** These may head a pool or a network. They give way to all other headings of `fixed_ip`, and do not help to find the header. */
+const FALLBACK_IP_KEYS: ReadonlySet<string> = new Set(
+  keysOf(
+    `ipv4, ipv4 address, ipv4 addr, ip addr, static ipv4, static ipv4 address, fixed ipv4, fixed ipv4 address, framed ipv4,
+    framed ipv4 address, static ip cpe, عنوان IPv4, عنوان IPv4 ثابت`,
+  ),
+);
+/** Parts of a heading that is in no list. */
 const HINTS: Partial<Record<ImportField, readonly string[]>> = {
   expires_at: keysOf('expir, valid, انتها, ينتهي, منتهي, صلاحي'),
 };
@@ -58,13 +63,25 @@ const EXACT_HEADINGS = new Set(
   IMPORT_FIELDS.flatMap((field) => [field, ...SYNONYMS[field].split(',')].map(exactKeyOf)),
 );
 
-/** 2: one of `SYNONYMS`. 1: another spelling of one. 0: any other heading. */
-const strengthOf = (heading: string): number =>
-  EXACT_HEADINGS.has(exactKeyOf(heading)) ? 2 : Number(SURE_FIELDS.has(keyOf(heading)));
+export const isFallbackHeading = (heading: string): boolean => FALLBACK_IP_KEYS.has(keyOf(heading));
+
+const fieldOf = (heading: string): ImportField | undefined =>
+  isFallbackHeading(heading) ? 'fixed_ip' : FIELD_BY_HEADING.get(keyOf(heading));
+
+/** 2: one of `SYNONYMS`. 1: another spelling of one. -1: a fallback. 0: any other heading. */
+function strengthOf(heading: string): number {
+  if (isFallbackHeading(heading)) return -1;
+  return EXACT_HEADINGS.has(exactKeyOf(heading)) ? 2 : Number(SURE_FIELDS.has(keyOf(heading)));
+}
+
+/** Returns the field that a heading names beyond doubt. */
+export function sureFieldOf(heading: string): ImportField | undefined {
+  return EXACT_HEADINGS.has(exactKeyOf(heading)) ? fieldOf(heading) : undefined;
+}
 
 /** Returns the field that a heading suggests, unless it names that field beyond doubt. */
 export function guessedFieldOf(heading: string): ImportField | undefined {
-  return EXACT_HEADINGS.has(exactKeyOf(heading)) ? undefined : FIELD_BY_HEADING.get(keyOf(heading));
+  return EXACT_HEADINGS.has(exactKeyOf(heading)) ? undefined : fieldOf(heading);
 }
 
 /** Returns the fields that these cells would name if they were the header. */
@@ -80,7 +97,7 @@ export function fieldsNamedBy(cells: readonly string[], options: ImportOptions):
 export function mapColumns(headings: readonly string[], options: ImportOptions, unfit?: UnfitColumns): Columns {
   const matches = headings.map((heading, index) => ({
     name: heading.trim(),
-    field: unfit?.has(index) === true ? undefined : FIELD_BY_HEADING.get(keyOf(heading)),
+    field: unfit?.has(index) === true ? undefined : fieldOf(heading),
     strength: strengthOf(heading),
   }));
   const columns: Columns = matches.map(({ name, field, strength }) => {
@@ -123,13 +140,11 @@ export function requireClearMapping(columns: Columns): void {
   }
 }
 
-/** The columns such as "blocked" that are not imported, although they may contradict the one that is. */
-export function unusedOppositeColumns(columns: Columns, options: ImportOptions, unfit: UnfitColumns): number[] {
+/** The columns with states that are not imported, although they may contradict the one that is. */
+export function unusedStateColumns(columns: Columns, options: ImportOptions, unfit: UnfitColumns): number[] {
   if (options.is_active_column === '0') return [];
   return columns.flatMap(({ name, field }, index) =>
-    field === null && !unfit.has(index) && guessedFieldOf(name) === 'is_active' && isOppositeHeading(name)
-      ? [index]
-      : [],
+    field === null && !unfit.has(index) && guessedFieldOf(name) === 'is_active' ? [index] : [],
   );
 }
 
@@ -142,8 +157,10 @@ export function columnWarnings(
   return IMPORT_FIELDS.flatMap((field) => {
     const heading = columns.find((column) => column.field === field)?.name;
     const isChosen = options[`${field}_column`] !== undefined;
+    // A second column of states matters even beside the chosen one.
+    const isSettled = field === 'is_active' ? options.is_active_column === '0' : isChosen;
     const warnings = [...unfit]
-      .filter(([index, row]) => row > 0 && !isChosen && columns[index]?.field === null)
+      .filter(([index, row]) => row > 0 && !isSettled && columns[index]?.field === null)
       .map(([index, row]) => ({ unused: columns[index]?.name ?? '', row }))
       .filter(({ unused }) => guessedFieldOf(unused) === field)
       .map((values) =>

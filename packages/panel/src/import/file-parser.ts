@@ -6,7 +6,7 @@ import type { ReadBytes } from './encoding.ts';
 import { createRowReader, type FileRow } from './read-row.ts';
 import { scanTable } from './scan-table.ts';
 import { openTable, type Table, type TableRow } from './table.ts';
-import { findUnfitColumns } from './unfit-columns.ts';
+import { findUnfitColumns, type ParserOptions } from './unfit-columns.ts';
 
 /** Small, because the main thread plans and stages a batch without a break. */
 const BATCH_ROWS = 500;
@@ -25,12 +25,12 @@ export interface FileParser {
   nextBatch(): Promise<FileRow[]>;
 }
 
-export function createFileParser(read: ReadBytes, options: ImportOptions): FileParser {
+export function createFileParser(read: ReadBytes, options: ParserOptions): FileParser {
   let opening: Promise<{ table: Table; columns: Columns; unfit: UnfitColumns }> | undefined;
   let batches: AsyncGenerator<FileRow[], void> | undefined;
   const open = () =>
     (opening ??= openTable(read, options).then(async (table) => {
-      const unfit = await findUnfitColumns(table);
+      const unfit = await findUnfitColumns(table, options);
       return { table, unfit, columns: mapColumns(table.header.cells, { ...defaultColumns(table), ...options }, unfit) };
     }));
   return {

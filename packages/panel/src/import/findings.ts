@@ -12,6 +12,9 @@ export const suspicion = (row: number, field: ImportField | null, cause: Sentenc
   suspicious: true,
 });
 
+/** A cell or a heading as a message quotes it. */
+export const shown = (text: string): { value: string } => ({ value: text.trim().slice(0, 80) });
+
 export interface Findings {
   readonly errors: ImportError[];
   readonly warnings: ImportWarning[];

@@ -57,7 +57,7 @@ export async function importSubscribers(deps: ImportDeps, job: ImportJob): Promi
     warnings: [],
     preview: [],
   };
-  const parser = startParserThread(job.read, job.options);
+  const parser = startParserThread(job.read, { ...job.options, isReseller: job.owner !== null });
   try {
     const outcome = await run(deps, job, parser, report);
     return { ...report, outcome };

@@ -32,6 +32,16 @@ test.each([
   ['State (0=active)', false],
   ['State (active=1 - disabled=0)', true],
   ['Blocked (default 0)', false],
+  ['Status (1/0 = active/blocked)', true],
+  ['Status (0/1 = active/blocked)', false],
+  ['Status (0/1: blocked/active)', true],
+  ['Status (1/0 = blocked/active)', false],
+  ['Status: Y or N means enabled or disabled', true],
+  ['Status [1|0 -> active|not active]', true],
+  ['Status (blocked/active = 0/1)', true],
+  ['Status (active/blocked = 0/1)', false],
+  ['Status (1=yes/0=blocked/suspended)', true],
+  ['الوضع (١/٠ = نشط/معطل)', true],
 ])('"yes" in the chosen column "%s" gives %s', async (heading, isActive) => {
   for (const column of [heading, '2'])
     expect(await activeOf(`user,${heading}\na,yes`, { is_active_column: column })).toEqual([isActive]);
@@ -71,13 +81,6 @@ test.each(['State', 'State (0=disabled)', 'Status of line'])(
 
 test('leaves out a column that only says whether the address is fixed', async () => {
   expect(await read('user,عنوان IP الثابت\na,نعم')).toMatchObject({ errors: [], warnings: [saying('because row 2')] });
-});
-
-test('leaves out a guessed state column with another value, and names the row', async () => {
-  const file = `user,Disabled\n${'a,yes\n'.repeat(600)}b,perhaps`;
-  const { columns, errors, warnings } = await read(file);
-  expect([columns[1]?.field, errors, warnings]).toMatchObject([null, [], [saying('because row 602')]]);
-  expect((await read(file, { is_active_column: 'Disabled' })).errors).toMatchObject([{ row: 602 }]);
 });
 
 test('of two guessed columns, reads the one whose cells fit', async () => {

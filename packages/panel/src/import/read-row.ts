@@ -13,9 +13,10 @@ import { normalizeTyped } from '@proxpanel/contracts/values/text';
 import { createZoneConverter } from '@proxpanel/contracts/values/time-zone';
 import { unescapeFormulas, unwrapText } from './unescape-formulas.ts';
 import type { ImportCatalog, ImportedValues, NamedRow } from '../import-ports.ts';
-import { unusedOppositeColumns, type Columns, type UnfitColumns } from './columns.ts';
+import type { Columns, UnfitColumns } from './columns.ts';
 import { readDate, type FileDateOrder } from './date-order.ts';
-import { suspicion } from './findings.ts';
+import { shown, suspicion } from './findings.ts';
+import { createOtherStatesCheck } from './other-states.ts';
 import type { TableFormat } from './scan-table.ts';
 import { damageOf, hashOf, impossibleYearOf, isTotalLabel, reformattingOf, schemeOf } from './suspicious-values.ts';
 import { isEmptyCell, isFilled, type Table, type TableRow } from './table.ts';
@@ -40,6 +41,8 @@ interface RowInProgress extends FileRow {
 }
 
 const AMOUNT = /^\s*\$?\d[\d., ]*$/;
+/** MySQL's way to write "no date", with or without a time. */
+const ZERO_DATE = /^(?:0000[-/.]00[-/.]00|00[-/.]00[-/.]0000)(?:[ T]00?:00(?::00(?:\.0+)?)?Z?)?$/;
 const WHEN_EMPTY: Partial<Record<ImportField, CellValues>> = {
   password: {},
   is_active: {},
@@ -58,7 +61,7 @@ export function createRowReader(
   options: ImportOptions,
 ): (row: TableRow) => FileRow {
   const readCell = createCellReader(columns, catalog, format);
-  const opposites = new Set(unusedOppositeColumns(columns, options, format.unfit));
+  const checkOtherStates = createOtherStatesCheck(columns, options, format.unfit);
   // The work for a row must not grow with the header, which may be a thousand times as long.
   const stored = columns.flatMap(({ field }, index) => (field === null ? [] : [{ field, index }]));
   const nameIndex = columns.findIndex(({ field }) => field === 'username');
@@ -72,16 +75,8 @@ export function createRowReader(
       return { ...found, errors: [{ row, field: null, ...cause }] };
     }
     for (const { field, index } of stored) readCell(found, field, cells[index] ?? '');
-    const opposite = cells.findIndex(
-      (cell, index) => cell !== '' && opposites.has(index) && parseIsActive(cell, true) === false,
-    );
-    if (opposite >= 0 && found.values.is_active !== false) {
-      const heading = shown(columns[opposite]?.name ?? '').value;
-      const cause = say('The column "{heading}" says that this subscriber is not active, but is not stored.', {
-        heading,
-      });
-      found.errors.push(suspicion(row, 'is_active', cause));
-    }
+    const doubt = found.values.is_active === false ? undefined : checkOtherStates({ row, cells });
+    if (doubt !== undefined) (doubt.suspicious === true ? found.errors : found.warnings).push(doubt);
     if (format.source === 'csv' && isRowOfTotals(found, cells, nameIndex, format.lastRow)) {
       const error = suspicion(row, null, say('This looks like a row of totals. Delete it.'));
       found.errors = [{ ...error, suspicious: found.errors.every((each) => each.suspicious) }];
@@ -174,6 +169,7 @@ function createCellReaders(
       return isActive === null ? say('"{value}" is neither yes nor no.', shown(text)) : { is_active: isActive };
     },
     expires_at(text) {
+      if (ZERO_DATE.test(normalizeTyped(text))) return { expires_at: null };
       const date = readDate(text, dateOrder);
       if ('time' in date)
         return { ...bySchema('expires_at', givenTimeSchema, toUtc(date.time)), doubt: impossibleYearOf(date.time) };
@@ -195,8 +191,6 @@ function converterFor(timeZone: string): (time: string) => string {
     };
   }
 }
-
-const shown = (text: string): { value: string } => ({ value: text.trim().slice(0, 80) });
 
 function bySchema(name: keyof Values, schema: z.ZodType<string | null>, text: string): Values | Sentence {
   const result = schema.safeParse(text);

@@ -54,12 +54,20 @@ export const INACTIVE_KEYS: ReadonlySet<string> = new Set([...INACTIVE, ...negat
 /** In a heading, these also turn the next word round: "Paid (else blocked)". */
 const NEGATIONS = [...NOT, ...keysOf('never, else, otherwise, unless')];
 
-const YES_OR_NO = '[01yn]|yes|no|true|false|نعم|لا';
+const YES_AND_NO_WORDS = ['yes', 'no', 'true', 'false', 'نعم', 'لا'];
+const YES_OR_NO = `[01yn]|${YES_AND_NO_WORDS.join('|')}`;
 const VALUE = String.raw`(?<![\p{L}\p{N}])(?<value>${YES_OR_NO})(?![\p{L}\p{N}])`;
 const STATE = String.raw`(?<state>(?:(?:${NOT.join('|')})[ -])?[\p{L}\p{M}]{1,20})`;
-/** "0=disabled" and "0 means disabled"; "(0 disabled"; "disabled=0)"; "Disabled/Enabled (0/1)". */
+const MEANS = String.raw` ?(?:[-=]>?|[:\u2013\u2192]|(?:means|for|is|if|when) ) ?`;
+const OR = '(?: ?[/|,] ?| or | أو )';
+/**
+ * "1/0 = active/blocked" and "active/blocked = 1/0", which pair the first value with the first state; "0=disabled" and
+ * "0 means disabled"; "(0 disabled"; "disabled=0)"; "Disabled/Enabled (0/1)".
+ */
 const LEGENDS = [
-  String.raw`(?<!= ?|-)${VALUE} ?(?:[-=]>?|[:\u2013\u2192]|(?:means|for|is|if|when) ) ?${STATE}`,
+  String.raw`(?<![=/] ?)${VALUE}${OR}(?:${YES_OR_NO})${MEANS}${STATE}${OR}\p{L}`,
+  String.raw`(?<![\p{L}/=] ?)${STATE} ?/ ?[\p{L}\p{M} ]{1,24}= ?${VALUE} ?/ ?(?:${YES_OR_NO}) ?(?:$|[)\]])`,
+  String.raw`(?<!= ?|-)${VALUE}${MEANS}${STATE}`,
   String.raw`[(\[,;] ?(?=\d)${VALUE} ${STATE}`,
   String.raw`${STATE}(?: ?[=:]| if| when) ?${VALUE} ?(?:$|[)\]])`,
   String.raw`/ ?(?<state>active|enabled?) ?[(\[]?0 ?/ ?${VALUE}`,
@@ -81,6 +89,15 @@ function firstStateIn(text: string): boolean | null {
   // "Active/Inactive" begins with its own sense.
   const index = words.findIndex((word) => ACTIVE_KEYS.has(word) || INACTIVE_KEYS.has(word) || ENDED.includes(word));
   return index < 0 ? null : ACTIVE_KEYS.has(words[index] ?? '') !== NEGATIONS.includes(words[index - 1] ?? '');
+}
+
+/** "yes (debt)" without its remark. */
+export const withoutRemark = (text: string): string => text.replace(/[([].*/s, '');
+
+/** True if a cell is a state, or has one among other words: "expired", "yes (debt)", "blocked by admin". */
+export function mentionsState(text: string): boolean {
+  const isYesOrNo = YES_AND_NO_WORDS.includes(wordsOf(text)[0] ?? '');
+  return isYesOrNo || parseIsActive(withoutRemark(text), true) !== null || firstStateIn(text) !== null;
 }
 
 /** A word such as "blocked" means the same below every heading. null: the text says neither. */

@@ -1,9 +1,9 @@
 /** For tests: reads a file of the import as its worker thread does. */
-import type { ImportOptions } from '@proxpanel/contracts/panel/subscriber-import';
 import type { ImportCatalog } from '../import-ports.ts';
 import { requireClearMapping } from '../import/columns.ts';
 import { createFileParser } from '../import/file-parser.ts';
 import type { FileRow } from '../import/read-row.ts';
+import type { ParserOptions } from '../import/unfit-columns.ts';
 
 export const CATALOG: ImportCatalog = {
   timeZone: 'Asia/Dubai',
@@ -15,7 +15,7 @@ export const CATALOG: ImportCatalog = {
   resellers: [],
 };
 
-export async function readImportFile(file: string | Buffer, given: Partial<ImportOptions> = {}, catalog = CATALOG) {
+export async function readImportFile(file: string | Buffer, given: Partial<ParserOptions> = {}, catalog = CATALOG) {
   const bytes = Buffer.from(file);
   // Short reads split characters and line ends.
   const read = (at: number, length: number): Buffer => bytes.subarray(at, at + Math.min(length, 61));
