@@ -51,6 +51,10 @@ async function waitForChat(start: string): Promise<string> {
   return waitFor(find, { describe: `the message "${start}"`, until: (text) => text !== '', deadlineMs: 60_000 });
 }
 
+/** The first encoded word of a subject that is not ASCII. */
+const subjectOf = (mail: string): string =>
+  Buffer.from(/^Subject:\s+=\?UTF-8\?B\?([^?]*)/m.exec(mail)?.[1] ?? '', 'base64').toString();
+
 const isDelivered = ({ state }: Delivery): boolean => state === 'delivered';
 
 test('a switchover in each direction gives two notifications and no alert', async () => {
@@ -73,6 +77,10 @@ test('the loss of main, the takeover and the removal arrive, although the receiv
   await waitFor(() => lost().length > 0, { describe: 'the first attempt', deadlineMs: 60_000 });
   const link = `:${String(secondary.ports.bff)}/settings/cluster`;
   expect(await waitForChat('Perhaps nobody can save')).toMatch(new RegExp(`press “Promote to Main”.*\\n.*${link}\\n`));
+  await waitFor(() => smtp.mails.map(subjectOf), {
+    describe: 'a mail whose subject begins with "Critical:" in Arabic',
+    until: (subjects) => subjects.some((subject) => subject.startsWith('حرج: ')),
+  });
   await secondary.bff.kill();
   const [refused] = lost();
   receiver.requests.length = 0;

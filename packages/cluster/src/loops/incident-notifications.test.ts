@@ -335,6 +335,21 @@ test.each([
   ]);
 });
 
+test("only an alert's mail subject begins with its severity, and the title stays without it", async () => {
+  const { see, bothSee, told } = await aCluster();
+  see(2, 1, LOST);
+  const [alert] = await told(MINUTE);
+  expect(alert).toMatchObject({ title: MAIN_SILENT, subject: `Critical: ${alert?.title ?? ''}` });
+  bothSee(1);
+  expect((await told(30 * MINUTE)).map(({ title, subject }) => subject ?? title)).toEqual([
+    'Protected again: Tripoli follows Beirut.',
+  ]);
+  bothSee(1, {}, { ...AWAY, silentMs: 10 * MINUTE });
+  const [warning] = await told(10 * MINUTE);
+  expect(warning?.subject).toBe(`Warning: ${warning?.title ?? ''}`);
+  expect(warning?.title).not.toContain('Warning');
+});
+
 test('a late alert neither links to a dead server nor names its button', async () => {
   const { one, two, see, told } = await aCluster();
   one.outside.result = DOWN;

@@ -2,6 +2,7 @@
 import type { Notification } from '@proxpanel/contracts/cluster/notification-ledger';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { sayAlert, severityInTitle } from '@proxpanel/failover/notifications/alerts';
 import type { OutgoingNotification } from '../ports/notifier-ports.ts';
 import { otherPeers, ownEndpoints } from '../state/membership.ts';
 import type { NotificationPorts, NotificationsContext } from './context.ts';
@@ -42,9 +43,12 @@ export async function renderNotification(
   const reporter = servers.find(({ nodeId }) => nodeId === (brief?.node_id ?? identityOf(context).nodeId));
   const { title, text } = wordsForPeople(notification, { nowMs, isReporterHeard: reporter !== undefined });
   const url = [reporter, ...servers].find((server) => server?.allowsSignIn === true)?.url ?? ownUrl;
+  // Mail rules match the first word. A title without a brief has kept it.
+  const severity = brief === undefined ? undefined : severityInTitle(notification.title);
   return {
     ...{ id, type, at, data },
     title: render(title),
+    ...(severity === undefined ? {} : { subject: render(sayAlert({ title, severity })) }),
     text: render(inTurn(text, say('Time: {at} ({zone})', { at, zone }))),
     link: new URL(PAGE_BY_CODE.get(data['code']) ?? page, url).href,
   };

@@ -12,6 +12,8 @@ export interface OutgoingNotification {
   /** When it happened, in ISO 8601. */
   readonly at: string;
   readonly title: string;
+  /** An e-mail's subject, if it is not the title. */
+  readonly subject?: string;
   readonly text: string;
   readonly link: string | null;
   /** More fields for a webhook's `data`. */

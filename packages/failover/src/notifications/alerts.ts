@@ -66,6 +66,12 @@ export function sayAlert({ title, severity }: Pick<ReportedCondition, 'title' | 
   return say(severity === 'critical' ? 'Critical: {title}' : 'Warning: {title}', { title });
 }
 
+/** Returns the severity with which `sayAlert` has begun this title. */
+export function severityInTitle({ sentence }: Sentence): ReportedCondition['severity'] | undefined {
+  const severities = ['critical', 'warning'] as const;
+  return severities.find((severity) => sentence.startsWith(sayAlert({ title: inTurn(), severity }).sentence));
+}
+
 function reopen(known: Alert | undefined, condition: ReportedCondition, nowMs: number): Alert {
   return {
     sighting: condition,

@@ -47,7 +47,7 @@ export async function sendEmail(
       from,
       to: target.to,
       envelope: { from, to },
-      subject: notification.title,
+      subject: notification.subject ?? notification.title,
       text: plainText(notification),
       messageId: `<${notification.id}${from.slice(from.indexOf('@'))}>`,
       headers: { 'Auto-Submitted': 'auto-generated' },
