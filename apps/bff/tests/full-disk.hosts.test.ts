@@ -1,6 +1,6 @@
 /**
- * Tests servers whose data, WAL and state lie on one disk, and this disk is full (docs/safety.md#room): a secondary does not
- * become main by a planned change, and a main gives its role away.
+ * Tests servers whose data, WAL and state lie on one disk, and this disk fills (docs/safety.md#cannot-save). Each test leaves
+ * both disks with room, and the pair settled.
  */
 import { rm, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,71 +10,112 @@ import { runChecked } from '@proxpanel/testbed/command';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
-import { readStatus, waitForStatus } from './support/panel-status.ts';
-import { expectNothingLost, startClients } from './support/switchovers.ts';
+import { startOrdinaryWork, type OrdinaryWork } from './support/ordinary-work.ts';
+import { expectRefusal, waitForStatus } from './support/panel-status.ts';
+import { promote } from './support/promotions.ts';
 
 let pair: Pair;
-let disk: PowerLossDisk;
-let othersDisk: PowerLossDisk;
+let work: OrdinaryWork;
+const disks = new Map<string, PowerLossDisk>();
 
-async function readNotices(server: TestServer): Promise<string> {
-  const { notices } = await readStatus(panelOf(pair, server));
-  return notices.map(({ sentence }) => sentence).join(' ');
+const diskOf = ({ name }: TestServer) => disks.get(name) as PowerLossDisk;
+const free = (server: TestServer) => rm(join(diskOf(server).directory, 'filler'));
+
+async function waitUntilNobodyCanSave(server: TestServer, why: string) {
+  const { verdict } = await waitForStatus(
+    panelOf(pair, server),
+    'the page to say that nobody can save',
+    (status) => status.verdict.code === 'cannot_save' && status.verdict.consequence.includes(why),
+  );
+  expect(verdict.sentence).toMatch(/^Nobody can save: .*'s disk is full\.$/);
+  expect(verdict.consequence).toContain('Free some space');
+}
+
+async function expectOldMainToFollow(oldMain: TestServer, main: TestServer) {
+  await work.waitForService(main);
+  expect(await work.findLostSales(main)).toEqual([]);
+  await free(oldMain);
+  await work.waitForService(main, [main, oldMain]);
+  expect((await waitUntilSettled(pair)).main).toBe(main);
 }
 
 beforeAll(async () => {
-  const environment = { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '120000' };
   pair = await makePair({
-    environment,
-    writers: true,
+    environment: { AUTO_FAILOVER: 'true', DB_DOWN_AFTER_MS: '1000', FAILOVER_AFTER_MS: '120000' },
+    control: true,
+    // As in Debian's pg_hba.conf.
+    hbaLines: ['host replication all 127.0.0.1/32 scram-sha-256'],
     prepare: async ({ workspace }) => {
-      disk = await makePerishableDisk(workspace, 'one', 400);
-      // It must also have space for all the WAL with which the last test fills main's.
-      othersDisk = await makePerishableDisk(workspace, 'other', 2_000);
+      for (const name of ['one', 'other']) disks.set(name, await makePerishableDisk(workspace, name, 600));
     },
   });
+  work = await startOrdinaryWork(pair);
 }, 240_000);
 
-afterAll(() => pair.testbed.dispose());
+afterAll(async () => {
+  await work[Symbol.asyncDispose]();
+  await pair.testbed.dispose();
+});
 
 test('safety.md#room: a secondary with a full disk is told, and cannot become main before there is space', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
   const [mainPanel, panel] = [panelOf(pair, main), panelOf(pair, secondary)];
-  const filler = join(othersDisk.directory, 'filler');
-  const { bavail, bsize } = await statfs(othersDisk.directory);
-  await runChecked(['fallocate', '-l', String(bavail * bsize - 30_000_000), filler]);
+  const { directory } = diskOf(secondary);
+  const { bavail, bsize } = await statfs(directory);
+  await runChecked(['fallocate', '-l', String(bavail * bsize - 30_000_000), join(directory, 'filler')]);
   await waitForStatus(panel, 'the page to tell the disk', ({ notices }) =>
     notices.some(({ code, sentence }) => code === 'disk_full' && sentence.includes('are left')),
   );
   await waitForStatus(mainPanel, 'main to refuse the change', ({ promote }) =>
     promote.reasons.some(({ code }) => code === 'disk_full'),
   );
-  await rm(filler);
+  await free(secondary);
   await waitForStatus(mainPanel, 'the change to be allowed again', ({ promote }) => promote.allowed);
 });
 
-test('safety.md#room: a main whose only disk is full gives its role to the other server, and nothing is lost', async () => {
+test('safety.md#cannot-save: with both disks full main keeps its role and says that nobody can save', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  expect(main.name).toBe('one');
-  const writers = startClients(pair);
-  try {
-    await writers.waitForAcks(100);
-    await disk.fillUp();
-    // Write only WAL, until the other server takes writes. One crash of PostgreSQL is not enough: if its last record did not
-    // fit, there is space for a few shorter ones after its restart, and main rightly goes on.
-    await waitFor(
-      async () => {
-        const fill = "SELECT pg_logical_emit_message(false, 'fill', repeat('x', 4000000)) FROM generate_series(1, 4)";
-        // The query fails once the disk is full. The test waits for exactly that.
-        const failure = await main.postgres.query(fill).then(() => 'none', String);
-        const isTaken = writers.acks.some(({ server }) => server === secondary.name);
-        // If the test fails, its message shows why PostgreSQL failed and what the panels say.
-        return { isTaken, failure, notices: isTaken ? [] : await Promise.all([main, secondary].map(readNotices)) };
-      },
-      { describe: 'the other server to take writes', until: ({ isTaken }) => isTaken },
-    );
-  } finally {
-    await writers.stop();
-  }
-  await expectNothingLost(secondary, writers);
+  await diskOf(secondary).fillUp();
+  await diskOf(main).fillUp();
+  for (const server of [main, secondary]) await waitUntilNobodyCanSave(server, 'No other server has room either.');
+  // Small rows still fit into the last page of their table.
+  const sell = () =>
+    panelOf(pair, main).post('/api/subscribers', { username: crypto.randomUUID(), password: 'a-password' });
+  const refused = await waitFor(sell, { describe: 'a sale to fail', until: ({ status }) => status !== 201 });
+  expectRefusal(refused, 'DISK_FULL', 'nothing was saved');
+  await work.waitForSignIn(main);
+  await free(main);
+  await work.waitForService(main);
+  await waitForStatus(
+    panelOf(pair, main),
+    'the secondary to be at fault',
+    ({ verdict }) => verdict.level === 'at_risk',
+  );
+  await free(secondary);
+  await work.waitForService(main, [main, secondary]);
+  expect((await waitUntilSettled(pair)).main).toBe(main);
+});
+
+test('safety.md#cannot-save: a main whose disk fills hands over, and follows when it has room again', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  await diskOf(main).fillUp();
+  await expectOldMainToFollow(main, secondary);
+});
+
+test('safety.md#cannot-save: while failover is paused, an admin promotes the secondary of a full main', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  await diskOf(main).fillUp();
+  await waitUntilNobodyCanSave(secondary, 'paused for an hour after a failover');
+  expect(await promote(panelOf(pair, secondary), { mode: 'switchover' })).toMatchObject({ state: 'completed' });
+  await expectOldMainToFollow(main, secondary);
+});
+
+test('safety.md#cannot-save: a main that a checkpoint crashes on its full disk hands over', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  const panel = panelOf(pair, main);
+  await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
+  await waitForStatus(panelOf(pair, secondary), 'failover to be armed', ({ verdict }) => verdict.code !== 'flapping');
+  await diskOf(main).fillUp();
+  await expect(main.postgres.query('CHECKPOINT')).rejects.toThrow(/terminat|closed|ECONNRESET/i);
+  await expectOldMainToFollow(main, secondary);
 });

@@ -82,6 +82,7 @@ export const errorStatusByCode = {
   MAIN_REFUSED: 502,
   // Problems of this server.
   SHUTTING_DOWN: 503,
+  DISK_FULL: 507,
   HOST_FAULT: 500,
   INTERNAL: 500,
 } as const;

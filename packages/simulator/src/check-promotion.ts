@@ -4,6 +4,7 @@
  */
 import { standingOf } from '@proxpanel/cluster/state/membership';
 import { checkGoingBack } from './check-going-back.ts';
+import { checkAllWal } from './check-room.ts';
 import { exemptUnheard } from './exempt-unheard.ts';
 import { hasRecord, type WalRecord } from './postgres/wal.ts';
 import { ADMIN } from './world/admin.ts';
@@ -55,6 +56,7 @@ export function checkPromotion(world: World, server: Server, last: WalRecord): v
       world.violation ??= `${server.name} makes itself main, although somebody has paused its replay.`;
     }
   }
+  if (kind === 'automatic_failover' || kind === 'switchover') checkAllWal(world, server, last);
   if (kind === 'resume_main') checkOthersHoldLess(world, server, last);
 }
 

@@ -8,6 +8,7 @@ import { MUTANTS_OF_ISOLATION } from './mutants-of-isolation.ts';
 import { MUTANTS_OF_REBOOTS } from './mutants-of-reboots.ts';
 import { MUTANTS_OF_NEWS } from './mutants-of-news.ts';
 import { MUTANTS_OF_REDIS } from './mutants-of-redis.ts';
+import { MUTANTS_OF_ROOM } from './mutants-of-room.ts';
 import { MUTANTS_OF_UPKEEP } from './mutants-of-upkeep.ts';
 import { MUTANTS_OF_ARBITER } from './mutants-of-arbiter.ts';
 import { MUTANTS_OF_CANDIDATES } from './mutants-of-candidates.ts';
@@ -20,6 +21,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   ...MUTANTS_OF_REBOOTS,
   ...MUTANTS_OF_LIFECYCLE,
   ...MUTANTS_OF_UPKEEP,
+  ...MUTANTS_OF_ROOM,
   ...MUTANTS_OF_LOST_ROWS,
   ...MUTANTS_OF_GOING_BACK,
   hand_out_waits: {

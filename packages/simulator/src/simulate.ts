@@ -150,6 +150,7 @@ function makePeace(world: World, broken: readonly number[]): void {
     postgres.resumeReplay();
     postgres.goOnArchiving();
     postgres.isDiskFull = false;
+    postgres.noRoom = null;
     postgres.walDisk.sizeBytes = LARGE_DISK_BYTES;
   }
   const { arbiter } = world;

@@ -32,6 +32,8 @@ export interface MakeServerOptions {
   environment?: Record<string, string | undefined>;
   postgresSettings?: Record<string, string | number | boolean>;
   postgresFsync?: boolean;
+  /** More lines for pg_hba.conf. */
+  hbaLines?: readonly string[];
   /** PostgreSQL's major version. Default: the version that this test run has chosen. */
   postgresVersion?: string;
   redisAppendOnly?: boolean;
@@ -216,6 +218,7 @@ export async function makeServer(options: MakeServerOptions): Promise<TestServer
       start: start.postgres ?? true,
       ...(profile === undefined ? {} : { layout: profile }),
       ...(options.postgresVersion === undefined ? {} : { version: options.postgresVersion }),
+      hbaLines: options.hbaLines ?? [],
       // Spares each main the restart after it is configured. The journey in the browser tests this restart.
       settings: { wal_log_hints: true, ...options.postgresSettings },
       ...(options.postgresFsync === undefined ? {} : { fsync: options.postgresFsync }),

@@ -70,6 +70,7 @@ const sentences: Readonly<Record<ErrorCode, MessageDescriptor>> = {
   MAIN_REFUSED: msg`The main server refused this.`,
   // Problems of this server.
   SHUTTING_DOWN: msg`The server is stopping.`,
+  DISK_FULL: msg`The disk of the database is full, so nothing was saved. An admin must free some space there.`,
   HOST_FAULT: msg`The server could not do this on its own system.`,
   INTERNAL: msg`An unexpected error happened on the server.`,
 };

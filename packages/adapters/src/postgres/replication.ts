@@ -8,6 +8,7 @@ import { countRowsSince } from './server/count-rows.ts';
 import { demote } from './fencing/demote.ts';
 import { refusesLogin, upstreamInRecovery } from './server/probe-upstream.ts';
 import { dataAndWalUsage, databaseBytes } from './server/disk-usage.ts';
+import { findFullDisk } from './server/probe-room.ts';
 import { endOfWal } from './server/end-of-wal.ts';
 import { cancelPromotion, fence, type Psql } from './fencing/fence.ts';
 import { writeHbaBlock } from './server/hba-file.ts';
@@ -55,6 +56,7 @@ export function createReplication(
     findUnmetNeeds: (needs) => findUnmetNeeds(pool, needs),
     recoverySettings: (options) => readRecoverySettings(pool, options?.beforeClone),
     diskUsage: () => dataAndWalUsage(pool),
+    findFullDisk: () => findFullDisk(pool),
     applyMainSettings: (options) => applyMainSettings(pool, options),
     pendingRestart: () => pendingRestart(pool),
     listensBeyondLoopback: () => listensBeyondLoopback(pool),

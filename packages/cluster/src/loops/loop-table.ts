@@ -12,6 +12,7 @@ import { probeDisks } from '../observing/hanging-disk.ts';
 import { mayCheckIsolation } from '../observing/isolation-facts.ts';
 import { measureResources } from '../observing/measure-resources.ts';
 import { watchReceiver } from '../observing/watch-receiver.ts';
+import { watchRoom } from '../observing/watch-room.ts';
 import { waitForMemberList } from '../peers/hear-who-left.ts';
 import { probeRegularly } from '../peers/probe-peers.ts';
 import { watchSilentMain } from '../peers/watch-silent-main.ts';
@@ -103,6 +104,7 @@ export const LOOPS: readonly Loop[] = [
   { name: 'measure', intervalMs: bySetting('heartbeat_interval_ms', 5_000), tick: measureResources },
   // Long, because PostgreSQL may have to start a program for it.
   { name: 'disks', intervalMs: 10_000, tick: checkDisks },
+  { name: 'room', intervalMs: 5_000, tick: watchRoom },
   { name: 'heartbeat', intervalMs: heartbeatIntervalMs, tick: heartbeat },
   { name: 'probe', intervalMs: bySetting('probe_interval_ms'), tick: withMemberList(probeRegularly) },
   // The interval also limits the calls that a flapping state causes.

@@ -13,6 +13,7 @@ import { unknownReachability, type Reachability, type WitnessRecord } from '@pro
 import type { Ports } from '../ports/ports.ts';
 import type { StateMemory, StateContext } from '../state/context.ts';
 import type { BootMs } from '../ports/clocks.ts';
+import type { FullDisk } from '../ports/disk-usage.ts';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
 import type { SynchronousState, TimelineHistory, WalPositions } from '../ports/postgres-ports.ts';
 
@@ -239,6 +240,10 @@ interface ObservingMemory extends DecisionFacts {
   diskSamples: readonly DiskSample[];
   /** Main: the test write that a disk has not answered yet. */
   diskWrite: { readonly disk: DatabaseDisk; readonly sinceMs: BootMs } | null;
+  /** The disk without room, and when the first and the last probe in a row have found it so. */
+  noRoom: (FullDisk & { readonly sinceMs: BootMs; readonly seenMs: BootMs }) | null;
+  /** Main: a hand-over or a switchover was rolled back since a probe last found room. */
+  hasHandOverFailed: boolean;
 }
 
 export function createObservingMemory(): ObservingMemory {
@@ -291,6 +296,8 @@ export function createObservingMemory(): ObservingMemory {
     disks: [],
     diskSamples: [],
     diskWrite: null,
+    noRoom: null,
+    hasHandOverFailed: false,
   };
 }
 

@@ -28,6 +28,7 @@ import { receiverStreams } from './observe-replication.ts';
 import { pauseEndedMs } from './pause-end.ts';
 import { replayFacts } from './replay-remedy.ts';
 import { isolationFacts } from './isolation-facts.ts';
+import { noRoomOf } from './watch-room.ts';
 import { bootMs, contactWith, isAfter, isSilent } from '../state/peer-contact.ts';
 import { leavesDataIncomplete } from '../state/script-progress.ts';
 import { hasBeenMain, isArbiterOverridden } from '../state/change-membership.ts';
@@ -161,6 +162,7 @@ function databaseFacts(context: ObservingContext, membership: Membership): Datab
     mainsEnd: mainsEndOf(context),
     replay: replayFacts(context),
     disks: memory.disks,
+    noRoom: noRoomOf(context),
     standbySignal: memory.standbySignal,
     guardAlive: memory.guardAlive,
     guardDeadlineMs: memory.guardAlive === true ? memory.guardDeadlineMs : null,
@@ -204,6 +206,8 @@ function peerFacts(context: ObservingContext, membership: Membership, peer: Peer
     walFlows: reply?.receiver_streaming ?? false,
     mayTakeOver:
       reply?.blocks === undefined ? null : reply.blocks.hand_over.every(({ code }) => code === 'manual_only'),
+    isReadyForSwitchover: reply?.blocks?.planned.length === 0,
+    hasNoRoom: reply?.has_no_room,
     isManualOnly: membership.placement?.manual_only_node_ids.includes(peer.node_id),
     isIsolated: reply?.isolation?.is_isolated,
     countsAnew: reply?.isolation?.counts_anew,

@@ -61,6 +61,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     placement: membership.placement ?? null,
     placement_waiting: context.memory.placement.waiting ?? undefined,
     reboot_pending: context.memory.placement.isRebootPending,
+    has_no_room: context.memory.noRoom !== null,
     is_staying_up: context.memory.shutdown === null,
     isolation: isolationReport(context, membership),
     ...ownReplication(context.memory),

@@ -20,11 +20,12 @@ const FAULT_NAME = 'fence';
 type FaultContext = Pick<PeersContext, 'memory' | 'database' | 'roles'>;
 
 /** Puts the database into recovery, so that it takes no writes. If that fails, the page says why, and this throws. */
-export async function fenceDatabase(context: PeersContext): Promise<void> {
+export async function fenceDatabase(context: PeersContext, signal?: AbortSignal): Promise<void> {
   const { replication, clock, memory } = context;
   await forgetSource(context);
   try {
-    await replication.fence(clock.timeout(FENCE_LIMIT_MS));
+    const limit = clock.timeout(FENCE_LIMIT_MS);
+    await replication.fence(signal === undefined ? limit : AbortSignal.any([signal, limit]));
     memory.standingFaults.delete(FAULT_NAME);
   } catch (error) {
     const why = inTurn(

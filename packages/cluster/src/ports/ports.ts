@@ -129,6 +129,8 @@ export interface DatabaseView extends Sentence {
   readonly state: DatabaseState;
   /** True: the connection was refused. So PostgreSQL does not run. A slow PostgreSQL does not refuse connections. */
   readonly refused: boolean;
+  /** True: PostgreSQL runs, but counts as `down`, because its full disk lets no session begin. */
+  readonly isOutOfRoom?: boolean;
   readonly versionNum: number | null;
   readonly versionText: string | null;
   readonly systemIdentifier: string | null;

@@ -10,7 +10,7 @@ import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
 import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
 import type { TextOrder } from '@proxpanel/failover/health/collation';
 import type { BootMs, WallMs } from './clocks.ts';
-import type { DiskUsage } from './disk-usage.ts';
+import type { DiskUsage, FullDisk } from './disk-usage.ts';
 import type { MainSettingsOptions, ReportPort } from './shared/report-ports.ts';
 import type { ReceiverPort, Slot } from './shared/slot-ports.ts';
 import type { StandbySource, TlsPort } from './shared/tls-ports.ts';
@@ -110,6 +110,8 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   recoverySettings(options?: { readonly beforeClone: boolean }): Promise<RecoverySetting[]>;
   /** Returns the usage of the disks of data and WAL, as PostgreSQL sees them. Works in recovery, and from another container. */
   diskUsage(): Promise<{ readonly data: DiskUsage | null; readonly wal: DiskUsage | null }>;
+  /** Returns the disk on which PostgreSQL cannot fill a new file, or null. Writes no WAL, and works in recovery. */
+  findFullDisk(): Promise<FullDisk | null>;
   /**
    * Applies the settings that a main needs, by ALTER SYSTEM, and reloads the configuration (docs/joining.md#configure-main,
    * docs/safety.md#settings). Never lowers a setting. Returns the settings that wait for a restart.

@@ -14,6 +14,8 @@ import type { PromotionContext } from './context.ts';
 import type { ShutGate } from '../state/context.ts';
 import { requireHandover } from '../state/handover.ts';
 import type { ShutdownRecord, ArchiverFacts, SenderFacts, StopHindrances } from '../ports/postgres-ports.ts';
+import type { MainsHandover } from '../ports/handover-schema.ts';
+import { shutWithoutRoom } from './shut-without-room.ts';
 import type { RunStep } from '../operations/run-plan.ts';
 
 /**
@@ -98,8 +100,7 @@ const DEMOTE_LIMIT_MS = 60_000;
 const READ_LIMIT_MS = 10_000;
 
 export const shutDatabase: RunStep<PromotionContext> = async (context, operation, signal) => {
-  const { way } = requireHandover(context, 'main', operation.id);
-  const shut = way === 'stop' ? await stop(context, operation.id, signal) : await demote(context, signal);
+  const shut = await shutBy(context, requireHandover(context, 'main', operation.id), signal);
   const lastLsn = formatLsn(shut.lsn);
   context.memory.handover.end = { operationId: operation.id, lastLsn, isCheckpoint: shut.isCheckpoint };
   return { detail: inTurn(shut, say('Its WAL ends at {last_lsn}.', { last_lsn: lastLsn })) };
@@ -108,6 +109,13 @@ export const shutDatabase: RunStep<PromotionContext> = async (context, operation
 interface Shut extends Sentence {
   readonly lsn: bigint;
   readonly isCheckpoint: boolean;
+}
+
+async function shutBy(context: PromotionContext, handover: MainsHandover, signal: AbortSignal): Promise<Shut> {
+  if (context.memory.handover.withoutRoomId !== handover.operation_id)
+    return handover.way === 'stop' ? stop(context, handover.operation_id, signal) : demote(context, signal);
+  const lsn = await shutWithoutRoom(context, handover.candidate_node_id, signal);
+  return { lsn, isCheckpoint: false, ...say('PostgreSQL is in recovery.') };
 }
 
 /**

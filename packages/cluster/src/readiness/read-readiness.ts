@@ -2,6 +2,7 @@
 import { certificateAge } from '@proxpanel/contracts/health/certificate-age';
 import type { NodeReadiness, ReadinessReport } from '@proxpanel/contracts/health/readiness';
 import { ROUNDS_TO_FAIL, stopsTakeover, type ReadinessFacts } from '@proxpanel/failover/health/readiness';
+import { RULES_WITHOUT_ROOM } from '@proxpanel/failover/decision/no-room';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn } from '@proxpanel/contracts/messages/say';
 import { hangingDisk } from '../observing/hanging-disk.ts';
@@ -20,7 +21,13 @@ export function ownReadiness(context: ReadinessContext): ReadinessReport {
     checks: readiness.checks.map(({ shown }) => shown),
     connections_time_out: readiness.timeouts >= ROUNDS_TO_FAIL,
     hanging_disk: hangingDisk(context) ?? undefined,
+    full_disk: ownFullDisk(context),
   };
+}
+
+function ownFullDisk({ memory: { decision, noRoom } }: ReadinessContext): ReadinessReport['full_disk'] {
+  const isWaiting = noRoom !== null && decision !== null && RULES_WITHOUT_ROOM.includes(decision.rules[0] ?? 0);
+  return isWaiting ? { name: noRoom.disk, why: inTurn(decision) } : undefined;
 }
 
 /** undefined: there is no current report. null: that member's panel is older, and makes none. */
@@ -45,6 +52,7 @@ export function readinessFacts(context: ReadinessContext, mainNodeId: number): R
     mainConnection:
       failed === undefined ? null : { cause: inTurn(failed), timesOut: main?.connections_time_out === true },
     mainHangingDisk: main?.hanging_disk,
+    mainFullDisk: main?.full_disk,
     mainWriteFaults: main?.checks.filter(({ name, ok }) => ok === false && (name === 'writes' || name === 'redis')),
     takeoverFailure: whyTakeoverFails(context),
     arbiterCertificateLeftMs: dueCertificateLeftMs(context),

@@ -95,7 +95,7 @@ async function measure(
     settle(port.stateDirectory()),
     port.arbiter === null ? ('none' as const) : settle(tryArbiter(context, port.arbiter, membership.cluster_id)),
   ]);
-  return { postgres, redis, stateDirectory, arbiter };
+  return { postgres, fullDisk: context.memory.noRoom?.disk, redis, stateDirectory, arbiter };
 }
 
 async function tryArbiter(

@@ -204,6 +204,8 @@ interface HandoverMemory {
   unheardId: string | null;
   /** Main: the operation in which an admin has ended this wait. */
   endedByAdminId: string | null;
+  /** Main: the operation that must shut the database without a checkpoint, because its disk is full. */
+  withoutRoomId: string | null;
   /**
    * Main: the operations for which it need not wait for the candidate any more, each with the reason. The candidate said
    * that it will not promote itself, or an admin ended the wait.
@@ -225,6 +227,7 @@ function createHandoverMemory(): HandoverMemory {
     end: null,
     unheardId: null,
     endedByAdminId: null,
+    withoutRoomId: null,
     givenUp: new Map(),
     listeners: new Set(),
   };

@@ -211,6 +211,7 @@ const START_EVERY_MS = 2_000;
  */
 export const followNewMain: RunStep<SwitchoverContext> = async (context, operation, signal) => {
   if (isDeparting(context)) return { detail: say('This server follows after its next boot.'), skipped: true };
+  if (context.memory.noRoom !== null) return { detail: say('This server follows when it has room.'), skipped: true };
   await untilCompared(context, signal, follows);
   return tellDemoted(context, operation);
 };

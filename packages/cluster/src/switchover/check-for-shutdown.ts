@@ -21,10 +21,10 @@ export async function checkForShutdown(context: SwitchoverContext): Promise<Shut
 
 /**
  * Returns how a planned change would end this main's writes (docs/safety.md#control): `stop` if the panel can stop and start
- * PostgreSQL, otherwise `demote`.
+ * PostgreSQL, and its disk has room for the checkpoint of a stop. Otherwise `demote`.
  */
 export function wayToShut(context: SwitchoverContext): 'stop' | 'demote' {
-  return context.postgresControl.kind === null ? 'demote' : 'stop';
+  return context.postgresControl.kind === null || context.memory.noRoom !== null ? 'demote' : 'stop';
 }
 
 /** Every switchover resets the statistics, and an admin can do nothing about it. */

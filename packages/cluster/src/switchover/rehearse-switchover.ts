@@ -25,7 +25,7 @@ export async function rehearseSwitchover(
     actor,
     reason: null,
   });
-  const checks: Check[] = [wayCheck(way)];
+  const checks: Check[] = [wayCheck(context, way)];
   const add = (name: string, problems: readonly Phrase[], fine: Sentence): void => {
     if (problems.length === 0) checks.push({ name, ok: true, warning: false, ...inFields('detail', fine) });
     for (const problem of problems) checks.push({ name, ok: false, warning: false, ...inFields('detail', problem) });
@@ -97,12 +97,15 @@ export async function readLastRehearsal({ rows }: Pick<SwitchoverContext, 'rows'
   return read.success ? read.data : null;
 }
 
-function wayCheck(way: 'stop' | 'demote'): Check {
-  const detail =
-    way === 'stop'
-      ? say('PostgreSQL is stopped in order and started again as a standby.')
-      : say(
-          'PostgreSQL is put into recovery without being stopped; with POSTGRES_CONTROL and RUN_SCRIPTS writes pause for less.',
-        );
-  return { name: 'way', ok: true, warning: false, ...inFields('detail', detail) };
+function wayCheck(context: SwitchoverContext, way: 'stop' | 'demote'): Check {
+  return { name: 'way', ok: true, warning: false, ...inFields('detail', sayWay(context, way)) };
+}
+
+function sayWay({ memory }: SwitchoverContext, way: 'stop' | 'demote'): Sentence {
+  if (way === 'stop') return say('PostgreSQL is stopped in order and started again as a standby.');
+  if (memory.noRoom !== null)
+    return say('PostgreSQL is put into recovery without a checkpoint, because its disk is full.');
+  return say(
+    'PostgreSQL is put into recovery without being stopped; with POSTGRES_CONTROL and RUN_SCRIPTS writes pause for less.',
+  );
 }

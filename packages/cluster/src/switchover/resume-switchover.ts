@@ -7,7 +7,7 @@ import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import type { SwitchoverContext } from './context.ts';
 import { oldMainsRun } from './go-back/accept-go-back.ts';
 import { cancelGoBack, goBackRun } from './go-back/go-back-main.ts';
-import { handOverRun } from './hand-over-dead-main.ts';
+import { handOverRun } from './hand-over.ts';
 import {
   currentHandover,
   discardHandover,

@@ -4,6 +4,7 @@
  * (docs/failover.md#switchover).
  */
 import { writeDeadlineMs } from '@proxpanel/failover/decision/lease';
+import { sayNoRoom } from '@proxpanel/failover/health/disk-space';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
@@ -62,6 +63,8 @@ const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, si
   // This server stays read-only, like every main after a restart. The panel's loop asks the other servers again, or an admin
   // says that this server is main.
   if (!mayGoBack) return { detail: say('No other server says whether this one is still main.'), skipped: true };
+  // The panel's loop promotes it as soon as it has room.
+  if (context.memory.noRoom !== null) return { detail: sayNoRoom(context.memory.noRoom.disk), skipped: true };
   // If main's machine lost power, another server may hold writes that are missing here.
   const returned = evaluateLostWal(context);
   if (returned.state !== 'whole') return { detail: returned.why, skipped: true };
@@ -117,7 +120,7 @@ export async function untilUp(context: SwitchoverContext, signal: AbortSignal) {
   const { postgresControl: control } = context;
   for (let isFirst = true; ; isFirst = false) {
     const view = await context.database.look();
-    if (view.state === 'writable' || view.state === 'recovery') return view;
+    if (view.state === 'writable' || view.state === 'recovery' || view.isOutOfRoom === true) return view;
     if (signal.aborted) throw new Fault('DATABASE_DOWN', inTurn(say('PostgreSQL is not back yet:'), view));
     if (isFirst && view.state === 'down' && control.kind !== null) {
       await control.endStop(signal);

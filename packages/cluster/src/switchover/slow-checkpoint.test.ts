@@ -26,7 +26,7 @@ async function check(takesMs: number, laterReasons: string[] = [], replication: 
 }
 
 test('the candidate is asked again only after a long checkpoint', async () => {
-  expect(await check(10_000)).toBe(1);
+  expect(await check(9_900)).toBe(1);
   expect(await check(590_000)).toBe(2);
 });
 

@@ -26,6 +26,7 @@ import { untilAborted } from '../ports/shared/until-aborted.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { FailedRun, PlanRun, RunStep, StepResult } from '../operations/run-plan.ts';
+import { watchRoom } from '../observing/watch-room.ts';
 import { shutDatabase } from '../promotion/shut-database.ts';
 import { rollbackSteps } from './rollback-steps.ts';
 
@@ -72,6 +73,7 @@ export async function tellFailure(
   operation: Operation,
   { step, reason, pause }: FailedRun,
 ): Promise<void> {
+  if (pause !== null) context.memory.hasHandOverFailed = true;
   const what =
     operation.kind === 'hand_over'
       ? say('The failover was cancelled.')
@@ -100,7 +102,7 @@ const check =
       if (reasons.length > 0) throw new Fault('BLOCKED', reasons.join(' '));
     };
     const askedMs = bootMs(context);
-    await Promise.all([prepare(), checkpointWithin(context, signal)]);
+    await Promise.all([prepare(), checkpointIfRoom(context, operation.id, signal)]);
     // During a long checkpoint the candidate may have failed or fallen behind, and a backup may have begun on main.
     if (bootMs(context) - askedMs > CHECK_TIMEOUT_MS) {
       const [refusal] = (await checkForShutdown(context)).refusals;
@@ -111,9 +113,15 @@ const check =
     return { detail: say('"{name}" is ready.', { name: candidatePeer(context, candidateNodeId).display_name }) };
   };
 
-async function checkpointWithin({ replication }: SwitchoverContext, signal: AbortSignal): Promise<void> {
+/** On a full disk, a checkpoint crashes PostgreSQL (docs/safety.md#cannot-save). */
+async function checkpointIfRoom(context: SwitchoverContext, operationId: string, signal: AbortSignal): Promise<void> {
+  await watchRoom(context);
+  if (context.memory.noRoom !== null) {
+    context.memory.handover.withoutRoomId = operationId;
+    return;
+  }
   try {
-    await untilAborted(signal, replication.checkpoint());
+    await untilAborted(signal, context.replication.checkpoint());
   } catch (error) {
     if (!signal.aborted) throw error;
     throw new Fault('BLOCKED', say('PostgreSQL did not finish its checkpoint in time. Check the load on its disk.'));
@@ -159,7 +167,7 @@ export const handOverStep: RunStep<SwitchoverContext> = async (context, operatio
   const looked = context.database.look();
   const order = {
     stage: 'take_over',
-    kind: isDead ? 'automatic_failover' : 'switchover',
+    kind: isDead || operation.kind === 'hand_over' ? 'automatic_failover' : 'switchover',
     last_lsn: known?.lastLsn ?? null,
     last_is_checkpoint: known?.isCheckpoint ?? false,
   } as const;

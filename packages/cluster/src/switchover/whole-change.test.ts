@@ -27,7 +27,8 @@ test('safety.md#stop: main stops its PostgreSQL, the candidate takes over with a
   expect(doneBy(main)).toEqual([
     ...['peerStatus 2', 'replication.positions', 'replication.checkForShutdown', 'prepare 2', 'rows.appendEvents'],
     // Clients still write.
-    ...['prepare 2', 'replication.checkpoint', 'replication.positions', 'replication.writeStandbySignal', 'node.json'],
+    ...['prepare 2', 'replication.findFullDisk', 'replication.checkpoint'],
+    ...['replication.positions', 'replication.writeStandbySignal', 'node.json'],
     // Nobody writes.
     ...['stop', 'latestCheckpoint', 'prepare 2', 'node.json'],
     // Node 2 may be main. No probe delays its promotion.

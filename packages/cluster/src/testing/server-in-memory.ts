@@ -169,6 +169,7 @@ function portsOf({ outside, operations, other }: World, ask: Ask) {
       fence: () => outside.seeDatabase('recovery'),
       cancelPromotion: () => outside.seeDatabase('recovery'),
       writeStandbySignal: () => undefined,
+      findFullDisk: () => null,
       ...other.replication,
     }),
   };

@@ -14,7 +14,7 @@ import { degradeDurability, restoreDurability } from '../replication/change-dura
 import { openGate } from './open-gate.ts';
 import type { TickContext } from './context.ts';
 import { AUTOMATIC_ACTOR, failOver } from '../promotion/fail-over.ts';
-import { handOver } from '../switchover/hand-over-dead-main.ts';
+import { handOver } from '../switchover/hand-over.ts';
 import { extendGuardDeadline, renewLease, takeLease } from '../lease/hold-lease.ts';
 import { acceptRemoval } from '../peers/end-membership.ts';
 import { fenceDatabase, enforceFence } from '../peers/fence-database.ts';
@@ -23,6 +23,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, peerById } from '../state/membership.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { markTookWrites } from '../observing/own-standing.ts';
+import { noRoomOf, watchRoom } from '../observing/watch-room.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { resumeMain } from '../promotion/resume-main.ts';
 
@@ -101,8 +102,7 @@ async function perform(context: TickContext, action: Action, decision: Decision)
     case 'ask_confirmation':
       return askWhetherStillMain(context);
     case 'resume_main':
-      await resumeMain(context, { actor: 'system', reason: decision, claimed: false });
-      return;
+      return resumeIfRoom(context, decision);
     case 'start_database':
       // Until then rule 25 decides, so no hand-over begins beside the start.
       return startDatabase(context).finally(async () => {
@@ -112,7 +112,7 @@ async function perform(context: TickContext, action: Action, decision: Decision)
     case 'start_after_crash':
       return startAfterCrash(context);
     case 'hand_over':
-      await handOver(context, action.toNodeId, decision);
+      await handOver(context, action.toNodeId, decision, action.isForRoom);
       return;
     case 'fail_over':
       return failOver(context, decision, rule);
@@ -123,6 +123,15 @@ async function perform(context: TickContext, action: Action, decision: Decision)
     case 'tell_blocked':
       return tellBlocked(context, action.reasons, decision, rule);
   }
+}
+
+/** A full disk may have crashed PostgreSQL since the last probe. The next tick then decides with that fact. */
+async function resumeIfRoom(context: TickContext, decision: Decision): Promise<void> {
+  if (context.memory.noRoom === null) {
+    await watchRoom(context);
+    if (noRoomOf(context) !== undefined) return;
+  }
+  await resumeMain(context, { actor: 'system', reason: decision, claimed: false });
 }
 
 /** A main that was replaced and removed while it was off sends no heartbeat. So only these answers tell it of its removal. */

@@ -291,6 +291,8 @@ export const peerStatusReplySchema = z.object({
   /** From main: why it does not begin the switchover that is due. */
   placement_waiting: sentenceSchema.optional(),
   reboot_pending: z.boolean().optional(),
+  /** Its PostgreSQL cannot fill a new file (docs/safety.md#cannot-save). */
+  has_no_room: z.boolean().optional(),
   /** False: its machine has announced a shutdown. Missing: an older panel, which cannot know. */
   is_staying_up: z.boolean().optional(),
   /** Missing: it makes no isolation checks, or is an older panel. */

@@ -13,6 +13,7 @@ export const conditionCodeSchema = z.enum([
   'arbiter_task_failed',
   'auto_off',
   'behind',
+  'cannot_save',
   'catching_up',
   'change_failed',
   'change_taken_back',

@@ -15,6 +15,8 @@ export const readinessReportSchema = z.object({
   connections_time_out: z.boolean(),
   /** The disk on which this main's commits hang: `data` or `wal`. No closed list, as for the checks. */
   hanging_disk: z.string().optional(),
+  /** The disk on which this main has no room, and why it keeps its role. */
+  full_disk: z.object({ name: z.string(), why: sentenceSchema }).optional(),
 });
 export type ReadinessReport = z.infer<typeof readinessReportSchema>;
 

@@ -1,6 +1,6 @@
 /** Rows of the table in `find-blockers.ts`. They check how many of main's writes this server has. */
 import { WITHOUT_ADMIN, when, type BlockRow, type CandidateView } from './rule.ts';
-import { hasSpaceToTakeOver, sayHowFull } from '../health/disk-space.ts';
+import { hasSpaceToTakeOver, sayHowFull, sayNoRoom } from '../health/disk-space.ts';
 import { evaluateFreshness, type Freshness } from '../replication/freshness.ts';
 import { lsnDistanceBytes } from '../replication/lsn.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -46,7 +46,10 @@ export const ROWS_OF_DATA: readonly BlockRow[] = [
     code: 'disk_full',
     // If main is lost, a server with a full disk is still better than none.
     blocks: ['planned'],
-    why: ({ database }) => (database.disks ?? []).filter((disk) => !hasSpaceToTakeOver(disk)).map(sayHowFull),
+    why: ({ database: { disks = [], noRoom } }) => {
+      const full = disks.filter((disk) => !hasSpaceToTakeOver(disk)).map(sayHowFull);
+      return full.length > 0 || noRoom === undefined ? full : [sayNoRoom(noRoom.disk)];
+    },
   },
   {
     code: 'not_synchronous',

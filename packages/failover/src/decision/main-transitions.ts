@@ -2,6 +2,7 @@ import { survivedBackendCrash } from './backend-crash.ts';
 import { DOWN_STARTING_MS, handOverTarget, mayHandOver } from './may-hand-over.ts';
 import { absenceWaitMs, yieldsTo } from './lease.ts';
 import { heirOf, isWhole, sayComparing, sayWhatIsLost, waitsReadOnly } from '../replication/lost-wal.ts';
+import { sayWhyMainStays, targetWithRoom, waitsForRoom } from './no-room.ts';
 import { nameOfNode } from './observation.ts';
 import { evaluateReturnedMain } from './returned-main.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -113,6 +114,7 @@ const isDown = ({ database, nowMs, policy }: View): boolean => {
  *
  * - 86, 20–23: main must be fenced (must stop its writes). These come first, so nothing else can delay them.
  * - 24, 88: an operation or the machine's shutdown controls the database.
+ * - 90, 91: main's database runs, and has no room.
  * - 25–28: main's database is down.
  * - 29–35, 89: the database came up read-only.
  * - 36–39: the database takes writes.
@@ -164,6 +166,23 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: (view) => view.self.shutdown === 'departing' && !takesWrites(view),
     actions: nothing,
     sentence: () => say('This server is shutting down.'),
+  },
+  {
+    rule: 90,
+    when: (view) => targetWithRoom(view) !== null,
+    actions: (view) => {
+      const target = targetWithRoom(view);
+      // Equivalent mutant (ConditionalExpression 2): The condition of this row has found a target.
+      return target === null ? [] : [{ kind: 'hand_over', toNodeId: target.nodeId, isForRoom: true }];
+    },
+    sentence: (view) =>
+      say("Main's disk is full; {other} takes over.", { other: nameOfNode(view, targetWithRoom(view)?.nodeId ?? 0) }),
+  },
+  {
+    rule: 91,
+    when: waitsForRoom,
+    actions: nothing,
+    sentence: sayWhyMainStays,
   },
   {
     rule: 25,

@@ -38,8 +38,13 @@ export function mayGiveRoleAway({ self, policy, wallMs }: View): boolean {
  *
  * With `sync` and an arbiter, only the secondaries in the arbiter's durability record count. All of them must have answered,
  * because any of them may have the last acknowledged write.
+ *
+ * @param isFit what else the secondary needs.
  */
-export function handOverTarget({ peers, self, arbiter, policy, database, nowMs }: View): PeerFacts | null {
+export function handOverTarget(
+  { peers, self, arbiter, policy, database, nowMs }: View,
+  isFit: (peer: PeerFacts) => boolean = () => true,
+): PeerFacts | null {
   const record = policy.durability === 'sync' ? (arbiter?.durability ?? null) : null;
   const heard = peers.filter(
     (peer) =>
@@ -64,12 +69,16 @@ export function handOverTarget({ peers, self, arbiter, policy, database, nowMs }
     }
   }
   const candidates = record === null ? heard : heard.filter(({ nodeId }) => record.nodeIds.includes(nodeId));
-  return bestOf(candidates, policy.durability === 'sync');
+  return bestOf(candidates, isFit, policy.durability === 'sync');
 }
 
 /** With `sync`, a member that only an admin may promote can have the only copy of an acknowledged write. */
-function bestOf(candidates: readonly PeerFacts[], isSync: boolean): PeerFacts | null {
-  const [first, ...rest] = candidates.filter((peer) => peer.isManualOnly !== true);
+function bestOf(
+  candidates: readonly PeerFacts[],
+  isFit: (peer: PeerFacts) => boolean,
+  isSync: boolean,
+): PeerFacts | null {
+  const [first, ...rest] = candidates.filter((peer) => peer.isManualOnly !== true && isFit(peer));
   if (first === undefined) return null;
   const target = rest.reduce((best, peer) => (isBetter(peer, best) ? peer : best), first);
   return isSync && candidates.some((peer) => (peer.receivedLsn ?? 0n) > (target.receivedLsn ?? 0n)) ? null : target;

@@ -1,4 +1,4 @@
-import type { DiskSpace } from '../health/disk-space.ts';
+import type { DatabaseDisk, DiskSpace } from '../health/disk-space.ts';
 import type { MainsEnd } from '../replication/end-of-wal.ts';
 import type { Reachability } from './witnesses.ts';
 import type { Phrase } from '@proxpanel/contracts/messages/say';
@@ -122,6 +122,8 @@ export interface DatabaseFacts {
   readonly replay?: ReplayFacts | null;
   /** The disks of this server. Missing: not measured. */
   readonly disks?: readonly DiskSpace[];
+  /** PostgreSQL runs, and cannot fill a new file. Missing: it can, or it does not run. */
+  readonly noRoom?: NoRoom | undefined;
   /** Main: standby.signal is in the data directory (docs/safety.md#fail-safe). null: not checked yet. */
   readonly standbySignal: boolean | null;
   /** Main with an arbiter: the guard (docs/safety.md#guard) runs. null: not checked yet. */
@@ -141,6 +143,15 @@ export interface DatabaseFacts {
   readonly wasWritableMs?: number | null;
   /** Main: the standbys that commits wait for. null: not known. */
   readonly synchronous: SynchronousFacts | null;
+}
+
+export interface NoRoom {
+  readonly disk: DatabaseDisk;
+  /** The time from the first to the last probe that found no room. */
+  readonly forMs: number;
+  /** What the temporary files of running queries take on this disk. */
+  readonly temporaryBytes: number;
+  readonly hasHandOverFailed: boolean;
 }
 
 export interface OwnWalEnd {
@@ -218,6 +229,10 @@ export interface PeerFacts {
   readonly following: boolean;
   /** The peer says that nothing blocks it from taking over when main's database dies. Missing or null: it did not say. */
   readonly mayTakeOver?: boolean | null;
+  /** It says that nothing blocks a switchover to it. So it streams, is not far behind, and has room. */
+  readonly isReadyForSwitchover?: boolean | undefined;
+  /** It says that its PostgreSQL cannot fill a new file, so that its promotion would fail. */
+  readonly hasNoRoom?: boolean | undefined;
   /** By its last reply, it reaches no witness, or counts main's silence from the return of its network. */
   readonly isIsolated?: boolean | undefined;
   readonly countsAnew?: boolean | undefined;

@@ -52,7 +52,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
   }),
   check({
     code: 'task_failed',
-    suppressedBy: ['commits_hang', 'database_down', 'copy_down', 'switching', 'switching_granted'],
+    suppressedBy: ['commits_hang', 'cannot_save', 'database_down', 'copy_down', 'switching', 'switching_granted'],
     when: failedTasks((name) => !/^(redis|arbiter|fence)/.test(name)),
   }),
   check({

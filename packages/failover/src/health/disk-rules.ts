@@ -1,20 +1,42 @@
 /** Conditions of the disks, and of the replication slots that fill them. */
 import type { Severity } from '@proxpanel/contracts/roles';
-import { FULL_PERCENT, isSameDisk, evaluateDisk, sayHowFull } from './disk-space.ts';
+import { FULL_PERCENT, isSameDisk, evaluateDisk, sayHowFull, sayNoRoom } from './disk-space.ts';
 import { keepsMuchWal } from '../replication/release-slots.ts';
 import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
 import { check, eachNode, type Hit } from './check.ts';
 import type { ComponentFacts, ForeignSlot, NodeFacts } from './component-facts.ts';
-import type { VerdictRow } from './rule.ts';
+import { row, type VerdictRow } from './rule.ts';
 
 /** So much WAL is normal after a short break of the reader. */
 const MUCH_WAL_BYTES = 1_000_000_000;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
+export const ROW_OF_FULL_MAIN: VerdictRow = row({
+  code: 'cannot_save',
+  rank: 'no_writer',
+  incident: 'availability',
+  doctorTopic: 'postgresql',
+  node: 'main',
+  level: 'act_now',
+  topic: 'main',
+  act: null,
+  when: ({ readiness, loss, operation, main }) => {
+    const full = readiness?.mainFullDisk;
+    // Main's last report outlives main by some seconds.
+    if (full === undefined || loss !== null || operation?.state === 'running') return null;
+    return { main, disk: full.name, why: inTurn(full.why) };
+  },
+  words: (params) => [
+    say("Nobody can save: {main}'s disk is full.", params),
+    inTurn(sayNoRoom(params.disk), params.why),
+  ],
+});
+
 export const ROWS_OF_DISKS: readonly VerdictRow[] = [
   check({
     code: 'disk_full',
+    suppressedBy: ['cannot_save'],
     ignoresPause: true,
     isRisk: true,
     when: ({ disks, nodes }) => [...ownDisks(disks), ...nodes.map(diskOfPeer)],

@@ -59,3 +59,12 @@ export function sayHowFull({ name, usedPercent, freeBytes, lastsMs }: DiskSpace)
   const end = lastsMs === null ? null : say('At the present rate, it is full in {left_ms}.', { left_ms: lastsMs });
   return inTurn(full, end, say('Free some space there, or make the disk larger.'));
 }
+
+/** For a disk on which a probe has failed. `df` may still show free space there. */
+export function sayNoRoom(disk: string): Sentence {
+  return inTurn(
+    say(disk === 'wal' ? 'PostgreSQL has no room for its WAL.' : 'PostgreSQL has no room for its data.'),
+    say('Free some space there, or make the disk larger.'),
+    say('If it still has free space, check its inodes and quota.'),
+  );
+}

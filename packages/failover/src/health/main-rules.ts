@@ -5,6 +5,7 @@
 import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { ROW_OF_FULL_MAIN } from './disk-rules.ts';
 import { ROW_OF_CUT_LINK } from './link-rules.ts';
 import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
@@ -88,6 +89,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
           ),
     ],
   }),
+  ROW_OF_FULL_MAIN,
   row({
     code: 'commits_wait',
     rank: 'no_writer',

@@ -26,9 +26,27 @@ test.each<[string, string, Partial<VerdictFacts>]>([
   ['main_not_connectable', 'at_risk', factsOf('ready', { mainConnection: { cause, timesOut: false } })],
   ['main_not_connectable', 'act_now', factsOf('ready', { mainConnection: { cause, timesOut: true } })],
   ['commits_hang', 'act_now', { ...factsOf('ready', { mainHangingDisk: 'wal' }), durability: 'stalled' }],
+  ['cannot_save', 'act_now', factsOf('not_ready', { mainFullDisk: { name: 'data', why: cause } })],
 ])('both servers say %s, %s', (code, level, changes) => {
   expect(verdictOn(mainFacts(changes))).toMatchObject({ code, level });
   expect(verdictOn(secondaryFacts(changes))).toMatchObject({ code, level });
+});
+
+test('a full disk is the one finding, with its remedy and the reason why nobody takes over', () => {
+  const full = factsOf('ready', {
+    mainFullDisk: { name: 'wal', why: cause },
+    mainConnection: { cause, timesOut: false },
+  });
+  expect(verdictOn(mainFacts({ ...full, mainsDatabase: 'down' }))).toMatchObject({
+    sentence: expect.stringMatching(/^Nobody can save: .*'s disk is full\.$/),
+    consequence: expect.stringMatching(/no room for its WAL\. Free some space.* The cause\.$/),
+    also: [],
+  });
+  expect(verdictOn(secondaryFacts({ ...full, loss: lossFacts({ takesOverAt: 'soon' }) })).code).toBe(
+    'main_lost_counting',
+  );
+  const operation = operationFacts({ kind: 'automatic_failover', state: 'running' });
+  expect(verdictOn(secondaryFacts({ ...full, operation })).code).not.toBe('cannot_save');
 });
 
 test('a hanging disk is the one finding, until main is switched off', () => {

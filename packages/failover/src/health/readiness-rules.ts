@@ -48,7 +48,7 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'rest',
     node: 'main',
-    suppressedBy: ['commits_hang', 'database_down', 'switching', 'switching_granted', 'resuming'],
+    suppressedBy: ['commits_hang', 'cannot_save', 'database_down', 'switching', 'switching_granted', 'resuming'],
     act: null,
     when: ({ readiness, main, loss }) => {
       const fault = readiness?.mainConnection ?? null;

@@ -1,6 +1,7 @@
 /** Evaluates whether a server has all that a takeover needs (docs/verdict.md#readiness). No decision about main uses the result. */
 import type { NodeReadiness } from '@proxpanel/contracts/health/readiness';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayNoRoom, type DatabaseDisk } from './disk-space.ts';
 
 export type ReadinessCheck = NodeReadiness['checks'][number];
 export type SecondaryReadiness = Omit<NodeReadiness, 'name'>;
@@ -11,6 +12,8 @@ export interface ReadinessFacts {
   readonly mainConnection: { readonly cause: Sentence; readonly timesOut: boolean } | null;
   /** The disk on which main's commits hang. */
   readonly mainHangingDisk?: string | undefined;
+  /** The disk on which main has no room, and why main keeps its role. */
+  readonly mainFullDisk?: { readonly name: string; readonly why: Sentence } | undefined;
   /** Why main's PostgreSQL or Redis refuses writes. */
   readonly mainWriteFaults?: readonly Sentence[] | undefined;
   /** Why this server's takeover keeps failing. */
@@ -55,6 +58,7 @@ export interface RedisProbe {
 /** null: not measured, because that service is known to be away. */
 export interface ReadinessProbes {
   readonly postgres: PostgresProbe | ProbeFailure | null;
+  readonly fullDisk?: DatabaseDisk | undefined;
   readonly redis: RedisProbe | ProbeFailure;
   readonly stateDirectory: 'writable' | ProbeFailure;
   readonly arbiter: 'none' | 'writable' | 'full' | ProbeFailure | null;
@@ -76,9 +80,15 @@ export function stopsTakeover({ name, ok }: ReadinessCheck): boolean {
 }
 
 /** Leaves out the checks that depend on a failed or unknown one. */
-export function evaluateReadiness({ postgres, redis, stateDirectory, arbiter }: ReadinessProbes): ReadinessCheck[] {
+export function evaluateReadiness({
+  postgres,
+  fullDisk,
+  redis,
+  stateDirectory,
+  arbiter,
+}: ReadinessProbes): ReadinessCheck[] {
   return [
-    ...checkPostgres(postgres, arbiter !== 'none'),
+    ...checkPostgres(postgres, arbiter !== 'none', fullDisk),
     check('state_directory', say('The panel can write its own files.'), [
       stateDirectory !== 'writable' &&
         inTurn(say('The panel cannot write to STATE_DIR. Check its disk and its permissions.'), stateDirectory.error),
@@ -97,7 +107,11 @@ function failed(name: string, ...why: readonly Phrase[]): ReadinessCheck {
   return { name, ok: false, ...inTurn(...why) };
 }
 
-function checkPostgres(probe: ReadinessProbes['postgres'], hasArbiter: boolean): ReadinessCheck[] {
+function checkPostgres(
+  probe: ReadinessProbes['postgres'],
+  hasArbiter: boolean,
+  fullDisk?: DatabaseDisk,
+): ReadinessCheck[] {
   if (probe === null) return [{ name: 'connection', ok: null, ...say('PostgreSQL cannot be checked now.') }];
   if ('error' in probe) return [failed('connection', say('A new connection to PostgreSQL fails.'), probe.error)];
   const { panelLoginError, needs } = probe;
@@ -108,12 +122,12 @@ function checkPostgres(probe: ReadinessProbes['postgres'], hasArbiter: boolean):
     check('privileges', say('The panel may promote PostgreSQL.'), [
       needs === null && say('The role in DATABASE_URL is no superuser. Give it SUPERUSER on main.'),
     ]),
-    ...(needs === null ? [] : checkNeeds(needs)),
+    ...(needs === null ? [] : checkNeeds(needs, fullDisk)),
     ...(needs === null || !hasArbiter ? [] : [checkGuard(needs)]),
   ];
 }
 
-function checkNeeds(needs: PostgresNeeds): ReadinessCheck[] {
+function checkNeeds(needs: PostgresNeeds, fullDisk?: DatabaseDisk): ReadinessCheck[] {
   const { fileErrors: errors, lockedSettings: names, missingPrograms: tools } = needs;
   return [
     check('configuration', say("PostgreSQL's configuration can be changed and reloaded."), [
@@ -124,7 +138,7 @@ function checkNeeds(needs: PostgresNeeds): ReadinessCheck[] {
         }),
     ]),
     check('files', say('PostgreSQL can write its files.'), [
-      sayUnwritable(needs.unwritablePaths),
+      fullDisk === undefined ? sayUnwritable(needs.unwritablePaths) : sayNoRoom(fullDisk),
       tools.length > 0 && say('PostgreSQL cannot run {tools}. Check its PATH.', { tools }),
     ]),
     check('slots', say('A replication slot is free for each member.'), [

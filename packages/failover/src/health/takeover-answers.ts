@@ -50,6 +50,7 @@ const changing: Telling = (finding) => ({
 const NOW: Readonly<Record<string, Telling>> = {
   split_brain: shut(you, say('No server chooses by itself whose rows stay.')),
   commits_hang: shut(you, say('Bring the disk back, or switch main off.')),
+  cannot_save: shut(you, say('Free some space.')),
   commits_wait: shut(you, say('Bring the second server back, or allow writes without it.')),
   demoted_by_admin: shut(you, say('No server opens them again by itself.')),
   main_waiting: (finding, facts) => {

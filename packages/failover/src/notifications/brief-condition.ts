@@ -92,6 +92,7 @@ const WORDINGS: Readonly<Partial<Record<ConditionCode, Wording>>> = {
   split_brain: () => ({ effect: say('Nobody can save.'), action: REPAIR }),
   database_down: ({ main }) => ({ effect: sayNoWrites(main), action: sayStart(main) }),
   commits_hang: ({ main }) => ({ effect: sayNoWrites(main), action: say('Check its disk.') }),
+  cannot_save: () => ({ action: say('Free some space.') }),
   commits_wait: ({ main }) => ({ effect: sayNoWrites(main), action: say('Bring a secondary back.') }),
   commits_held: () => ({ effect: say('Nobody can save.') }),
   demoted_by_admin: ({ self }) => ({ effect: sayNoWrites(self), action: say('Check which server is main.') }),

@@ -52,7 +52,8 @@ export type PlanKind =
   | 'go_back_main'
   | 'go_back_candidate'
   | 'resume_main'
-  | 'hand_over';
+  | 'hand_over'
+  | 'hand_over_for_room';
 
 export type StepName =
   // Main's side of a planned change.
@@ -111,11 +112,13 @@ const afterPromotion: readonly PlanStep[] = [
   { name: 'announce', limitMs: 10_000, onFailure: 'note' },
 ];
 
+const shutGate: PlanStep = { name: 'shut_gate', limitMs: 5_000, onFailure: 'roll_back' };
+
 const shutMain: readonly PlanStep[] = [
   // Includes a CHECKPOINT, which is slow on a large, busy database, and may have to wait for that of the last promotion. Writes
   // still go on during this step.
   { name: 'check', limitMs: 600_000, onFailure: 'give_up' },
-  { name: 'shut_gate', limitMs: 5_000, onFailure: 'roll_back' },
+  shutGate,
   // Stopping or demoting PostgreSQL has its own, shorter limit. This limit is longer, because a supervised PostgreSQL
   // (for example, one that systemd restarts) must also be up again.
   { name: 'shut_database', limitMs: 300_000, onFailure: 'roll_back' },
@@ -129,6 +132,15 @@ const giveRoleAway: readonly PlanStep[] = [
 ];
 
 const reopenMain: readonly StepName[] = ['withdraw', 'resume_database', 'record_promotion', 'open_gate'];
+
+const handOverShutMain: readonly PlanStep[] = [
+  { name: 'hand_over', limitMs: 10_000, onFailure: 'roll_back' },
+  { name: 'await_grant', limitMs: 20_000, onFailure: 'roll_back' },
+  { name: 'await_new_main', limitMs: GRANT_VALID_MS + GRANT_MARGIN_MS, onFailure: 'repeat' },
+];
+
+/** The panel's loop then starts or promotes the database, if it can. */
+const cancelHandOver: readonly StepName[] = ['withdraw', 'open_gate'];
 
 const takeRole: readonly PlanStep[] = [
   { name: 'prepare_candidate', limitMs: 15_000, onFailure: 'give_up', isLight: true },
@@ -202,15 +214,12 @@ export const PLANS: Readonly<Record<PlanKind, Plan>> = {
    * Main's database is dead or has lost WAL, but its panel runs. Main gives the grant at once: the candidate cannot get more
    * WAL from main.
    */
-  hand_over: {
-    kind: 'hand_over',
-    steps: [
-      { name: 'shut_gate', limitMs: 5_000, onFailure: 'roll_back' },
-      { name: 'hand_over', limitMs: 10_000, onFailure: 'roll_back' },
-      { name: 'await_grant', limitMs: 20_000, onFailure: 'roll_back' },
-      { name: 'await_new_main', limitMs: GRANT_VALID_MS + GRANT_MARGIN_MS, onFailure: 'repeat' },
-    ],
-    rollBack: ['withdraw', 'open_gate'],
+  hand_over: { kind: 'hand_over', steps: [shutGate, ...handOverShutMain], rollBack: cancelHandOver },
+  /** The same, but main first fences a database that still runs (docs/safety.md#cannot-save). */
+  hand_over_for_room: {
+    kind: 'hand_over_for_room',
+    steps: [shutGate, { name: 'shut_database', limitMs: 60_000, onFailure: 'roll_back' }, ...handOverShutMain],
+    rollBack: cancelHandOver,
   },
   /**
    * This server is still main, but its database came up read-only (docs/safety.md#fail-safe). Main promotes itself again.

@@ -25,11 +25,13 @@ export function createDatabaseWatch(
   const listeners = new Set<(view: DatabaseView, before: DatabaseView) => void>();
   let isSuspended = false;
   const viewNow = (isSeen: boolean): DatabaseView => {
-    const state = isSeen ? (isSuspended ? 'down' : postgres.state) : 'starting';
+    const isOutOfRoom = isSeen && !isSuspended && postgres.isOutOfRoom;
+    const state = isSeen ? (isSuspended || isOutOfRoom ? 'down' : postgres.state) : 'starting';
     const isUp = state === 'writable' || state === 'recovery';
     return {
       state,
-      refused: state === 'down',
+      refused: state === 'down' && !isOutOfRoom,
+      isOutOfRoom,
       ...sentences[state],
       lookedAtMs: machine.wallMs(),
       versionNum: isUp ? 150_000 : null,

@@ -3,6 +3,7 @@ import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import type { ShutdownChecks, ReplicationPort, WalPositions } from '@proxpanel/cluster/ports/postgres-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
+import { checkCheckpoint, checkFenceForRoom } from '../check-room.ts';
 import { NOBODY, type Postgres } from '../postgres/postgres.ts';
 import { reachPostgres } from '../postgres/traffic.ts';
 import { forksOf } from '../postgres/wal.ts';
@@ -18,8 +19,9 @@ const SEGMENT_BYTES = 16 * 1024 * 1024;
 export const SYSTEM_ID = '7000000000000000001';
 const nothing = (): Promise<void> => Promise.resolve();
 
-export function requireUp({ state }: Postgres): void {
-  if (state === 'down' || state === 'starting') throw new Fault('DATABASE_DOWN', 'PostgreSQL does not answer.');
+export function requireUp({ state, isOutOfRoom }: Postgres): void {
+  if (state === 'down' || state === 'starting' || isOutOfRoom)
+    throw new Fault('DATABASE_DOWN', 'PostgreSQL does not answer.');
 }
 
 export function createReplicationPort(
@@ -34,6 +36,12 @@ export function createReplicationPort(
       requireUp(postgres);
       return answer();
     });
+  /** ALTER SYSTEM needs room. */
+  const configure = (change: () => void): Promise<void> =>
+    ask(() => {
+      if (postgres.noRoom !== null) throw new Fault('DISK_FULL', 'The disk of the database is full.');
+      change();
+    });
   const history = () => ask(() => ({ timeline: postgres.end.timeline.number, forks: forksOf(postgres.end.timeline) }));
   return {
     ...harmless,
@@ -44,15 +52,16 @@ export function createReplicationPort(
     },
     createSlot: (name) => ask(() => void postgres.slots.add(name)),
     dropSlot: (name) => ask(() => void postgres.slots.delete(name)),
-    setStandbySource: (source) => ask(() => void (postgres.source = source)),
+    setStandbySource: (source) => configure(() => void (postgres.source = source)),
     clearStandbySource: () =>
       ask(() => {
         const wasSet = postgres.source !== null;
         postgres.source = null;
         return wasSet;
       }),
+    findFullDisk: () => ask(() => (postgres.noRoom === null ? null : { disk: 'data', temporaryBytes: 0 })),
     prepareCandidate: (commitsAwaitRecord) =>
-      ask(() => {
+      configure(() => {
         if (commitsAwaitRecord && postgres.isInRecovery) postgres.syncNodeIds = [NOBODY];
       }),
     restoreAfterPromotion: (nodeIds) => ask(() => void (postgres.syncNodeIds = nodeIds)),
@@ -74,8 +83,8 @@ export function createReplicationPort(
     },
     timelineHistory: history,
     receivedHistory: history,
-    ...createShuttingPort(postgres, ask, clock),
-    ...createCheckpointerPort(world, postgres, process, ask),
+    ...createShuttingPort(world, server, ask, clock),
+    ...createCheckpointerPort(world, server, process, ask),
     raiseSettings: () => ask(() => void (postgres.connectionLimit = 'raised')),
     checkForShutdown: () => ask(() => checkForShutdown(world, postgres)),
     standbySignal: () => ask(() => postgres.standbySignal),
@@ -98,17 +107,23 @@ export function createReplicationPort(
 type Ask = <Answer>(answer: () => Answer) => Promise<Answer>;
 
 function createCheckpointerPort(
-  { config }: World,
-  postgres: Postgres,
+  world: World,
+  server: Server,
   process: PanelProcess,
   ask: Ask,
 ): Pick<ReplicationPort, 'checkpoint' | 'probeCommitWait'> {
+  const { postgres } = server;
   const { checkpointer } = postgres;
   return {
     async checkpoint() {
       const { promise, resolve } = Promise.withResolvers<boolean>();
       const answer = (isWritten: boolean): void => void process.after(0, () => resolve(isWritten));
-      await ask(() => checkpointer.force(config.checkpointMs ?? 0, answer));
+      await ask(() => {
+        checkpointer.force(world.config.checkpointMs ?? 0, answer);
+        if (postgres.noRoom === null) return;
+        checkCheckpoint(world, server);
+        postgres.crashBackend();
+      });
       if (!(await promise)) throw new Fault('DATABASE_DOWN', 'PostgreSQL ended during the checkpoint.');
     },
     probeCommitWait: () =>
@@ -121,10 +136,12 @@ function createCheckpointerPort(
 
 /** Makes a main read-only, and reads where its WAL ends then. */
 function createShuttingPort(
-  postgres: Postgres,
+  world: World,
+  server: Server,
   ask: Ask,
   clock: ClockPort,
 ): Pick<ReplicationPort, 'demote' | 'fence' | 'cancelPromotion' | 'endOfWal'> {
+  const { postgres } = server;
   const until = async (isDone: () => boolean, signal: AbortSignal): Promise<void> => {
     while (!isDone()) {
       signal.throwIfAborted();
@@ -143,6 +160,7 @@ function createShuttingPort(
       await ask(() => {
         postgres.standbySignal = true;
         if (postgres.state !== 'writable') return;
+        checkFenceForRoom(world, server);
         postgres.onFence();
         postgres.fence();
       });
@@ -159,6 +177,8 @@ function createShuttingPort(
       // A server in recovery has read its WAL to the end only if its replay is not paused.
       const isRead = (): boolean => postgres.state === 'recovery' && postgres.pausedAt === null;
       await until(() => isRead() || postgres.state === 'writable', signal);
+      // It also answers over a replication connection.
+      if (postgres.isOutOfRoom && isRead()) return BigInt(postgres.end.lsn);
       return ask(() => {
         if (postgres.state === 'writable') throw new Fault('NOT_SECONDARY', 'PostgreSQL is not in recovery.');
         return BigInt(postgres.end.lsn);

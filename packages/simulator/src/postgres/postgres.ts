@@ -47,6 +47,13 @@ export class Postgres {
   process: 'up' | 'starting' | 'down' = 'up';
   /** It cannot start: its disk has no space for WAL. */
   isDiskFull = false;
+  /**
+   * Its disk has no room. It runs on, and some writes still fit. `no_sessions`: after a restart of its processes, it accepts only
+   * replication connections.
+   */
+  noRoom: 'sessions' | 'no_sessions' | null = null;
+  /** Its processes have started while the disk had no room. */
+  #hasStartedWithoutRoom = false;
   /** It was told to stop. It serves no client any more, but still sends WAL. */
   isStopping = false;
   isInRecovery: boolean;
@@ -116,6 +123,11 @@ export class Postgres {
     return this.isInRecovery ? 'recovery' : 'writable';
   }
 
+  /** It runs, and no session can begin. */
+  get isOutOfRoom(): boolean {
+    return this.noRoom === 'no_sessions' && this.#hasStartedWithoutRoom && this.process === 'up' && !this.isStopping;
+  }
+
   /** The last record whose rows can be read. */
   get replayed(): WalRecord {
     return this.pausedAt ?? this.end;
@@ -161,6 +173,8 @@ export class Postgres {
   /** Stops in the orderly way: the standbys get everything, also the last record, which tells of the stop. */
   stop(): void {
     if (this.process !== 'up' || this.isStopping) return;
+    // Its last checkpoint crashes it.
+    if (this.noRoom !== null) return this.kill();
     this.isStopping = true;
     const { incarnation } = this;
     this.#parts.machine.after(this.#parts.random.between(20, 100), () => {
@@ -174,7 +188,7 @@ export class Postgres {
   }
 
   start(): void {
-    if (this.process !== 'down' || this.isDiskFull) return;
+    if (this.process !== 'down' || this.isDiskFull || this.noRoom !== null) return;
     if (this.connectionLimit === 'raised') this.connectionLimit = 'enough';
     if (this.connectionLimit === 'enough' || !this.standbySignal)
       this.#startProcesses(this.#parts.random.between(100, 1_500));
@@ -193,7 +207,7 @@ export class Postgres {
   /** Begins to leave recovery. This ends by itself, unless somebody kills PostgreSQL's processes before. */
   promote(): void {
     if (this.state !== 'recovery' || this.isPromoting) return;
-    if (this.connectionLimit !== 'enough') {
+    if (this.connectionLimit !== 'enough' || this.noRoom !== null) {
       this.kill();
       return;
     }
@@ -224,6 +238,7 @@ export class Postgres {
   /** standby.signal alone decides whether PostgreSQL is read-only after a start. */
   #startProcesses(tookMs: number): void {
     this.process = 'starting';
+    this.#hasStartedWithoutRoom = this.noRoom !== null;
     this.isShutDown = false;
     this.#disconnect();
     const { incarnation } = this;

@@ -58,6 +58,8 @@ export type Fault =
   | { readonly kind: 'disk_hangs'; readonly node: number; readonly forMs: number }
   /** Nothing can be written in STATE_DIR for so long. If PostgreSQL has the same disk, it ends, and does not start before. */
   | { readonly kind: 'disk_full'; readonly node: number; readonly hitsDatabase: boolean; readonly forMs: number }
+  /** PostgreSQL's disk is full for so long, and it runs on. After a restart of its processes it may refuse every session. */
+  | { readonly kind: 'no_room'; readonly node: number; readonly refusesSessions: boolean; readonly forMs: number }
   | { readonly kind: 'clock_jumps'; readonly node: number; readonly byMs: number }
   | { readonly kind: 'hold'; readonly node: number; readonly forMs: number }
   | { readonly kind: 'updated'; readonly node: number; readonly version: string }
@@ -189,6 +191,8 @@ export function describeFault(fault: Fault): string {
       return `the disk with node.json of ${server} hangs${time}`;
     case 'disk_full':
       return `the disk of ${server} is full${time}${fault.hitsDatabase ? ', also for its PostgreSQL' : ''}`;
+    case 'no_room':
+      return `PostgreSQL of ${server} runs without room${time}`;
     case 'small_wal_disks':
       return `each server has ${String(fault.sizeBytes / 1e6)} MB for WAL`;
     case 'archiver_hangs':

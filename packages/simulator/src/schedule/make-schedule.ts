@@ -5,6 +5,7 @@ import { ARBITER } from '../world/network.ts';
 import type { WorldConfig } from '../world/world.ts';
 import type { Fault, PlannedFault, TrapKind } from './fault.ts';
 import { SCENARIOS_OF_LIFECYCLE } from './scenarios-of-lifecycle.ts';
+import { noRoom } from './scenarios-of-room.ts';
 import { anyPlacement } from './scenarios-of-upkeep.ts';
 import { SCENARIOS, type ScenarioName } from './scenarios.ts';
 import { createRandom, type Random } from './random.ts';
@@ -177,6 +178,7 @@ function makeMore(random: Random, { config, faults, peaceMs }: Schedule): Planne
   add(0.15, (node) => anyPlacement(random, node));
   if (config.hasArbiter)
     add(0.15, (node) => ({ kind: 'panel_restarted', node, forMs: random.between(500, 40_000), withoutHold: true }));
+  add(0.08, (node) => noRoom(random, node, random.between(1_000, 30_000)));
   return more;
 }
 

@@ -130,6 +130,8 @@ export function createServer(
     sourceSetMs: -Infinity,
     diskHangsUntilMs: 0,
     isDiskFull: false,
+    noRoomSinceMs: 0,
+    fencedForRoom: null,
     exemptUntilMs: 0,
     isPromotedByHand: false,
     saidToBeOff: null,

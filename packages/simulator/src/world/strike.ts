@@ -36,7 +36,7 @@ const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
 const LOCAL: ReadonlySet<Fault['kind']> = new Set([
   ...(['panel_killed', 'panel_restarted', 'panel_hung', 'suspended', 'power_cut', 'database_killed'] as const),
   ...(['disk_hangs', 'disk_full', 'receives_slowly', 'replay_paused', 'promoted_by_hand', 'limits_raised'] as const),
-  ...(['backend_killed', 'shut_down', 'shutdown_cancelled'] as const),
+  ...(['backend_killed', 'no_room', 'shut_down', 'shutdown_cancelled'] as const),
 ]);
 
 export function strike(world: World, fault: Fault): void {
@@ -188,6 +188,11 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
       return;
     case 'disk_full':
       fillDisk(world, server, fault);
+      return;
+    case 'no_room':
+      if (postgres.noRoom === null) server.noRoomSinceMs = time.nowMs;
+      postgres.noRoom = fault.refusesSessions ? 'no_sessions' : 'sessions';
+      time.after(fault.forMs, () => (postgres.noRoom = null));
       return;
     case 'archiver_hangs':
       postgres.archiverHangsSinceMs ??= time.nowMs;

@@ -124,6 +124,10 @@ export interface Server {
   diskHangsUntilMs: number;
   /** Nothing can be written in STATE_DIR. */
   isDiskFull: boolean;
+  /** When the disk of its PostgreSQL last became full. */
+  noRoomSinceMs: number;
+  /** Where its WAL ended when its panel last fenced it for a lack of room. */
+  fencedForRoom: { readonly operationId: string; readonly end: WalRecord } | null;
   /** When somebody set primary_conninfo on this main. */
   sourceSetMs: number;
   /** Until this time of the world, a machine that slept past its deadline may take writes: its guard has not run yet. */

@@ -77,7 +77,7 @@ export const steps = {
   },
   hosts: {
     title: 'network namespaces, full and hanging disks',
-    needs: HOSTS_NEEDS,
+    needs: [...HOSTS_NEEDS, 'radius'],
     needsRoot: true,
     run: vitest(['hosts'], { tagFilter: '!long', within: OWN_NETWORK }),
   },

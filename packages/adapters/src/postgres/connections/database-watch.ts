@@ -7,7 +7,7 @@ import { errorFields, logIfDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Connections } from './connection.ts';
-import { downSentence, isLoginRefused, isNotRunning, isStarting, isTooSlow } from './faults.ts';
+import { downSentence, isLoginRefused, isNotRunning, isOutOfRoom, isStarting, isTooSlow } from './faults.ts';
 import { BEING_STOPPED_SENTENCE, clientConfig } from './pool.ts';
 import pTimeout from 'p-timeout';
 import type { DatabaseFiles } from '@proxpanel/cluster/ports/database-files';
@@ -274,7 +274,8 @@ function viewOf({ in_recovery: inRecovery, ...facts }: LookRow): Omit<DatabaseVi
 
 function faultView(error: unknown): Omit<DatabaseView, 'lookedAtMs'> {
   const state = isStarting(error) ? 'starting' : 'down';
-  return { ...nothingKnown, state, refused: isNotRunning(error), ...downSentence(error) };
+  const view = { ...nothingKnown, state, refused: isNotRunning(error), ...downSentence(error) } as const;
+  return isOutOfRoom(error) ? { ...view, isOutOfRoom: true } : view;
 }
 
 function isSame(left: DatabaseView, right: DatabaseView): boolean {

@@ -22,6 +22,18 @@ export function isCorruption(error: unknown): boolean {
   return state === 'XX001' || state === 'XX002';
 }
 
+/** Returns true if no session can begin, because PostgreSQL has no room for its cache file. It never translates this message. */
+export function isOutOfRoom(error: unknown): boolean {
+  const cause = error instanceof Fault ? error.cause : error;
+  return cause instanceof pg.DatabaseError && cause.message.startsWith('could not write init file');
+}
+
+/** PostgreSQL has no code for an exceeded quota. */
+function isDiskFull(error: unknown): boolean {
+  const state = sqlState(error);
+  return state === '53100' || (state === 'XX000' && /quota exceeded$/i.test(messageOf(error)));
+}
+
 /**
  * With one of these codes no query is possible now: PostgreSQL ended the connection, has too many clients, refuses the
  * login, or does not have the database.
@@ -35,7 +47,7 @@ const LOST_SENTENCES =
 /** Returns true when the connection that reported this error can no longer be used. */
 export function isConnectionFault(error: unknown): boolean {
   const state = sqlState(error);
-  if (state !== null) return state.startsWith('08') || downStates.has(state);
+  if (state !== null) return state.startsWith('08') || downStates.has(state) || isOutOfRoom(error);
   if (!(error instanceof Error) || error instanceof Fault) return false;
   if (error instanceof AggregateError) return error.errors.every(isConnectionFault);
   return /^E[A-Z]+$/.test(String((error as NodeJS.ErrnoException).code ?? '')) || LOST_SENTENCES.test(error.message);
@@ -69,12 +81,14 @@ const notRunning = say('PostgreSQL refuses connections: it is not running.');
 const tooSlow = say('PostgreSQL did not answer in time.');
 const closed = say('PostgreSQL closed the connection.');
 const shuttingDown = say('PostgreSQL is shutting down and takes no connections.');
+const outOfRoom = say('PostgreSQL takes no connections, because its disk is full.');
 
 export function isTooSlow(error: unknown): boolean {
   return toldFault(error) === tooSlow;
 }
 
 function toldFault(error: unknown): string | Sentence {
+  if (isOutOfRoom(error)) return outOfRoom;
   const message = firstMessage(error);
   switch (sqlState(error)) {
     case '57P03':
@@ -111,7 +125,7 @@ const unfitStates = new Set(['22021', '22P05', '22003', '22008', '22009', '22007
  * Returns the Fault for an error of a query. READ_ONLY: error 25006 (docs/api.md#read-only-servers). DATABASE_DOWN:
  * PostgreSQL is away or too slow. BUSY: another operation holds a lock that this query needs. DUPLICATE: the row exists
  * already. INVALID_REQUEST: one of the values does not fit its column. VERSION_MISMATCH: a table or a column is missing, because
- * main has another version of the panel. INTERNAL: any other error of PostgreSQL. Errors from elsewhere (a Fault, a mistake in
+ * main has another version of the panel. DISK_FULL: no room. INTERNAL: any other error of PostgreSQL. Errors from elsewhere (a Fault, a mistake in
  * the caller's code) are returned unchanged.
  */
 export function toFault(error: unknown): unknown {
@@ -137,6 +151,10 @@ export function toFault(error: unknown): unknown {
   }
   if (state === '23505') return new Fault('DUPLICATE', 'PostgreSQL holds this already.', details);
   if (isConnectionFault(error)) return new Fault('DATABASE_DOWN', downSentence(error), details);
+  if (isDiskFull(error)) {
+    const why = 'The disk of the database is full, so nothing was saved. An admin must free some space there.';
+    return new Fault('DISK_FULL', why, details);
+  }
   return new Fault('INTERNAL', `PostgreSQL refused what was asked: ${messageOf(error)}.`, details);
 }
 

@@ -68,6 +68,8 @@ export interface DatabasePool {
   refresh(): void;
   /** Ends idle connections now and busy ones when they are done; resolves when all have ended, or after `limitMs`. */
   endIdle(limitMs: number): Promise<void>;
+  /** The logins, best first, for a connection of another kind. */
+  targets(): readonly Target[];
   /** Process ids of this pool's backends. A caller that ends other backends needs them, so that it does not end these. */
   processIds(): number[];
   close(): Promise<void>;
@@ -211,6 +213,10 @@ class SwitchingPool implements DatabasePool {
       this.#pools.delete(key);
       this.#end(pool);
     }
+  }
+
+  targets(): readonly Target[] {
+    return this.#options.targets();
   }
 
   processIds(): number[] {

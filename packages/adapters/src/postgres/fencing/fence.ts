@@ -6,9 +6,10 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { sqlCommand } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { pollUntil } from '../../poll-until.ts';
-import { isConnectionFault } from '../connections/faults.ts';
+import { isConnectionFault, isOutOfRoom } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
+import { askReplayedLsn } from '../server/ask-wal-sender.ts';
 import { runOnServer } from '../server/server-files.ts';
 import { writeStandbySignal, WRITE_STANDBY_SIGNAL } from '../server/standby-signal.ts';
 
@@ -135,6 +136,7 @@ export async function untilInRecovery(pool: DatabasePool, limitMs: number, signa
       if (now?.in_recovery === true) return;
       lastSeen = 'it still takes writes';
     } catch (error) {
+      if (isOutOfRoom(error) && (await askReplayedLsn(pool)) !== null) return;
       // PostgreSQL is restarting and may refuse connections. Try again until the time limit.
       lastSeen = messageOf(error);
     }

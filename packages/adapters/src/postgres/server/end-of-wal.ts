@@ -3,11 +3,14 @@
  * the end (docs/safety.md#end-of-wal).
  */
 import { Fault } from '@proxpanel/contracts/fault';
-import { parseLsn } from '@proxpanel/failover/replication/lsn';
-import { isConnectionFault } from '../connections/faults.ts';
+import { formatLsn, parseLsn } from '@proxpanel/failover/replication/lsn';
+import { isConnectionFault, isOutOfRoom } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
+import { askReplayedLsn } from './ask-wal-sender.ts';
 
 const POLL_MS = 10;
+/** Without a session, only a position that stands still for so long shows the end of the replay. */
+const STANDS_STILL_MS = 1_000;
 
 /**
  * Wait events of PostgreSQL's startup process after it has replayed all local WAL. It waits for main to send more, or for
@@ -33,7 +36,7 @@ export async function endOfWal(pool: DatabasePool, signal: AbortSignal): Promise
   let before: string | null = null;
   for (;;) {
     signal.throwIfAborted();
-    const look = await lookAtReplay(pool);
+    const look = await lookAtReplay(pool, signal);
     if (look?.in_recovery === false) {
       throw new Fault('NOT_SECONDARY', 'PostgreSQL is not in recovery: its WAL has no end that stays.');
     }
@@ -50,7 +53,7 @@ export async function endOfWal(pool: DatabasePool, signal: AbortSignal): Promise
 }
 
 /** Returns null while PostgreSQL accepts no connections. */
-async function lookAtReplay(pool: DatabasePool): Promise<Look | null> {
+async function lookAtReplay(pool: DatabasePool, signal: AbortSignal): Promise<Look | null> {
   try {
     const [look] = await pool.query<Look>(
       `SELECT pg_is_in_recovery() AS in_recovery, pg_last_wal_replay_lsn()::text AS replayed,
@@ -59,7 +62,15 @@ async function lookAtReplay(pool: DatabasePool): Promise<Look | null> {
     );
     return look ?? null;
   } catch (error) {
+    if (isOutOfRoom(error)) return lookWithoutSession(pool, signal);
     if (error instanceof Fault && error.code === 'DATABASE_DOWN' && isConnectionFault(error.cause)) return null;
     throw error;
   }
+}
+
+async function lookWithoutSession(pool: DatabasePool, signal: AbortSignal): Promise<Look | null> {
+  const lsn = await askReplayedLsn(pool);
+  if (lsn === null) return null;
+  await pool.clock.sleep(STANDS_STILL_MS, signal);
+  return { in_recovery: true, waits_for: 'RecoveryWalStream', is_paused: false, replayed: formatLsn(lsn) };
 }

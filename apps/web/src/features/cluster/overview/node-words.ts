@@ -70,11 +70,12 @@ export function absenceOf(node: StatusNode, { verdict: { code, params } }: Clust
 
 /** What the server does now. Nobody knows what a silent server does. */
 export function doingOf(
-  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { commitsHang: boolean; absence: string | null },
+  node: Pick<StatusNode, 'is_main' | 'takes_writes'> & { mainsVerdict: string | null; absence: string | null },
   silent: boolean,
 ): { kind: Doing; words: string } {
   if (silent) return { kind: 'unknown', words: node.absence ?? t`Unknown: dead, or only cut off` };
-  if (node.commitsHang) return { kind: 'hangs', words: t`Commits hang` };
+  if (node.mainsVerdict === 'commits_hang') return { kind: 'hangs', words: t`Commits hang` };
+  if (node.mainsVerdict === 'cannot_save') return { kind: 'hangs', words: t`Cannot save` };
   if (isBesideMain(node)) return { kind: 'writes_too', words: t`Takes writes, but must not` };
   if (node.takes_writes === true) return { kind: 'writes', words: t`Takes writes` };
   if (node.takes_writes === null) return { kind: 'unknown', words: t`Unknown` };

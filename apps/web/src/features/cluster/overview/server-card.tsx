@@ -50,7 +50,7 @@ function cardOf(status: ClusterStatus, nodeId: number) {
     remove,
     takes_writes,
     subscriber_count,
-    commitsHang: is_main && status.verdict.code === 'commits_hang',
+    mainsVerdict: is_main ? status.verdict.code : null,
     absence: absenceOf(node, status),
     badge: statusBadgeOf(node),
     silent,

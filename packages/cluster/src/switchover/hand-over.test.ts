@@ -3,7 +3,7 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { lastOperation, twoServersInMemory } from '../testing/two-servers.ts';
-import { handOver, handOverRun } from './hand-over-dead-main.ts';
+import { handOver, handOverRun } from './hand-over.ts';
 
 const operation = { id: 'a3f0c1de-0000-4000-8000-000000000009', actor: 'system', reason: null } as unknown as Operation;
 const { steps } = handOverRun(2);

@@ -1,7 +1,7 @@
 /**
- * Main gives its role to a secondary without an admin, in two cases. Main's PostgreSQL is dead while its panel runs
- * (docs/safety.md#database-down), or main has lost WAL that a secondary holds (docs/safety.md#returned-main). Main allows
- * the promotion as soon as the secondary asks.
+ * Main gives its role to a secondary without an admin, in three cases: its PostgreSQL is dead while its panel runs
+ * (docs/safety.md#database-down), has lost WAL that a secondary holds (docs/safety.md#returned-main), or has no room
+ * (docs/safety.md#cannot-save).
  */
 import { AUTOMATIC_ACTOR } from '../promotion/fail-over.ts';
 import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
@@ -17,6 +17,8 @@ import { requireMembership } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { awaitGrant, handOverStep, shutGate, tellFailure } from './switchover-main.ts';
 import { rollbackSteps } from './rollback-steps.ts';
+import { watchRoom } from '../observing/watch-room.ts';
+import { shutDatabase } from '../promotion/shut-database.ts';
 import { endOrphans } from '../peers/orphans.ts';
 
 const POLL_MS = 50;
@@ -30,16 +32,27 @@ const AGAIN_AFTER_MS = 5_000;
  * Starts a hand-over. Resolves once the operation is on disk and running. Does nothing within 5 s after a failed hand-over.
  *
  * @param why one sentence, for the event.
+ * @param isForRoom main's database still runs, and must be fenced first.
  * @throws Fault BUSY when another operation runs.
  */
-export async function handOver(context: SwitchoverContext, toNodeId: number, why: Sentence): Promise<void> {
+export async function handOver(
+  context: SwitchoverContext,
+  toNodeId: number,
+  why: Sentence,
+  isForRoom = false,
+): Promise<void> {
   if (bootMs(context) - context.memory.handOverFailedMs < AGAIN_AFTER_MS) return;
+  if (isForRoom) {
+    // Somebody may have freed space since the last probe.
+    await watchRoom(context);
+    if (context.memory.noRoom === null) return;
+  }
+  const run = isForRoom ? runForRoom(toNodeId) : handOverRun(toNodeId);
   const candidate = candidatePeer(context, toNodeId);
   const view = context.database.view();
-  const [reason, cause] =
-    view.state === 'recovery'
-      ? [why, why]
-      : [view, say("Main's PostgreSQL is down ({fault})", { fault: view.sentence })];
+  const full = say("{main}'s disk is full.", { main: requireMembership(context.nodeFile.get()).display_name });
+  const down = say("Main's PostgreSQL is down ({fault})", { fault: view.sentence });
+  const [reason, cause] = isForRoom ? [full, full] : view.state === 'recovery' ? [why, why] : [view, down];
   await startOperation(
     context,
     say('a hand-over'),
@@ -48,7 +61,7 @@ export async function handOver(context: SwitchoverContext, toNodeId: number, why
         kind: 'hand_over',
         actor: AUTOMATIC_ACTOR,
         reason,
-        phases: stepNames('hand_over'),
+        phases: stepNames(run.plan.kind),
         between: [requireMembership(context.nodeFile.get()).node_id, toNodeId],
       });
       await recordEvent(context, {
@@ -60,7 +73,7 @@ export async function handOver(context: SwitchoverContext, toNodeId: number, why
       });
       return operation;
     },
-    (operation) => runPlan(context, handOverRun(toNodeId), operation),
+    (operation) => runPlan(context, run, operation),
   );
 }
 
@@ -78,9 +91,26 @@ export function handOverRun(candidateNodeId: number): PlanRun<SwitchoverContext>
       say('"{name}" is the main server.', { name: candidatePeer(context, candidateNodeId).display_name }),
     onFailed: (context, operation, failed) => {
       context.memory.handOverFailedMs = bootMs(context);
+      // Otherwise a candidate that fails again and again would keep main from starting a PostgreSQL that could run.
+      context.memory.startTried = false;
       return tellFailure(context, operation, failed);
     },
   };
+}
+
+/** As after a demotion, main gives the grant only to a candidate that has replayed all of its WAL. */
+function runForRoom(candidateNodeId: number): PlanRun<SwitchoverContext> {
+  const run = handOverRun(candidateNodeId);
+  const fence: RunStep<SwitchoverContext> = (context, operation, signal) => {
+    context.memory.handover.withoutRoomId = operation.id;
+    return shutDatabase(context, operation, signal);
+  };
+  const steps = {
+    shut_gate: shutGate({ candidateNodeId, way: 'demote' }),
+    shut_database: fence,
+    hand_over: handOverStep,
+  };
+  return { ...run, plan: PLANS.hand_over_for_room, steps: { ...run.steps, ...steps } };
 }
 
 /**

@@ -1,0 +1,82 @@
+/** Tests a real PostgreSQL on a disk without room (docs/safety.md#cannot-save). Needs root. */
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { run, runChecked } from '@proxpanel/testbed/command';
+import { makePerishableDisk, type PowerLossDisk } from '@proxpanel/testbed/ha/perishable-disk';
+import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
+import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { parseLsn } from '@proxpanel/failover/replication/lsn';
+import { isOutOfRoom } from '../connections/faults.ts';
+import { fence } from '../fencing/fence.ts';
+import { connect, type TestConnections } from '../testing/test-database.ts';
+import { endOfWal } from './end-of-wal.ts';
+import { findFullDisk } from './probe-room.ts';
+
+let workspace: Workspace;
+let disk: PowerLossDisk;
+let server: PostgresServer;
+let connections: TestConnections;
+
+const probe = () => findFullDisk(connections.cluster);
+const inDisk = (script: string) => run(['sh', '-c', script], { cwd: disk.directory });
+
+async function readLsn() {
+  const [row] = await connections.cluster.query<{ lsn: string }>('SELECT pg_current_wal_flush_lsn()::text AS lsn');
+  return parseLsn(row?.lsn ?? '');
+}
+
+beforeAll(async () => {
+  workspace = await openWorkspace();
+  disk = await makePerishableDisk(workspace, 'full', 160);
+  const hbaLines = ['host replication all 127.0.0.1/32 scram-sha-256'];
+  server = await startPostgres({ workspace, name: 'full', hbaLines, settings: { autovacuum: false } });
+  connections = connect(server);
+});
+
+afterAll(async () => {
+  await connections.close();
+  await workspace.dispose();
+});
+
+test('a probe finds room, takes no transaction id, and leaves no file', async () => {
+  const nextXid = () => connections.cluster.query('SELECT pg_snapshot_xmax(pg_current_snapshot())::text');
+  const before = await nextXid();
+  expect([await probe(), await nextXid()]).toEqual([null, before]);
+  expect((await runChecked(['find', disk.directory, '-name', 'proxpanel.room*'])).stdout).toBe('');
+});
+
+test.each([
+  ["only root's reserve is left", 'fallocate -l $(($(df --output=avail -B1 . | tail -1) - 100000)) filler'],
+  ['no inode is left', 'mkdir filler && cd filler && seq 100000 | xargs touch'],
+])('there is no room if %s', async (_what, fill) => {
+  await inDisk(fill);
+  expect(await probe()).toEqual({ disk: 'data', temporaryBytes: 0 });
+  await rm(join(disk.directory, 'filler'), { recursive: true });
+  expect(await probe()).toBeNull();
+});
+
+test("a probe names a query's temporary files, and a write says that the disk is full", async () => {
+  await connections.cluster.query('CREATE TABLE sales (note text)');
+  await connections.cluster.session(async (report) => {
+    await report.query('DECLARE report CURSOR WITH HOLD FOR SELECT generate_series(1, 2000000)');
+    const filler = await disk.fillUp();
+    expect((await probe())?.temporaryBytes).toBeGreaterThan(16 * 1024 * 1024);
+    await expect(connections.cluster.query("INSERT INTO sales VALUES ('one')")).rejects.toMatchObject({
+      code: 'DISK_FULL',
+    });
+    await rm(filler);
+    await report.query('CLOSE report');
+  });
+});
+
+test('a PostgreSQL that takes no session after its fence still proves that it is in recovery, and where its WAL ends', async () => {
+  await connections.cluster.query("INSERT INTO sales VALUES ('the last one')");
+  const written = await readLsn();
+  await disk.fillUp();
+  const limit = AbortSignal.timeout(60_000);
+  await fence(connections.cluster, () => 'psql', limit);
+  expect(await endOfWal(connections.cluster, limit)).toBeGreaterThanOrEqual(written);
+  const refusal = await connections.cluster.query('SELECT 1').catch((error: unknown) => error);
+  expect([isOutOfRoom(refusal), refusal]).toMatchObject([true, { code: 'DATABASE_DOWN' }]);
+});

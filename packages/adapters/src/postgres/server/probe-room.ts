@@ -1,0 +1,36 @@
+/** Finds out whether PostgreSQL's user can still fill a new file. Writes no WAL (docs/safety.md#cannot-save). */
+import type { FullDisk } from '@proxpanel/cluster/ports/disk-usage';
+import type { DatabaseDisk } from '@proxpanel/failover/health/disk-space';
+import type { DatabasePool } from '../connections/pool.ts';
+import { onlyRow, type Session } from '../connections/session.ts';
+import { succeedsOnServer } from './server-files.ts';
+
+/** PostgreSQL extends a table by at most 512 kB at once. */
+const PROBE_BYTES = 1024 * 1024;
+
+const TEMPORARY_BYTES_SQL = 'SELECT coalesce(sum(size), 0)::bigint AS bytes FROM pg_ls_tmpdir()';
+
+/**
+ * A new file also meets a lack of inodes, a quota and root's reserve, which `df` does not show. It is deleted before it is
+ * filled, so it never stays behind, and need not reach the disk. Fails only for a lack of room.
+ */
+function probeCommand(directory: string): string {
+  const file = `${directory}/proxpanel.room.$$`;
+  const fill = `{ rm -f ${file} && head -c ${PROBE_BYTES} /dev/zero; } > ${file}`;
+  return `export LC_ALL=C; ! ( ${fill} ) 2>&1 | grep -qiE 'no space left|quota exceeded'`;
+}
+
+/** Returns the disk without room, or null. The data come first, so `wal` means a disk of its own. Works in recovery. */
+export function findFullDisk(pool: DatabasePool): Promise<FullDisk | null> {
+  return pool.session(async (session) => {
+    const [data, wal] = [probeCommand('base'), probeCommand('pg_wal')];
+    if (await succeedsOnServer(session, `${data} && ${wal}`)) return null;
+    if (!(await succeedsOnServer(session, data))) return fullDisk(session, 'data');
+    return (await succeedsOnServer(session, wal)) ? null : fullDisk(session, 'wal');
+  });
+}
+
+async function fullDisk(session: Session, disk: DatabaseDisk): Promise<FullDisk> {
+  if (disk === 'wal') return { disk, temporaryBytes: 0 };
+  return { disk, temporaryBytes: onlyRow(await session.query<{ bytes: number }>(TEMPORARY_BYTES_SQL)).bytes };
+}

@@ -1,0 +1,101 @@
+/** Role changes from a main whose disk is full (docs/safety.md#cannot-save). */
+import { expect, test } from 'vitest';
+import { noRoomOf, watchRoom } from '../observing/watch-room.ts';
+import { lastOperation, twoServersInMemory } from '../testing/two-servers.ts';
+import { handOver } from './hand-over.ts';
+import { switchOver } from './switch-over.ts';
+
+const FULL = { disk: 'data', temporaryBytes: 0 };
+const why = { sentence: 'It is full.' };
+
+async function aFullMain() {
+  const disk: { full: object | null } = { full: FULL };
+  const two = await twoServersInMemory({ main: { findFullDisk: () => disk.full } });
+  await watchRoom(two.main.context);
+  return Object.assign(two, { disk });
+}
+
+test('the lack of room lasts from the first failed probe to the last, and ends with one that passes', async () => {
+  await using two = await aFullMain();
+  const { context, clock, outside } = two.main;
+  clock.pass(5_000);
+  await watchRoom(context);
+  const found = noRoomOf(context);
+  clock.pass(5_000);
+  expect([found?.forMs, noRoomOf(context)]).toEqual([expect.closeTo(5_000, -2), found]);
+  // A dead PostgreSQL has its own rules.
+  outside.seeDatabase('down');
+  await watchRoom(context);
+  expect([noRoomOf(context), context.memory.noRoom]).toMatchObject([undefined, FULL]);
+  outside.seeDatabase('recovery');
+  two.disk.full = null;
+  context.memory.hasHandOverFailed = true;
+  await watchRoom(context);
+  expect(context.memory).toMatchObject({ noRoom: null, hasHandOverFailed: false });
+});
+
+test('main is in recovery before the candidate is asked, and names the end of its WAL', async () => {
+  await using two = await aFullMain();
+  const { main, second, said } = two;
+  await handOver(main.context, 2, why, true);
+  await main.clock.runFor(10_000);
+  expect(lastOperation(main)).toMatchObject({
+    kind: 'hand_over',
+    state: 'completed',
+    reason: "Node 1's disk is full.",
+  });
+  expect(main.calls.filter((call) => /fence|checkpoint|stop|prepare/.test(call))).toEqual([
+    'replication.fence',
+    'prepare 2',
+  ]);
+  expect(said[0]?.body).toMatchObject({ kind: 'automatic_failover', last_lsn: '0/3000028' });
+  expect([two.everBothWrote, second.context.roles.view().writesAllowed]).toEqual([false, true]);
+});
+
+test('nothing begins if somebody has freed space since the last probe', async () => {
+  await using two = await aFullMain();
+  two.disk.full = null;
+  await handOver(two.main.context, 2, why, true);
+  expect(two.main.operations.size).toBe(0);
+});
+
+test('main is not shut if the candidate does not get its WAL', async () => {
+  await using two = await aFullMain();
+  const { main } = two;
+  main.outside.positions = { ...main.outside.positions, senders: [] };
+  await handOver(main.context, 2, why, true);
+  await main.clock.runFor(10_000);
+  expect(lastOperation(main)).toMatchObject({ state: 'rolled_back', outcome: expect.stringContaining('last WAL') });
+  expect([main.calls.includes('replication.fence'), main.context.roles.view().writesAllowed]).toEqual([false, true]);
+});
+
+test('if the fence ends PostgreSQL, the hand-over of a dead database may begin at once', async () => {
+  await using two = await aFullMain();
+  const { main } = two;
+  main.takesMs['replication.endOfWal'] = Infinity;
+  await handOver(main.context, 2, why, true);
+  await main.clock.runFor(1_000);
+  Object.assign(main.outside.database, { state: 'down', refused: true });
+  await main.clock.runFor(1_000);
+  expect([lastOperation(main)?.state, two.said.map(({ name }) => name)]).toEqual(['rolled_back', ['discard']]);
+});
+
+test("an admin's switchover neither runs a checkpoint nor stops PostgreSQL", async () => {
+  await using two = await aFullMain();
+  const { main, second } = two;
+  await switchOver(main.context, { mode: 'switchover' }, 'rania');
+  await main.clock.runFor(10_000);
+  expect(lastOperation(main)).toMatchObject({ kind: 'switchover', state: 'completed' });
+  expect(main.calls.filter((call) => /fence|checkpoint|stop|demote/.test(call))).toEqual(['replication.fence']);
+  expect(second.context.roles.view().writesAllowed).toBe(true);
+});
+
+test('a switchover that fails does not promote a main without room, which would end PostgreSQL', async () => {
+  await using two = await aFullMain();
+  const { main } = two;
+  await switchOver(main.context, { mode: 'switchover' }, 'rania');
+  main.context.database.onChange(() => Object.assign(main.members.get(2) ?? {}, { askMs: Infinity }));
+  await main.clock.runFor(30_000);
+  expect([lastOperation(main)?.state, main.outside.database.state]).toEqual(['rolled_back', 'recovery']);
+  expect(main.context.memory.hasHandOverFailed).toBe(true);
+});
