@@ -1,9 +1,32 @@
 /** The server that is main does not take writes for the moment. */
-import { hang, LONG_TIMERS, release, setSettings, SHORT_TIMERS, writeWal } from '../acts.ts';
+import { join } from 'node:path';
+import { runChecked } from '@proxpanel/testbed/command';
+import type { SceneCluster } from '../cluster.ts';
+import { ask, hang, hold, LONG_TIMERS, release, setSettings, SHORT_TIMERS, writeWal } from '../acts.ts';
 import { inRecovery, runs, startsUp } from '../facts.ts';
 import type { Scenario } from '../scene.ts';
 
+const inMainsDisk = (cluster: SceneCluster, script: string): Promise<unknown> =>
+  runChecked(['sh', '-c', script], { cwd: join(cluster.server('beirut').postgres.dataDirectory, '..') });
+
 export const mainStandsStill: readonly Scenario[] = [
+  {
+    scenes: [
+      {
+        code: 'cannot_save',
+        on: 'beirut',
+        make: async (cluster) => {
+          await hold(cluster, 'beirut');
+          await inMainsDisk(cluster, 'fallocate -l $(df --output=avail -B1 . | tail -1) filler');
+        },
+        facts: [inRecovery('beirut', false), inRecovery('tripoli', true)],
+      },
+    ],
+    end: async (cluster) => {
+      await inMainsDisk(cluster, 'rm filler');
+      await ask(cluster, 'beirut', 'delete', 'hold');
+    },
+  },
   {
     scenes: [
       {

@@ -21,7 +21,8 @@ export function checkFenceForRoom(world: World, server: Server): void {
   const live = server.panel?.context.memory.handover;
   if (handover?.side !== 'main' || handover.state !== 'shutting' || live?.withoutRoomId !== handover.operation_id)
     return;
-  server.fencedForRoom = { operationId: handover.operation_id, end: server.postgres.end };
+  const { end, postmaster } = server.postgres;
+  server.fencedForRoom = { operationId: handover.operation_id, end, postmaster };
   const candidate = serverOf(world, handover.candidate_node_id);
   const knownMs = Math.max(candidate.noRoomSinceMs, undisturbedSinceMs(world, server, candidate)) + IS_KNOWN_MS;
   if (candidate.postgres.noRoom !== null && world.time.nowMs > knownMs) {
@@ -32,8 +33,10 @@ export function checkFenceForRoom(world: World, server: Server): void {
 /** Called when a server is promoted. The hand-over of a running database loses no write, also with `async`. */
 export function checkAllWal(world: World, server: Server, last: WalRecord): void {
   const operationId = server.panel?.context.memory.operation?.id;
-  for (const { name, fencedForRoom: fenced } of world.servers) {
+  for (const { name, postgres, fencedForRoom: fenced } of world.servers) {
     if (fenced === null || fenced.operationId !== operationId || hasRecord(last, fenced.end)) continue;
+    // A PostgreSQL that has ended cannot say what it wrote in its last moment.
+    if (postgres.postmaster !== fenced.postmaster) continue;
     world.violation ??= `${server.name} takes over without all WAL of ${name}, whose disk is only full.`;
   }
 }

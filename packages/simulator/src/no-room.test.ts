@@ -1,6 +1,7 @@
 /** PostgreSQL runs on a full disk, at the default timers, and no admin helps (docs/safety.md#cannot-save). */
 import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
+import type { RestartWithoutRoom } from './postgres/postgres.ts';
 import { hasRecord } from './postgres/wal.ts';
 import { at, HOUR_MS } from './schedule/example.ts';
 import type { Fault, PlannedFault } from './schedule/fault.ts';
@@ -8,10 +9,10 @@ import { runFaults } from './simulate.ts';
 import type { Server, World } from './world/world.ts';
 import { configOf } from './write-transcript.ts';
 
-const full = (node: number, seconds: number, refusesSessions = false): Fault => ({
+const full = (node: number, seconds: number, restart: RestartWithoutRoom = 'sessions'): Fault => ({
   kind: 'no_room',
   node,
-  refusesSessions,
+  restart,
   forMs: seconds * 1_000,
 });
 
@@ -31,17 +32,19 @@ async function writersAt(world: World, seconds: number) {
 }
 
 test.each([
-  [false, false],
-  [false, true],
-  [true, false],
-  [true, true],
-])(
-  'main hands over all rows within 30 s, and follows later (arbiter: %s, refuses sessions: %s)',
-  async (arbiter, refuses) => {
-    const { world, main, secondary } = await aPair([at(35, full(1, 100, refuses))], arbiter);
+  [false, 'sessions'],
+  [false, 'no_sessions'],
+  [false, 'ends'],
+  [true, 'sessions'],
+  [true, 'no_sessions'],
+  [true, 'ends'],
+] as const)(
+  'main hands over all rows within 30 s, and follows later (arbiter: %s, after the fence: %s)',
+  async (arbiter, restart) => {
+    const { world, main, secondary } = await aPair([at(35, full(1, 100, restart))], arbiter);
     expect(await writersAt(world, 65)).toEqual([2]);
     expect(hasRecord(secondary.postgres.end, main.postgres.end)).toBe(true);
-    expect(await writersAt(world, 180)).toEqual([2]);
+    expect(await writersAt(world, 220)).toEqual([2]);
     expect(main.postgres.receiver?.fromNodeId).toBe(2);
   },
 );

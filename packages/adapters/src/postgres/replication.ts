@@ -8,6 +8,7 @@ import { countRowsSince } from './server/count-rows.ts';
 import { demote } from './fencing/demote.ts';
 import { refusesLogin, upstreamInRecovery } from './server/probe-upstream.ts';
 import { dataAndWalUsage, databaseBytes } from './server/disk-usage.ts';
+import { runWithoutClients } from './fencing/shutdown-clients.ts';
 import { findFullDisk } from './server/probe-room.ts';
 import { endOfWal } from './server/end-of-wal.ts';
 import { cancelPromotion, fence, type Psql } from './fencing/fence.ts';
@@ -57,6 +58,7 @@ export function createReplication(
     recoverySettings: (options) => readRecoverySettings(pool, options?.beforeClone),
     diskUsage: () => dataAndWalUsage(pool),
     findFullDisk: () => findFullDisk(pool),
+    withoutClients: (work) => runWithoutClients(pool, work),
     applyMainSettings: (options) => applyMainSettings(pool, options),
     pendingRestart: () => pendingRestart(pool),
     listensBeyondLoopback: () => listensBeyondLoopback(pool),

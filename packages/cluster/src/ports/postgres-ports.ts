@@ -112,6 +112,8 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   diskUsage(): Promise<{ readonly data: DiskUsage | null; readonly wal: DiskUsage | null }>;
   /** Returns the disk on which PostgreSQL cannot fill a new file, or null. Writes no WAL, and works in recovery. */
   findFullDisk(): Promise<FullDisk | null>;
+  /** Ends all clients but the cluster, again and again, while `work` runs (docs/safety.md#clients). */
+  withoutClients(work: () => Promise<void>): Promise<void>;
   /**
    * Applies the settings that a main needs, by ALTER SYSTEM, and reloads the configuration (docs/joining.md#configure-main,
    * docs/safety.md#settings). Never lowers a setting. Returns the settings that wait for a restart.

@@ -114,8 +114,7 @@ interface Shut extends Sentence {
 async function shutBy(context: PromotionContext, handover: MainsHandover, signal: AbortSignal): Promise<Shut> {
   if (context.memory.handover.withoutRoomId !== handover.operation_id)
     return handover.way === 'stop' ? stop(context, handover.operation_id, signal) : demote(context, signal);
-  const lsn = await shutWithoutRoom(context, handover.candidate_node_id, signal);
-  return { lsn, isCheckpoint: false, ...say('PostgreSQL is in recovery.') };
+  return { ...(await shutWithoutRoom(context, handover.candidate_node_id, signal)), isCheckpoint: false };
 }
 
 /**

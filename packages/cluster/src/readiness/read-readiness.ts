@@ -53,6 +53,7 @@ export function readinessFacts(context: ReadinessContext, mainNodeId: number): R
       failed === undefined ? null : { cause: inTurn(failed), timesOut: main?.connections_time_out === true },
     mainHangingDisk: main?.hanging_disk,
     mainFullDisk: main?.full_disk,
+    isOutOfRoom: context.database.view().isOutOfRoom,
     mainWriteFaults: main?.checks.filter(({ name, ok }) => ok === false && (name === 'writes' || name === 'redis')),
     takeoverFailure: whyTakeoverFails(context),
     arbiterCertificateLeftMs: dueCertificateLeftMs(context),

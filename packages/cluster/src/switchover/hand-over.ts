@@ -5,7 +5,6 @@
  */
 import { AUTOMATIC_ACTOR } from '../promotion/fail-over.ts';
 import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
-import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { candidatePeer } from './ask-candidate.ts';
 import { awaitNewMain } from './await-new-main.ts';
@@ -19,9 +18,8 @@ import { awaitGrant, handOverStep, shutGate, tellFailure } from './switchover-ma
 import { rollbackSteps } from './rollback-steps.ts';
 import { watchRoom } from '../observing/watch-room.ts';
 import { shutDatabase } from '../promotion/shut-database.ts';
-import { endOrphans } from '../peers/orphans.ts';
+import { waitForLastProcess } from '../peers/orphans.ts';
 
-const POLL_MS = 50;
 /**
  * Pause after a failed hand-over. The panel's loop decides ten times a second, and without a pause each attempt would fail
  * in the same way.
@@ -113,19 +111,7 @@ function runForRoom(candidateNodeId: number): PlanRun<SwitchoverContext> {
   return { ...run, plan: PLANS.hand_over_for_room, steps: { ...run.steps, ...steps } };
 }
 
-/**
- * If PostgreSQL's main process dies, one of its other processes may live on and still commit. So main ends them, and
- * waits until all have ended, if the panel can see them. Then it hands over.
- */
 const handOverWhenDead: RunStep<SwitchoverContext> = async (context, operation, signal) => {
-  while (((await context.postgresControl.livingProcesses()) ?? 0) > 0) {
-    const { state } = await context.database.look();
-    if (state === 'writable') throw new Fault('BLOCKED', say("Main's PostgreSQL takes writes again."));
-    // PostgreSQL has started again in recovery, so it takes no writes.
-    if (state === 'recovery') break;
-    await endOrphans(context);
-    signal.throwIfAborted();
-    await context.clock.sleep(POLL_MS, signal);
-  }
+  await waitForLastProcess(context, signal);
   return handOverStep(context, operation, signal);
 };

@@ -44,6 +44,10 @@ const withdraw: RunStep<SwitchoverContext> = async (context, operation) => {
 const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, signal) => {
   // A promotion that the shutdown cuts off would leave the secondary on a timeline that it cannot prove, unable to take over.
   if (isDeparting(context)) return { detail: say('This server is shutting down.'), skipped: true };
+  // Without room, PostgreSQL can neither start nor be promoted. The panel's loop does that later.
+  const { noRoom } = context.memory;
+  if (noRoom !== null && (await context.database.look()).state !== 'writable')
+    return { detail: sayNoRoom(noRoom.disk), skipped: true };
   const handover = handoverOf(context, 'main', operation.id);
   if (handover === null) {
     if (!isSuperseded(context)) return { detail: say('It is main again already.'), skipped: true };
@@ -63,8 +67,6 @@ const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, si
   // This server stays read-only, like every main after a restart. The panel's loop asks the other servers again, or an admin
   // says that this server is main.
   if (!mayGoBack) return { detail: say('No other server says whether this one is still main.'), skipped: true };
-  // The panel's loop promotes it as soon as it has room.
-  if (context.memory.noRoom !== null) return { detail: sayNoRoom(context.memory.noRoom.disk), skipped: true };
   // If main's machine lost power, another server may hold writes that are missing here.
   const returned = evaluateLostWal(context);
   if (returned.state !== 'whole') return { detail: returned.why, skipped: true };
@@ -120,7 +122,7 @@ export async function untilUp(context: SwitchoverContext, signal: AbortSignal) {
   const { postgresControl: control } = context;
   for (let isFirst = true; ; isFirst = false) {
     const view = await context.database.look();
-    if (view.state === 'writable' || view.state === 'recovery' || view.isOutOfRoom === true) return view;
+    if (view.state === 'writable' || view.state === 'recovery') return view;
     if (signal.aborted) throw new Fault('DATABASE_DOWN', inTurn(say('PostgreSQL is not back yet:'), view));
     if (isFirst && view.state === 'down' && control.kind !== null) {
       await control.endStop(signal);

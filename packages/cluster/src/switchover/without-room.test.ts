@@ -69,15 +69,32 @@ test('main is not shut if the candidate does not get its WAL', async () => {
   expect([main.calls.includes('replication.fence'), main.context.roles.view().writesAllowed]).toEqual([false, true]);
 });
 
-test('if the fence ends PostgreSQL, the hand-over of a dead database may begin at once', async () => {
+test('if the fence ends PostgreSQL, the candidate takes over once its last process is gone', async () => {
   await using two = await aFullMain();
-  const { main } = two;
+  const { main, second, said } = two;
+  let living = 1;
+  Object.assign(main.context.postgresControl, { livingProcesses: async () => living });
   main.takesMs['replication.endOfWal'] = Infinity;
   await handOver(main.context, 2, why, true);
   await main.clock.runFor(1_000);
   Object.assign(main.outside.database, { state: 'down', refused: true });
   await main.clock.runFor(1_000);
-  expect([lastOperation(main)?.state, two.said.map(({ name }) => name)]).toEqual(['rolled_back', ['discard']]);
+  expect(said).toEqual([]);
+  living = 0;
+  await main.clock.runFor(10_000);
+  expect([lastOperation(main)?.state, second.context.roles.view().writesAllowed]).toEqual(['completed', true]);
+});
+
+test('a switchover is rolled back, and holds no lock, if PostgreSQL ends before its WAL has arrived', async () => {
+  await using two = await aFullMain();
+  const { main } = two;
+  await switchOver(main.context, { mode: 'switchover' }, 'rania');
+  main.outside.positions = { ...main.outside.positions, senders: [] };
+  await main.clock.runFor(1_000);
+  Object.assign(main.outside.database, { state: 'down', refused: true });
+  await main.clock.runFor(2_000);
+  expect([lastOperation(main)?.state, main.context.lock.running()]).toEqual(['rolled_back', null]);
+  expect(main.calls).not.toContain('start');
 });
 
 test("an admin's switchover neither runs a checkpoint nor stops PostgreSQL", async () => {

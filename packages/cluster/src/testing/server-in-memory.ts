@@ -170,6 +170,7 @@ function portsOf({ outside, operations, other }: World, ask: Ask) {
       cancelPromotion: () => outside.seeDatabase('recovery'),
       writeStandbySignal: () => undefined,
       findFullDisk: () => null,
+      withoutClients: (work: () => Promise<void>) => work(),
       ...other.replication,
     }),
   };

@@ -49,6 +49,15 @@ test('a full disk is the one finding, with its remedy and the reason why nobody 
   expect(verdictOn(secondaryFacts({ ...full, operation })).code).not.toBe('cannot_save');
 });
 
+test('a secondary whose full disk lets no session begin is not told to start PostgreSQL', () => {
+  const facts = secondaryFacts({ ...factsOf('ready', { isOutOfRoom: true }), databaseState: 'down' });
+  expect(verdictOn(facts)).toMatchObject({
+    code: 'copy_down',
+    sentence: expect.stringContaining('disk is full'),
+    consequence: expect.not.stringContaining('Start'),
+  });
+});
+
 test('a hanging disk is the one finding, until main is switched off', () => {
   const hanging = factsOf('ready', { mainHangingDisk: 'data', mainConnection: { cause, timesOut: true } });
   expect(verdictOn(mainFacts(hanging))).toMatchObject({

@@ -14,6 +14,8 @@ export interface ReadinessFacts {
   readonly mainHangingDisk?: string | undefined;
   /** The disk on which main has no room, and why main keeps its role. */
   readonly mainFullDisk?: { readonly name: string; readonly why: Sentence } | undefined;
+  /** This server's PostgreSQL runs, and its full disk lets no session begin. */
+  readonly isOutOfRoom?: boolean | undefined;
   /** Why main's PostgreSQL or Redis refuses writes. */
   readonly mainWriteFaults?: readonly Sentence[] | undefined;
   /** Why this server's takeover keeps failing. */

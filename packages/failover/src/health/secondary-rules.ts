@@ -5,6 +5,7 @@
 import { LAG_LIMIT_SECONDS } from './indicators.ts';
 import { nextToUpdate } from '../versions/next-update.ts';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayNoRoom } from './disk-space.ts';
 import { sayStart } from './start-database.ts';
 import type { CopyFacts, VerdictFacts } from './facts.ts';
 import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
@@ -235,12 +236,15 @@ const behind: readonly VerdictRow[] = [
     when: (facts) => {
       const { role, databaseState, copies, self, main } = facts;
       if (role !== 'secondary' || databaseState !== 'down' || copies[0]?.joining !== null) return null;
-      return { self, main, start: sayStart(facts) };
+      return { self, main, start: sayStart(facts), is_full: Number(facts.readiness?.isOutOfRoom === true) };
     },
-    words: (params) => [
-      say("{self}'s PostgreSQL does not run, so it receives nothing of what {main} writes.", params),
-      inTurn(say('Start it again; its log says why it ended.'), params.start),
-    ],
+    words: (params) =>
+      params.is_full === 1
+        ? [say("{self}'s disk is full, so it receives nothing of what {main} writes.", params), sayNoRoom('data')]
+        : [
+            say("{self}'s PostgreSQL does not run, so it receives nothing of what {main} writes.", params),
+            inTurn(say('Start it again; its log says why it ended.'), params.start),
+          ],
   }),
   row({
     code: 'wal_fills_disk',

@@ -120,7 +120,10 @@ const WORDINGS: Readonly<Partial<Record<ConditionCode, Wording>>> = {
   copy_away: checkOther,
   not_ready: checkOther,
   wal_fills_disk: checkOther,
-  copy_down: ({ self }) => ({ effect: sayNoSpare(self), action: sayStart(self) }),
+  copy_down: ({ self }, { params }) => ({
+    effect: sayNoSpare(self),
+    action: params['is_full'] === 1 ? say('Free some space.') : sayStart(self),
+  }),
   not_compared: ({ main }) => ({ effect: AT_RISK, action: sayCheck(main) }),
   versions_differ: (_names, condition) => ({
     effect: say('Nobody takes over by itself.'),

@@ -60,6 +60,10 @@ export function createReplicationPort(
         return wasSet;
       }),
     findFullDisk: () => ask(() => (postgres.noRoom === null ? null : { disk: 'data', temporaryBytes: 0 })),
+    withoutClients(work) {
+      server.endsClients = process;
+      return work().finally(() => (server.endsClients = null));
+    },
     prepareCandidate: (commitsAwaitRecord) =>
       configure(() => {
         if (commitsAwaitRecord && postgres.isInRecovery) postgres.syncNodeIds = [NOBODY];

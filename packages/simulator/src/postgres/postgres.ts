@@ -37,6 +37,9 @@ const ROW_BYTES = 200;
 /** A little longer than two rounds of the standbys (traffic.ts). */
 const STANDBYS_GET_ALL_MS = 120;
 
+/** What follows a restart of its processes on a full disk. `no_sessions`: it accepts only replication connections. */
+export type RestartWithoutRoom = 'sessions' | 'no_sessions' | 'ends';
+
 export interface PostgresParts {
   readonly time: WorldTime;
   readonly machine: Machine;
@@ -47,11 +50,8 @@ export class Postgres {
   process: 'up' | 'starting' | 'down' = 'up';
   /** It cannot start: its disk has no space for WAL. */
   isDiskFull = false;
-  /**
-   * Its disk has no room. It runs on, and some writes still fit. `no_sessions`: after a restart of its processes, it accepts only
-   * replication connections.
-   */
-  noRoom: 'sessions' | 'no_sessions' | null = null;
+  /** Its disk has no room. It runs on, and some writes still fit. null: it has room. */
+  noRoom: RestartWithoutRoom | null = null;
   /** Its processes have started while the disk had no room. */
   #hasStartedWithoutRoom = false;
   /** It was told to stop. It serves no client any more, but still sends WAL. */
@@ -244,6 +244,7 @@ export class Postgres {
     const { incarnation } = this;
     this.#parts.machine.after(tookMs, () => {
       if (this.incarnation !== incarnation) return;
+      if (this.noRoom === 'ends') return this.kill();
       this.process = 'up';
       this.upSinceMs = this.#parts.time.nowMs;
       this.isInRecovery = this.standbySignal;

@@ -29,7 +29,8 @@ export function startTraffic(world: World): void {
       watchWalDisk(world, server);
       if (!takesWrites(server)) continue;
       forgetSilentStandbys(world, server);
-      if (round % CLIENTS_EVERY_ROUNDS === 0) server.postgres.write(undefined, writeBytesOf(world));
+      if (round % CLIENTS_EVERY_ROUNDS === 0 && server.endsClients?.state !== 'running')
+        server.postgres.write(undefined, writeBytesOf(world));
       if (isInPlannedRestart(world, server)) world.restartWrites.add(server.postgres.end);
       checkClaimOfSync(world, server);
       recordTruth(world, server);

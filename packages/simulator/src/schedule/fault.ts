@@ -1,4 +1,5 @@
 /** The faults of a schedule as data: what goes wrong, and what people do. */
+import type { RestartWithoutRoom } from '../postgres/postgres.ts';
 import type { StepName } from '@proxpanel/failover/operations/plans';
 import { durationInWords } from '@proxpanel/contracts/messages/say';
 import { describePlacement, type PlacementFault } from './placement-fault.ts';
@@ -58,8 +59,8 @@ export type Fault =
   | { readonly kind: 'disk_hangs'; readonly node: number; readonly forMs: number }
   /** Nothing can be written in STATE_DIR for so long. If PostgreSQL has the same disk, it ends, and does not start before. */
   | { readonly kind: 'disk_full'; readonly node: number; readonly hitsDatabase: boolean; readonly forMs: number }
-  /** PostgreSQL's disk is full for so long, and it runs on. After a restart of its processes it may refuse every session. */
-  | { readonly kind: 'no_room'; readonly node: number; readonly refusesSessions: boolean; readonly forMs: number }
+  /** PostgreSQL's disk is full for so long, and it runs on. */
+  | { readonly kind: 'no_room'; readonly node: number; readonly restart: RestartWithoutRoom; readonly forMs: number }
   | { readonly kind: 'clock_jumps'; readonly node: number; readonly byMs: number }
   | { readonly kind: 'hold'; readonly node: number; readonly forMs: number }
   | { readonly kind: 'updated'; readonly node: number; readonly version: string }

@@ -8,7 +8,7 @@ const LENGTH_MS = 45_000;
 const KILLS: readonly TrapKind[] = ['panel_killed', 'panel_hung', 'power_cut', 'database_killed', 'promoted_by_hand'];
 
 export function noRoom(random: Random, node: number, forMs = random.between(15_000, LENGTH_MS)): Fault {
-  return { kind: 'no_room', node, refusesSessions: random.chance(0.5), forMs };
+  return { kind: 'no_room', node, restart: random.pick(['sessions', 'no_sessions', 'ends'] as const), forMs };
 }
 
 function scenarioOf(faults: readonly PlannedFault[]): Scenario {

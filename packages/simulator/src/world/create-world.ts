@@ -132,6 +132,7 @@ export function createServer(
     isDiskFull: false,
     noRoomSinceMs: 0,
     fencedForRoom: null,
+    endsClients: null,
     exemptUntilMs: 0,
     isPromotedByHand: false,
     saidToBeOff: null,

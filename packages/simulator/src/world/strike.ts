@@ -191,7 +191,7 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
       return;
     case 'no_room':
       if (postgres.noRoom === null) server.noRoomSinceMs = time.nowMs;
-      postgres.noRoom = fault.refusesSessions ? 'no_sessions' : 'sessions';
+      postgres.noRoom = fault.restart;
       time.after(fault.forMs, () => (postgres.noRoom = null));
       return;
     case 'archiver_hangs':

@@ -127,7 +127,9 @@ export interface Server {
   /** When the disk of its PostgreSQL last became full. */
   noRoomSinceMs: number;
   /** Where its WAL ended when its panel last fenced it for a lack of room. */
-  fencedForRoom: { readonly operationId: string; readonly end: WalRecord } | null;
+  fencedForRoom: { readonly operationId: string; readonly end: WalRecord; readonly postmaster: number } | null;
+  /** This panel ends all clients just now. */
+  endsClients: PanelProcess | null;
   /** When somebody set primary_conninfo on this main. */
   sourceSetMs: number;
   /** Until this time of the world, a machine that slept past its deadline may take writes: its guard has not run yet. */

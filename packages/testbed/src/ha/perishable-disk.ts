@@ -65,7 +65,7 @@ export class PowerLossDisk {
   async fillUp(): Promise<string> {
     const path = join(this.directory, 'filler');
     // Sync first, so that data in memory gets its place on the disk. Then fill the rest with smaller and smaller blocks.
-    const script = `sync -f .; for size in 1M 4k 1k; do dd if=/dev/zero bs=$size 2>/dev/null >>filler; sync -f .; done; ! echo 1 2>/dev/null >one`;
+    const script = `sync -f .; for size in 1M 4k 1k; do dd if=/dev/zero bs=$size 2>/dev/null >>filler; sync -f .; done; ! head -c 4096 /dev/zero 2>/dev/null >>filler`;
     await waitFor(async () => (await run(['sh', '-c', script], { cwd: this.directory })).exitCode === 0, {
       describe: `${this.directory} to be full`,
     });

@@ -29,7 +29,7 @@ export function isOutOfRoom(error: unknown): boolean {
 }
 
 /** PostgreSQL has no code for an exceeded quota. */
-function isDiskFull(error: unknown): boolean {
+export function isDiskFull(error: unknown): boolean {
   const state = sqlState(error);
   return state === '53100' || (state === 'XX000' && /quota exceeded$/i.test(messageOf(error)));
 }

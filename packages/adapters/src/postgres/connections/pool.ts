@@ -9,7 +9,7 @@ import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { letsIn } from '../server/probe-upstream.ts';
 import pTimeout from 'p-timeout';
-import { isConnectionFault, isCorruption, isLoginRefused, sqlState, toFault } from './faults.ts';
+import { isConnectionFault, isCorruption, isDiskFull, isLoginRefused, sqlState, toFault } from './faults.ts';
 import { ownSettings } from './own-settings.ts';
 import { CLIENT_GRACE_MS, processIdOf, sessionOf, type Session, type StatementOptions } from './session.ts';
 import { sqlTypes } from './sql-types.ts';
@@ -110,6 +110,14 @@ export function clientConfig(
 /** Creates the pool without connecting. `close` ends it. */
 export const createDatabasePool = (options: PoolOptions): DatabasePool => new SwitchingPool(options);
 
+/** Returns whether the session is like a new one again. */
+function resetSession(client: pg.PoolClient): Promise<boolean> {
+  return client.query('ROLLBACK; RESET ALL; SELECT pg_advisory_unlock_all()').then(
+    () => true,
+    () => false,
+  );
+}
+
 class SwitchingPool implements DatabasePool {
   readonly clock: AdapterClock;
   readonly log: LogPort;
@@ -163,7 +171,8 @@ class SwitchingPool implements DatabasePool {
         return result;
       } catch (error) {
         // After an error the session may have an open transaction or changed settings. A new session costs milliseconds.
-        broken = true;
+        // But on a full disk none may be able to begin, and the fence needs one.
+        broken ||= !isDiskFull(error) || !(await resetSession(client));
         throw error;
       } finally {
         client.release(broken);

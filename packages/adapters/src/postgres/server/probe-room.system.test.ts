@@ -30,12 +30,15 @@ beforeAll(async () => {
   workspace = await openWorkspace();
   disk = await makePerishableDisk(workspace, 'full', 160);
   const hbaLines = ['host replication all 127.0.0.1/32 scram-sha-256'];
-  server = await startPostgres({ workspace, name: 'full', hbaLines, settings: { autovacuum: false } });
+  // The testbed's shared memory would need room on this disk.
+  const settings = { autovacuum: false, dynamic_shared_memory_type: 'posix' };
+  server = await startPostgres({ workspace, name: 'full', hbaLines, settings });
   connections = connect(server);
 });
 
 afterAll(async () => {
   await connections.close();
+  await server.stop('immediate');
   await workspace.dispose();
 });
 
@@ -56,21 +59,26 @@ test.each([
   expect(await probe()).toBeNull();
 });
 
-test("a probe names a query's temporary files, and a write says that the disk is full", async () => {
+test("a probe names a query's temporary files, and a write says that the disk is full and keeps its session", async () => {
   await connections.cluster.query('CREATE TABLE sales (note text)');
   await connections.cluster.session(async (report) => {
     await report.query('DECLARE report CURSOR WITH HOLD FOR SELECT generate_series(1, 2000000)');
     const filler = await disk.fillUp();
     expect((await probe())?.temporaryBytes).toBeGreaterThan(16 * 1024 * 1024);
+    const processIds = connections.cluster.processIds();
     await expect(connections.cluster.query("INSERT INTO sales VALUES ('one')")).rejects.toMatchObject({
       code: 'DISK_FULL',
     });
+    const [after] = await connections.cluster.query<{ pid: number }>('SELECT pg_backend_pid() AS pid');
+    expect(processIds).toContain(after?.pid);
     await rm(filler);
     await report.query('CLOSE report');
   });
 });
 
 test('a PostgreSQL that takes no session after its fence still proves that it is in recovery, and where its WAL ends', async () => {
+  // The replay of CREATE DATABASE needs room.
+  await connections.cluster.query('CHECKPOINT');
   await connections.cluster.query("INSERT INTO sales VALUES ('the last one')");
   const written = await readLsn();
   await disk.fillUp();

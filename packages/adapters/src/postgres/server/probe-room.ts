@@ -1,6 +1,7 @@
 /** Finds out whether PostgreSQL's user can still fill a new file. Writes no WAL (docs/safety.md#cannot-save). */
 import type { FullDisk } from '@proxpanel/cluster/ports/disk-usage';
 import type { DatabaseDisk } from '@proxpanel/failover/health/disk-space';
+import { isOutOfRoom } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { succeedsOnServer } from './server-files.ts';
@@ -21,13 +22,20 @@ function probeCommand(directory: string): string {
 }
 
 /** Returns the disk without room, or null. The data come first, so `wal` means a disk of its own. Works in recovery. */
-export function findFullDisk(pool: DatabasePool): Promise<FullDisk | null> {
-  return pool.session(async (session) => {
-    const [data, wal] = [probeCommand('base'), probeCommand('pg_wal')];
-    if (await succeedsOnServer(session, `${data} && ${wal}`)) return null;
-    if (!(await succeedsOnServer(session, data))) return fullDisk(session, 'data');
-    return (await succeedsOnServer(session, wal)) ? null : fullDisk(session, 'wal');
-  });
+export async function findFullDisk(pool: DatabasePool): Promise<FullDisk | null> {
+  try {
+    return await pool.session(probe);
+  } catch (error) {
+    if (isOutOfRoom(error)) return { disk: 'data', temporaryBytes: 0 };
+    throw error;
+  }
+}
+
+async function probe(session: Session): Promise<FullDisk | null> {
+  const [data, wal] = [probeCommand('base'), probeCommand('pg_wal')];
+  if (await succeedsOnServer(session, `${data} && ${wal}`)) return null;
+  if (!(await succeedsOnServer(session, data))) return fullDisk(session, 'data');
+  return (await succeedsOnServer(session, wal)) ? null : fullDisk(session, 'wal');
 }
 
 async function fullDisk(session: Session, disk: DatabaseDisk): Promise<FullDisk> {
