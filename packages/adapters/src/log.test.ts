@@ -12,5 +12,7 @@ test('safety.md#room: a log on a full disk loses its lines and does not end the 
   expect(await failed).toMatchObject([{ code: 'ENOSPC' }]);
   // Without a listener the next line's error would end the process; pino's own has left with the first one.
   expect(destination.listenerCount('error')).toBe(1);
+  // pino calls this at the exit.
+  expect(destination.flushSync()).toBeUndefined();
   await full.close();
 });

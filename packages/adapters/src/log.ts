@@ -45,7 +45,11 @@ const WAITING_BYTES = 1_024 * 1_024;
  */
 export function logDestination(descriptor = 1): ReturnType<typeof pino.destination> {
   const destination = pino.destination({ dest: descriptor, sync: false, maxLength: WAITING_BYTES });
-  destination.on('error', () => undefined);
+  let isFailing = false;
+  destination.on('error', () => (isFailing = true)).on('write', () => (isFailing = false));
+  // The last flush, at the exit, would repeat its write for as long as the disk is full.
+  const flushSync = destination.flushSync.bind(destination);
+  destination.flushSync = () => (isFailing ? undefined : flushSync());
   return destination;
 }
 
