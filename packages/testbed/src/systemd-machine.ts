@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { plainEnvironment, run, runChecked, type CommandResult, type RunOptions } from './command.ts';
 import { startDaemon, type Daemon } from './daemon.ts';
 import { makeDebianTree } from './debian-tree.ts';
+import { makePerishableDisk } from './ha/perishable-disk.ts';
 import type { Host, HostNetwork } from './hosts.ts';
 import { startLxcfs, type Lxcfs } from './lxcfs.ts';
 import { installUutils } from './uutils.ts';
@@ -25,6 +26,8 @@ export interface MachineKind {
   readonly hasLxcfs?: boolean;
   /** Default: whether PROXPANEL_UUTILS is 1. */
   readonly hasUutils?: boolean;
+  /** Gives /var, with all data and logs, a disk of this size. */
+  readonly varMegabytes?: number;
 }
 
 /**
@@ -164,12 +167,28 @@ export class SystemdMachine {
 export async function bootMachine(
   workspace: Workspace,
   host: Host,
-  { debian = 12, hasLxcfs = false, hasUutils = process.env['PROXPANEL_UUTILS'] === '1' }: MachineKind = {},
+  {
+    debian = 12,
+    hasLxcfs = false,
+    hasUutils = process.env['PROXPANEL_UUTILS'] === '1',
+    varMegabytes,
+  }: MachineKind = {},
 ): Promise<SystemdMachine> {
   const { suite, packages } = RELEASES[debian];
   const files = await makeDebianTree(`${suite}-2`, `${PACKAGES},${packages}`, { suite });
   const directory = join(workspace.makeDirectory('machines'), host.name);
   await runChecked(['sh', '-c', MAKE_FILES, 'sh', files, directory, host.name]);
+  if (varMegabytes !== undefined) {
+    const disk = await makePerishableDisk(workspace, `${host.name}-var`, varMegabytes);
+    await runChecked([
+      'sh',
+      '-c',
+      'cp -a "$1/." "$2" && mount --bind "$2" "$1"',
+      'sh',
+      join(directory, 'var'),
+      disk.directory,
+    ]);
+  }
   if (hasUutils) await installUutils(directory);
   const machine = new SystemdMachine(workspace, host, directory, hasLxcfs);
   await machine.powerOn();

@@ -9,6 +9,7 @@ import type { Writers } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork, type Host } from '@proxpanel/testbed/hosts';
 import { startHttpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
+import type { MachineKind } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { Workspace } from '@proxpanel/testbed/workspace';
 import { readStatus } from './panel-status.ts';
@@ -25,10 +26,10 @@ export interface ProviderPair {
   readonly receiver: HttpReceiver;
 }
 
-export async function installProviderPair(workspace: Workspace): Promise<ProviderPair> {
+export async function installProviderPair(workspace: Workspace, kind: MachineKind = {}): Promise<ProviderPair> {
   const network = await openHostNetwork(workspace);
   const gateway = await network.addHost('gateway');
-  const members = await installPair(workspace, network, { hasRadius: true });
+  const members = await installPair(workspace, network, { ...kind, hasRadius: true });
   for (const { machine } of members) await machine.host.setGateway(gateway);
   const receiver = await startHttpReceiver(undefined, network.gatewayAddress);
   const [{ panel }] = members;

@@ -1,0 +1,119 @@
+/** A runaway log fills the disk of two Debian machines as installed, while staff sell. Each test prints its figures. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import type { Member } from '@proxpanel/testbed/ha/package-cluster';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { readStatus, waitForStatus } from './support/panel-status.ts';
+import {
+  bash,
+  expectEveryRow,
+  expectRadius,
+  installProviderPair,
+  report,
+  reportMessages,
+  secondsSince,
+  waitForMessage,
+  waitUntilBothProtected,
+  type ProviderPair,
+} from './support/provider-pair.ts';
+
+const LONG_MS = 900_000;
+const LOG = '/var/log/runaway.log';
+
+let workspace: Workspace;
+let pair: ProviderPair;
+let selling: Promise<void>;
+const closed = new AbortController();
+const sales: { username: string; member: Member; sentMs: number }[] = [];
+
+/** Every two seconds, staff try each server's page. */
+async function sell(): Promise<void> {
+  for (let count = 1; !closed.signal.aborted; count += 1) {
+    const attempts = pair.members.map(async (member) => {
+      const [username, sentMs] = [`sold-${member.machine.host.name}-${String(count)}`, monotonicMs()];
+      const reply = member.panel.post('/api/subscribers', { username, password: 'a-password' }, { timeoutMs: 5_000 });
+      if ((await reply.catch(() => null))?.status === 201) sales.push({ username, member, sentMs });
+    });
+    await Promise.all([...attempts, delay(2_000)]);
+  }
+}
+
+function waitForSale(member: Member, sinceMs = monotonicMs()) {
+  return waitFor(() => sales.find((sale) => sale.member === member && sale.sentMs > sinceMs) ?? false, {
+    describe: `a sale on ${member.machine.host.name}`,
+    deadlineMs: 120_000,
+  });
+}
+
+/** The log goes on growing, so it takes every block that becomes free. */
+async function fillDisk(member: Member): Promise<void> {
+  await bash(
+    member,
+    `fallocate -l $(($(df --output=avail -B1 /var | tail -1) - 5000000)) ${LOG}
+     cat /dev/zero >>${LOG} || true
+     systemd-run --unit=runaway sh -c 'while sleep 0.1; do cat /dev/zero >>${LOG}; done 2>/dev/null'`,
+  );
+}
+
+const freeDisk = (member: Member) => bash(member, `systemctl stop runaway; rm ${LOG}`);
+
+async function expectEverySale(member: Member): Promise<void> {
+  const sold = sales.map(({ username }) => username);
+  const kept = await bash(
+    member,
+    'cd /; runuser -u postgres -- psql -XAt proxpanel -c "SELECT username FROM subscribers"',
+  );
+  expect(kept.split('\n')).toEqual(expect.arrayContaining(sold));
+}
+
+beforeAll(async () => {
+  workspace = await openWorkspace();
+  pair = await installProviderPair(workspace, { varMegabytes: 3_000 });
+  selling = sell();
+}, LONG_MS);
+
+afterEach(() => reportMessages(pair));
+
+afterAll(async () => {
+  closed.abort();
+  await selling;
+  await workspace.dispose();
+  await pair.receiver.stop();
+});
+
+test('with both disks full main keeps its role, people are told, and selling resumes when space is freed', async () => {
+  const [main, spare] = await waitUntilBothProtected(pair);
+  await Promise.all([main, spare].map(fillDisk));
+  const fullMs = monotonicMs();
+  for (const { panel } of [main, spare]) {
+    const { verdict } = await waitForStatus(panel, 'the true cause', (status) => status.verdict.code === 'cannot_save');
+    report(`${secondsSince(fullMs)}: ${verdict.sentence} ${verdict.consequence}`);
+  }
+  await waitForMessage(pair, 'Nobody can save');
+  await Promise.all([main, spare].map(freeDisk));
+  const freedMs = monotonicMs();
+  await waitForSale(main);
+  report(`selling resumed ${secondsSince(freedMs)} after space was freed`);
+  expect(await waitUntilBothProtected(pair)).toEqual([main, spare]);
+  await expectEverySale(main);
+  await expectRadius(spare);
+});
+
+test('a main whose disk fills hands over every row without a click, and follows when space is freed', async () => {
+  const [main, spare] = await waitUntilBothProtected(pair);
+  await fillDisk(main);
+  const fullMs = monotonicMs();
+  await waitForSale(spare);
+  report(`selling resumed ${secondsSince(fullMs)} after the disk was full`);
+  await expectEverySale(spare);
+  await expectEveryRow([spare], pair.writer);
+  await expectRadius(spare);
+  report(`the old main says: ${(await readStatus(main.panel)).verdict.sentence}`);
+  await freeDisk(main);
+  const freedMs = monotonicMs();
+  await expectRadius(main);
+  report(`the old main followed ${secondsSince(freedMs)} after space was freed`);
+  await expectEveryRow([main], pair.writer);
+});
