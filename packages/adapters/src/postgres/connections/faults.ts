@@ -16,10 +16,15 @@ export function isLoginRefused(error: unknown): boolean {
   return state === '28P01' || state === '28000';
 }
 
-/** Returns true for `data_corrupted` and `index_corrupted`. */
+/** The file of a temporary table or of its index, such as `base/5/t3_16384`. */
+const TEMPORARY_RELATION = /\/t\d+_\d+/;
+
+/** Returns true for `data_corrupted`, `index_corrupted`, and an `io_error` in the file of a table or an index. */
 export function isCorruption(error: unknown): boolean {
-  const state = sqlState(error);
-  return state === 'XX001' || state === 'XX002';
+  if (!(error instanceof pg.DatabaseError)) return false;
+  if (error.code === 'XX001' || error.code === 'XX002') return true;
+  // The message may be translated. But the error names its source file, and md.c handles the files of relations and no others.
+  return error.code === '58030' && error.file === 'md.c' && !TEMPORARY_RELATION.test(error.message);
 }
 
 /** Returns true if no session can begin, because PostgreSQL has no room for its cache file. It never translates this message. */

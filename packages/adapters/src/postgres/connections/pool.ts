@@ -150,7 +150,8 @@ class SwitchingPool implements DatabasePool {
     try {
       return await work();
     } catch (error) {
-      if (!(error instanceof Fault)) this.#notice(error);
+      if (error instanceof Fault) this.#noteCorruption(error.cause);
+      else this.#notice(error);
       throw toFault(error);
     }
   }
@@ -310,11 +311,14 @@ class SwitchingPool implements DatabasePool {
     return { query: query as never, release: (destroy) => client.release(broken || destroy === true) };
   }
 
+  #noteCorruption(error: unknown): void {
+    if (!isCorruption(error)) return;
+    const message = messageOf(error).slice(0, DAMAGE_MESSAGE_LENGTH);
+    this.#corruption = { at: new Date(this.clock.nowMs()).toISOString(), message };
+  }
+
   #notice(error: unknown): void {
-    if (isCorruption(error)) {
-      const message = messageOf(error).slice(0, DAMAGE_MESSAGE_LENGTH);
-      this.#corruption = { at: new Date(this.clock.nowMs()).toISOString(), message };
-    }
+    this.#noteCorruption(error);
     if (sqlState(error) !== '25006' && !isConnectionFault(error)) return;
     for (const listener of this.#troubleListeners) listener();
   }

@@ -74,7 +74,8 @@ interface PreparationOptions {
  */
 export async function prepareDatabase(options: PreparationOptions): Promise<'prepared' | 'in_recovery'> {
   const { connections, nodeFile, log } = options;
-  if ((await migrate(connections, log)) === 'in_recovery') return 'in_recovery';
+  // The migration has a pool of its own. The guard notes the damage that it meets.
+  if ((await connections.cluster.guard(() => migrate(connections, log))) === 'in_recovery') return 'in_recovery';
   await inLockedTransaction(connections.cluster, RADIUS_ROLE_LOCK, restrictPrivateFunctions);
   await ensurePanelRole(connections.cluster, nodeFile, connections.givenPanelRole);
   if (options.radius !== null) await ensureRadiusRole(connections.cluster, options.radius);
