@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # a part of proxpanel-backup
 # How proxpanel-backup reaches the panel and PostgreSQL of the Debian package.
-# For find_postgres, as_postgres and SETUP.
+# For find_postgres, as_postgres, enable_checksums and SETUP.
 # shellcheck source=/dev/null
 source /usr/lib/proxpanel/setup-here
 

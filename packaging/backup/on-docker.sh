@@ -21,6 +21,9 @@ find_postgres() {
   fail 'PostgreSQL did not start within 120 s: docker logs proxpanel-db says why.'
 }
 
+# The container has created its database with them.
+enable_checksums() { :; }
+
 # A container of the database's image, without its volumes. The script is not in the image: each change would restart PostgreSQL.
 test_restore() {
   docker run --rm --interactive --init --network=none --cap-drop=ALL --security-opt=no-new-privileges:true --no-healthcheck \

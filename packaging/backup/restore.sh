@@ -44,6 +44,7 @@ SQL
 restore_database() { # archive
   local rows
   query postgres <<<'DROP DATABASE IF EXISTS proxpanel WITH (FORCE)'
+  enable_checksums
   restore_roles "$1" || fail 'The roles could not be restored.'
   in_database pg_restore --create --exit-on-error --no-tablespaces --dbname=postgres < <(member "$1" database.dump) ||
     fail 'pg_restore did not finish. Correct the cause above, and repeat this command.'

@@ -20,6 +20,7 @@ bash write-manual.sh "$tree" "$version"
 put 0644 setup-on-debian.sh usr/lib/proxpanel/setup-here
 put 0644 setup-radius.sh usr/lib/proxpanel/setup-radius.sh
 put 0644 former-settings.sh usr/lib/proxpanel/former-settings.sh
+put 0755 enable-checksums.sh usr/lib/proxpanel/enable-checksums
 sh ../backup/collect.sh debian "$tree/usr/lib/proxpanel/backup"
 ln -s ../lib/proxpanel/backup/proxpanel-backup "$tree/usr/sbin/proxpanel-backup"
 put 0755 update.sh usr/lib/proxpanel/update

@@ -455,6 +455,7 @@ protect_address
 remember_radius_choice
 recall_tls
 configure_postgres
+if [[ ! -e $ENV_FILE ]]; then enable_checksums; fi
 make_login
 choose_tls
 configure_redis

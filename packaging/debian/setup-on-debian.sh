@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # proxpanel-setup reads this file, and uses its names
 # What proxpanel-setup does on a Debian server, with the PostgreSQL, the Redis and the systemd of this server.
+CHECKSUMS_UNIT=proxpanel-checksums.service
 FIRST_START=/run/proxpanel-first-start.env
 HAS_INHIBITOR=yes
 REDIS_FILE=/etc/redis/redis.conf
@@ -28,9 +29,15 @@ count_own_subscribers() {
   sql proxpanel <<<'SELECT count(*) FROM subscribers WHERE NOT pg_is_in_recovery()' 2>/dev/null
 }
 
+# The unit of enable-checksums outlives an interrupted set-up, and nobody else may start PostgreSQL meanwhile. It has a time limit.
+await_checksums() {
+  while [[ $(systemctl is-active $CHECKSUMS_UNIT 2>/dev/null) == *activating ]]; do sleep 0.2; done
+}
+
 # After an upgrade to a new major version, the old cluster is still there, and does not run.
 find_postgres() {
   local -a clusters
+  await_checksums
   mapfile -t clusters < <(pg_lsclusters --no-header)
   if ((${#clusters[@]} > 1)); then mapfile -t clusters < <(pg_lsclusters --no-header | awk '$4 ~ /^online/'); fi
   ((${#clusters[@]} == 1)) ||
@@ -70,6 +77,10 @@ write_postgres_file() { # text
   if [[ ! -e $POSTGRES_FILE ]]; then save_former_settings; fi
   (umask 022 && as_postgres tee "$POSTGRES_FILE" <<<"$1" >/dev/null)
   under_hold systemctl restart "postgresql@$VERSION-$CLUSTER"
+}
+
+enable_checksums() {
+  if [[ $DRY_RUN == yes ]]; then /usr/lib/proxpanel/enable-checksums --dry-run; else /usr/lib/proxpanel/enable-checksums; fi
 }
 
 # After `proxpanel-cluster restore`, panel.env has a login that the new PostgreSQL does not know yet.

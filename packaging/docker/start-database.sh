@@ -21,7 +21,7 @@ create_database() {
   mkdir -p "$volume/etc"
   touch "$unfinished"
   rm -rf "$volume/etc/15" "$volume/15"
-  pg_createcluster 15 main >/dev/null
+  pg_createcluster 15 main -- --data-checksums >/dev/null
   mkdir -p /etc/postgresql/15/main/conf.d
   cat >/etc/postgresql/15/main/conf.d/proxpanel.conf <<'SETTINGS'
 # pg_hba.conf says who may connect.

@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import type { SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { setChecksums } from '@proxpanel/testbed/data-checksums';
 import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli } from './support/command-line.ts';
@@ -17,7 +18,7 @@ import {
   waitForIdleMain,
   waitForStatus,
 } from './support/panel-status.ts';
-import { askToPromote, eventTypesOf, promote, settingOf } from './support/promotions.ts';
+import { askToPromote, eventTypesOf, promote } from './support/promotions.ts';
 import { runScript, startSlowClone } from './support/scripts.ts';
 
 const CLONE = '/api/cluster/clone-again';
@@ -155,11 +156,7 @@ test(
   async () => {
     await using pair = await makePair({ environment: AUTOMATIC });
     const { one, other, otherPanel } = pair;
-    const hasChecksums = (await settingOf(other, 'data_checksums')) === 'on';
-    await other.postgres.stop();
-    if (!hasChecksums)
-      await other.postgres.runProgram('pg_checksums', ['--enable', '--no-sync', '-D', other.postgres.dataDirectory]);
-    await other.postgres.start();
+    await setChecksums(other.postgres, true);
     await one.postgres.query('CREATE TABLE reports AS SELECT 1 AS id');
     await overwritePage(one, other, 'reports');
     await expect(other.postgres.query('TABLE reports')).rejects.toThrow('invalid page');

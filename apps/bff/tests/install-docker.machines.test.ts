@@ -202,6 +202,19 @@ test('the agent writes standby.signal for a stopped PostgreSQL, also twice', asy
   await waitUntilItFollows(main);
 });
 
+test('both servers have data checksums, and troubleshooting.md turns them on where they are off', async () => {
+  for (const server of [main, secondary]) expect(await sql(server, 'SHOW data_checksums')).toBe('on');
+  const steps = blockNamed('checksums-docker');
+  for (const [script, state] of [
+    [steps.replace('--enable', '--disable'), 'off'],
+    [steps, 'on'],
+  ] as const) {
+    await follow(main, script);
+    await waitUntilItFollows(main);
+    expect(await sql(main, 'SHOW data_checksums')).toBe(state);
+  }
+});
+
 test('an update replaces only the container of the panel', async () => {
   const idOf = (name: string) => secondary.check(['docker', 'inspect', '--format', '{{.Id}}', name]);
   const before = { panel: await idOf('proxpanel-api'), database: await idOf('proxpanel-db') };
@@ -401,6 +414,7 @@ test('after the loss of both servers, the backup brings back the accounts and RA
   await secondary.crash();
   await follow(main, `cp backups/*.tar .; ${restore}`);
   await waitUntilItTakesWrites(main);
+  expect(await sql(main, 'SHOW data_checksums')).toBe('on');
   await panelOf(main).signIn();
   expect(await signInByRadius(main)).toContain('Received Access-Accept');
 });

@@ -96,6 +96,7 @@ test('main: PostgreSQL, Redis and the panel run with their settings, and the pas
   const { said, kills } = await setUpInPieces(main, main.host.address);
   expect(kills).toBeGreaterThan(5);
   expect(await askPostgres(main, 'SHOW listen_addresses')).toBe('*');
+  expect(await askPostgres(main, 'SHOW data_checksums')).toBe('on');
   const redis = String.raw`REDISCLI_AUTH=$(sed -n 's|^REDIS_URL=redis://default:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env) redis-cli`;
   expect(await bash(main, `${redis} CONFIG GET appendonly`)).toContain('yes');
   password = [...said.matchAll(/as admin with the password (\w+)/g)].at(-1)?.[1] ?? '';

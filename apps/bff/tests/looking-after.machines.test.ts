@@ -339,6 +339,7 @@ test('backup.md: after everything was lost, a new server has the data, the privi
     const panel = await panelOf(machine).signIn();
     expect(JSON.stringify((await panel.get('/api/subscribers')).body)).toContain('"drill"');
     expect(await faultsOf(machine)).toEqual([]);
+    expect(await sql(machine, 'SHOW data_checksums')).toBe('on');
   }
 }, 900_000);
 

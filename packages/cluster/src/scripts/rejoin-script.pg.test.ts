@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { rejoinPhases } from '@proxpanel/contracts/cluster/script-phases';
 import { plainEnvironment } from '@proxpanel/testbed/command';
+import { hasChecksums, setChecksums } from '@proxpanel/testbed/data-checksums';
 import { postgresAccount } from '@proxpanel/testbed/placement';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { SLOT_NAME, subscribersOf } from './testing/join-fixture.ts';
@@ -153,6 +154,36 @@ test('"Same timeline number under another id": a base backup, never pg_rewind', 
   const said = new Set(fixture.panel.phases.map(({ phase }) => phase));
   expect(said).toContain('base_backup');
   expect(said).not.toContain('rewind');
+  await expectRejoined(parted);
+});
+
+async function expectCloneIfChecksumsDiffer(parted: Parted, isOnMain: boolean): Promise<void> {
+  const { fixture, own } = parted;
+  await setChecksums(fixture.main, isOnMain);
+  await setChecksums(own, !isOnMain);
+  const only = await fixture.run(await parted.write(), { args: ['--no-base-backup'] });
+  expect(only.output).toContain(isOnMain ? 'Only main has data checksums' : 'Only this server has data checksums');
+  expect(only.exitCode).toBe(2);
+
+  fixture.panel.forget();
+  expect(await fixture.run(await parted.write())).toMatchObject({ exitCode: 0 });
+  expect(fixture.panel.said).toContain('base_backup:completed');
+  expect(fixture.panel.said).not.toContain('copy:running');
+  await expectRejoined(parted);
+  expect(await hasChecksums(own)).toBe(isOnMain);
+}
+
+test('clones instead of rewinding if only main has data checksums', ({ parted }) =>
+  expectCloneIfChecksumsDiffer(parted, true));
+
+test('clones instead of rewinding if only the old main has data checksums', { tags: 'long' }, ({ parted }) =>
+  expectCloneIfChecksumsDiffer(parted, false),
+);
+
+test('rewinds if both servers have got data checksums', { tags: 'long' }, async ({ parted }) => {
+  await setChecksums(parted.fixture.main, true);
+  await setChecksums(parted.own, true);
+  expect(await parted.fixture.run(await parted.write(), { args: ['--no-base-backup'] })).toMatchObject({ exitCode: 0 });
   await expectRejoined(parted);
 });
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, vi } from 'vitest';
+import { hasChecksums, setChecksums } from '@proxpanel/testbed/data-checksums';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openJoinFixture, SLOT_NAME, startOwnServer, subscribersOf } from './testing/join-fixture.ts';
 import { openSlowLink } from './testing/slow-link.ts';
@@ -61,6 +62,36 @@ test("the clone keeps this server's own port and raises what a standby needs at 
     `SELECT name, setting FROM pg_settings WHERE name IN ('max_connections', 'port', 'work_mem') ORDER BY name`,
   );
   expect(settings.map(({ setting }) => setting)).toEqual(['150', String(own.port), '7168']);
+});
+
+test("a server with data checksums joins a main without them, and gets main's state", async ({ servers }) => {
+  const { fixture, own, control } = servers;
+  await setChecksums(fixture.main, false);
+  await setChecksums(own, true);
+  expect(await fixture.run(await fixture.write(control))).toMatchObject({ exitCode: 0 });
+  expect(await hasChecksums(own)).toBe(false);
+  expect(await subscribersOf(own)).toEqual(await subscribersOf(fixture.main));
+});
+
+test('a main with a wrong checksum is not cloned, and the script says why', async ({ servers }) => {
+  const { fixture, own, control } = servers;
+  await setChecksums(fixture.main, true);
+  await setChecksums(own, false);
+  const [file] = await fixture.main.query<{ path: string }>("SELECT pg_relation_filepath('subscribers') AS path");
+  const path = join(fixture.main.dataDirectory, file?.path ?? '');
+  await fixture.main.query('VACUUM FREEZE subscribers');
+  await fixture.main.query('CHECKPOINT');
+  const sound = await readFile(path);
+  await writeFile(path, Buffer.from(sound).fill(1, 4_096, 4_097));
+  const refused = await fixture.run(await fixture.write(control));
+  expect(refused.output).toContain('checksum verification failed');
+  expect(refused.exitCode).toBe(1);
+  await expectOldDataBack(servers);
+
+  await writeFile(path, sound);
+  fixture.panel.forget();
+  expect(await fixture.run(await fixture.write(control))).toMatchObject({ exitCode: 0 });
+  expect(await hasChecksums(own)).toBe(true);
 });
 
 test('names full of shell do nothing', async ({ servers }) => {

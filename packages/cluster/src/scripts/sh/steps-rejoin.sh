@@ -84,24 +84,39 @@ choose_faster_repair() {
   fi
 }
 
+# pg_rewind mixes the pages of both servers, and takes main's control file. If only one server has data checksums, PostgreSQL
+# would then refuse sound pages.
+require_same_checksums() { # main's data_checksums
+  [[ $REPAIR == rewind ]] || return 0
+  case $(control_datum 'Data page checksum version'),$1 in
+    0,off | 1,on) ;;
+    0,on) give_up_rewind 'Only main has data checksums, so a rewind is not safe.' ;;
+    1,off) give_up_rewind 'Only this server has data checksums, so a rewind is not safe.' ;;
+    *) give_up_rewind "This server's control file does not say whether it has data checksums." ;;
+  esac
+}
+
 # Asks main whether it is really main, and for the state of the slot. Then makes a checkpoint on main: without
 # it, pg_rewind may wrongly find nothing to do.
 prepare_source() {
-  local answer
+  local answer in_recovery slot_state checksums
   begin_phase source 'asking main for a checkpoint'
   if ! answer=$(run_with_passfile "${BIN_PREFIX}psql" -XAtqw -v ON_ERROR_STOP=1 -d "$SOURCE_CONNINFO" \
-    -c "SELECT pg_is_in_recovery(), coalesce((SELECT wal_status FROM pg_replication_slots WHERE slot_name = '$SLOT'), '')" \
+    -c "SELECT pg_is_in_recovery(), coalesce((SELECT wal_status FROM pg_replication_slots WHERE slot_name = '$SLOT'), ''),
+          current_setting('data_checksums')" \
     2>"$WORK/source.log"); then
     give_up_rewind "Main's database \"postgres\" does not let $MAIN_USER in: $(reason_in "$WORK/source.log")."
     end_phase 'main is asked for a clone alone'
     return 0
   fi
-  if [[ $answer != 'f|'* ]]; then
+  IFS='|' read -r in_recovery slot_state checksums <<<"$answer"
+  if [[ $in_recovery != f ]]; then
     fail 2 "\"$MAIN_NAME\" is in recovery, so it is not main now: look at the panel, and get a new script when it says who is."
   fi
-  if [[ $answer == 'f|lost' ]]; then
+  if [[ $slot_state == lost ]]; then
     fail 2 "Main has given up the WAL of the slot $SLOT. On main run: SELECT pg_drop_replication_slot('$SLOT'); $NO_SLOT_REMEDY"
   fi
+  require_same_checksums "$checksums"
   choose_faster_repair
   if [[ $REPAIR == rewind ]] && ! control_clone "$WORK/source.log" "${BIN_PREFIX}psql" -XAtqw -d "$SOURCE_CONNINFO" -c CHECKPOINT; then
     give_up_rewind "The checkpoint on main failed: $(reason_in "$WORK/source.log")."
