@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test, onTestFinished } from 'vitest';
 import { packArchive, unpackArchive } from '@proxpanel/cli/archive';
 import type { Finding } from '@proxpanel/cli/doctor/finding';
 import { formatEnvFile, parseEnvFile } from '@proxpanel/cli/env-file';
+import { hasChecksums } from '@proxpanel/testbed/data-checksums';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { run } from '@proxpanel/testbed/command';
 import { joinSecondary, renewClusterSecret } from '@proxpanel/testbed/join-servers';
@@ -53,6 +54,9 @@ test('the doctor finds no fault on a healthy cluster, and looks at everything', 
   expect(bad).toEqual([]);
   const topics = ['panel', 'postgresql', 'redis', 'ports', 'clock', 'versions', 'disk', 'slots', 'pg_hba', 'libraries'];
   expect(findings.map(({ topic }) => topic)).toEqual(expect.arrayContaining([...topics, 'control', 'permissions']));
+  const checksums = findings.find(({ topic }) => topic === 'checksums');
+  expect(checksums?.state).toBe('ok');
+  expect(checksums?.sentence).toContain((await hasChecksums(secondary.postgres)) ? 'are on' : 'are off');
 });
 
 test('a server sees what the other one lacks, and a declined line holds on both', async () => {

@@ -9,6 +9,7 @@ import { parseUnits, type HostFacts } from './inspect-host.ts';
 const disk = { usedPercent: 40, freeBytes: 50_000_000_000 };
 const database: DatabaseFacts = {
   inRecovery: false,
+  hasChecksums: true,
   dataDisk: disk,
   walDisk: disk,
   hbaErrors: [],
@@ -47,6 +48,12 @@ test.each<[string, Partial<DatabaseFacts>, string]>([
   const bad = badOf(evaluateDatabaseFacts({ ...database, ...changes }, commands));
   expect(bad).toMatchObject([{ state }]);
   expect(describeFindings(bad)).toContain(text);
+});
+
+test('missing data checksums are named with a remedy, and change no exit code', () => {
+  const findings = evaluateDatabaseFacts({ ...database, hasChecksums: false }, commands);
+  expect(describeFindings(findings)).toMatch(/checksums are off.*\n.*#turning-on-data-checksums/);
+  expect(exitCodeOf(findings)).toBe(0);
 });
 
 test('a secondary keeps slots for a role change, and nobody reads them', () => {

@@ -10,7 +10,7 @@ import {
 import { FULL_PERCENT, WARN_PERCENT } from '@proxpanel/failover/health/disk-space';
 import { bytesInWords } from '@proxpanel/contracts/messages/say';
 import type { DatabaseFacts } from '@proxpanel/cluster/ports/diagnostics-ports';
-import { fault, ok, warning, type Finding } from './finding.ts';
+import { fault, note, ok, warning, type Finding } from './finding.ts';
 
 /** So much WAL is normal after a short break of the reader. */
 const MUCH_WAL_BYTES = 1_000_000_000;
@@ -28,6 +28,7 @@ export function evaluateDatabaseFacts(facts: DatabaseFacts, commands: HostComman
           `Correct the line, then: ${sqlCommand(commands, 'SELECT pg_reload_conf()')}`,
         ),
     evaluateCollations(facts, commands),
+    evaluateChecksums(facts),
     evaluateOldData(facts.oldData, commands),
   ];
 }
@@ -67,6 +68,12 @@ function evaluateCollations({ foreignCollations: orders, inRecovery }: DatabaseF
     ? 'Install the same version of Debian on both servers.'
     : remakeIndexesCommand(commands, orders);
   return fault('libraries', sentence, fix);
+}
+
+function evaluateChecksums({ hasChecksums }: DatabaseFacts): Finding {
+  if (hasChecksums) return ok('checksums', 'Data checksums are on.');
+  const sentence = 'Data checksums are off, so PostgreSQL may serve damaged rows without an error.';
+  return note('checksums', sentence, 'Turn them on: docs/troubleshooting.md#turning-on-data-checksums');
 }
 
 function evaluateOldData(oldData: DatabaseFacts['oldData'], commands: HostCommands): Finding {

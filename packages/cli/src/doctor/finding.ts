@@ -14,6 +14,9 @@ export interface Finding {
 
 export const ok = (topic: string, sentence: string): Finding => ({ topic, state: 'ok', sentence, fix: null });
 
+/** Worth doing, but changes no exit code. */
+export const note = (topic: string, sentence: string, fix: string): Finding => ({ ...ok(topic, sentence), fix });
+
 export const warning = (topic: string, sentence: string, fix: string | null): Finding => ({
   topic,
   state: 'warning',
@@ -31,6 +34,11 @@ export const fault = (topic: string, sentence: string, fix: string | null): Find
 const words = { ok: 'ok', warning: 'WARNING', fault: 'FAULT' } as const;
 const setupWords = { open: 'OPEN', done: 'ok', declined: 'ok', unknown: 'unknown' } as const;
 
+function wordOf({ state, fix, setup }: Finding): string {
+  if (setup !== undefined) return setupWords[setup];
+  return state === 'ok' && fix !== null ? 'NOTE' : words[state];
+}
+
 /** Formats the report as text, with the faults first and the set-up list last. */
 export function describeFindings(findings: readonly Finding[]): string {
   const order = { fault: 0, warning: 1, ok: 2 } as const;
@@ -38,9 +46,9 @@ export function describeFindings(findings: readonly Finding[]): string {
   const width = Math.max(...findings.map(({ topic }) => topic.length));
   return findings
     .toSorted((one, other) => placeOf(one) - placeOf(other))
-    .flatMap(({ topic, state, sentence, fix, setup }) => [
-      `${(setup === undefined ? words[state] : setupWords[setup]).padEnd(8)}${topic.padEnd(width)}  ${sentence}`,
-      ...(fix?.split('\n') ?? []).map((step) => `${' '.repeat(width + 10)}→ ${step}`),
+    .flatMap((finding) => [
+      `${wordOf(finding).padEnd(8)}${finding.topic.padEnd(width)}  ${finding.sentence}`,
+      ...(finding.fix?.split('\n') ?? []).map((step) => `${' '.repeat(width + 10)}→ ${step}`),
     ])
     .join('\n');
 }

@@ -18,6 +18,7 @@ export interface OldData {
 
 export interface DatabaseFacts {
   readonly inRecovery: boolean;
+  readonly hasChecksums: boolean;
   readonly dataDisk: DiskUsage | null;
   readonly walDisk: DiskUsage | null;
   readonly slots: readonly SlotFacts[];

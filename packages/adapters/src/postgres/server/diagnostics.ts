@@ -28,11 +28,14 @@ export async function readDatabaseFacts(pool: DatabasePool): Promise<DatabaseFac
     listOldData(pool).catch(nullForFault),
   ]);
   return pool.session(async (session) => {
-    const { in_recovery: inRecovery } = onlyRow(
-      await session.query<{ in_recovery: boolean }>('SELECT pg_is_in_recovery() AS in_recovery'),
+    const { in_recovery: inRecovery, has_checksums: hasChecksums } = onlyRow(
+      await session.query<{ in_recovery: boolean; has_checksums: boolean }>(
+        "SELECT pg_is_in_recovery() AS in_recovery, current_setting('data_checksums') = 'on' AS has_checksums",
+      ),
     );
     return {
       inRecovery,
+      hasChecksums,
       dataDisk: disks?.data ?? null,
       walDisk: disks?.wal ?? null,
       slots: await readSlots(session),
