@@ -78,6 +78,14 @@ async function expectDamageAfter(what: string, read: () => Promise<void>): Promi
   await waitForVerdicts('protected');
 }
 
+test('a secondary whose PostgreSQL cannot start is cloned again', async () => {
+  await bash(secondary, 'systemctl stop postgresql@15-main; truncate --size=0 $DATA/global/pg_control $DATA/pg_wal/0*');
+  await waitForText(main, 'has not come up');
+  await bash(main, `sql "INSERT INTO subscribers (username) VALUES ('meanwhile')"`);
+  await bash(secondary, 'proxpanel-cluster clone-again --confirm second --no-list --run; ls -d $DATA.before-rejoin-*');
+  expect(await bash(secondary, 'sql "SELECT username FROM subscribers"')).toBe('meanwhile');
+});
+
 test('a flipped bit on the secondary ends "Protected" once another program has read it', async () => {
   expect([await checksumsOf(main), await checksumsOf(secondary)]).toEqual(['on', 'on']);
   await bash(main, `sql "CREATE TABLE reports AS SELECT 'rania' AS name"`);
@@ -128,14 +136,6 @@ test('troubleshooting.md: a running pair gets data checksums, one server after t
   expect((await runDoctor()).stdout).toContain('checksums are on');
   expect(await bash(secondary, "sql 'TABLE reports'")).toBe('rania');
 }, 900_000);
-
-test('a secondary whose PostgreSQL cannot start is cloned again', async () => {
-  await bash(secondary, 'systemctl stop postgresql@15-main; truncate --size=0 $DATA/global/pg_control $DATA/pg_wal/0*');
-  await waitForText(main, 'has not come up');
-  await bash(main, `sql "INSERT INTO subscribers (username) VALUES ('meanwhile')"`);
-  await bash(secondary, 'proxpanel-cluster clone-again --confirm second --no-list --run; ls -d $DATA.before-rejoin-*');
-  expect(await bash(secondary, 'sql "SELECT username FROM subscribers"')).toBe('meanwhile');
-});
 
 test('a program that was replaced by the same version needs a restart', async () => {
   await bash(secondary, 'cd /usr/lib/postgresql/15/bin; cp -p postgres new; mv new postgres');
@@ -213,10 +213,7 @@ describe('data checksums on a new server', () => {
   });
 
   test('are on after a restore that was killed while PostgreSQL stopped, and repeated', async () => {
-    await bash(
-      main,
-      'mkdir -m 700 /opt/backups; proxpanel-backup run /opt/backups; mv /opt/backups/*.tar /opt/all.tar',
-    );
+    await bash(main, 'proxpanel-backup on /opt/backups; mv /opt/backups/*.tar /opt/all.tar');
     await fresh.put(join(workspace.makeDirectory('machines'), main.host.name, 'opt/all.tar'), 'opt/all.tar');
     const restore = `proxpanel-backup restore /opt/all.tar ${fresh.host.address} --apart --no-radius`;
     await bash(
