@@ -15,6 +15,8 @@ MANAGED_SETTINGS="WITH managed AS (
     ('wal_receiver_status_interval', '1'),
     ('max_standby_streaming_delay', '30000'),
     ('wal_sender_timeout|wal_receiver_timeout', '[0-9]+'),
+    ('tcp_keepalives_idle', '30'),
+    ('tcp_keepalives_interval', '10'),
     ('primary_conninfo|primary_slot_name|recovery_target_timeline', '%'),
     ('synchronous_standby_names', ''),
     ('$TLS_SETTINGS', CASE WHEN current_setting('ssl_cert_file') = 'proxpanel-tls.pem' THEN '%' END)

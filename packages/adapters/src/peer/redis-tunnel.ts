@@ -7,6 +7,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { ClockPort, LogPort } from '@proxpanel/cluster/ports/ports';
+import { KEEPALIVE_IDLE_MS } from '@proxpanel/cluster/ports/shared/keepalive';
 import { REDIS_NAME, type ReadPanelCertificate, type RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { withoutBrackets } from '@proxpanel/contracts/values/address';
@@ -105,6 +106,8 @@ function passOn(parts: Parts, apiUrl: string, redis: Socket, onEnd: (error: Erro
     });
     const timer = setTimeout(() => panel.destroy(new Error('the panel did not answer in time')), CONNECT_LIMIT_MS);
     panel.once('secureConnect', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
+    // Redis' own keep-alives end at this panel.
+    panel.setKeepAlive(true, KEEPALIVE_IDLE_MS);
     joinStreams(redis, panel, onEnd);
   }, giveUp);
 }

@@ -25,6 +25,7 @@ import { checkForShutdown } from './fencing/shutdown-checks.ts';
 import { createSlot, dropSlot, releaseSlot } from './server/slots.ts';
 import { hasStandbySignal, removeStandbySignal, writeStandbySignal } from './server/standby-signal.ts';
 import { clearStandbySource, setStandbySource } from './server/standby-source.ts';
+import { endStuckReceiver } from './server/stuck-receiver.ts';
 import { readSynchronousState, setSynchronousNodes } from './server/synchronous.ts';
 import { findUnwritable, tablespaceHomes } from './server/tablespaces.ts';
 import { readTextOrder } from './server/collation.ts';
@@ -106,6 +107,7 @@ export function createReplication(
     upstreamInRecovery,
     refusesLogin,
     receiverError: () => readReceiverError(pool),
+    endStuckReceiver: () => endStuckReceiver(pool),
     fence: (signal) => fence(pool, psql, signal),
     cancelPromotion: (signal) => cancelPromotion(pool, psql, signal),
   };

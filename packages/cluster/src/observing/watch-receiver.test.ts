@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { attachedTo } from '../state/membership.ts';
 import { mainsPositions, NOW_MS, seenByMain } from '../testing/seen-cluster.ts';
 import { ownReplication } from './own-replication.ts';
@@ -28,4 +28,16 @@ test('nothing is asked while an operation runs', async () => {
   const { context, look } = aSecondary();
   Object.assign(context.lock, { running: () => 'a promotion' });
   expect([await look(), await look()]).toEqual([undefined, undefined]);
+});
+
+test.each([
+  [null, 1],
+  [{ kind: 'slot_missing' }, 0],
+])('ends a stuck receiver only if a new one would get WAL (%j)', async (error, times) => {
+  const { context, look } = aSecondary();
+  const endStuckReceiver = vi.fn(() => Promise.resolve(false));
+  Object.assign(context.replication, { receiverError: () => Promise.resolve(error), endStuckReceiver });
+  await look();
+  await look();
+  expect(endStuckReceiver).toHaveBeenCalledTimes(times);
 });

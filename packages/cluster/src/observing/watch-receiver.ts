@@ -6,7 +6,7 @@ import { receiverStreams } from './observe-replication.ts';
 
 /**
  * Keeps the cause in `memory.receiverError`. It asks only at the second call in a row: after a restart or a role change,
- * the receiver needs a moment.
+ * the receiver needs a moment. If a new connection works, it ends a receiver that still waits on an older one.
  *
  * @throws Fault if PostgreSQL cannot be asked. The cause is then unknown.
  */
@@ -20,6 +20,9 @@ export async function watchReceiver(context: ObservingContext): Promise<void> {
     } catch (error) {
       memory.receiverError = null;
       throw error;
+    }
+    if (memory.receiverError === null && (await context.replication.endStuckReceiver())) {
+      context.log.warn({}, 'ended a WAL receiver that was stuck connecting to main');
     }
   }
 }

@@ -42,7 +42,9 @@ test('a diverged main is rewound: it streams with rows of main only, and the sav
 }) => {
   const { fixture } = parted;
   const script = await parted.write({ dataDirectory: parted.own.dataDirectory });
-  const first = await fixture.run(script);
+  const programs = await programsWith(fixture, 'pg_rewind', 'echo "$*"\nexec "$real" "$@"\n');
+  const first = await fixture.run(script, { environment: { PROXPANEL_PG_BINDIR: programs } });
+  expect(first.output).toMatch(/--source-server=.* keepalives_idle=10 .* tcp_user_timeout=25000/);
   expect(first.output).toContain('rewinding from last common checkpoint');
   expect(first.output).toContain('[done]');
   expect(first.exitCode).toBe(0);

@@ -8,7 +8,7 @@ export function createWalDiskPort(
   world: World,
   server: Server,
   ask: <Answer>(answer: () => Answer) => Promise<Answer>,
-): Pick<ReplicationPort, 'releaseSlot' | 'walRetention' | 'diskUsage' | 'receiverError'> {
+): Pick<ReplicationPort, 'releaseSlot' | 'walRetention' | 'diskUsage' | 'receiverError' | 'endStuckReceiver'> {
   const { postgres, id } = server;
   const { walDisk } = postgres;
   return {
@@ -25,5 +25,7 @@ export function createWalDiskPort(
         const isRemoved = typeof upstream !== 'string' && postgres.end.lsn < upstream.postgres.walDisk.oldestLsn;
         return isRemoved ? { kind: 'slot_lost' } : null;
       }),
+    // A connection is made or fails at once here.
+    endStuckReceiver: () => Promise.resolve(false),
   };
 }

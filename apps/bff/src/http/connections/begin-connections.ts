@@ -8,6 +8,7 @@
 import type { Server } from 'node:http';
 import { Server as HttpsServer } from 'node:https';
 import type { Socket } from 'node:net';
+import { KEEPALIVE_IDLE_MS } from '@proxpanel/cluster/ports/shared/keepalive';
 import type { MemberAnswers } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { createMemberHandshakes, memberNameIn } from './member-handshakes.ts';
 import { createTurns } from './turns.ts';
@@ -41,6 +42,8 @@ export function beginConnections(server: Server, firstByteMs: number, members: M
     timeoutMs: firstByteMs,
     onCaller: (socket) => server.emit(READY, socket),
     onReplica: (socket) => {
+      // Redis times a replica out only after it has asked for data.
+      socket.setKeepAlive(true, KEEPALIVE_IDLE_MS);
       server.emit(REPLICA, socket);
       members.answerReplica(socket);
     },

@@ -6,6 +6,7 @@ import { Kysely, PostgresDialect, type PostgresPool } from 'kysely';
 import pg from 'pg';
 import type { AdapterClock, LogPort } from '@proxpanel/cluster/ports/ports';
 import { errorFields } from '@proxpanel/contracts/defect';
+import { KEEPALIVE_IDLE_MS } from '@proxpanel/cluster/ports/shared/keepalive';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { letsIn } from '../server/probe-upstream.ts';
 import pTimeout from 'p-timeout';
@@ -102,6 +103,7 @@ export function clientConfig(
     statement_timeout: statementTimeoutMs,
     query_timeout: statementTimeoutMs + CLIENT_GRACE_MS,
     keepAlive: true,
+    keepAliveInitialDelayMillis: KEEPALIVE_IDLE_MS,
     types: sqlTypes,
     options: ownSettings(options.commitLocally === true ? 'local' : 'on'),
   };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StandbySource } from '@proxpanel/cluster/ports/postgres-ports';
 import { pgpassLine } from '@proxpanel/cluster/ports/shared/pgpass';
-import { conninfoOf, matchesSource } from './conninfo.ts';
+import { conninfoOf, matchesSource, withKeepalives } from './conninfo.ts';
 
 const source: StandbySource = {
   host: `we'ird\\host`,
@@ -14,7 +14,7 @@ const plain = { ...source, host: '10.0.0.1' };
 
 test('conninfo quotes what libpq takes for its own, and pgpass what separates its fields', () => {
   expect(conninfoOf(source)).toBe(
-    `host='we\\'ird\\\\host' port='5433' user='replicator' passfile='proxpanel.pgpass' application_name='node_2' connect_timeout='5'`,
+    `host='we\\'ird\\\\host' port='5433' user='replicator' passfile='proxpanel.pgpass' application_name='node_2' connect_timeout='5' keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=25000`,
   );
   expect(pgpassLine(source)).toBe(`we'ird\\\\host:5433:*:replicator:a\\:b\\\\c\n`);
   expect(pgpassLine({ ...source, host: '::1' })).toBe('\\:\\:1:5433:*:replicator:a\\:b\\\\c\n');
@@ -36,4 +36,12 @@ test('what leads to the same main counts as set, in any of its spellings; what d
   }
   expect(matchesSource(`${written} password=x`, plain, '/data dir')).toBe(false);
   expect(matchesSource('', plain, '/data')).toBe(false);
+});
+
+test("adds only the missing keep-alives, and keeps an admin's own", () => {
+  const completed = withKeepalives("host=a keepalives_idle = '60' keepalives_count=9");
+  expect(completed).toBe(
+    "host=a keepalives_idle = '60' keepalives_count=9 keepalives_interval=5 tcp_user_timeout=25000",
+  );
+  expect(withKeepalives(completed)).toBe(completed);
 });

@@ -9,9 +9,17 @@ import { TLS_AUTHORITIES_FILE, TLS_WORDS } from '@proxpanel/cluster/ports/shared
 export const PASSFILE = 'proxpanel.pgpass';
 
 /**
- * Returns primary_conninfo in libpq's keyword/value form. The text contains a time-out. Without it, the walreceiver would
- * wait for minutes if a host does not answer.
+ * The WAL receiver ignores `connect_timeout`, and `wal_receiver_timeout` counts only while it streams. Without these, it would wait
+ * for two hours on a connection that main has given up (docs/safety.md#dead-connections). The scripts' basics.sh has the same.
  */
+const KEEPALIVES = [
+  ['keepalives_idle', '10'],
+  ['keepalives_interval', '5'],
+  ['keepalives_count', '3'],
+  ['tcp_user_timeout', '25000'],
+] as const;
+
+/** Returns primary_conninfo in libpq's keyword/value form. */
 export function conninfoOf(source: StandbySource): string {
   const words: readonly (readonly [string, string])[] = [
     ['host', source.host],
@@ -22,7 +30,14 @@ export function conninfoOf(source: StandbySource): string {
     ['connect_timeout', '5'],
     ...(source.tls === undefined ? [] : TLS_WORDS),
   ];
-  return words.map(([key, value]) => `${key}='${value.replace(/[\\']/g, '\\$&')}'`).join(' ');
+  return withKeepalives(words.map(([key, value]) => `${key}='${value.replace(/[\\']/g, '\\$&')}'`).join(' '));
+}
+
+/** Adds the keep-alive parameters that `conninfo` lacks. An admin's own values stay. */
+export function withKeepalives(conninfo: string): string {
+  const present = parseConninfo(conninfo);
+  const missing = KEEPALIVES.filter(([key]) => !present.has(key));
+  return [conninfo, ...missing.map(([key, value]) => `${key}=${value}`)].join(' ');
 }
 
 /**

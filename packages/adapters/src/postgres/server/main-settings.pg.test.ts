@@ -142,3 +142,16 @@ test('df is read from the right, whatever stands in its names', () => {
   expect(parseDf(`${head}overlay 1000 1000 0 100% /\n`)).toEqual({ usedPercent: 100, freeBytes: 0 });
   expect(parseDf('df: cannot read')).toBeNull();
 });
+
+test("sets keep-alives for PostgreSQL's clients once, and keeps an admin's own", async () => {
+  await using server = await startPostgres({ settings: { tcp_keepalives_interval: 20 } });
+  const { replication, connections } = nodeOf(server);
+  const loadedAt = () => connections.cluster.query('SELECT pg_conf_load_time()::text');
+  await replication.applyMainSettings({ walTimeoutMs: 5_000 });
+  const before = await loadedAt();
+  await replication.applyMainSettings({ walTimeoutMs: 5_000 });
+  expect(await loadedAt()).toEqual(before);
+  const ofThisSocket = `SELECT current_setting('tcp_keepalives_idle') AS idle, current_setting('tcp_keepalives_interval') AS pause`;
+  expect(await connections.cluster.query(ofThisSocket)).toEqual([{ idle: '30', pause: '20' }]);
+  await connections.close();
+});

@@ -40,6 +40,11 @@ const exactly =
   (wanted: string): Rule =>
   (value) =>
     value === wanted ? null : wanted;
+/** 0 leaves it to the operating system. */
+const unlessSet =
+  (wanted: number): Rule =>
+  (value) =>
+    value === '0' ? String(wanted) : null;
 
 /** How long a client may hold up the replay, for example with a lock on a table that main changes (docs/safety.md#reports). */
 const REPLAY_WAITS_MS = 30_000;
@@ -53,7 +58,7 @@ const patientRetry: Rule = (value) => (Number(value) === RETRY_MS ? String(PATIE
 const boundedWait: Rule = (value) =>
   Number(value) >= 0 && Number(value) <= REPLAY_WAITS_MS ? null : String(REPLAY_WAITS_MS);
 
-/** Base units: wal_keep_size MB, checkpoint_timeout and wal_receiver_status_interval s, the others ms. */
+/** Base units: wal_keep_size MB, checkpoint_timeout, wal_receiver_status_interval and the keep-alives s, the others ms. */
 function rules({ walTimeoutMs, isMainAway = false }: MainSettingsOptions): Readonly<Record<string, Rule>> {
   return {
     // While PostgreSQL has a logical slot, it does not start with a level below `logical` (docs/joining.md#configure-main).
@@ -71,6 +76,9 @@ function rules({ walTimeoutMs, isMainAway = false }: MainSettingsOptions): Reado
     max_standby_streaming_delay: boundedWait,
     wal_sender_timeout: exactly(String(walTimeoutMs)),
     wal_receiver_timeout: exactly(String(walTimeoutMs)),
+    // A client that gave up during a cut would keep its connection, its locks or its WAL sender for two hours.
+    tcp_keepalives_idle: unlessSet(30),
+    tcp_keepalives_interval: unlessSet(10),
   };
 }
 
@@ -132,8 +140,9 @@ function baseValue(row: Current): string {
 }
 
 async function readCurrent(session: Session, names: readonly string[]): Promise<Current[]> {
+  // For the keep-alives, `setting` describes this session's own socket.
   return session.query<Current>(
-    `SELECT name, setting AS running, source,
+    `SELECT name, CASE WHEN name LIKE 'tcp_keepalives%' THEN reset_val ELSE setting END AS running, source,
             CASE WHEN pending_restart THEN (SELECT lower(file.setting) FROM pg_file_settings AS file
               WHERE lower(file.name) = pg_settings.name ORDER BY file.seqno DESC LIMIT 1) END AS in_files
        FROM pg_settings WHERE name = ANY ($1::text[])`,

@@ -7,7 +7,7 @@ import type { StandbySource } from '@proxpanel/cluster/ports/postgres-ports';
 import type { WallMs } from '@proxpanel/cluster/ports/clocks';
 import { pgpassLine } from '@proxpanel/cluster/ports/shared/pgpass';
 import { TLS_OWN_FILE } from '@proxpanel/cluster/ports/shared/tls-files';
-import { conninfoOf, matchesSource, PASSFILE } from '../formats/conninfo.ts';
+import { conninfoOf, matchesSource, PASSFILE, withKeepalives } from '../formats/conninfo.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 import { reloadConfiguration } from '../connections/reload.ts';
@@ -39,9 +39,10 @@ export async function setStandbySource(pool: DatabasePool, wanted: StandbySource
       runOnServerWithSecret(session, WRITE_PASSFILE, Buffer.from(passfile));
     await pool.session(work, { discard: true });
   }
-  if (!matchesSource(now.conninfo, source, now.data_directory) || now.slot_name !== source.slotName) {
-    await setSource(pool, conninfoOf(source), source.slotName);
-  }
+  const isSame = matchesSource(now.conninfo, source, now.data_directory) && now.slot_name === source.slotName;
+  // An older version has set no keep-alives.
+  const conninfo = isSame ? withKeepalives(now.conninfo) : conninfoOf(source);
+  if (!isSame || conninfo !== now.conninfo) await setSource(pool, conninfo, source.slotName);
 }
 
 /**

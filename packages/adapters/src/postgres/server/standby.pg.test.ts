@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -7,6 +8,7 @@ import { messageOf } from '@proxpanel/contracts/fault';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { runChecked } from '@proxpanel/testbed/command';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { listenInTest, untilClosed } from '../../peer/testing/test-peer-server.ts';
 import { hbaLines, startPair, waitForStreaming, type Pair } from '../testing/standby.ts';
 
 let pair: Pair;
@@ -65,19 +67,25 @@ test("with replay paused and 50 MB written, both sides report PostgreSQL's own d
   }
 });
 
-test('pointing a standby at the source that it has changes nothing; a new password is only written', async () => {
+test('a source of an older version gets keep-alives once; a new password is only written', async () => {
   const receiver = async (): Promise<unknown> =>
     (await pair.secondary.server.query<{ pid: number }>('SELECT pid FROM pg_stat_wal_receiver'))[0]?.pid;
   const loaded = async (): Promise<unknown> =>
     (await pair.secondary.server.query('SELECT pg_conf_load_time()::text AS at'))[0];
-  // As setup_replica.sh spells it.
+  // As the setup_replica.sh of 2.1.0 spells it.
   const spelled = `host=127.0.0.1 port=${pair.source.port} user=replicator application_name=node_2 passfile=''${pair.secondary.server.dataDirectory}/proxpanel.pgpass''`;
   await pair.secondary.server.query(`ALTER SYSTEM SET primary_conninfo = '${spelled}'`);
   await pair.secondary.server.query('SELECT pg_reload_conf()');
-  const first = await receiver();
-  await waitFor(async () => ![null, undefined, first].includes((await receiver()) as never), {
-    describe: 'the receiver to connect with the new setting',
-  });
+  const waitForReceiver = (words: string) =>
+    waitFor(() => pair.secondary.server.query<{ conninfo: string }>('SELECT conninfo FROM pg_stat_wal_receiver'), {
+      describe: `a receiver with ${words}`,
+      until: ([row]) => new RegExp(words).test(row?.conninfo ?? ''),
+    });
+  await waitForReceiver('passfile=/');
+  await pair.secondary.replication.setStandbySource(pair.source);
+  await waitForReceiver(
+    'passfile=/.*keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=25000',
+  );
   await waitForStreaming(pair.main);
   const before = [await receiver(), await loaded()];
   expect(before[0]).toBeTypeOf('number');
@@ -109,6 +117,20 @@ test('a standby finds out what main would answer its receiver', async () => {
   expect(await errorWith({ slotName: 'replica_9' })).toEqual(refused('pg_hba.conf rejects'));
   await main.replication.writeHbaBlock(hbaLines);
   expect(await errorWith({})).toBeNull();
+  await waitForStreaming(main);
+});
+
+test('ends a receiver whose connection gets no answer, and no other', async () => {
+  const { main, secondary, source } = pair;
+  expect(await secondary.replication.endStuckReceiver()).toBe(false);
+  const { port, next } = await listenInTest(createServer());
+  const [first] = await Promise.all([next(), secondary.replication.setStandbySource({ ...source, port })]);
+  const second = next();
+  expect(await secondary.replication.endStuckReceiver()).toBe(false);
+  await waitFor(() => secondary.replication.endStuckReceiver(), { describe: 'the time-out', until: Boolean });
+  await untilClosed(first);
+  await second;
+  await secondary.replication.setStandbySource(source);
   await waitForStreaming(main);
 });
 

@@ -17,4 +17,6 @@ export interface ReceiverPort {
    * answer. null: both work, or the standby follows no server.
    */
   receiverError(): Promise<ReceiverError | null>;
+  /** On a standby: ends a WAL receiver that has been connecting for 10 s, so that a new one starts. Returns whether there was one. */
+  endStuckReceiver(): Promise<boolean>;
 }

@@ -82,6 +82,8 @@ if [[ -z $RUN_AGAIN ]]; then RUN_AGAIN="bash $(readlink -f -- "$0" || printf '%s
 FORCE=no PHASE=preflight FAILURE='' FAILED_LINE='' LAST_LINES='' CHANGED=no WAS_RUNNING=yes
 ASIDE='' CONFIG_FILE='' LOG_FILE='' SQL_PORT='' SQL_USER='' WORK='' LOCKED=no
 MAIN_CONNINFO="host=$(conninfo_value "$MAIN_HOST") port=$MAIN_PORT user=$MAIN_USER"
+# Without these, a program would wait for two hours on a connection that main has given up.
+MAIN_CONNINFO+=' connect_timeout=10 keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=25000'
 STANDBY_CONNINFO="$MAIN_CONNINFO application_name=$NODE_NAME${STANDBY_TLS:+ $STANDBY_TLS}"
 # With TLS, this script signs in only to a server of the cluster. PGSSLROOTCERT names the file with the authorities.
 if [[ -n $MAIN_AUTHORITIES ]]; then MAIN_CONNINFO+=' sslmode=verify-ca'; fi

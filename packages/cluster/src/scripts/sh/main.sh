@@ -176,7 +176,6 @@ main() {
   inspect_disk
   check_user
   find_programs
-  MAIN_CONNINFO="$MAIN_CONNINFO keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=30000 connect_timeout=10"
   if [[ $ACTION == rollback ]]; then
     roll_back
     return 0
