@@ -141,6 +141,21 @@ test('the cause that a secondary has found stands above the likely ones, and onl
   expect(card.textContent).not.toContain('Another server.');
 });
 
+test.each([
+  ['lookup', 'The name of the main server is not resolved'],
+  ['connect', 'The connection is blocked'],
+  ['handshake', 'The link loses large packets'],
+  ['reply', 'does not answer new connections'],
+  ['login', 'The main server refuses the login'],
+] as const)('shows only the cause that fits a failed %s', async (step, cause) => {
+  const wal: StatusNode['wal'] = { ...secondaryNode().wal, state: 'none' };
+  const error = { kind: 'no_connection', message: 'timeout expired', has_pgpassword: false, step } as const;
+  statusIs(() => mainStatus({ nodes: [mainNode(), secondaryNode({ wal, receiver_error: error })] }));
+  openPanel('/settings/cluster/servers/2');
+  const card = await screen.findByRole('region', { name: 'Why no WAL may arrive' });
+  expect([...card.querySelectorAll('li')].map((item) => item.textContent)).toEqual([expect.stringContaining(cause)]);
+});
+
 test('a secondary whose WAL main has given up offers Rejoin', async () => {
   const self = secondaryNode({ is_self: true, wal: { ...secondaryNode().wal, state: 'none' } });
   const notice = { code: 'receiver_error', severity: 'warning', command: null, node_id: 2, sentence: 'Gone.' } as const;

@@ -5,6 +5,7 @@
  * The first endpoint may have carried out the call although its answer was lost. Then etcd carries out the same call twice.
  * So the caller of a transaction must recognise its own earlier attempt (`take-lease.ts`).
  */
+import { StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
 import type { z } from 'zod';
 import { logIfDefect } from '@proxpanel/contracts/defect';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
@@ -213,7 +214,8 @@ function codeInside(reason: string): number {
 /** Returns the reason why an endpoint failed, for a person. */
 export function reasonOf(error: unknown, timeoutMs: number): string {
   if (isTimeout(error)) {
-    return `no answer within ${String(Math.round(timeoutMs / 100) / 10)} s`;
+    const missing = error instanceof StepTimeout ? error.message : 'no answer';
+    return `${missing} within ${String(Math.round(timeoutMs / 100) / 10)} s`;
   }
   // If a host name has several addresses, only the inner errors contain the reasons.
   if (error instanceof AggregateError) return error.errors.map(messageOf).join(', ');
@@ -222,5 +224,5 @@ export function reasonOf(error: unknown, timeoutMs: number): string {
 
 /** Returns true when a time limit has passed, and false for any other error. */
 export function isTimeout(error: unknown): boolean {
-  return error instanceof DOMException && error.name === 'TimeoutError';
+  return error instanceof Error && error.name === 'TimeoutError';
 }

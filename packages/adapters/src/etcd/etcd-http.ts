@@ -7,7 +7,8 @@ import {
   sendHttp,
   type HttpAgents,
 } from '@proxpanel/cluster/ports/shared/http-request';
-import type { IncomingMessage } from 'node:http';
+import { createStepWatch, StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
+import type { ClientRequest, IncomingMessage } from 'node:http';
 
 const MAX_REPLY_BYTES = 1_000_000;
 /** Longer than the second between two reads of the arbiter, so that they need no new connection and TLS handshake. */
@@ -61,10 +62,15 @@ export function createEtcdHttp(ca: string | null): EtcdHttp {
 async function post(agents: HttpAgents, request: EtcdRequest): Promise<EtcdReply> {
   const deadline = AbortSignal.timeout(request.timeoutMs);
   const signal = request.signal ? AbortSignal.any([deadline, request.signal]) : deadline;
-  const reply = await send(signal, agents, request);
-  const tooLong = () => new Error('its reply is larger than 1 MB');
-  const body = await readBody(chunksOf(reply, signal), MAX_REPLY_BYTES, tooLong);
-  return { status: reply.statusCode ?? 0, text: body.toString('utf8') };
+  const steps = createStepWatch(new URL(request.url).hostname);
+  try {
+    const reply = await send(signal, agents, request, steps.watchRequest);
+    const tooLong = () => new Error('its reply is larger than 1 MB');
+    const body = await readBody(chunksOf(reply, signal), MAX_REPLY_BYTES, tooLong);
+    return { status: reply.statusCode ?? 0, text: body.toString('utf8') };
+  } catch (error) {
+    throw deadline.aborted && request.signal?.aborted !== true ? new StepTimeout(steps.step, error) : error;
+  }
 }
 
 async function* lines(agents: HttpAgents, request: EtcdRequest & { idleMs: number }): AsyncGenerator<string, void> {
@@ -97,7 +103,12 @@ async function* lines(agents: HttpAgents, request: EtcdRequest & { idleMs: numbe
 }
 
 /** Sends the request, and resolves with the beginning of its reply. */
-function send(signal: AbortSignal, agents: HttpAgents, request: EtcdRequest): Promise<IncomingMessage> {
+function send(
+  signal: AbortSignal,
+  agents: HttpAgents,
+  request: EtcdRequest,
+  watch?: (begun: ClientRequest) => void,
+): Promise<IncomingMessage> {
   const headers = {
     'content-type': 'application/json',
     // With this header, an etcd member that is cut off from the others ends a watch. Without it the watch would stay open and
@@ -106,5 +117,5 @@ function send(signal: AbortSignal, agents: HttpAgents, request: EtcdRequest): Pr
     ...(request.token === null ? {} : { authorization: request.token }),
   };
   const url = new URL(`${request.url}${request.path}`);
-  return sendHttp(url, agents, { method: 'POST', headers, body: JSON.stringify(request.body), signal });
+  return sendHttp(url, agents, { method: 'POST', headers, body: JSON.stringify(request.body), signal }, watch);
 }

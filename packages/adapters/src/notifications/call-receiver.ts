@@ -3,6 +3,7 @@ import { Agent as HttpAgent, type IncomingMessage } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import type { SendResult } from '@proxpanel/cluster/ports/notifier-ports';
 import { destroyAgents, sendHttp, type SentRequest } from '@proxpanel/cluster/ports/shared/http-request';
+import { createStepWatch, StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
 import { say } from '@proxpanel/contracts/messages/say';
 import { DELIVERED, final, retry } from './send-result.ts';
 import { refuseLinkLocal, TO_RECEIVER } from './targets.ts';
@@ -29,8 +30,11 @@ export async function callReceiver(
   refuseLinkLocal(url.hostname);
   const agents = { plain: new HttpAgent({ ...TO_RECEIVER }), tls: new HttpsAgent({ ...TO_RECEIVER }) };
   const headers = { 'user-agent': 'ProxPanel', 'content-type': 'application/json', ...request.headers };
+  const steps = createStepWatch(url.hostname);
   try {
-    return await evaluate(await sendHttp(url, agents, { ...request, headers }));
+    return await evaluate(await sendHttp(url, agents, { ...request, headers }, steps.watchRequest));
+  } catch (error) {
+    throw request.signal.aborted && !(error instanceof StepTimeout) ? new StepTimeout(steps.step, error) : error;
   } finally {
     destroyAgents(agents);
   }

@@ -78,6 +78,6 @@ async function attempt(
     return await work(AbortSignal.any([signal, timeout]));
   } catch (error) {
     logIfDefect(log, error, 'a notification could not be sent');
-    return resultOfError(timeout.aborted ? timeout.reason : error);
+    return resultOfError(error);
   }
 }

@@ -6,7 +6,8 @@ const dialled = { address: 'main:80', host: 'main', timeoutMs: 1_000 };
 const errorOf = (code: unknown) => Object.assign(new Error('It failed'), { code });
 
 test.each([
-  ['EAI_AGAIN', 'MAIN_UNRESOLVABLE', 'cannot be resolved'],
+  ['EAI_AGAIN', 'MAIN_UNRESOLVABLE', 'DNS does not answer'],
+  ['ENOTFOUND', 'MAIN_UNRESOLVABLE', 'check the spelling'],
   ['ECONNREFUSED', 'MAIN_UNREACHABLE', 'refuses the connection'],
   ['ETIMEDOUT', 'MAIN_TIMEOUT', 'did not answer within 1 s'],
   ['EHOSTUNREACH', 'MAIN_UNREACHABLE', 'no route'],
@@ -22,10 +23,10 @@ test.each([
   [23, 'MAIN_UNREACHABLE', 'cannot be reached'],
 ])('%s is told in its own words, also if it hit only one address of the host', (code, faultCode, words) => {
   const error = new AggregateError([errorOf('EINVAL'), new Error('Wrapped', { cause: errorOf(code) })]);
-  const { code: told, message } = networkFault(error, dialled);
+  const { code: told, message } = networkFault(error, dialled, 'reply');
   expect([told, message]).toEqual([faultCode, expect.stringContaining(words)]);
 });
 
 test.each(['TimeoutError', 'AbortError'])('a call that a %s has ended counts as one without an answer', (name) => {
-  expect(networkFault(new DOMException('It took too long.', name), dialled).code).toBe('MAIN_TIMEOUT');
+  expect(networkFault(new DOMException('It took too long.', name), dialled, 'reply').code).toBe('MAIN_TIMEOUT');
 });

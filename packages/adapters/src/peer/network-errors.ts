@@ -2,7 +2,9 @@
  * Turns network errors into Faults. A Fault says why another server could not be reached, with one sentence and a code from
  * a fixed list.
  */
+import { StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import type { ConnectionStep } from '@proxpanel/contracts/health/connection-step';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 
 const UNRESOLVABLE = new Set(['ENOTFOUND', 'EAI_AGAIN', 'EAI_NONAME', 'EAI_NODATA', 'EAI_FAIL']);
@@ -17,16 +19,18 @@ export interface DialledAddress {
 
 /**
  * Returns the Fault for an error of a socket or of an HTTP request: MAIN_UNRESOLVABLE, MAIN_TIMEOUT, MAIN_UNREACHABLE or
- * BAD_REPLY.
+ * BAD_REPLY. `step`: how far the connection had got.
  */
-export function networkFault(error: unknown, dialled: DialledAddress): Fault {
+export function networkFault(error: unknown, dialled: DialledAddress, step: ConnectionStep): Fault {
   if (error instanceof Fault) return error;
   const codes = codesOf(error);
   const has = (code: string) => codes.includes(code);
   const unreachable = (sentence: Sentence) => new Fault('MAIN_UNREACHABLE', sentence, { cause: error });
   const { address, host } = dialled;
   if (codes.some((code) => UNRESOLVABLE.has(code))) {
-    const why = say('The address "{host}" cannot be resolved: check the spelling, or give the IP address.', { host });
+    const why = has('EAI_AGAIN')
+      ? say('The address "{host}" cannot be resolved, because DNS does not answer.', { host })
+      : say('The address "{host}" cannot be resolved: check the spelling, or give the IP address.', { host });
     return new Fault('MAIN_UNRESOLVABLE', why, { cause: error });
   }
   if (has('ECONNREFUSED')) {
@@ -34,7 +38,7 @@ export function networkFault(error: unknown, dialled: DialledAddress): Fault {
       say('{address} refuses the connection: nothing listens there, or a firewall rejects it.', { address }),
     );
   }
-  if (codes.some((code) => TIMED_OUT.has(code)) || isTimeout(error)) return timeoutFault(dialled, error);
+  if (codes.some((code) => TIMED_OUT.has(code)) || isTimeout(error)) return timeoutFault(dialled, step, error);
   if (has('EHOSTUNREACH') || has('ENETUNREACH'))
     return unreachable(say('There is no route to {address}.', { address }));
   if (has('ECONNRESET') || has('EPIPE')) return unreachable(sayClosed(address));
@@ -51,14 +55,26 @@ export function networkFault(error: unknown, dialled: DialledAddress): Fault {
   return unreachable(say('{address} cannot be reached: {why}.', { address, why: messageOf(error) }));
 }
 
-/** Returns the Fault for a server that did not answer in time. The connection itself may have succeeded. */
-export function timeoutFault(dialled: DialledAddress, cause?: unknown): Fault {
-  const { address, timeoutMs: limitMs } = dialled;
-  const why = say('{address} did not answer within {limit_ms}: it hangs, or a firewall drops the packets.', {
-    address,
-    limit_ms: limitMs,
-  });
-  return new Fault('MAIN_TIMEOUT', why, { cause });
+/** Returns the Fault for a connection whose time ran out at `step`. */
+export function timeoutFault(dialled: DialledAddress, step: ConnectionStep, cause?: unknown): Fault {
+  return new Fault('MAIN_TIMEOUT', sayTimeout(dialled, step), { cause: new StepTimeout(step, cause) });
+}
+
+function sayTimeout({ address, host, timeoutMs }: DialledAddress, step: ConnectionStep): Sentence {
+  const params = { address, limit_ms: timeoutMs };
+  switch (step) {
+    case 'lookup':
+      return say('DNS did not resolve "{host}" within {limit_ms}.', { host, limit_ms: timeoutMs });
+    case 'connect':
+      return say(
+        '{address} accepted no connection within {limit_ms}: the machine is off, or the network or a firewall drops the packets.',
+        params,
+      );
+    case 'handshake':
+      return say('{address} accepted the connection, but the TLS handshake did not end within {limit_ms}.', params);
+    case 'reply':
+      return say('{address} accepted the connection, but did not answer within {limit_ms}.', params);
+  }
 }
 
 /** `address` ended the connection before it had answered. */

@@ -12,6 +12,7 @@ import {
   sendHttp,
   type HttpAgents,
 } from '@proxpanel/cluster/ports/shared/http-request';
+import { createStepWatch, type StepWatch } from '@proxpanel/cluster/ports/shared/step-watch';
 import { say } from '@proxpanel/contracts/messages/say';
 import { networkFault, type DialledAddress } from './network-errors.ts';
 import type { PanelTls } from './panel-tls.ts';
@@ -107,8 +108,9 @@ async function send(parts: Parts, request: HttpRequest): Promise<HttpReply> {
   const deadline = AbortSignal.timeout(request.timeoutMs);
   const signal = request.signal ? AbortSignal.any([deadline, request.signal]) : deadline;
   const started = clock.steadyMs();
+  const steps = createStepWatch(dialled.host);
   try {
-    const reply = await begin(parts, url, request, signal);
+    const reply = await begin(parts, url, { ...request, signal }, steps);
     const body = await readBody(chunksOf(reply, signal), request.maxReplyBytes ?? MAX_REPLY_BYTES, () =>
       tooLongFault(dialled),
     );
@@ -121,22 +123,32 @@ async function send(parts: Parts, request: HttpRequest): Promise<HttpReply> {
     };
   } catch (error) {
     if (request.signal?.aborted) throw request.signal.reason;
-    throw networkFault(deadline.aborted ? deadline.reason : error, dialled);
+    if (deadline.aborted) throw networkFault(deadline.reason, dialled, steps.step);
+    throw networkFault(error, { ...dialled, timeoutMs: Math.min(request.timeoutMs, CONNECT_TIMEOUT_MS) }, steps.step);
   }
 }
 
-function begin({ agents, tls }: Parts, url: URL, request: HttpRequest, signal: AbortSignal): Promise<IncomingMessage> {
-  const { method, headers = {}, body, timeoutMs, toMember } = request;
+function begin(
+  { agents, tls }: Parts,
+  url: URL,
+  request: HttpRequest & { readonly signal: AbortSignal },
+  steps: StepWatch,
+): Promise<IncomingMessage> {
+  const { method, headers = {}, body, timeoutMs, toMember, signal } = request;
   const chosen = request.trustedCertificateOnly ? agents.trustedOnly : agents.anyCertificate;
   const sent = { method, headers, body, signal };
-  const withoutIt = () => sendHttp(url, chosen, sent, limitConnecting);
+  const watch = (begun: ClientRequest): void => {
+    limitConnecting(begun);
+    steps.watchRequest(begun);
+  };
+  const withoutIt = () => sendHttp(url, chosen, sent, watch);
   if (tls === null || toMember === undefined) return withoutIt();
   return tls.send({
     url,
     sent,
     timeoutMs,
     withoutIt,
-    watch: limitConnecting,
+    watch,
     isPersonal: toMember === 'personal',
   });
 }

@@ -83,10 +83,11 @@ test('a panel that does not answer keeps Redis waiting for 5 s only', async () =
   stopTimers();
   const { tunnel, call } = aTunnel();
   const { url, next } = await listenInTest(createServer());
-  const [redis] = await Promise.all([call(url), next()]);
+  const [redis, panel] = await Promise.all([call(url), next()]);
+  await once(panel, 'data');
   vi.advanceTimersByTime(5_000);
   await untilClosed(redis);
-  expect(tunnel.fault()).toBe('the panel did not answer in time');
+  expect(tunnel.fault()).toBe('no TLS handshake');
 });
 
 test.each([

@@ -9,6 +9,7 @@ import { connect as connectTls } from 'node:tls';
 import type { ClockPort, LogPort } from '@proxpanel/cluster/ports/ports';
 import { KEEPALIVE_IDLE_MS } from '@proxpanel/cluster/ports/shared/keepalive';
 import { REDIS_NAME, type ReadPanelCertificate, type RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
+import { createStepWatch, StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import { joinStreams } from '../join-streams.ts';
@@ -104,7 +105,9 @@ function passOn(parts: Parts, apiUrl: string, redis: Socket, onEnd: (error: Erro
       // The authority signs only for members, and their addresses may change.
       checkServerIdentity: () => undefined,
     });
-    const timer = setTimeout(() => panel.destroy(new Error('the panel did not answer in time')), CONNECT_LIMIT_MS);
+    const steps = createStepWatch(hostname);
+    steps.watchSocket(panel);
+    const timer = setTimeout(() => panel.destroy(new StepTimeout(steps.step)), CONNECT_LIMIT_MS);
     panel.once('secureConnect', () => clearTimeout(timer)).once('close', () => clearTimeout(timer));
     // Redis' own keep-alives end at this panel.
     panel.setKeepAlive(true, KEEPALIVE_IDLE_MS);

@@ -10,6 +10,8 @@ import { sayLowerSettings } from '@proxpanel/failover/replication/replay';
 import { inFields, inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { findOtherLibrary, type TextOrder } from '@proxpanel/failover/health/collation';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
+import { sayStepRemedy } from '@proxpanel/failover/health/step-remedy';
+import { failedStep } from '../ports/shared/step-watch.ts';
 
 /**
  * If a round trip to main takes longer than this (ms), users notice that commits wait for a standby, and a clone takes long.
@@ -148,7 +150,7 @@ export async function checkDatabasePort(
     return passed('database_port', detail, Math.round(answer.roundTripMs * 10) / 10);
   } catch (error) {
     const fix = say("Open the port in main's firewall for this server, and set listen_addresses = '*' there.");
-    return failed('database_port', sentenceOf(error), fix);
+    return failed('database_port', sentenceOf(error), sayStepRemedy(failedStep(error), fix));
   }
 }
 
@@ -157,11 +159,8 @@ export async function checkRedisPort(knock: Promise<{ roundTripMs: number }>, wh
     const answer = await knock;
     return passed('redis_port', say('Redis answers at {where}.', { where }), Math.round(answer.roundTripMs * 10) / 10);
   } catch (error) {
-    return failed(
-      'redis_port',
-      sentenceOf(error),
-      say("Open the port in main's firewall for this server, and let Redis bind to it."),
-    );
+    const fix = say("Open the port in main's firewall for this server, and let Redis bind to it.");
+    return failed('redis_port', sentenceOf(error), sayStepRemedy(failedStep(error), fix));
   }
 }
 

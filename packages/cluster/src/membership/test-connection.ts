@@ -28,6 +28,8 @@ import {
 } from './connection-checks.ts';
 import { checkCloneNeeds, checkRecoverySettings } from './standby-checks.ts';
 import { ownDiskUsage } from '../observing/measure-resources.ts';
+import { sayStepRemedy } from '@proxpanel/failover/health/step-remedy';
+import { failedStep } from '../ports/shared/step-watch.ts';
 
 /** Time limit for each of main's answers, so that the test never hangs. */
 export const CONNECT_TIMEOUT_MS = 5_000;
@@ -265,8 +267,10 @@ function asFault(error: unknown): Fault {
 }
 
 function fixOfUnreachable(fault: Fault): Sentence {
-  if (fault.code === 'MAIN_UNRESOLVABLE') return say('Check the spelling, or enter the IP address.');
-  return say("Check the address, that main's panel runs, and that its firewall lets this server in on port 80 or 443.");
+  const fix = say(
+    "Check the address, that main's panel runs, and that its firewall lets this server in on port 80 or 443.",
+  );
+  return sayStepRemedy(failedStep(fault), fix);
 }
 
 function checkOfRefusal(fault: Fault): ConnectionCheck {

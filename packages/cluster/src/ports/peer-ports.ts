@@ -118,6 +118,8 @@ export interface PeerPort {
 export interface PortProbePort {
   /** Sends PostgreSQL's SSLRequest. PostgreSQL answers S (`tls` is true) or N. */
   postgresAnswers(host: string, port: number): Promise<{ roundTripMs: number; tls: boolean }>;
+  /** The same, and then makes the TLS handshake if PostgreSQL offers one. It does not log in. */
+  postgresHandshake(host: string, port: number): Promise<void>;
   /** Sends PING. PONG and NOAUTH both count as an answer. */
   redisAnswers(host: string, port: number): Promise<{ roundTripMs: number }>;
 }

@@ -125,6 +125,7 @@ function nodeFacts(context: StatusContext, membership: Membership, node: StatusN
       dropCommand: dropSlotCommand(commands, slot.name),
     })),
     offlineReason: node.status === 'offline' ? { sentence: node.status_reason, said: node.status_reason_said } : null,
+    callFailure: context.memory.probes.get(node.is_self ? membership.main_node_id : node.id)?.lastFailure ?? null,
     whyInClear: isCalledWithTls ? context.panelTls.whyInClear(node.api_url) : null,
     replayStops: node.is_main ? [] : replayStops(context, node),
     idleSlot: configuredRole(membership) === 'main' && !node.is_self ? idleSlot(context, node) : null,

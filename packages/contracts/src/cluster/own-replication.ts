@@ -1,5 +1,6 @@
 /** What only a server itself can see of its replication. It tells the other members, so that every page can show it. */
 import { z } from 'zod';
+import { connectionSteps } from '../health/connection-step.ts';
 
 /** A replication slot that the cluster has not made, for example the slot of a backup tool (docs/backup.md#slots-of-other-programs). */
 export const foreignSlotSchema = z.object({
@@ -24,6 +25,11 @@ export const receiverErrorSchema = z.discriminatedUnion('kind', [
     message: z.string().max(RECEIVER_MESSAGE_LENGTH),
     /** PostgreSQL was started with the variable PGPASSWORD, which it prefers to its password file. */
     has_pgpassword: z.boolean(),
+    /** The step that fails. `login`: all before it work. Missing: an older panel. */
+    step: z
+      .enum([...connectionSteps, 'login'])
+      .optional()
+      .catch(undefined),
   }),
   z.object({ kind: z.enum(['slot_missing', 'slot_lost']) }),
 ]);

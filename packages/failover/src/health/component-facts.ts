@@ -83,6 +83,8 @@ export interface NodeFacts {
   readonly database_state?: DatabaseState | undefined;
   readonly foreignSlots: readonly ForeignSlot[];
   readonly offlineReason: Phrase | null;
+  /** Why this panel's last call on the path between main and this secondary failed. */
+  readonly callFailure: Phrase | null;
   /** Why this panel calls the node without TLS, although TLS is on. */
   readonly whyInClear: Sentence | null;
   readonly replayStops: readonly (Reason & { readonly command: string | null })[];

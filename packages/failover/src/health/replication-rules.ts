@@ -3,6 +3,7 @@ import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/me
 import { check, eachNode } from './check.ts';
 import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { VerdictRow } from './rule.ts';
+import { sayStepRemedy } from './step-remedy.ts';
 
 const JOINING = ['cloning', 'script_waits', 'catching_up'] as const;
 const AWAY = ['nobody_can_take_over', 'no_candidate_diverged', 'copy_away', 'copy_down'] as const;
@@ -57,9 +58,14 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
     incident: 'availability',
     isDelayed: true,
     suppressedBy: ['main', ...JOINING],
-    when: eachNode(({ receiver_error: error, name, rejoinCommand }) => {
+    when: eachNode(({ receiver_error: error, name, rejoinCommand }, { main }) => {
       if (error === undefined) return null;
-      return { message: sayWhyNoWal(error, name), command: error.kind === 'slot_lost' ? rejoinCommand : null };
+      const step = error.kind === 'no_connection' ? error.step : undefined;
+      return {
+        message: sayWhyNoWal(error, name),
+        remedy: step === undefined || step === 'login' ? null : sayStepRemedy(step, sayOpenPostgres(main)),
+        command: error.kind === 'slot_lost' ? rejoinCommand : null,
+      };
     }),
   }),
   check({
@@ -104,15 +110,20 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
       'redis_down',
       'redis_alert',
     ],
-    when: eachNode(({ id, name }, { main, components }) =>
+    when: eachNode(({ id, name, callFailure }, { main, components }) =>
       (components?.paths ?? [])
         .filter((path) => path.node_id === id && (path.state === 'dead' || path.state === 'one_way'))
         .map(({ kind }) => {
           const service = { api: 'API', wal: 'PostgreSQL', redis: 'Redis' }[kind];
+          const remedy = {
+            api: callFailure ?? say("The other server's page says at which step its calls fail."),
+            wal: say("PostgreSQL's log on {name} says why.", { name }),
+            redis: say("Redis' log on {name} says at which step it fails.", { name }),
+          }[kind];
           return {
             subject: kind,
             message: say('The {service} connection between {main} and {name} is down.', { service, main, name }),
-            remedy: say('Check that the service runs on both servers, and that their firewalls allow its port.'),
+            remedy,
           };
         }),
     ),
@@ -140,6 +151,12 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
         .map((indicator) => ({ nodeId: indicator.node_id, subject: indicator.name, message: indicator })),
   }),
 ];
+
+function sayOpenPostgres(name: string): Sentence {
+  return say("Check the network, that the firewall of {name} opens PostgreSQL's port, and listen_addresses there.", {
+    name,
+  });
+}
 
 function sayWhyNoWal(error: ReceiverError, name: string): Sentence {
   switch (error.kind) {

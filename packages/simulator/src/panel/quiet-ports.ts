@@ -45,6 +45,8 @@ export function createQuietPorts(
         const cause = Object.assign(new Error(reached), { code: reached === 'refused' ? 'ECONNREFUSED' : 'ETIMEDOUT' });
         throw new Fault('MAIN_UNREACHABLE', `PostgreSQL at ${host} does not answer.`, { cause });
       },
+      // No decision reads its result.
+      postgresHandshake: () => Promise.resolve(),
       redisAnswers: () => Promise.resolve({ roundTripMs: 1 }),
     },
     outside: { addressesOf: () => Promise.resolve({ addresses: [], fault: null }), certificateAt: none },

@@ -7,6 +7,7 @@ import { hostname } from 'node:os';
 import { domainToASCII } from 'node:url';
 import { createTransport } from 'nodemailer';
 import { z } from 'zod';
+import { createStepWatch, StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
 import { untilAborted } from '@proxpanel/cluster/ports/shared/until-aborted';
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { say } from '@proxpanel/contracts/messages/say';
@@ -32,6 +33,8 @@ export async function sendEmail(
   refuseLinkLocal(host);
   // Our own socket, because nodemailer can neither check the resolved address nor be aborted.
   const connection = connect({ host, port, ...TO_RECEIVER }).on('error', () => undefined);
+  const steps = createStepWatch(host);
+  steps.watchSocket(connection);
   try {
     await once(connection, 'connect', { signal });
     const sending = createTransport({
@@ -58,6 +61,7 @@ export async function sendEmail(
     const reached = to.filter((address) => !rejected.includes(comparable(address)));
     return { ...(deferralIn(data) ?? someRefused()), reached };
   } catch (error) {
+    if (signal.aborted) return resultOfError(new StepTimeout(steps.step));
     const { data } = recipientsSchema.safeParse(error);
     if (data === undefined) return resultOfRefusal(error);
     return deferralIn(data) ?? (to.length < target.to.length ? someRefused() : resultOfRefusal(error));

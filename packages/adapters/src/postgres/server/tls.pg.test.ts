@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
@@ -10,6 +11,7 @@ import { TLS_OWN_FILE } from '@proxpanel/cluster/ports/shared/tls-files';
 import { hbaLinesOf } from '@proxpanel/cluster/state/membership';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { createPortProbes } from '../../peer/probe-ports.ts';
 import { startPair, waitForStreaming } from '../testing/standby.ts';
 import { createReplication } from '../replication.ts';
 import { clock, connect } from '../testing/test-database.ts';
@@ -61,6 +63,21 @@ test('PostgreSQL gets a new certificate after a month, by a reload, long before 
 
   await keepTls(connections.cluster, null);
   expect(await certificateOf(server)).toBeNull();
+});
+
+test("the probe of the port leaves nothing in PostgreSQL's log, with and without TLS", async () => {
+  await using server = await startPostgres({ settings: { log_connections: 'on' } });
+  await using connections = connect(server);
+  const probe = async (): Promise<void> => {
+    const before = server.readLog().length;
+    await createPortProbes(clock).postgresHandshake(server.host, server.port);
+    const [, pid] = /\[(\d+)\].*connection received/.exec(server.readLog().slice(before)) ?? [];
+    await waitFor(() => existsSync(`/proc/${String(pid)}`), { describe: 'its backend to end', until: (is) => !is });
+    expect(server.readLog().slice(before).trim().split('\n')).toEqual([expect.stringContaining(`[${String(pid)}]`)]);
+  };
+  await probe();
+  await keepTls(connections.cluster, identity);
+  await probe();
 });
 
 test('a standby changes to TLS as soon as main offers it, and then sends nothing to an impostor at the address of main', async () => {

@@ -114,12 +114,25 @@ check_disk_space() {
   fi
 }
 
+# pg_isready does not say which step has failed.
+say_failed_step() {
+  local problem
+  # shellcheck disable=SC2016 # The inner shell expands them.
+  if problem=$(LC_ALL=C timeout 10 bash -c ': <"/dev/tcp/$1/$2"' bash "$MAIN_HOST" "$MAIN_PORT" 2>&1); then
+    printf '%s' "this machine can connect, but pg_isready gets no answer. Look at main's load, and whether the link loses large packets (MTU)."
+  elif [[ $problem == *'Name or service'* || $problem == *'name resolution'* || $problem == *'No address'* ]]; then
+    printf '%s' 'the name look-up fails. Look at the name and DNS.'
+  else
+    printf '%s' "no connection is made. Look at the network, the firewall and main's listen_addresses."
+  fi
+}
+
 check_main_is_reachable() {
   local answer=0
   control_ask_main || answer=$?
   # Exit code 1: main's database answers, but accepts no connections at the moment.
   if ((answer > 1)); then
-    fail 2 "Main's database at $MAIN_HOST port $MAIN_PORT cannot be reached from here: look at the network, the firewall and main's listen_addresses."
+    fail 2 "Main's database at $MAIN_HOST port $MAIN_PORT cannot be reached from here: $(say_failed_step)"
   fi
 }
 

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { quoted, sqlCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { runningChange } from '../../../api/cluster-status.ts';
 import { isDatabaseAway } from '../../../api/members.ts';
@@ -21,7 +22,17 @@ function isWithoutWal(node: StatusNode, status: ClusterStatus): boolean {
   return node.wal.state === 'none' || (node.is_self && node.wal.state === 'unknown');
 }
 
+type Failure = NonNullable<Extract<ReceiverError, { kind: 'no_connection' }>['step']> | 'slot' | 'unknown';
+
+/** Returns what the secondary's own attempt has shown. */
+function failureOf({ receiver_error: error }: StatusNode): Failure {
+  if (error === undefined) return 'unknown';
+  return error.kind === 'no_connection' ? (error.step ?? 'unknown') : 'slot';
+}
+
 interface Cause {
+  /** The failures that it can explain. */
+  fits: readonly Failure[];
   title: string;
   /** What to do if the command shows that this is the cause. */
   remedy: string;
@@ -34,20 +45,45 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
   const { display_name: where } = node;
   // A server that does not say how it is installed is most probably installed like this one.
   const { in_postgres: inPostgres, postgres_log: log } = node.commands ?? status.server.commands;
-  return [
+  const causes: Cause[] = [
     {
+      fits: ['lookup'],
+      title: t`The name of the main server is not resolved`,
+      where,
+      remedy: t`If this prints no address, repair DNS, or add the name to /etc/hosts.`,
+      command: `${inPostgres}getent hosts ${quoted(main.address)}`,
+    },
+    {
+      fits: ['handshake'],
+      title: t`The link loses large packets`,
+      where,
+      remedy: t`If only an ordinary ping is answered, correct the MTU of the link.`,
+      // With the headers of IPv6 or IPv4, these are 1 500 bytes.
+      command: `ping -c 3 -M do -s ${main.address.includes(':') ? '1452' : '1472'} ${quoted(main.address)}`,
+    },
+    {
+      fits: ['reply'],
+      title: t`PostgreSQL on the main server does not answer new connections`,
+      where: main.display_name,
+      remedy: t`Check its load and its log.`,
+      command: (main.commands ?? status.server.commands).postgres_log,
+    },
+    {
+      fits: ['connect', 'unknown'],
       title: t`The connection is blocked`,
       where,
       remedy: t`If nothing answers, open the port in the firewall of the main server.`,
       command: `${inPostgres}pg_isready -h ${quoted(main.address)} -p ${String(main.postgres_port)}`,
     },
     {
+      fits: ['login', 'unknown'],
       title: t`The main server refuses the login`,
       where,
       remedy: t`Its log then says “no pg_hba.conf entry” or “password authentication failed”.`,
       command: log,
     },
     {
+      fits: ['slot', 'unknown'],
       title: t`The replication slot is missing, or its WAL is gone`,
       where: main.display_name,
       remedy: t`If the slot is not in the list, the panel makes it again in a moment. If its WAL is gone, press Rejoin on the secondary.`,
@@ -57,6 +93,7 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
       ),
     },
     {
+      fits: ['unknown'],
       title: t`The process that receives WAL hangs`,
       where,
       remedy: t`End it. PostgreSQL starts a new one by itself.`,
@@ -64,10 +101,11 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
       command: 'pkill -f "[p]ostgres: .*walreceiver"',
     },
   ];
+  return causes.filter(({ fits }) => fits.includes(failureOf(node)));
 }
 
 /**
- * If a secondary gets no WAL, shows the cause that this server has found. Below it are the likely causes, the most frequent
+ * If a secondary gets no WAL, shows the cause that this server has found. Below it are the causes that fit, the most frequent
  * first. Each has a command that checks or fixes it.
  */
 export function WhyNoWal({ node, status }: { node: StatusNode; status: ClusterStatus }) {
