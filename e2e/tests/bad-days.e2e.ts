@@ -43,7 +43,7 @@ test('joining: a wrong secret and an unreachable main, each with what to do', as
 
   const unreachable = [
     { address: '127.0.0.1:9', says: /127\.0\.0\.1:9.*refuse.*What to do/s },
-    { address: 'main.invalid', says: /main\.invalid.*What to do: Check the spelling/s },
+    { address: 'main.invalid', says: /main\.invalid.*What to do: The name look-up fails/s },
   ];
   for (const { address, says } of unreachable) {
     await form.getByLabel('Main Server IP').fill(address);

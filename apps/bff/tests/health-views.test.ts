@@ -59,6 +59,14 @@ const FAULTS: [code: string, exitCode: number, inject: (cluster: SeenCluster) =>
     ({ context }) =>
       Object.assign(context.nodeFile.get(), { damage: { at: '2026-01-01T00:00:00Z', message: 'invalid page' } }),
   ],
+  [
+    'way_back_closed',
+    1,
+    ({ context: { memory } }) => {
+      const result = { works: false, step: 'connect', cause: { sentence: 'No connection.' } } as const;
+      return memory.waysBack.set(2, { result, failingSinceMs: BOOT_MS });
+    },
+  ],
   ['postgres_orphans', 1, inMemory({ orphans: [4711] })],
   ['hook_failed', 1, inMemory({ failedHooks: [{ name: 'dns', message: 'It failed.' }] })],
   ['channel_failing', 1, inMemory({ failingChannels: [{ id: 'a', name: 'NOC', cause: { sentence: 'Refused.' } }] })],

@@ -22,6 +22,7 @@ export class Host implements Placement {
   readonly cable: string;
   readonly #cutPorts = new Set<number>();
   readonly #cutPeers = new Set<string>();
+  readonly #narrowPorts = new Set<number>();
 
   constructor(name: string, prefix: string, subnet: SubnetPrefix, index: number) {
     this.name = name;
@@ -63,6 +64,13 @@ export class Host implements Placement {
     await this.#applyRules();
   }
 
+  /** Drops the packets over 1 400 bytes that come from a TCP port of another host, as a link with too small an MTU does. */
+  async setLargePacketsCut(sourcePort: number, cut: boolean): Promise<void> {
+    if (cut) this.#narrowPorts.add(sourcePort);
+    else this.#narrowPorts.delete(sourcePort);
+    await this.#applyRules();
+  }
+
   /**
    * Disconnects the host from the bridge, or connects it again. The host keeps its address and routes, as a real host does.
    */
@@ -89,6 +97,7 @@ export class Host implements Placement {
   /** Replaces all firewall rules in one transaction. */
   async #applyRules(): Promise<void> {
     const input = [...this.#cutPeers].map((address) => `iifname "eth0" ip saddr ${address} drop`);
+    for (const port of this.#narrowPorts) input.push(`iifname "eth0" tcp sport ${port} meta length > 1400 drop`);
     const output: string[] = [];
     for (const port of this.#cutPorts) {
       input.push(`iifname "eth0" tcp dport ${port} drop`);

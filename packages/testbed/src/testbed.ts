@@ -140,6 +140,15 @@ export class Testbed {
     await hostOf(server).setPortCut(typeof port === 'number' ? port : server.ports[port], false);
   }
 
+  /** Only in hosts mode: `to` gets no packets over 1 400 bytes from this port of another machine. */
+  async cutLargePackets(to: Machine, sourcePort: number): Promise<void> {
+    await hostOf(to).setLargePacketsCut(sourcePort, true);
+  }
+
+  async healLargePackets(to: Machine, sourcePort: number): Promise<void> {
+    await hostOf(to).setLargePacketsCut(sourcePort, false);
+  }
+
   /** Only in hosts mode: cuts the machine's network. The test can still use `managementUrl` and Unix sockets. */
   async cutHost(machine: Machine): Promise<void> {
     await hostOf(machine).setCableCut(true);

@@ -25,7 +25,7 @@ test('a connection that is not ready after 5 s does not cost the whole time of t
   const asked = aClient().ask(url.replace('http:', 'https:'));
   await next();
   vi.advanceTimersByTime(5_000);
-  expect(await asked).toMatchObject({ code: 'MAIN_TIMEOUT', cause: { code: 'ETIMEDOUT' } });
+  expect(await asked).toMatchObject({ code: 'MAIN_TIMEOUT', cause: { cause: { code: 'ETIMEDOUT' } } });
 });
 
 test('a reply may take longer than 5 s, on a new connection and on a used one', async () => {

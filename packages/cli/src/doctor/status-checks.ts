@@ -108,12 +108,13 @@ function listLinks({ nodes, paths, parity }: ClusterStatus): Finding[] {
   const main = nodes.find((node) => node.is_main)?.display_name ?? 'main';
   const ports = paths
     .filter(({ state }) => state === 'ok' || state === 'late')
-    .map(({ kind, node_id: id, rtt_ms: rttMs }) => {
+    .map(({ kind, node_id: id, rtt_ms: rttMs, way_back: wayBack }) => {
       const other = nodes.find((node) => node.id === id)?.display_name ?? `node ${String(id)}`;
       const way = { api: 'the panels', wal: 'WAL', redis: 'Redis' }[kind];
+      const direction = kind === 'api' || wayBack?.works === true ? 'both ways' : `from ${main} to ${other}`;
       return ok(
         'ports',
-        `${main} ↔ ${other}: ${way}: both ways${rttMs === null ? '' : `, ${String(Math.round(rttMs))} ms`}.`,
+        `${main} ↔ ${other}: ${way}: ${direction}${rttMs === null ? '' : `, ${String(Math.round(rttMs))} ms`}.`,
       );
     });
   const same = parity.flatMap(({ lines }) => lines).filter(({ state }) => state === 'same');

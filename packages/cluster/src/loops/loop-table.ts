@@ -20,6 +20,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { closeSilentSessions } from '../radius/close-silent-sessions.ts';
 import { fetchRadiusReports, measureRadius } from '../radius/watch-radius.ts';
 import { checkReadiness, fetchReadiness } from '../readiness/watch-readiness.ts';
+import { watchWaysBack } from '../readiness/watch-ways-back.ts';
 import { watchDurability } from '../replication/change-durability.ts';
 import { configuredRole } from '../state/membership.ts';
 import { flushJournal } from '../state/record-event.ts';
@@ -260,6 +261,8 @@ export const LOOPS: readonly Loop[] = [
       "PostgreSQL's disk never hangs here. If it does, main's other addresses no longer prevent a failover.",
   },
   { name: 'readiness reports', intervalMs: 1_000, tick: withMemberList(fetchReadiness), notSimulated: ONLY_DELAYS },
+  // Long, because each tick starts a process in each secondary's PostgreSQL.
+  { name: 'ways back', intervalMs: 10_000, tick: watchWaysBack, notSimulated: 'No decision reads its results.' },
   { name: 'placement', intervalMs: memberSetting('probe_interval_ms', 5_000), tick: checkPlacement },
   {
     name: 'RADIUS configuration',

@@ -4,6 +4,7 @@
  */
 import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
 import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
+import type { WayBack } from '@proxpanel/contracts/health/paths';
 import type { Decision } from '@proxpanel/failover/decision/decision';
 import type { DatabaseDisk, DiskName, DiskSpace } from '@proxpanel/failover/health/disk-space';
 import type { LsnSample } from '@proxpanel/failover/replication/lsn';
@@ -230,6 +231,8 @@ interface ObservingMemory extends DecisionFacts {
   lineInDoubtSinceMs: BootMs | null;
   /** Secondary: why it receives no WAL. `unasked`: this was seen only once. null: WAL arrives, or no cause is known. */
   receiverError: ReceiverError | 'unasked' | null;
+  /** Main: whether it reaches each secondary's PostgreSQL, by node id. A failure becomes the `result` only when it has lasted. */
+  readonly waysBack: Map<number, { readonly result?: WayBack; readonly failingSinceMs: BootMs | null }>;
   recoverySettings: RecoverySetting[];
   /** Main: the slots of members that keep no WAL any more (docs/safety.md#absent-members). */
   releasedSlots: readonly string[];
@@ -290,6 +293,7 @@ export function createObservingMemory(): ObservingMemory {
     receivedTimeline: null,
     lineInDoubtSinceMs: null,
     receiverError: null,
+    waysBack: new Map(),
     recoverySettings: [],
     releasedSlots: [],
     resources: { cpuPercent: null, memoryPercent: null, diskPercent: null, subscriberCount: null },

@@ -99,6 +99,7 @@ function memberSeen(context: SeeingContext, membership: Membership, nodeId: numb
     answers: heardMs !== null && (failedMs === null || failedMs < heardMs),
     rtt_ms: context.memory.probes.get(nodeId)?.roundTripMs ?? null,
     wal: walFlows(context, membership, nodeId),
+    way_back: context.memory.waysBack.get(nodeId)?.result,
   };
 }
 

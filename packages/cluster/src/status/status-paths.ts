@@ -27,7 +27,7 @@ export function readPaths(context: StatusContext, membership: Membership): Clust
       const secondary = reportOf(context, membership, id);
       const isNew = isSettling(context, membership, id === membership.node_id ? mainId : id);
       const replication = [
-        path('wal', id, { main: walEnd(main, id), secondary: walEnd(secondary, mainId) }),
+        { ...path('wal', id, { main: walEnd(main, id), secondary: walEnd(secondary, mainId) }), ...wayBack(main, id) },
         redisPath(id, { main: redisEnd(main, 'main'), secondary: redisEnd(secondary, 'replica') }),
       ];
       return [
@@ -111,6 +111,11 @@ function apiEnd(report: Report | null, otherId: number, lateAfterMs: number): Pa
 
 function walEnd(report: Report | null, otherId: number): PathEnd {
   return end(report, memberIn(report, otherId)?.wal ?? null);
+}
+
+function wayBack(main: Report | null, nodeId: number): Pick<ClusterPath, 'way_back'> {
+  const result = main?.isCurrent === true ? memberIn(main, nodeId)?.way_back : undefined;
+  return result === undefined ? {} : { way_back: result };
 }
 
 function redisEnd(report: Report | null, wanted: 'main' | 'replica'): PathEnd {

@@ -32,6 +32,7 @@ function aMain(appendEvents: (events: ClusterEvent[]) => Promise<void>) {
       call: (name: string) =>
         name === 'prepare' ? Promise.resolve({ body: { ready: true, reasons: [] } }) : Promise.reject(new Error(name)),
     },
+    portProbes: { postgresHandshake: () => Promise.resolve() },
     rows: { appendEvents },
   }) as unknown as ClusterContext;
   return { context, journal: () => file.journal };
@@ -42,6 +43,15 @@ test('a rehearsal is an event in the database', async () => {
   const { context } = aMain((added) => Promise.resolve(void events.push(...added)));
   expect(await rehearseSwitchover(context, 'rania')).toMatchObject({ ok: true });
   expect(events).toMatchObject([{ type: 'rehearsed', actor: 'rania', details: { ok: true, gap_ms: null } }]);
+});
+
+test("warns if main cannot reach the candidate's PostgreSQL, and still passes", async () => {
+  const { context } = aMain(() => Promise.resolve());
+  const postgresHandshake = () => Promise.reject(new Fault('MAIN_UNRESOLVABLE', 'No such name.'));
+  Object.assign(context.portProbes, { postgresHandshake });
+  const { ok, checks } = await rehearseSwitchover(context, 'rania');
+  expect([ok, checks.at(-1)]).toMatchObject([true, { name: 'way_back', ok: true, warning: true }]);
+  expect(checks.at(-1)?.detail).toMatch(/could not follow .* No such name\. The name look-up fails/);
 });
 
 test('a rehearsal that the database does not take never waits in node.json, which an older panel must read', async () => {
@@ -70,7 +80,7 @@ test('a rehearsal says of each check whether it is fine, and its event how long 
   const { context, outside } = two.main;
   const fromMs = outside.bootMs;
   const reply = await rehearseSwitchover(context, 'rania');
-  expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'settings: fine', 'candidate: fine']);
+  expect(namesOf(reply)).toEqual(['way: fine', 'state: fine', 'settings: fine', 'candidate: fine', 'way_back: fine']);
   // The event itself takes 10 ms.
   const details = { ok: true, gap_ms: null, total_ms: outside.bootMs - fromMs - 10 };
   expect(two.copied.events).toMatchObject([{ type: 'rehearsed', severity: 'info', details }]);

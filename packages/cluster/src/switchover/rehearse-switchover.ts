@@ -5,6 +5,9 @@
 import { rehearsalSchema, type Rehearsal, type RehearseReply } from '@proxpanel/contracts/cluster/role-change';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inFields, inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
+import type { Peer } from '@proxpanel/contracts/cluster/peer';
+import { explainClosedWayBack } from '@proxpanel/failover/health/way-back';
+import { tryWayBack } from '../readiness/try-way-back.ts';
 import type { SwitchoverContext } from './context.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { isAvoidable, wayToShut } from './check-for-shutdown.ts';
@@ -46,6 +49,10 @@ export async function rehearseSwitchover(
     }
   }
   if (candidateReasons !== null) add('candidate', candidateReasons, say('"{name}" says that it is ready.', { name }));
+  // The port of a candidate that is not ready may be closed for that very reason.
+  if (evaluation.candidate !== null && candidateReasons?.length === 0) {
+    checks.push(await wayBackCheck(context, evaluation.candidate));
+  }
   const reply = {
     ok: blockers.length === 0,
     checks,
@@ -95,6 +102,18 @@ export async function readLastRehearsal({ rows }: Pick<SwitchoverContext, 'rows'
   const [last] = events;
   const read = rehearsalSchema.safeParse({ ...last?.details, at: last?.at, by: last?.actor });
   return read.success ? read.data : null;
+}
+
+/** Only a warning, which the switchover itself does not give: it works without the way back. */
+async function wayBackCheck(context: SwitchoverContext, candidate: Peer): Promise<Check> {
+  const names = { main: context.nodeFile.get().membership?.display_name ?? '', other: candidate.display_name };
+  const way = await tryWayBack(context, candidate);
+  const closed = way.works ? null : explainClosedWayBack(way, names);
+  const detail =
+    closed === null
+      ? say('{main} reaches PostgreSQL on {other}, as it must to follow it afterwards.', names)
+      : inTurn(closed.message, closed.remedy);
+  return { name: 'way_back', ok: true, warning: !way.works, ...inFields('detail', detail) };
 }
 
 function wayCheck(context: SwitchoverContext, way: 'stop' | 'demote'): Check {

@@ -212,6 +212,7 @@ function equip(server: Server, kind: 'pg_ctl' | null): void {
   Object.assign(context.own, { ...own, environmentProofs: () => ({}) });
   Object.assign(context.database, { suspendConnections: async () => () => undefined });
   Object.assign(context, {
+    portProbes: { postgresHandshake: () => Promise.resolve() },
     postgresControl: {
       kind,
       stop: call('stop', () => outside.seeDatabase('down')),

@@ -120,6 +120,7 @@ export const conditionCodeSchema = z.enum([
   'update_pending',
   'versions_differ',
   'wal_fills_disk',
+  'way_back_closed',
 ]);
 export type ConditionCode = z.infer<typeof conditionCodeSchema>;
 

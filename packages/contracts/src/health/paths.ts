@@ -1,7 +1,15 @@
 /** The paths between main and a secondary, as each end sees them (docs/api.md#paths). */
 import { z } from 'zod';
-import { nodeIdSchema, timestampSchema } from '../primitives.ts';
+import { nodeIdSchema, sentenceSchema, timestampSchema } from '../primitives.ts';
 import { redisStateSchema } from '../roles.ts';
+import { connectionSteps } from './connection-step.ts';
+
+/** Whether main reaches a secondary's PostgreSQL, as it must to follow it after a role change (docs/verdict.md#the-way-back). */
+const wayBackSchema = z.discriminatedUnion('works', [
+  z.object({ works: z.literal(true) }),
+  z.object({ works: z.literal(false), step: z.enum(connectionSteps), cause: sentenceSchema }),
+]);
+export type WayBack = z.infer<typeof wayBackSchema>;
 
 /** What a server sees of one other member. */
 export const memberSeenSchema = z.object({
@@ -14,6 +22,8 @@ export const memberSeenSchema = z.object({
   rtt_ms: z.number().nonnegative().nullable(),
   /** WAL flows between the two. null: not known, or both are secondaries. */
   wal: z.boolean().nullable(),
+  /** Only from main. It only helps the page, so a value that this version does not know must not make a reply invalid. */
+  way_back: wayBackSchema.optional().catch(undefined),
 });
 export type MemberSeen = z.infer<typeof memberSeenSchema>;
 
@@ -47,5 +57,7 @@ export const clusterPathSchema = z.object({
   rtt_ms: z.number().nonnegative().nullable(),
   main: pathEndSchema,
   secondary: pathEndSchema,
+  /** Only for `wal`, and no part of `state`. Missing: not known. */
+  way_back: wayBackSchema.optional(),
 });
 export type ClusterPath = z.infer<typeof clusterPathSchema>;

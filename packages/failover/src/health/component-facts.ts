@@ -1,6 +1,7 @@
 /** Facts about the parts of each server. Fields in snake case are those of the status. */
 import type { DiskSpace } from './disk-space.ts';
 import type { HeartbeatCall } from '@proxpanel/contracts/cluster/notifications';
+import type { ClusterPath } from '@proxpanel/contracts/health/paths';
 import type { Reason } from '@proxpanel/contracts/primitives';
 import type {
   ForeignSlot as ReportedSlot,
@@ -18,7 +19,7 @@ export interface ComponentFacts {
   readonly radius: readonly RadiusFacts[];
   readonly indicators: readonly (Sentence & { name: string; node_id: number | null; ok: boolean | null })[];
   readonly parity: readonly { node_id: number; lines: readonly (Sentence & { name: string; state: string })[] }[];
-  readonly paths: readonly { node_id: number; kind: 'api' | 'wal' | 'redis'; state: string }[];
+  readonly paths: readonly Pick<ClusterPath, 'node_id' | 'kind' | 'state' | 'way_back'>[];
   /** Also outside a cluster, where `nodes` is empty. */
   readonly ownDamage: Damage | undefined;
   /** Why the last "Clone again" has failed. */

@@ -3,7 +3,8 @@ import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/me
 import { check, eachNode } from './check.ts';
 import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { VerdictRow } from './rule.ts';
-import { sayStepRemedy } from './step-remedy.ts';
+import { sayOpenPostgres, sayStepRemedy } from './step-remedy.ts';
+import { explainClosedWayBack } from './way-back.ts';
 
 const JOINING = ['cloning', 'script_waits', 'catching_up'] as const;
 const AWAY = ['nobody_can_take_over', 'no_candidate_diverged', 'copy_away', 'copy_down'] as const;
@@ -129,6 +130,15 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
     ),
   }),
   check({
+    code: 'way_back_closed',
+    doctorTopic: 'ports',
+    suppressedBy: ['main', ...AWAY, ...JOINING, 'no_wal', 'node_offline'],
+    when: eachNode(({ id, name: other }, { main, components }) => {
+      const way = components?.paths.find((path) => path.node_id === id && path.kind === 'wal')?.way_back;
+      return way?.works === false && { ...explainClosedWayBack(way, { main, other }), params: { main, other } };
+    }),
+  }),
+  check({
     code: 'indicator_failed',
     incident: 'availability',
     doctorTopic: 'replication',
@@ -151,12 +161,6 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
         .map((indicator) => ({ nodeId: indicator.node_id, subject: indicator.name, message: indicator })),
   }),
 ];
-
-function sayOpenPostgres(name: string): Sentence {
-  return say("Check the network, that the firewall of {name} opens PostgreSQL's port, and listen_addresses there.", {
-    name,
-  });
-}
 
 function sayWhyNoWal(error: ReceiverError, name: string): Sentence {
   switch (error.kind) {

@@ -17,3 +17,9 @@ export function sayStepRemedy(step: ConnectionStep, ifClosed: Sentence): Sentenc
       return say('The port is open. Check that the right program has it, and that it works.');
   }
 }
+
+export function sayOpenPostgres(name: string): Sentence {
+  return say("Check the network, that the firewall of {name} opens PostgreSQL's port, and listen_addresses there.", {
+    name,
+  });
+}

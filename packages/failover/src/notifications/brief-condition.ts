@@ -151,6 +151,7 @@ const WORDINGS: Readonly<Partial<Record<ConditionCode, Wording>>> = {
   backup_overdue: ownRemedy,
   arbiter_certificate_expires: ownRemedy,
   path_down: ownRemedy,
+  way_back_closed: (names) => ({ action: say('Check the link between {main} and {other}.', names) }),
   postgres_orphans: ownRemedy,
   manual_only_ignored: ownRemedy,
 };
