@@ -117,8 +117,7 @@ check_disk_space() {
 # pg_isready does not say which step has failed.
 say_failed_step() {
   local problem
-  # shellcheck disable=SC2016 # The inner shell expands them.
-  if problem=$(LC_ALL=C timeout 10 bash -c ': <"/dev/tcp/$1/$2"' bash "$MAIN_HOST" "$MAIN_PORT" 2>&1); then
+  if problem=$(LC_ALL=C timeout 10 bash -c ": <\"/dev/tcp/\$1/\$2\"" bash "$MAIN_HOST" "$MAIN_PORT" 2>&1); then
     printf '%s' "this machine can connect, but pg_isready gets no answer. Look at main's load, and whether the link loses large packets (MTU)."
   elif [[ $problem == *'Name or service'* || $problem == *'name resolution'* || $problem == *'No address'* ]]; then
     printf '%s' 'the name look-up fails. Look at the name and DNS.'
