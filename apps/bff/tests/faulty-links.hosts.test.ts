@@ -7,8 +7,8 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { evaluateStatus } from '@proxpanel/cli/doctor/status-checks';
 import { rehearseReplySchema } from '@proxpanel/contracts/cluster/role-change';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { promote } from './support/promotions.ts';
-import { readStatus, waitForStatus } from './support/panel-status.ts';
+import { readStatus, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
+import { askToSwitch } from './support/switchovers.ts';
 
 let pair: Pair;
 beforeAll(async () => {
@@ -36,7 +36,6 @@ test('WAL flows again after the link has lost large packets during a reconnect',
   const from = await waitFor(() => connectingReceiver(secondary), {
     describe: 'the receiver to hang in its handshake',
   });
-  const cutMs = performance.now();
   // After about 100 s, main stops repeating its part of the handshake. From then on, no packet would wake the receiver.
   await waitFor(() => socketsOf(main), {
     describe: 'main to give the connection up',
@@ -52,13 +51,11 @@ test('WAL flows again after the link has lost large packets during a reconnect',
   }
 
   await testbed.healLargePackets(secondary, main.ports.postgres);
-  const healedMs = performance.now();
   await waitFor(() => main.postgres.query("SELECT FROM pg_stat_replication WHERE state = 'streaming'"), {
     describe: 'WAL to flow',
     until: (rows) => rows.length > 0,
     deadlineMs: 45_000,
   });
-  console.log('MEASURED', healedMs - cutMs, performance.now() - healedMs);
   await waitUntilSettled(pair);
 });
 
@@ -90,7 +87,8 @@ test("a secondary's closed ports are At risk, and hold back no switchover", { ti
   }
   expect(await rehearse()).toMatchObject({ ok: true, checks: expect.arrayContaining([wayBack(true)]) as unknown });
 
-  expect(await promote(onePanel, { mode: 'switchover', confirm: undefined })).toMatchObject({ state: 'completed' });
+  await askToSwitch(pair, pair.one);
+  await waitForIdleMain(otherPanel);
   await testbed.healPort(secondary, 'postgres');
   await testbed.healPort(secondary, 'redis');
   expect((await waitUntilSettled(pair)).main).toBe(secondary);
