@@ -44,10 +44,10 @@ async function aCluster() {
       standing: { ...standing, divergence: { at: AT, bytes: 1, waits: null, missing } },
     });
   };
-  const promote = (main: number, type: ClusterEvent['type']) => {
+  const promote = (main: number, type: ClusterEvent['type'], more = {}) => {
     const server = servers[main - 1] ?? pair.one;
     const term = Math.max(...servers.map(({ membership }) => membership.term)) + 1;
-    const details = { term, promotion_id: randomUUID() };
+    const details = { term, promotion_id: randomUUID(), ...more };
     const at = new Date(pair.clock.nowMs()).toISOString();
     server.events.push({
       id: randomUUID(),
@@ -79,6 +79,17 @@ const LOST = { loss: lossFacts({ takesOverAt: AT }) };
 const TOOK_OVER = { ...PAUSED, checklist: checklistFacts({ awaitedNodeId: 1 }) };
 const FAILOVER = expect.stringMatching(/^Failover: Tripoli is main. Make sure that the old main is off/);
 const MAIN_SILENT = expect.stringMatching(/^Perhaps nobody can save: Beirut is silent/);
+
+test('a hand-over names its cause, and nobody is told to switch the old main off', async () => {
+  const { see, promote, told } = await aCluster();
+  promote(2, 'failover_completed', { was_handed_over: true, reason: "Beirut's disk is full." });
+  see(2, 2, TOOK_OVER, AWAY);
+  const [failover] = await told(MINUTE);
+  expect(failover).toMatchObject({
+    title: expect.stringMatching(/^Failover: Tripoli is main. Check DNS/),
+    text: expect.stringContaining("has handed over: Beirut's disk is full."),
+  });
+});
 
 test('a failover and a harmless return are four notifications, and the last two tell of the pause and its end', async () => {
   const { one, two, clock, see, bothSee, promote, setLink, told, titles, events } = await aCluster();

@@ -20,6 +20,7 @@ const detailsSchema = z.object({
   term: z.int().catch(0),
   reason: z.string().catch(''),
   goes_back: z.boolean().catch(false),
+  was_handed_over: z.boolean().catch(false),
   said: saidSchema.optional().catch(undefined),
 });
 
@@ -109,14 +110,14 @@ function saySwitchover(
 function sayFailover(
   { nodeFile, arbiter, clock }: NotificationsContext,
   { message, node_id: nodeId }: ClusterEvent,
-  { said }: Details,
+  { said, reason, was_handed_over: wasHandedOver }: Details,
 ): Words {
   const [title, loss] = headlineAndRest({ sentence: message, said });
   const last = nodeFile.get().membership?.last_failover ?? null;
   const until = last === null || last.acknowledged ? 0 : Date.parse(last.at) + FLAP_WINDOW_MS;
   const effect = say('Failover: {title}', { title });
   const advice = inTurn(
-    arbiter.configured
+    arbiter.configured || wasHandedOver
       ? null
       : say('Make sure that the old main is off: if only the link is cut, it still takes writes.'),
     say('Check DNS and the routers; the page lists the tasks.'),
@@ -127,7 +128,8 @@ function sayFailover(
           at: new Date(until).toISOString(),
         })
       : null;
-  const text = inTurn(advice, loss, pause);
+  const cause = wasHandedOver ? inTurn(say('The old main has handed over:'), reason) : null;
+  const text = inTurn(advice, cause, loss, pause);
   const [action, details] = headlineAndRest(text);
   return { title: effect, text, brief: { effect, action, text: details, ...(nodeId !== null && { node_id: nodeId }) } };
 }

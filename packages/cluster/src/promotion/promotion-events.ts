@@ -24,6 +24,7 @@ export function eventsOf(
   wasMain: boolean,
 ): ClusterEvent[] {
   const { node_id: nodeId, display_name: name } = membership;
+  const wasHandedOver = cause.kind === 'automatic_failover' && cause.phases?.some(({ name }) => name === 'ask_grant');
   const details = {
     operation_id: cause.id,
     promotion_id: promotion.promotion_id,
@@ -32,6 +33,7 @@ export function eventsOf(
     fork_lsn: promotion.fork_lsn,
     reason: cause.reason,
     ...(cause.goes_back === true ? { goes_back: true } : {}),
+    ...(wasHandedOver === true ? { was_handed_over: true } : {}),
     ...(cause.replaces?.was_sync === true ? { was_sync: true } : {}),
   };
   const base = { actor: cause.actor, nodeId, details } as const;

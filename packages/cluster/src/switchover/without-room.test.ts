@@ -49,6 +49,7 @@ test('main is in recovery before the candidate is asked, and names the end of it
     'prepare 2',
   ]);
   expect(said[0]?.body).toMatchObject({ kind: 'automatic_failover', last_lsn: '0/3000028' });
+  expect(two.copied.events.at(-1)).toMatchObject({ type: 'failover_completed', details: { was_handed_over: true } });
   expect([two.everBothWrote, second.context.roles.view().writesAllowed]).toEqual([false, true]);
 });
 

@@ -26,7 +26,7 @@ test('main hands over after a lasting lack of room', () => {
     sentence: "Main's disk is full; node 2 takes over.",
   });
   expect(ruleOf({}, { forMs: 7_999 })).toBe(39);
-  expect(ruleOf({ policy: { dbDownAfterMs: 8_001 } })).toBe(39);
+  expect(ruleOf({ policy: { dbDownAfterMs: 8_000 } })).toBe(90);
   expect(ruleOf({}, { temporaryBytes: 16 * MIB - 1 })).toBe(90);
 });
 
@@ -40,6 +40,7 @@ test.each<[string, Changes, Partial<NoRoom>?]>([
   ['is switched off', { policy: { autoFailover: false } }],
   ['is paused.', { self: { hold: { wallUntilMs: WALL_MS + 1, actor: 'ann', reason: '' } } }],
   ['paused for an hour', { self: { lastFailover: { wallAtMs: WALL_MS, acknowledged: false } } }],
+  ['only after', { policy: { dbDownAfterMs: 8_001 } }],
   ['has room either', { peer: full }],
   ['is ready', { peer: full, otherPeer: notReady }],
   ['is ready', { peer: notReady }],

@@ -15,18 +15,22 @@ const LASTS_MS = 8_000;
 const MANY_TEMPORARY_BYTES = 16 * 1024 * 1024;
 
 /** A read-only main need not wait for more probes: it cannot be promoted now, and nobody writes meanwhile. */
-function cannotSave({ database, policy, self }: View): boolean {
+function cannotSave({ database, self }: View): boolean {
   const { noRoom, state } = database;
   if (noRoom === undefined || self.fenced) return false;
-  return state !== 'writable' || noRoom.forMs >= Math.max(LASTS_MS, policy.dbDownAfterMs);
+  return state !== 'writable' || noRoom.forMs >= LASTS_MS;
 }
+
+/** A main that still takes some writes is as patient as one whose database is down. */
+const isTooEarly = ({ database: { noRoom, state }, policy }: View): boolean =>
+  state === 'writable' && (noRoom?.forMs ?? 0) < policy.dbDownAfterMs;
 
 const isFilledByQuery = ({ temporaryBytes }: NoRoom): boolean => temporaryBytes >= MANY_TEMPORARY_BYTES;
 
 /** Returns the secondary that takes over. It has room, and can get all of main's WAL. null: main keeps its role. */
 export function targetWithRoom(view: View): PeerFacts | null {
   const { noRoom, standbySignal, state } = view.database;
-  if (noRoom === undefined || !cannotSave(view) || isFilledByQuery(noRoom)) return null;
+  if (noRoom === undefined || !cannotSave(view) || isTooEarly(view) || isFilledByQuery(noRoom)) return null;
   // The fence could not create this file. A main that may have lost WAL compares first.
   if (!mayGiveRoleAway(view) || standbySignal === false || (state === 'recovery' && !isWhole(view))) return null;
   return handOverTarget(view, (peer) => peer.isReadyForSwitchover === true);
@@ -50,7 +54,9 @@ export function waitsForRoom(view: View): boolean {
 const hasSomeRoom = (peer: PeerFacts): boolean => peer.hasNoRoom !== true;
 
 /** Says why no other server takes over. */
-export function sayWhyMainStays({ database: { noRoom }, policy, self, wallMs, peers }: View): Sentence {
+export function sayWhyMainStays(view: View): Sentence {
+  const { database, policy, self, wallMs, peers } = view;
+  const { noRoom } = database;
   if (noRoom !== undefined && isFilledByQuery(noRoom)) {
     return say('The temporary files of running queries take {temporary_bytes}: end these queries.', {
       temporary_bytes: noRoom.temporaryBytes,
@@ -60,6 +66,7 @@ export function sayWhyMainStays({ database: { noRoom }, policy, self, wallMs, pe
   if (isOnHold(self.hold, wallMs)) return say('Automatic failover is paused.');
   if (isFlapping(self.lastFailover, wallMs))
     return say('Automatic failover is paused for an hour after a failover, or until you press Resume.');
+  if (isTooEarly(view)) return say('Main hands over only after {after_ms}.', { after_ms: policy.dbDownAfterMs });
   return peers.length > 0 && !peers.some(hasSomeRoom)
     ? say('No other server has room either.')
     : say('No other server is ready to take over with all rows.');
