@@ -226,7 +226,7 @@ export async function openCluster(
           place,
           await testbed.addServer(place, {
             environment: { ...environment, ...options.environment },
-            redisAppendOnly: true,
+            redisSnapshots: true,
             postgresSettings: { ...options.postgresSettings },
           }),
         ] as const;

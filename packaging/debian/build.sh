@@ -23,6 +23,7 @@ put 0644 former-settings.sh usr/lib/proxpanel/former-settings.sh
 put 0755 enable-checksums.sh usr/lib/proxpanel/enable-checksums
 sh ../backup/collect.sh debian "$tree/usr/lib/proxpanel/backup"
 ln -s ../lib/proxpanel/backup/proxpanel-backup "$tree/usr/sbin/proxpanel-backup"
+put 0755 ../redis-snapshots.sh usr/lib/proxpanel/redis-snapshots
 put 0755 update.sh usr/lib/proxpanel/update
 put 0644 system/apt-daily-upgrade.conf lib/systemd/system/apt-daily-upgrade.service.d/proxpanel.conf
 put 0644 system/postgresql-service.conf 'lib/systemd/system/postgresql@.service.d/proxpanel.conf'

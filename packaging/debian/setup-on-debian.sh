@@ -110,7 +110,7 @@ configure_redis() {
   REDIS_PASSWORD=${REDIS_PASSWORD:-$(sed -n 's/^requirepass "\{0,1\}\([^" ]*\).*/\1/p' $REDIS_FILE)}
   REDIS_PASSWORD=${REDIS_PASSWORD:-$(random 24)}
   [[ $REDIS_PASSWORD =~ ^[0-9A-Za-z]+$ ]] || fail "Redis' password (requirepass) may have only letters and digits."
-  change 'Redis: a password, and every write saved' secure_redis
+  change 'Redis: a password, and a snapshot each minute' secure_redis
 }
 
 # Redis' user owns the directory, and could make each name a link to another place. So root does not write there. The target is
@@ -123,17 +123,17 @@ copy_redis_file() { # source, target
 secure_redis() {
   local answers
   if [[ ! -e $REDIS_FILE.before-proxpanel ]]; then copy_redis_file $REDIS_FILE $REDIS_FILE.before-proxpanel; fi
+  as_redis /usr/lib/proxpanel/redis-snapshots running $REDIS_FILE || fail 'Redis refused its settings.'
   # All or nothing: if Redis had a password that is in no file, nobody could repeat this.
   # Standard error: an empty Redis complains about a password that it does not have yet.
   answers=$(REDISCLI_AUTH=$REDIS_PASSWORD redis-cli 2>/dev/null <<COMMANDS
 MULTI
-CONFIG SET appendonly yes
 CONFIG SET requirepass $REDIS_PASSWORD
 CONFIG REWRITE
 EXEC
 COMMANDS
 )
-  [[ $(grep -c '^OK' <<<"$answers") -eq 4 ]] || fail "Redis refused its settings: $answers"
+  [[ $(grep -c '^OK' <<<"$answers") -eq 3 ]] || fail "Redis refused its settings: $answers"
 }
 
 panel_runs() { systemctl is-active --quiet proxpanel; }

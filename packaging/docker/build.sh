@@ -17,6 +17,7 @@ put() { install -D -m 0755 "$1" "$context/$2/usr/lib/proxpanel/$3"; }
 
 put start-redis.sh redis start-redis
 put check-redis.sh redis check-redis
+put ../redis-snapshots.sh redis redis-snapshots
 
 put start-database.sh db start-database
 put listen-for-agent.pl db listen-for-agent

@@ -12,9 +12,10 @@ if [[ ! -s $settings ]]; then
 bind 127.0.0.1 -::1
 port 6379
 dir /var/lib/redis
-appendonly yes
 requirepass $password
 SETTINGS
   mv "$settings.new" "$settings"
 fi
+# Also for the volume of an earlier version. After a failure, the next start tries again.
+/usr/lib/proxpanel/redis-snapshots stopped "$settings" || true
 exec redis-server "$settings"

@@ -18,7 +18,7 @@ beforeAll(async () => {
   // Only the panel runs. It has never reached PostgreSQL or Redis.
   server = await testbed.addServer('server', {
     start: { postgres: false, redis: false, bff: true },
-    redisAppendOnly: true,
+    redisSnapshots: true,
   });
   panel = server.panel();
 });

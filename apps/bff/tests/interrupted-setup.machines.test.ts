@@ -98,7 +98,7 @@ test('main: PostgreSQL, Redis and the panel run with their settings, and the pas
   expect(await askPostgres(main, 'SHOW listen_addresses')).toBe('*');
   expect(await askPostgres(main, 'SHOW data_checksums')).toBe('on');
   const redis = String.raw`REDISCLI_AUTH=$(sed -n 's|^REDIS_URL=redis://default:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env) redis-cli`;
-  expect(await bash(main, `${redis} CONFIG GET appendonly`)).toContain('yes');
+  expect(await bash(main, `${redis} CONFIG GET save`)).toContain('60 1');
   password = [...said.matchAll(/as admin with the password (\w+)/g)].at(-1)?.[1] ?? '';
   await new PanelClient(`http://${main.host.managementAddress}`, password).signIn();
   expect(await bash(main, 'ps -o args= -C freeradius')).toContain('-d /etc/freeradius/proxpanel');

@@ -2,7 +2,7 @@
 import { describe } from 'vitest';
 import { sharePair } from './support/shared-pair.ts';
 
-sharePair({ timers: 'long', redisAppendOnly: true });
+sharePair({ timers: 'long', redisSnapshots: true });
 
 // First, because it counts all rows.
 describe('panel-records', async () => {

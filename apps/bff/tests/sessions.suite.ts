@@ -111,6 +111,21 @@ test('an emptied Redis revokes nothing less, also for servers that restart, and 
   await waitUntilSettled({ one: main, other: secondary, panels });
 });
 
+test("a sign-out stays in force when main's Redis restarts from an older snapshot", async () => {
+  const session = await signIn(main);
+  // The save also restarts the minute until the next snapshot.
+  await waitFor(() => main.redis.command('SAVE'), { describe: 'a snapshot' });
+  await signOut(main, session);
+  await main.redis.kill();
+  await main.bff.stop();
+  await main.redis.start();
+  expect(await isInRedis(main, session)).toBe(false);
+  await main.bff.start();
+  await Promise.all([waitUntilRefused(main, session), waitUntilRefused(secondary, session)]);
+  await waitFor(() => isInRedis(main, session), { describe: 'Redis to hold it again' });
+  await waitUntilSettled({ one: main, other: secondary, panels });
+});
+
 test('while main is away the secondary remembers what it ended over a restart, and tells main when it is back', async () => {
   const session = await signIn(secondary);
   await main.kill();

@@ -72,7 +72,7 @@ export const healthyPair: readonly Scenario[] = [
         on: 'beirut',
         make: async (cluster) => {
           const { redis } = cluster.server('beirut');
-          await rm(join(dirname(redis.configPath), 'appendonlydir'), { recursive: true });
+          await rm(join(dirname(redis.configPath), 'dump.rdb'));
           await redis.start();
         },
         facts: [...healthy, runs('beirut', 'redis', true), redisHasData('beirut', false)],

@@ -41,14 +41,14 @@ test('CONFIG REWRITE lasts over a restart', async () => {
   expect(await redis.command('CONFIG', 'GET', 'masterauth')).toEqual(['masterauth', 'of-the-main']);
 });
 
-test('data outlives a SIGKILL with appendOnly, and only then', async () => {
-  for (const appendOnly of [true, false]) {
-    await using redis = await startRedis({ appendOnly, settings: { appendfsync: 'always' } });
+test('data outlives a restart with snapshots, and only then', async () => {
+  for (const snapshots of [true, false]) {
+    await using redis = await startRedis({ snapshots });
     await redis.command('SET', 'session', 'kept');
-    await redis.kill();
+    await redis.stop();
     await expect(redis.command('PING')).rejects.toThrow();
     await redis.start();
-    expect(await redis.command('GET', 'session')).toBe(appendOnly ? 'kept' : null);
+    expect(await redis.command('GET', 'session')).toBe(snapshots ? 'kept' : null);
   }
 });
 

@@ -22,8 +22,8 @@ export interface StartRedisOptions {
   port?: number;
   /** Default: random. */
   password?: string;
-  /** True: Redis keeps its data when it is killed. Default false: Redis saves nothing, and is empty after a restart. */
-  appendOnly?: boolean;
+  /** True: Redis saves snapshots, as installed. Default false: Redis saves nothing, and is empty after a restart. */
+  snapshots?: boolean;
   /** Extra lines of redis.conf. */
   settings?: Record<string, string | number>;
   /** Default true. */
@@ -92,7 +92,7 @@ export class RedisServer {
     await this.#waitUntilReady();
   }
 
-  /** Stops Redis (SIGTERM) if it runs. With `appendOnly`, Redis saves its data before it ends. */
+  /** Stops Redis (SIGTERM) if it runs. With `snapshots`, Redis saves its data before it ends. */
   async stop(): Promise<void> {
     await this.#daemon?.end('SIGTERM');
   }
@@ -214,8 +214,7 @@ async function writeRedisFiles(
     unixsocketperm: 700,
     // Set the password in the file, not as an argument: every user of the machine can read a program's arguments.
     requirepass: paths.password,
-    save: '""',
-    appendonly: options.appendOnly ? 'yes' : 'no',
+    save: options.snapshots ? '60 1' : '""',
     // By default Redis waits 5 s for more replicas before the first synchronisation.
     'repl-diskless-sync-delay': 0,
     ...options.settings,

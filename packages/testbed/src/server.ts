@@ -36,7 +36,7 @@ export interface MakeServerOptions {
   hbaLines?: readonly string[];
   /** PostgreSQL's major version. Default: the version that this test run has chosen. */
   postgresVersion?: string;
-  redisAppendOnly?: boolean;
+  redisSnapshots?: boolean;
   /**
    * `debian` (needs root): the server is installed as on a normal Debian server (docs/install.md). PostgreSQL is a Debian
    * cluster, and Redis listens only on 127.0.0.1. POSTGRES_CONTROL is not set, and RUN_SCRIPTS is true.
@@ -227,7 +227,7 @@ export async function makeServer(options: MakeServerOptions): Promise<TestServer
       ...common,
       port: ports.redis,
       start: start.redis ?? true,
-      appendOnly: options.redisAppendOnly ?? false,
+      snapshots: options.redisSnapshots ?? false,
       ...(profile === undefined ? {} : { settings: { bind: '127.0.0.1 -::1', save: '3600 1 300 100 60 10000' } }),
     }),
   ]);

@@ -38,7 +38,7 @@ export type AddServerOptions = Pick<
   | 'postgresVersion'
   | 'postgresSettings'
   | 'postgresFsync'
-  | 'redisAppendOnly'
+  | 'redisSnapshots'
   | 'start'
   | 'bffMainPath'
 > & {

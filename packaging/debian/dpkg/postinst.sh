@@ -18,6 +18,20 @@ present_hold() {
 # Does nothing where RADIUS is not set up. After a failure, FreeRADIUS runs as before, and doctor says why.
 refresh_radius() { proxpanel-cluster radius --refresh >&2 || true; }
 
+# Earlier versions gave Redis an append-only file. Only a Redis that proxpanel-setup has changed has this copy of its settings.
+switch_redis_to_snapshots() {
+  [ -e /etc/redis/redis.conf.before-proxpanel ] || return 0
+  state=running
+  if ! systemctl is-active --quiet redis-server.service; then
+    # Ends systemd's attempts to start it. It starts again with the panel.
+    state=stopped
+    timeout 60 systemctl stop redis-server.service || return
+    systemctl reset-failed redis-server.service 2>/dev/null || true
+  fi
+  (cd / && setsid --wait setpriv --reuid=redis --regid=redis --init-groups --reset-env -- \
+    /usr/lib/proxpanel/redis-snapshots $state /etc/redis/redis.conf)
+}
+
 # PostgreSQL goes on. Under a hold, the panel extends main's lease before it stops, so no server takes over meanwhile.
 restart_panel() {
   # If the other server is just being updated, its panel comes first.
@@ -53,7 +67,10 @@ rm -rf /var/cache/proxpanel
 
 if [ ! -e /etc/proxpanel/panel.env ]; then
   echo 'Now run: proxpanel-setup ADDRESS, or proxpanel-setup ADDRESS --join MAIN' >&2
-elif systemctl is-active --quiet proxpanel.service; then
+  exit 0
+fi
+switch_redis_to_snapshots || echo 'To try that again, run: dpkg-reconfigure proxpanel' >&2
+if systemctl is-active --quiet proxpanel.service; then
   restart_panel
 else
   refresh_radius

@@ -1,12 +1,22 @@
 /** Whose data a main's Redis holds, and who may copy them (docs/safety.md#redis). */
 import { expect, test } from 'vitest';
 import { inTurn } from '@proxpanel/contracts/messages/say';
-import { startRedis } from '@proxpanel/testbed/redis-server';
+import { startRedis, type RedisServer } from '@proxpanel/testbed/redis-server';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { random } from '../host/clock.ts';
 import { createRedisAdapter } from './redis-adapter.ts';
 import { openAdapter, secondary, settled, noTunnel } from './testing/test-adapter.ts';
+
+/** Redis itself saves none during a test. */
+const RARE_SNAPSHOTS = { save: '3600 1000' };
+
+function untilSaved(redis: RedisServer): Promise<unknown> {
+  return waitFor(() => redis.command('INFO', 'persistence'), {
+    describe: 'a snapshot with all changes',
+    until: (info) => /^rdb_changes_since_last_save:0\b/m.test(String(info)),
+  });
+}
 
 test("a main's Redis that restarted empty is never followed (docs/safety.md#redis)", async () => {
   await using workspace = await openWorkspace();
@@ -54,19 +64,17 @@ test("a main's Redis that restarted empty is never followed (docs/safety.md#redi
   await settled(otherRedis, 'session', 'of the emptied');
 });
 
-test("a main's Redis that restarted with its data is followed again by itself", async () => {
+test("a main's Redis that restarted from an older snapshot is followed again by itself", async () => {
   await using workspace = await openWorkspace();
-  const mainRedis = await startRedis({
-    workspace,
-    name: 'main',
-    appendOnly: true,
-    settings: { appendfsync: 'always' },
-  });
+  const mainRedis = await startRedis({ workspace, name: 'main', settings: RARE_SNAPSHOTS });
   const otherRedis = await startRedis({ workspace, name: 'secondary' });
   await using main = await openAdapter(mainRedis, {});
   await using other = await openAdapter(otherRedis, secondary);
   await main.adapter.ensureReplicationUsers();
+  await untilSaved(mainRedis);
   await other.adapter.follow(main.source);
+  await mainRedis.command('SET', 'session', 'after the snapshot');
+  await settled(otherRedis, 'session', 'after the snapshot');
   await mainRedis.kill();
   await mainRedis.start();
   const view = await waitFor(() => main.adapter.look(), {
@@ -76,6 +84,27 @@ test("a main's Redis that restarted with its data is followed again by itself", 
   expect(view.alert).toBeNull();
   await mainRedis.command('SET', 'session', 'after the restart');
   await settled(otherRedis, 'session', 'after the restart');
+});
+
+test("the data's name is saved after a flush, and after an admin has set it", async () => {
+  await using redis = await startRedis({ settings: RARE_SNAPSHOTS });
+  await using main = await openAdapter(redis, {});
+  const lookAtMain = () =>
+    waitFor(() => main.adapter.look(), { describe: 'main', until: ({ state }) => state === 'main' });
+  await lookAtMain();
+  await untilSaved(redis);
+  const id = String(await redis.command('GET', 'cluster:dataset'));
+  await redis.command('FLUSHALL');
+  await lookAtMain();
+  await untilSaved(redis);
+
+  await redis.command('FLUSHALL');
+  await redis.kill();
+  await redis.start();
+  expect((await lookAtMain()).alert).not.toBeNull();
+  await redis.command('SET', 'cluster:dataset', id);
+  await lookAtMain();
+  await untilSaved(redis);
 });
 
 test('a flush without a restart is no lost set of data', async () => {

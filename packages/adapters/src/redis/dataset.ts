@@ -11,6 +11,7 @@ import type { LogPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RedisConnection } from './redis-connection.ts';
 import type { RedisInfo } from './redis-info.ts';
+import { startSnapshot } from './start-snapshot.ts';
 
 /**
  * The key with the name of the data in a cluster's Redis. It is replicated with the data, and it is gone when they are lost.
@@ -41,6 +42,7 @@ export function createDataset(
   };
   const remembered = () => membershipNow()?.redis_dataset_id ?? null;
   const read = async () => parseDatasetId(await connection.send('GET', DATASET_KEY));
+  let needsSnapshot = false;
 
   /**
    * Saves the name in node.json. Does nothing if this server is in no cluster. After a join, a later check saves the name.
@@ -67,6 +69,10 @@ export function createDataset(
       } else if (found !== known) {
         return alertOf(info, known, found);
       }
+      // Without a snapshot that has the key, a crash would look like lost data. An admin or a former main may have written it.
+      needsSnapshot ||=
+        found === null || (membershipNow() !== null && membershipNow()?.redis_seen_run_id !== info.runId);
+      if (needsSnapshot) needsSnapshot = !(await startSnapshot(connection));
       // Save this on the disk. This process may restart after Redis was emptied and before the next check.
       await remember(id, info.runId);
       return null;

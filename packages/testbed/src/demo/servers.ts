@@ -40,7 +40,7 @@ export async function openDemo({ state, say, signal }: DemoOptions): Promise<Tes
     const add = (name: string, preferredBffPort: number) =>
       testbed.addServer(name, {
         environment: DEMO_TIMERS,
-        redisAppendOnly: true,
+        redisSnapshots: true,
         preferredBffPort,
         // Port forwarding, as with ssh or a virtual machine, expects this address.
         address: '127.0.0.1',

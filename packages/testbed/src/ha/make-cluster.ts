@@ -83,7 +83,7 @@ async function fillTestbed(testbed: Testbed, options: ClusterOptions): Promise<H
       const server = await testbed.addServer(name, {
         environment: environmentOf(options),
         postgresFsync: options.fsync ?? true,
-        redisAppendOnly: true,
+        redisSnapshots: true,
         ...(bffMainPath === undefined ? {} : { bffMainPath }),
       });
       await letWritersIn(server);
