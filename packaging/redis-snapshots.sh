@@ -76,9 +76,9 @@ write_settings() {
     grep -viE "^ *($(IFS='|' && echo "${SETTINGS[*]%% *}")) " "$file"
     printf '%s\n' "$MARK" "${SETTINGS[@]}"
   } >"$file.new"
-  sync "$file.new"
+  sync -d "$file.new"
   mv "$file.new" "$file"
-  sync "$(dirname "$file")"
+  sync -d "$(dirname "$file")"
 }
 
 # An admin who had the append-only file before our set-up keeps it: `proxpanel-setup --undo` could not bring it back.

@@ -130,6 +130,26 @@ test('two commands on each server end with "streaming"; no secret is in a log or
   for (const secret of secrets) expect(shown.filter((text) => text.includes(secret))).toEqual([]);
 });
 
+test("Redis' container moves an earlier volume to snapshots, with its data", async () => {
+  const inRedis = (script: string) =>
+    main.check([
+      'docker',
+      'exec',
+      'proxpanel-redis',
+      'bash',
+      '-ec',
+      `export REDISCLI_AUTH=$(</var/lib/proxpanel-redis/password); ${script}`,
+    ]);
+  await inRedis(`redis-cli CONFIG SET appendonly yes save ''; redis-cli SET earlier kept
+    until redis-cli INFO | grep -q aof_rewrite_in_progress:0; do sleep 0.1; done
+    sed -i '/^# ProxPanel/d; /^save /d; s/^appendonly no/appendonly yes/' /var/lib/redis/redis.conf`);
+  await main.check(['docker', 'restart', 'proxpanel-redis']);
+  await waitFor(() => inRedis('redis-cli GET earlier; redis-cli CONFIG GET appendonly'), {
+    describe: 'Redis with its data, and without the file',
+    until: (said) => said.trim() === 'kept\nappendonly\nno',
+  });
+});
+
 test('safety.md#root: no process of the panel or of PostgreSQL is root; the agent accepts only words of its list', async () => {
   for (const name of ['proxpanel-api', 'proxpanel-db', 'proxpanel-redis']) {
     expect((await main.check(['docker', 'exec', name, 'id', '--user'])).trim()).not.toBe('0');

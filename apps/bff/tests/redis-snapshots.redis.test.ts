@@ -56,7 +56,6 @@ test.each([0, 4_096])('a stopped replica keeps its data, with %i zeros at the en
   await redis.kill();
   await appendFile(redis.configPath, `replicaof ${redis.host} ${String(redis.port)}\n`);
   await appendFile(await fileEndingIn(redis, '.incr.aof'), Buffer.alloc(zeros));
-  if (zeros > 0) await expect(redis.start()).rejects.toThrow('Bad file format');
   await switchToSnapshots(redis);
   await expectSnapshots(redis, ['kept', 'kept']);
   expect(await redis.command('ROLE')).toContain('slave');

@@ -84,6 +84,27 @@ const sql = async (machine: SystemdMachine, statement: string) => {
 const versionOf = async (machine: SystemdMachine) =>
   (await bash(machine, 'dpkg-query --show proxpanel | cut -f2')).trim();
 
+const redis = async (machine: SystemdMachine, command: string) =>
+  (
+    await bash(
+      machine,
+      String.raw`REDISCLI_AUTH=$(sed -n 's/^requirepass "\(.*\)"/\1/p' /etc/redis/redis.conf) redis-cli ${command}`,
+    )
+  ).trim();
+
+/** What a power cut leaves of the first release's Redis. */
+const BREAK_REDIS = `systemctl stop redis-server
+truncate --size=+4096 /var/lib/redis/appendonlydir/*.incr.aof
+! systemctl start redis-server`;
+
+async function expectRedisWithSnapshots(): Promise<void> {
+  for (const machine of [main, secondary]) {
+    expect(await redis(machine, 'CONFIG GET appendonly')).toBe('appendonly\nno');
+    expect(await bash(machine, 'ls /var/lib/redis')).not.toContain('appendonlydir');
+    expect(await redis(machine, 'GET earlier')).toBe('kept');
+  }
+}
+
 /** One of these events is written with each promotion: planned, unplanned, or after a restart of main. */
 const PROMOTION_EVENTS = "'switchover_completed', 'failover_completed', 'main_resumed'";
 
@@ -126,6 +147,8 @@ async function withoutWrites(what: string, work: () => Promise<void>): Promise<s
 test('one command on each server updates the pair from the first release; another one gives main its role back', async () => {
   const early = await main.run(['bash', '-c', `cd ~; ${commands.update}`], { timeoutMs: LIMIT_MS });
   expect(early.stderr).toContain(`First run this command on: ${(await bash(secondary, 'uname -n')).trim()}`);
+  await redis(main, 'SET earlier kept');
+  await bash(secondary, BREAK_REDIS);
   const promotions = await withoutWrites('update', async () => {
     expect(await bash(secondary, commands.update)).toContain('Now run this command on:');
     expect(await bash(main, commands.update)).toContain('All servers have version');
@@ -136,6 +159,7 @@ test('one command on each server updates the pair from the first release; anothe
   expect(await sql(main, 'SELECT pg_is_in_recovery()')).toBe('f');
   expect(await bash(main, 'systemd-inhibit --list')).toContain('ProxPanel');
   expect(await bash(main, 'proxpanel-cluster setup-list')).toMatch(/open +reboots/);
+  await expectRedisWithSnapshots();
   // May be repeated, and then changes nothing.
   expect(await bash(main, commands.update)).toContain('All servers have version');
 });
@@ -200,6 +224,8 @@ test('both servers go back to the version before', async () => {
     expect(await bash(last, commands.downgrade)).toContain('All servers have version');
   });
   expect(await versionOf(main)).toBe(await versionOf(secondary));
+  await Promise.all([main, secondary].map((machine) => bash(machine, 'systemctl restart redis-server')));
+  await expectRedisWithSnapshots();
 });
 
 test('one command, or a click on the page, updates both servers from an index that the right key has signed', async () => {
