@@ -106,6 +106,22 @@ test('write gap: reboot hands over, and the role returns', async () => {
 
 test('write gap: poweroff hands over', () => expectHandOver('poweroff'));
 
+test("reboot hands over although the spare's Redis is down", async () => {
+  const successor = spare;
+  await bash(successor, 'systemctl stop redis-server');
+  await waitForMessage(pair, 'not ready');
+  const atMs = monotonicMs();
+  await shutDown(main, 'reboot');
+  expect((await readStatus(successor.panel)).writes.allowed).toBe(true);
+  await expectRadius(successor);
+  await boot(main);
+  await bash(successor, 'systemctl start redis-server');
+  await expectWholePair();
+  report(`reboot without the spare's Redis: ${gapSince(atMs)}`);
+  await waitForMessage(pair, 'Protected again');
+  expect(messagesOf(pair).join('\n')).not.toContain('outage is over');
+});
+
 test.each([
   { stopsFirst: 'main', stopGapS: 0, bootsFirst: 'main', bootGapS: 10 },
   { stopsFirst: 'spare', stopGapS: 0, bootsFirst: 'spare', bootGapS: 10 },
@@ -169,7 +185,7 @@ test('main boots without its panel: "Act now", and no all-clear', async () => {
       180_000,
     );
     expect(levels).not.toContain('protected');
-    expect(messagesOf(pair).join('\n')).not.toMatch(/Protected|outage is over|Nothing was lost/);
+    expect(messagesOf(pair).join('\n')).not.toMatch(/Protected|outage is over|Main takes writes|Nothing was lost/);
   } finally {
     await bash(main, 'systemctl enable --now proxpanel');
   }

@@ -138,7 +138,7 @@ test('it starts without Redis, says so once, and finds it when it comes', async 
   expect(warnings.length).toBeLessThan(5);
 });
 
-test('a Redis that hangs costs a time-out, not for ever', async () => {
+test('a Redis that hangs costs one time-out, and is found when it answers again', async () => {
   await using redis = await startRedis();
   await using main = await openAdapter(redis, {});
   await main.adapter.look();

@@ -8,6 +8,7 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 
 export const REDIS_TIMEOUT_MS = 5_000;
 const LONGEST_PAUSE_MS = 2_000;
+const TIMED_OUT = 'Command timed out';
 
 export interface RedisConnection {
   /**
@@ -32,6 +33,8 @@ export function connectToRedis(
   { name: connectionName = 'proxpanel-cluster', timeoutMs = REDIS_TIMEOUT_MS }: RedisConnectionOptions = {},
 ): RedisConnection {
   let lastFault: string | null = null;
+  // A Redis that hangs still accepts connections. Until it answers again, callers must not each wait for their own time-out.
+  let hangs = false;
   const client = new Redis(url, {
     connectionName,
     connectTimeout: timeoutMs,
@@ -52,11 +55,12 @@ export function connectToRedis(
   client.on('ready', () => {
     if (lastFault !== null) log.info({}, 'Redis is reachable again');
     lastFault = null;
+    hangs = false;
   });
 
   return {
     send: async (name, ...args) => {
-      await firstAttempt(client, timeoutMs);
+      if (!hangs) await firstAttempt(client, timeoutMs);
       if (client.status !== 'ready') {
         throw new Fault(
           'REDIS_DOWN',
@@ -66,7 +70,12 @@ export function connectToRedis(
       try {
         return await client.call(name, ...args);
       } catch (error) {
-        throw faultOf(error, name, client);
+        if (safeMessage(error) === TIMED_OUT) {
+          hangs = true;
+          // The connection may be broken without a message. Then every later command would also get no answer.
+          client.disconnect(true);
+        }
+        throw faultOf(error, name);
       }
     },
     close: () => {
@@ -75,12 +84,10 @@ export function connectToRedis(
   };
 }
 
-function faultOf(error: unknown, name: string, client: Redis): Fault {
+function faultOf(error: unknown, name: string): Fault {
   const reason = safeMessage(error);
   // Do not pass the error as `cause`: it contains the whole command, and its arguments may be passwords.
   if (isRefusal(error)) return new Fault('NOT_AVAILABLE', `Redis refuses ${name}: ${reason}`);
-  // The connection may be broken without a message. Then every later command would also get no answer. So connect again.
-  if (reason === 'Command timed out') client.disconnect(true);
   return new Fault('REDIS_DOWN', `Redis did not answer ${name}: ${reason}.`);
 }
 

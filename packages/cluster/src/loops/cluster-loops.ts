@@ -10,7 +10,6 @@ import { writeOwnRow } from '../heartbeat/evaluate-nodes.ts';
 import { watchRecoverySettings } from '../observing/recovery-settings.ts';
 import { watchDisks } from '../observing/watch-disks.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
-import { lookAtRedis } from '../peers/follow-main-redis.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
 import { ensureWalTimeouts } from '../membership/ensure-wal-timeouts.ts';
 import { readPromotionRows } from '../observing/promotions.ts';
@@ -102,18 +101,12 @@ export async function follow(context: ClusterContext, signal: AbortSignal): Prom
   });
 }
 
-/**
- * Checks Redis and PostgreSQL at the same time. So a Redis that does not answer does not delay the measurement of the lag.
- */
 export async function observe(context: ClusterContext): Promise<void> {
-  await Promise.all([
-    lookAtRedis(context),
-    ignoringFaults(context, async () => {
-      await observeReplication(context);
-      await noteFormerMainsReplication(context);
-      await readPromotionRows(context);
-    }),
-  ]);
+  await ignoringFaults(context, async () => {
+    await observeReplication(context);
+    await noteFormerMainsReplication(context);
+    await readPromotionRows(context);
+  });
 }
 
 /**

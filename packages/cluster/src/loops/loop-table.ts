@@ -13,6 +13,7 @@ import { mayCheckIsolation } from '../observing/isolation-facts.ts';
 import { measureResources } from '../observing/measure-resources.ts';
 import { watchReceiver } from '../observing/watch-receiver.ts';
 import { watchRoom } from '../observing/watch-room.ts';
+import { lookAtRedis } from '../peers/follow-main-redis.ts';
 import { waitForMemberList } from '../peers/hear-who-left.ts';
 import { probeRegularly } from '../peers/probe-peers.ts';
 import { watchSilentMain } from '../peers/watch-silent-main.ts';
@@ -102,6 +103,7 @@ export const LOOPS: readonly Loop[] = [
   { name: 'who left', run: waitForMemberList },
   // The lag in seconds cannot be more exact than this interval.
   { name: 'observe', intervalMs: 1_000, tick: observe },
+  { name: 'redis', intervalMs: 1_000, tick: lookAtRedis },
   { name: 'measure', intervalMs: bySetting('heartbeat_interval_ms', 5_000), tick: measureResources },
   // Long, because PostgreSQL may have to start a program for it.
   { name: 'disks', intervalMs: 10_000, tick: checkDisks },

@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 import { readHealth } from '../status/status-verdict.ts';
 import { reconcilePlacement } from '../switchover/placement/reconcile-placement.ts';
@@ -12,9 +14,10 @@ export function checkPlacement(context: ClusterContext): Promise<void> {
 
 /** Returns a fault that keeps main from giving its role to this member without an admin. */
 export function faultOf(context: ClusterContext, nodeId: number): Sentence | null {
-  return (
-    readHealth(context).conditions.find(
-      ({ node_id: id, severity, code }) => id === nodeId && (severity === 'critical' || code === 'not_ready'),
-    ) ?? null
-  );
+  return readHealth(context).conditions.find((each) => each.node_id === nodeId && holdsBack(each)) ?? null;
+}
+
+/** A main serves without its Redis, so that check does not count (docs/safety.md#redis). */
+function holdsBack({ severity, code, params: { checks } }: Condition): boolean {
+  return severity === 'critical' || (code === 'not_ready' && !isDeepStrictEqual(checks, ['redis']));
 }

@@ -109,7 +109,9 @@ test('a Redis that cannot follow the new main yet is told on the page, and does 
   const { server, context, hear } = await aServer({ node_id: 3 }, away);
   await using _ = server;
   expect(await hear(promoted)).toMatchObject({ ok: true });
-  expect(context.memory.standingFaults.get('redis_follow')).toContain('Redis is away.');
+  expect(context.memory.standingFaults.get('redis_follow')).toMatchObject({
+    sentence: expect.stringContaining('Redis is away.'),
+  });
 });
 
 test('an announcement of a term that is over, or by somebody else, changes nothing', async () => {

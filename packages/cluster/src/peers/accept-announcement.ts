@@ -2,10 +2,9 @@
  * Accepts an announcement: another member says that it is the main of a term, or will be main soon (docs/safety.md#terms).
  */
 import type { AnnounceBody } from '@proxpanel/contracts/cluster/peer';
-import { logIfDefect } from '@proxpanel/contracts/defect';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { PeersContext } from './context.ts';
-import { followMainRedis } from './follow-main-redis.ts';
+import { tryFollowingMainRedis } from './follow-main-redis.ts';
 import { rememberMainsPromotions } from '../observing/promotions.ts';
 import { withMainsEntry } from '../state/member-list.ts';
 import { requireMembership } from '../state/membership.ts';
@@ -49,14 +48,7 @@ export async function acceptAnnouncement(
   // that fence before the answer.
   await enforceFence(context);
   await changeMembership(context, (now) => withMainsEntry(now, body.main));
-  if (body.promotion_id !== null) {
-    await followMainRedis(context).catch((error: unknown) => {
-      logIfDefect(context.log, error, 'starting Redis replication from main failed; will retry');
-      // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
-      // restart (docs/safety.md#redis).
-      context.memory.standingFaults.set('redis_follow', `Redis does not follow the new main yet: ${messageOf(error)}`);
-    });
-  }
+  if (body.promotion_id !== null) await tryFollowingMainRedis(context);
   const view = context.roles.view();
   const writesShut = !view.writesAllowed && context.database.view().state !== 'writable';
   return { ok: true, effective_role: view.effective, writes_shut: writesShut };

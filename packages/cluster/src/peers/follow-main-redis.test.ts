@@ -1,9 +1,10 @@
 /** Tests whose Redis this server follows, and when it tells that Redis has lost its data (docs/safety.md#redis). */
 import { expect, test } from 'vitest';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { Membership } from '../ports/node-file.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
-import { followMainRedis, lookAtRedis } from './follow-main-redis.ts';
+import { followMainRedis, lookAtRedis, tryFollowingMainRedis } from './follow-main-redis.ts';
 
 async function followedBy(changes: Partial<Membership>): Promise<unknown[]> {
   await using server = await aServerInMemory(changes);
@@ -30,6 +31,17 @@ test.each([
 test('main’s Redis follows nobody, and neither does that of a server that does not know its main', async () => {
   expect(await followedBy({})).toEqual([]);
   expect(await followedBy({ node_id: 2, main_node_id: 9 })).toEqual([]);
+});
+
+test('a role change does not wait for a Redis that hangs, and its later fault is shown', async () => {
+  await using server = await aServerInMemory({ node_id: 2, peers: [peerOf(1), peerOf(2)] });
+  const { context, clock } = server;
+  const following = Promise.withResolvers<void>();
+  Object.assign(context, { redis: { follow: () => following.promise } });
+  await Promise.all([tryFollowingMainRedis(context), clock.runFor(2_000)]);
+  following.reject(new Fault('REDIS_DOWN', 'No answer.'));
+  await clock.runFor(1);
+  expect(context.memory.standingFaults.has('redis_follow')).toBe(true);
 });
 
 test('safety.md#redis: a loss of Redis’ data is told once, and another one again', async () => {

@@ -1,8 +1,14 @@
 /** Makes this server's Redis follow main's Redis, and tells when Redis has lost its data (docs/safety.md#redis). */
-import { inTurn } from '@proxpanel/contracts/messages/say';
+import { logIfDefect } from '@proxpanel/contracts/defect';
+import { messageOf } from '@proxpanel/contracts/fault';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 import type { PeersContext } from './context.ts';
 import { mainPeer, requireMembership } from '../state/membership.ts';
 import { recordEvent } from '../state/record-event.ts';
+
+/** A role change waits this long for Redis. Then the work goes on in the background. */
+export const REDIS_WAIT_MS = 2_000;
 
 /** The panel calls this regularly, because Redis in docker has no configuration file and forgets its main at a restart. */
 export async function followMainRedis(context: PeersContext): Promise<void> {
@@ -14,6 +20,18 @@ export async function followMainRedis(context: PeersContext): Promise<void> {
   const { tls } = membership.settings;
   const panelUrl = tls === 'on' || tls === 'starting' ? apiUrl : null;
   await context.redis.follow({ host, port, login: membership.redis_replication, panelUrl });
+}
+
+/** For a role change, which no fault of either Redis may stop or hold up. Never rejects. */
+export function tryFollowingMainRedis(context: PeersContext): Promise<void> {
+  const following = followMainRedis(context).catch((error: unknown) => {
+    logIfDefect(context.log, error, 'starting Redis replication from main failed; will retry');
+    context.memory.standingFaults.set(
+      'redis_follow',
+      say('Redis does not follow main yet: {fault}', { fault: messageOf(error) }),
+    );
+  });
+  return waitAtMost(context.clock, REDIS_WAIT_MS, following);
 }
 
 /**

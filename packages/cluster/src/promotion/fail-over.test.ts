@@ -188,6 +188,16 @@ test('a Redis that does not answer does not keep the database from writing, and 
   expect(context.roles.view().writesAllowed).toBe(true);
 });
 
+test('a Redis that hangs does not hold up the announcement', async () => {
+  await using server = await afterLossOfMain();
+  const { context, clock, operations, told } = server;
+  Object.assign(context.redis, { stopFollowing: () => new Promise(() => undefined) });
+  await failOver(context, say('Main is lost.'), 62);
+  await clock.runFor(10_000);
+  expect([...operations.values()]).toMatchObject([{ state: 'completed' }]);
+  expect(told).not.toEqual([]);
+});
+
 test('safety.md#arbiter-away: no secondary takes over from a main that answers, and that an admin lets write without a lease', async () => {
   await using server = await afterLossOfMain();
   const blockersIfMainSays = async (said: object) => {

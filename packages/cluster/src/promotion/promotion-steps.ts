@@ -3,6 +3,8 @@ import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isDisbandedByRow, markDisbanded } from '../peers/hear-of-disbanding.ts';
+import { REDIS_WAIT_MS } from '../peers/follow-main-redis.ts';
+import { waitAtMost } from '../ports/shared/wait-at-most.ts';
 import { announceMain } from './announce-main.ts';
 import type { PromotionContext } from './context.ts';
 import { fenceMain } from './fence-main.ts';
@@ -13,7 +15,7 @@ import { makeSlotsOfOthers } from '../replication/ensure-slots.ts';
 import { copyMemberRows } from '../state/member-keys.ts';
 import { hbaLinesFor, requireMembership } from '../state/membership.ts';
 import { finishReplay } from '../replication/fix-replay.ts';
-import type { RunStep, StepTable } from '../operations/run-plan.ts';
+import type { RunStep, StepResult, StepTable } from '../operations/run-plan.ts';
 import { promoteAndSave, requireReplay, requireStillMain } from './promote-database.ts';
 import { recordPromotion } from './record-promotion.ts';
 import { takeLeaseStep } from './take-lease-step.ts';
@@ -92,6 +94,13 @@ const promoteDatabase: RunStep<PromotionContext> = async (context, { kind }) => 
 };
 
 const promoteRedis: RunStep<PromotionContext> = async (context) => {
+  let result: StepResult = { detail: say('Redis is slow to answer. It is promoted in the background.'), skipped: true };
+  const promoting = tryPromotingRedis(context).then((ended) => (result = ended));
+  await waitAtMost(context.clock, REDIS_WAIT_MS, promoting);
+  return result;
+};
+
+async function tryPromotingRedis(context: PromotionContext): Promise<StepResult> {
   try {
     await context.redis.stopFollowing();
     await copyMemberRows(context);
@@ -107,7 +116,7 @@ const promoteRedis: RunStep<PromotionContext> = async (context) => {
     );
     return { detail: say('Redis did not answer: {fault}', { fault: messageOf(error) }), skipped: true };
   }
-};
+}
 
 export const promotionSteps: StepTable<PromotionContext> = {
   check,

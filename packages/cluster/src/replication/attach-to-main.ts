@@ -4,12 +4,11 @@
  * numbers prove nothing, and WAL that streams proves nothing.
  */
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
-import { logIfDefect } from '@proxpanel/contracts/defect';
-import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isDeparting } from '../state/handover.ts';
 import type { FollowState, ReplicationContext } from './context.ts';
-import { followMainRedis } from '../peers/follow-main-redis.ts';
+import { tryFollowingMainRedis } from '../peers/follow-main-redis.ts';
 import { markSlotsOfFormerReign } from './ensure-slots.ts';
 import { isRejoinScript, isScriptUnderway, leavesDataIncomplete } from '../state/script-progress.ts';
 import { configuredRole, isAttached, isUncomparedCopy, mainPeer, standbySourceOf } from '../state/membership.ts';
@@ -235,15 +234,7 @@ async function attach(context: ReplicationContext, asked: Membership, history: R
   // `restoreSource` sets the source later, if a new check allows it.
   if (!isUnchanged()) return 'not_yet';
   await context.replication.setStandbySource(source);
-  await followMainRedis(context).catch((error: unknown) => {
-    logIfDefect(context.log, error, 'starting Redis replication from main failed; will retry');
-    // The panel calls followMainRedis again regularly. followMainRedis also fails if main's Redis has lost its data in a
-    // restart (docs/safety.md#redis).
-    context.memory.standingFaults.set(
-      'redis_follow',
-      say('Redis does not follow main yet: {fault}', { fault: messageOf(error) }),
-    );
-  });
+  await tryFollowingMainRedis(context);
   if (asked.fence !== null) await tellReturn(context, asked);
   return 'attached';
 }
