@@ -51,7 +51,7 @@ export function createNewsCheck(world: World, server: Server, context: ClusterCo
       // What follows these words is a quotation.
       const [words = ''] = `${title} ${text}`.split(/Earlier:|The earlier alert said:/);
       const hasSpare = /Protected again|The spare is back/.test(words);
-      if ((hasSpare || words.includes('The outage is over')) && isOlder(truth.writableMs, REPORT_MS))
+      if ((hasSpare || /The outage is over|^Main takes writes/.test(words)) && isOlder(truth.writableMs, REPORT_MS))
         fail(`sends "${words}", although no server takes writes`);
       if (hasSpare && isOlder(truth.followedMs, silenceMs)) fail(`sends "${words}", although no standby follows`);
       if (!hasSpare || type !== 'incident.changed' || !words.includes('Nothing was lost')) return;

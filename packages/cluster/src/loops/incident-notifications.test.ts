@@ -257,15 +257,26 @@ test.each([
   expect(await titles(MINUTE)).toEqual([]);
 });
 
-test.each([true, false])('"The outage is over" needs main to say that it takes writes: %s', async (isBack) => {
+test.each([true, false])('"Main takes writes" needs main to say so: %s', async (isBack) => {
   const { one, see, told, events } = await aCluster();
   await one.stop();
   see(2, 1, LOST);
   await told(MINUTE);
   if (isBack) one.start();
   see(2, 1, {}, { lagSeconds: 9 });
-  expect((await told(2 * MINUTE)).map(({ title }) => title.startsWith('The outage is over'))).toEqual([isBack]);
+  expect((await told(2 * MINUTE)).map(({ title }) => title.startsWith('Main takes writes'))).toEqual([isBack]);
   expect(events.filter(({ type }) => type === 'condition.ended')).toMatchObject([{ data: { key: 'main_lost' } }]);
+});
+
+test.each([
+  ['a cut link', 2, LOST, 'Main takes writes'],
+  ['commits that waited', 1, { durability: 'stalled' }, 'The outage is over'],
+] as const)('only a certain outage is called over: %s', async (_, self, facts, words) => {
+  const { see, bothSee, titles } = await aCluster();
+  see(self, 1, facts);
+  await titles(MINUTE);
+  bothSee(1, {}, { lagSeconds: 9 });
+  expect(await titles(2 * MINUTE)).toEqual([expect.stringMatching(`^${words}`)]);
 });
 
 test.each([

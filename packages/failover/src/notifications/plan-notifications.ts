@@ -159,7 +159,7 @@ function tell(
     };
   }
   const isWritable = mainTakesWrites && isBetter && told.rank === 'no_writer';
-  const relief = isWritable ? say('The outage is over.') : null;
+  const relief = isWritable ? sayRelief(told.stage) : null;
   const { brief = { effect: title, action: inTurn(), text } } = situation;
   return {
     title: say('Update: {title}', { title }),
@@ -167,4 +167,11 @@ function tell(
     brief: { ...brief, effect: inTurn(relief, brief.effect) },
     isGood: isWritable || hasSpare(situation),
   };
+}
+
+/** These alerts only suspect an outage: main may have taken writes all the time. */
+const SUSPICIONS = / (main_lost_\w+|promote_offered|takeover_failing|fenced|main_not_connectable|switching) /;
+
+function sayRelief(toldStage: string): Sentence {
+  return SUSPICIONS.test(toldStage) ? say('Main takes writes.') : say('The outage is over.');
 }
