@@ -1,6 +1,7 @@
 /** Tests what two joined servers notice of their FreeRADIUS (docs/radius.md#monitoring). */
 import { rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { makePair } from '@proxpanel/testbed/pair';
@@ -19,11 +20,18 @@ let testbed: Testbed;
 let main: TestServer;
 let secondary: TestServer;
 let panel: PanelClient;
+let secondaryPanel: PanelClient;
 let mainRadius: RadiusServer;
 let secondaryRadius: RadiusServer;
 
 beforeAll(async () => {
-  ({ testbed, one: main, other: secondary, onePanel: panel } = await makePair({ timers: 'long' }));
+  ({
+    testbed,
+    one: main,
+    other: secondary,
+    onePanel: panel,
+    otherPanel: secondaryPanel,
+  } = await makePair({ timers: 'long' }));
   [mainRadius, secondaryRadius] = await Promise.all([startRadius(main), startRadius(secondary)]);
 }, 240_000);
 
@@ -68,6 +76,35 @@ test("main's status and doctor report the secondary's stopped FreeRADIUS and its
 
   for (const path of files) await rm(path);
   await secondaryRadius.start();
+  await expect.poll(notices, patiently).toEqual([]);
+});
+
+test('both pages name the session whose lock stops sign-ins, and leave it alone', async () => {
+  const session = new pg.Client({ connectionString: main.postgres.url(), application_name: 'nightly' });
+  await session.connect();
+  try {
+    const { rows } = await session.query<{ pid: number }>('SELECT pg_backend_pid() AS pid');
+    await session.query("BEGIN; LOCK subscribers; SELECT 'a-password'");
+    const named = expect.stringContaining(
+      `session ${String(rows[0]?.pid)} on ${(await status()).radius?.[0]?.name ?? ''} locks`,
+    );
+    for (const client of [panel, secondaryPanel]) {
+      const read = async () => {
+        const { conditions } = await client.expectOk(client.get<ClusterStatus>('/api/cluster/status'));
+        return conditions?.filter(({ code }) => code.startsWith('radius'));
+      };
+      await expect.poll(read, patiently).toMatchObject([
+        { node_id: 1, consequence: named, command: null },
+        { node_id: 2, consequence: named, command: null },
+      ]);
+      const { verdict, conditions } = await client.expectOk(client.get<ClusterStatus>('/api/cluster/status'));
+      expect(JSON.stringify([verdict, conditions])).toMatch(/nightly.*replicated from main/);
+      expect(JSON.stringify([verdict, conditions])).not.toMatch(/a-password|restart freeradius/);
+    }
+    await session.query('COMMIT');
+  } finally {
+    await session.end();
+  }
   await expect.poll(notices, patiently).toEqual([]);
 });
 

@@ -137,7 +137,7 @@ export async function createContext(
     tellMainOfSignIns: (signIns) => sendSignIns(cluster, signIns),
     untilMembersAreKnown: () => holdUntilListIsNew(cluster),
   });
-  const radius = createRadiusPort({ clock, log, stateDir: environment.stateDir }, outside.connections.panel);
+  const radius = createRadiusPort({ clock, log, stateDir: environment.stateDir }, outside.connections);
   const readiness = await openReadinessPort(environment, outside.connections, outside.arbiter);
   const parts = {
     ...outside,

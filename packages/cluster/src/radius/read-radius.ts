@@ -42,7 +42,7 @@ export function readRadiusStatus(context: RadiusContext): RadiusStatus[] {
 export function currentReport(context: RadiusContext, kept: KeptReport | null): RadiusReport {
   if (kept === null) return { state: 'unknown', ports: null, spool: null, heard_routers: [] };
   const isFresh = bootMs(context) - kept.askedMs <= MAX_REPORT_AGE_MS;
-  return isFresh ? kept.report : { ...kept.report, state: 'unknown', spool: null };
+  return isFresh ? kept.report : { ...kept.report, state: 'unknown', spool: null, blocking_lock: undefined };
 }
 
 function describe(

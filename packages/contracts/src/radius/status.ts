@@ -23,6 +23,13 @@ const spoolSchema = z.object({
 });
 export type Spool = z.infer<typeof spoolSchema>;
 
+const blockingLockSchema = z.object({
+  table: z.string(),
+  /** Who holds the lock, or waits for it. null: not known here, as on a secondary, whose locks come from main. */
+  session: z.object({ pid: z.int(), user: z.string(), application: z.string() }).nullable(),
+});
+export type BlockingLock = z.infer<typeof blockingLockSchema>;
+
 const radiusFactsSchema = z.object({
   /** A newer member may know more states. */
   state: radiusStateSchema.catch('unknown'),
@@ -32,6 +39,8 @@ const radiusFactsSchema = z.object({
   spool: spoolSchema.nullable(),
   /** Why FreeRADIUS still has an earlier configuration. Missing: it is current. */
   configuration_problem: z.string().optional(),
+  /** An exclusive lock on a table that sign-ins read. Looked for only while the probe fails. */
+  blocking_lock: blockingLockSchema.optional(),
 });
 
 export const radiusReportSchema = radiusFactsSchema.extend({

@@ -1,4 +1,5 @@
 /** Facts about the parts of each server. Fields in snake case are those of the status. */
+import type { BlockingLock } from '@proxpanel/contracts/radius/status';
 import type { DiskSpace } from './disk-space.ts';
 import type { HeartbeatCall } from '@proxpanel/contracts/cluster/notifications';
 import type { ClusterPath } from '@proxpanel/contracts/health/paths';
@@ -103,6 +104,7 @@ export interface RadiusFacts extends Sentence {
   readonly name: string;
   readonly state: string;
   readonly configuration_problem?: string | undefined;
+  readonly blocking_lock?: BlockingLock | undefined;
   readonly spool: { readonly age_ms: number; readonly bytes: number; readonly set_aside_records: number } | null;
   readonly is_spool_late: boolean;
   readonly commands: Readonly<Record<'log' | 'restart' | 'turnOn' | 'replay', string>>;

@@ -1,5 +1,5 @@
 /** Conditions of each server's FreeRADIUS (docs/radius.md#monitoring). */
-import { say } from '@proxpanel/contracts/messages/say';
+import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { check, type Hit } from './check.ts';
 import type { RadiusFacts } from './component-facts.ts';
 import type { VerdictFacts } from './facts.ts';
@@ -29,11 +29,45 @@ function severityOfOutage({ takeOver, nodeIds, components }: VerdictFacts): 'war
   return takeOver.hold !== null && main?.state === 'answering' ? 'warning' : 'critical';
 }
 
+/** A restart of FreeRADIUS does not help against a lock. Only main can see whose lock a secondary has replayed. */
+function remedyOfLock(server: RadiusFacts, { components, nodeIds, main }: VerdictFacts): Partial<Hit> | null {
+  if (server.blocking_lock === undefined) return null;
+  const { table } = server.blocking_lock;
+  const isCopy = server.node_id !== null && server.node_id !== nodeIds?.main;
+  const source = isCopy ? components?.radius.find(({ node_id: nodeId }) => nodeId === nodeIds?.main) : server;
+  const session = source?.blocking_lock?.session ?? null;
+  const values = { main: isCopy ? main : server.name, table };
+  const pid = String(session?.pid);
+  const remedy = inTurn(
+    session === null
+      ? say('A PostgreSQL session on {main} locks the table {table}.', values)
+      : say('PostgreSQL session {pid} on {main} locks the table {table}.', { ...values, pid }),
+    session === null
+      ? say('Find it in pg_locks on {main}. Wait until it is done, or end it.', { main: values.main })
+      : say(
+          'Its login is "{user}", and its program "{application}". Wait until it is done, or run this on {main}: {sql}',
+          {
+            main: values.main,
+            user: session.user,
+            application: session.application || '?',
+            sql: `SELECT pg_terminate_backend(${pid});`,
+          },
+        ),
+    isCopy ? say('The lock has replicated from main to {name}.', { name: server.name }) : null,
+  );
+  return { remedy, command: null, params: { locked_table: table } };
+}
+
 export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
   radiusCheck('radius_silent', (server, facts) => {
     const { restart, log } = server.commands;
     return (
-      server.state === 'silent' && { severity: severityOfOutage(facts), message: server, command: `${restart}; ${log}` }
+      server.state === 'silent' && {
+        severity: severityOfOutage(facts),
+        message: server,
+        command: `${restart}; ${log}`,
+        ...remedyOfLock(server, facts),
+      }
     );
   }),
   radiusCheck(
@@ -52,6 +86,7 @@ export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
           isDelayed,
           message: server,
           command: server.commands.log,
+          ...remedyOfLock(server, facts),
         }
       );
     },

@@ -67,9 +67,9 @@ const atRisk: Wording = () => ({ effect: AT_RISK });
 const checkOther: Wording = ({ other }) => ({ action: sayCheck(other) });
 const arbiterFails: Wording = () => ({ effect: AT_RISK, action: say('Check the arbiter.') });
 const lagging: Wording = ({ other }) => ({ effect: say('A failover now could lose data.'), action: sayCheck(other) });
-const radiusFails: Wording = () => ({
+const radiusFails: Wording = (names, condition) => ({
   effect: say('Subscribers may be unable to sign in.'),
-  action: say('Check RADIUS.'),
+  ...('locked_table' in condition.params ? ownRemedy(names, condition) : { action: say('Check RADIUS.') }),
 });
 
 /** For a consequence that begins with what to do. */

@@ -27,7 +27,12 @@ async function stateAfter(agoMs: number | null): Promise<string> {
     problem: null,
     started_ms: agoMs === null ? undefined : Date.now() - agoMs,
   });
-  const inspect = createRadiusInspector({ clock: createClock(), log: pino({ enabled: false }), stateDir });
+  const inspect = createRadiusInspector({
+    clock: createClock(),
+    log: pino({ enabled: false }),
+    stateDir,
+    findLock: () => Promise.resolve(undefined),
+  });
   return (await inspect(new AbortController().signal)).state;
 }
 

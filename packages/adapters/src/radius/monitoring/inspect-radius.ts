@@ -4,7 +4,7 @@ import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import { untilAborted } from '@proxpanel/cluster/ports/shared/until-aborted';
 import { logIfDefect } from '@proxpanel/contracts/defect';
 import { messageOf } from '@proxpanel/contracts/fault';
-import type { RadiusReport, RadiusState } from '@proxpanel/contracts/radius/status';
+import type { BlockingLock, RadiusReport, RadiusState } from '@proxpanel/contracts/radius/status';
 import { readRadiusInstallation, type RadiusInstallation } from '../setup/installation.ts';
 import { probeRadius } from './probe-radius.ts';
 import { readHeardRouters, readSpool } from './read-spool.ts';
@@ -19,6 +19,7 @@ export interface InspectParts {
   readonly clock: ClockPort;
   readonly log: Logger;
   readonly stateDir: string;
+  readonly findLock: () => Promise<BlockingLock | undefined>;
 }
 
 interface Memory {
@@ -33,7 +34,7 @@ export function createRadiusInspector(parts: InspectParts): (signal: AbortSignal
 }
 
 async function inspectRadius(
-  { clock, log, stateDir }: InspectParts,
+  { clock, log, stateDir, findLock }: InspectParts,
   memory: Memory,
   signal: AbortSignal,
 ): Promise<RadiusReport> {
@@ -48,12 +49,14 @@ async function inspectRadius(
     return { state: installation === null ? 'not_set_up' : 'unknown', ports: null, spool: null, heard_routers: [] };
   }
   const { spoolDirectory, authenticationPort, accountingPort, problem } = installation;
+  const state = (await unlessFailed(readState(installation, memory, clock, signal))) ?? 'unknown';
   return {
-    state: (await unlessFailed(readState(installation, memory, clock, signal))) ?? 'unknown',
+    state,
     ports: { authentication: authenticationPort, accounting: accountingPort },
     spool: (await unlessFailed(readSpool(spoolDirectory, clock.nowMs()))) ?? null,
     heard_routers: (await unlessFailed(readHeardRouters(spoolDirectory))) ?? [],
     configuration_problem: problem ?? undefined,
+    blocking_lock: state === 'silent' || state === 'no_database' ? await unlessFailed(findLock()) : undefined,
   };
 }
 
