@@ -6,6 +6,7 @@ import { metricPointSchema, type MetricPoint } from '@proxpanel/contracts/cluste
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
+import pTimeout from 'p-timeout';
 import type { RedisConnection } from './redis-connection.ts';
 
 /** Six hours of heartbeats at the default interval. */
@@ -15,6 +16,8 @@ const KEPT_POINTS = 720;
  * cluster has this many nodes at one time.
  */
 const KEPT_NODES = 64;
+/** The reply to a heartbeat waits for this, and must not be late because Redis hangs. */
+const PUSH_WAIT_MS = 1_000;
 
 export function createMetricHistory(connection: RedisConnection, log: LogPort) {
   const own = new Map<number, MetricPoint[]>();
@@ -25,10 +28,11 @@ export function createMetricHistory(connection: RedisConnection, log: LogPort) {
       // process.
       if (!mayWrite) return;
       const key = keyOf(nodeId);
-      await orElse(undefined, log, async () => {
+      const storing = orElse(undefined, log, async () => {
         await connection.send('LPUSH', key, JSON.stringify(point));
         await connection.send('LTRIM', key, 0, KEPT_POINTS - 1);
       });
+      await pTimeout(storing, { milliseconds: PUSH_WAIT_MS, fallback: () => undefined });
     },
     read: async (nodeId: number): Promise<MetricPoint[]> => {
       const stored = await orElse([], log, () => connection.send('LRANGE', keyOf(nodeId), 0, KEPT_POINTS - 1));

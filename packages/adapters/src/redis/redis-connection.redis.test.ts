@@ -1,9 +1,10 @@
-import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { startRedis } from '@proxpanel/testbed/redis-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { connectToRedis } from './redis-connection.ts';
+
+const nextTurn = (): Promise<string> => new Promise((resolve) => setImmediate(resolve, 'waits'));
 
 test('after one time-out, commands fail at once until Redis answers again', async () => {
   await using redis = await startRedis();
@@ -16,7 +17,7 @@ test('after one time-out, commands fail at once until Redis answers again', asyn
     await expect(connection.send('PING')).rejects.toThrow('timed out');
     const outcomes = new Set<unknown>();
     const hasFailedAgain = async (): Promise<boolean> => {
-      outcomes.add(await Promise.race([connection.send('PING').catch(() => 'refused'), setImmediate('waits')]));
+      outcomes.add(await Promise.race([connection.send('PING').catch(() => 'refused'), nextTurn()]));
       return log.warn.mock.calls.length > 0;
     };
     await waitFor(hasFailedAgain, { describe: 'a new connection to time out' });
