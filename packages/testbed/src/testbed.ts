@@ -38,6 +38,7 @@ export type AddServerOptions = Pick<
   | 'postgresVersion'
   | 'postgresSettings'
   | 'postgresFsync'
+  | 'hbaLines'
   | 'redisSnapshots'
   | 'start'
   | 'bffMainPath'

@@ -1,6 +1,6 @@
 /** Finds out whether PostgreSQL's user can still fill a new file. Writes no WAL (docs/safety.md#cannot-save). */
 import type { FullDisk } from '@proxpanel/cluster/ports/disk-usage';
-import type { DatabaseDisk } from '@proxpanel/failover/health/disk-space';
+import type { DatabaseDisk } from '@proxpanel/cluster/ports/readiness-ports';
 import { isOutOfRoom } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
