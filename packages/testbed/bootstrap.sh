@@ -53,7 +53,7 @@ requirements_of() {
     test-install) echo servers strip namespaces docker machines ;;
     dev | fuzz) echo servers ;;
     bench-panel) echo servers etcd ;;
-    bench-failover) echo servers etcd namespaces mounts strip machines ;;
+    bench-failover) echo servers etcd namespaces mounts ;;
     bench-flood) echo servers etcd namespaces mounts ;;
     bench-radius | bench-writes) echo servers etcd namespaces mounts radius ;;
     bench) echo servers etcd namespaces mounts browser ;;

@@ -1,6 +1,6 @@
 /**
  * Tests that an old main rejoins by itself (docs/failover.md#automatic-rejoin). Each server has a host of its own, and the
- * arbiter is on a third one. `npm run bench:failover -- --only comes-back-sync` measures the same with `sync`.
+ * arbiter is on a third one.
  */
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';

@@ -16,10 +16,7 @@ test(
     await withLogs(cluster, async () => {
       for (let number = 1; number <= rounds; number += 1) {
         const round = await runKillRound(cluster, random);
-        expect(
-          faultsOf(round, true),
-          `KILL_SEED=${String(seed)}, round ${String(number)}: ${round.description}`,
-        ).toEqual([]);
+        expect(faultsOf(round), `KILL_SEED=${String(seed)}, round ${String(number)}: ${round.description}`).toEqual([]);
       }
     });
   },

@@ -18,7 +18,6 @@ async function runOnce(name: string, signal: AbortSignal): Promise<ReadonlyMap<s
   const measured = new Map<string, number>();
   await scenarioNamed(name).run({
     rounds: 1,
-    seed: 1,
     databaseMb: 1,
     say: (line) => process.stderr.write(`${name}: ${line}\n`),
     record: (measure, value) => measured.set(measure, value),

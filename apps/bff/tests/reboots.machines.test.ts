@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest
 import { findWriteGap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { stagger, type Member } from '@proxpanel/testbed/ha/package-cluster';
-import { switchOnce } from '@proxpanel/testbed/ha/scenarios/switchover-package';
+import { switchOnce } from '@proxpanel/testbed/ha/package-switchover';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 import { readStatus, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
 import {

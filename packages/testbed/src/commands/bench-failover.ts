@@ -1,10 +1,9 @@
 /**
- * `npm run bench:failover` (root): measures every kind of role change that can happen on real servers. Each server runs
+ * `npm run bench:failover` (root): measures role changes and joins on real servers. Each server runs
  * on its own virtual host. Clients write all the time, and the results come from the acknowledgements that they get. Prints
- * one table at the end. All scenarios together take hours, so you can choose some:
+ * one table at the end. All scenarios together take long, so you can choose some:
  *
  *   npm run bench:failover -- --only link-cut --only power-cut
- *   npm run bench:failover -- --only kill-rounds --rounds 200 --seed 7
  *   npm run bench:failover -- --list
  */
 import { cpus, loadavg, totalmem } from 'node:os';
@@ -18,10 +17,9 @@ import { abortOnSignals, formatDuration, formatTable } from './steps.ts';
 const options = new Command('bench:failover')
   .option('--only <name>', 'that scenario alone; may be given several times', collect, [])
   .option('--rounds <count>', 'how often each is repeated', wholeNumber, 5)
-  .option('--seed <number>', 'of the random kills', wholeNumber, Date.now() % 1_000_000)
   .option('--list', 'print the names and what each must reach')
   .parse()
-  .opts<{ only: string[]; rounds: number; seed: number; list?: true }>();
+  .opts<{ only: string[]; rounds: number; list?: true }>();
 
 const signal = abortOnSignals();
 const say = (line: string) => process.stderr.write(`${line}\n`);
@@ -54,9 +52,7 @@ async function measure(): Promise<number> {
   }
   const machine = `${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GB; load ${loadBefore} before, ${describeLoad()} after`;
   process.stdout.write(`\n${formatTable(formatBenchTable(rows))}\n\n${machine}; `);
-  process.stdout.write(
-    `${options.rounds} rounds, seed ${options.seed}; ${formatDuration(performance.now() - started)}\n`,
-  );
+  process.stdout.write(`${options.rounds} rounds; ${formatDuration(performance.now() - started)}\n`);
   for (const failure of failures) process.stdout.write(`failed: ${failure}\n`);
   return failures.length === 0 && !signal.aborted && rows.every(({ ok }) => ok) ? 0 : 1;
 }
@@ -74,7 +70,7 @@ async function runScenario({ name, run }: Scenario): Promise<Outcome> {
     samples.set(measured, [...(samples.get(measured) ?? []), value]);
   };
   try {
-    await run({ rounds: options.rounds, seed: options.seed, say, record, signal });
+    await run({ rounds: options.rounds, say, record, signal });
     return { samples };
   } catch (thrown) {
     // If the clean-up failed too, report the first error, because it is the cause.

@@ -37,9 +37,9 @@ export async function retirePanels(cluster: HaCluster): Promise<void> {
 }
 
 /** Changes main once, after `retirePanels`. Returns the pause in writes in milliseconds. */
-export async function switchByHand(cluster: HaCluster, libpq: boolean): Promise<number> {
+export async function switchByHand(cluster: HaCluster): Promise<number> {
   const [from, to] = await pairOf(cluster);
-  const clients = cluster.startClients({ clients: 1, libpq });
+  const clients = cluster.startClients({ clients: 1, libpq: true });
   let eventMs: number;
   try {
     await clients.waitForAcks(acksBefore);

@@ -7,17 +7,11 @@ import type { Workspace } from '../workspace.ts';
 import type { HaCluster } from './ha-cluster.ts';
 
 const PROGRAM = join(import.meta.dirname, '../delay-packets.pl');
-const delayed = new WeakSet<Host>();
 
 export async function delayLink({ nodes, testbed: { workspace } }: HaCluster, roundTripMs: number): Promise<void> {
   const hosts = nodes.flatMap(({ server }) => server.host ?? []);
-  await delayBetween(workspace, hosts, roundTripMs);
-}
-
-/** A host keeps the delay of its first call. */
-export async function delayBetween(workspace: Workspace, hosts: readonly Host[], roundTripMs: number): Promise<void> {
   for (const host of hosts) {
-    if (!delayed.has(host)) await startDelay(workspace, host, roundTripMs / 2);
+    await startDelay(workspace, host, roundTripMs / 2);
     for (const other of hosts.filter((each) => each !== host)) {
       await runChecked(host.wrap(['ip', 'route', 'add', other.address, 'dev', 'slow0', 'src', host.address]));
     }
@@ -32,5 +26,4 @@ async function startDelay(workspace: Workspace, host: Host, delayMs: number): Pr
   await runChecked(host.wrap(['ip', 'link', 'set', 'slow0', 'up', 'txqueuelen', '10000']));
   const options = { name: 'the delay', workspace, cwd, environment: plainEnvironment, logPath: join(cwd, 'log') };
   await startDaemon(host.wrap(['perl', PROGRAM, String(delayMs)]), options);
-  delayed.add(host);
 }

@@ -2,7 +2,6 @@
  * Simulates failures of a server. The other servers are not told about the failure: as with a dead host, its connections are
  * not closed.
  */
-import { setTimeout as delay } from 'node:timers/promises';
 import { run } from '../command.ts';
 import { TestbedError } from '../errors.ts';
 import { findPostmaster, waitUntilPidIsFree } from '../postmaster.ts';
@@ -11,11 +10,14 @@ import { waitFor } from '../wait-for.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
 import { monotonicMs } from './monotonic.ts';
 
+type Network = Pick<HaCluster, 'testbed'>;
+type Victim = Pick<HaNode, 'server' | 'disk'>;
+
 /**
  * Simulates the death of a host. Cuts its network first, then kills all its processes. Returns the time at which the network
  * was cut (`monotonicMs`).
  */
-export async function killHost(cluster: HaCluster, node: HaNode): Promise<number> {
+export async function killHost(cluster: Network, node: Victim): Promise<number> {
   const postmaster = findPostmaster(node.server.postgres.dataDirectory);
   const atMs = await cutCable(cluster, node);
   await killProcesses(node);
@@ -27,7 +29,7 @@ export async function killHost(cluster: HaCluster, node: HaNode): Promise<number
  * Like `killHost`, but the host also loses all data that was not synced to the disk. Needs the cluster option
  * `perishableDisks`.
  */
-export async function cutPower(cluster: HaCluster, node: HaNode): Promise<number> {
+export async function cutPower(cluster: Network, node: Victim): Promise<number> {
   if (node.disk === undefined) throw new TestbedError('MISUSE', `${node.server.name} has no perishable disk`);
   // Read the process id now, because nobody can read the disk after the power cut.
   const postmaster = findPostmaster(node.server.postgres.dataDirectory);
@@ -42,26 +44,26 @@ export async function cutPower(cluster: HaCluster, node: HaNode): Promise<number
   return atMs;
 }
 
-export async function cutCable(cluster: HaCluster, node: HaNode): Promise<number> {
+export async function cutCable(cluster: Network, node: Victim): Promise<number> {
   const atMs = monotonicMs();
   await cluster.testbed.cutHost(node.server);
   return atMs;
 }
 
 /** Simulates the boot of a host: connects the network and starts all services. */
-export async function bootHost(cluster: HaCluster, node: HaNode): Promise<void> {
+export async function bootHost(cluster: Network, node: Victim): Promise<void> {
   await cluster.testbed.healHost(node.server);
   await startServices(node);
 }
 
 /** Starts all services that do not run. On a real server, systemd or docker does this after a boot or a crash. */
-export async function startServices({ server }: HaNode): Promise<void> {
+export async function startServices({ server }: Victim): Promise<void> {
   await Promise.all([server.postgres.start(), server.redis.start(), server.bff.start()]);
   await server.bff.waitUntilReady();
 }
 
 /** Kills all processes on the host (SIGKILL), including guards and scripts. */
-async function killProcesses({ server }: HaNode): Promise<void> {
+async function killProcesses({ server }: Victim): Promise<void> {
   await waitFor(
     async () => {
       const living = await processesOf(server.host?.namespace ?? '');
@@ -79,23 +81,4 @@ async function processesOf(namespace: string): Promise<ProcessIdentity[]> {
     .filter(Boolean)
     .flatMap((pid) => readProcess(Number(pid)) ?? [])
     .filter(isAlive);
-}
-
-/** Stops a BFF like `docker stop`: SIGTERM to its process group, and SIGKILL after `graceMs`. Nothing starts it again. */
-export async function endBffGroup({ server }: HaNode, graceMs = 3_000): Promise<void> {
-  const { pid } = server.bff;
-  if (pid === undefined) throw new TestbedError('MISUSE', `the BFF of ${server.name} does not run`);
-  signalGroup(pid, 'SIGTERM');
-  const untilMs = monotonicMs() + graceMs;
-  while (server.bff.isRunning() && monotonicMs() < untilMs) await delay(20);
-  signalGroup(pid, 'SIGKILL');
-}
-
-function signalGroup(leader: number, signal: NodeJS.Signals): void {
-  try {
-    process.kill(-leader, signal);
-  } catch (error) {
-    // ESRCH: the whole group has already ended.
-    if (!(error instanceof Error && 'code' in error && error.code === 'ESRCH')) throw error;
-  }
 }

@@ -8,7 +8,6 @@ import { askForSwitchover } from './change-main.ts';
 import { bootHost, killHost, startServices } from './faults.ts';
 import type { HaCluster, HaNode } from './ha-cluster.ts';
 import { countTurns, findLostRows } from './evaluate.ts';
-import { monotonicMs } from './monotonic.ts';
 import type { Random } from './random.ts';
 import { repairAsAdmin } from './repair.ts';
 
@@ -24,21 +23,14 @@ export interface KillRound {
    * servers took writes in turns, so both were main (see `countTurns`).
    */
   excessTurns: number;
-  changes: number;
-  rejoined: number;
-  /** Time from the last action until the cluster was healthy again. */
-  settledMs: number;
   /** Servers whose list of promotions differs from main's. */
   otherHistories: string[];
 }
 
-/**
- * Returns what is wrong with a round, one sentence for each problem. Only with `sync`, a missing acknowledged row is a
- * problem.
- */
-export function faultsOf(round: KillRound, sync: boolean): string[] {
+/** Returns what is wrong with a round under `sync`, one sentence for each problem. */
+export function faultsOf(round: KillRound): string[] {
   return [
-    ...(sync && round.lost.length > 0 ? [`${round.lost.length} acknowledged rows are missing`] : []),
+    ...(round.lost.length > 0 ? [`${round.lost.length} acknowledged rows are missing`] : []),
     ...(round.excessTurns > 0 ? [`two servers acknowledged in turns (${round.excessTurns} too many)`] : []),
     ...round.otherHistories.map((name) => `${name} has another history of promotions`),
   ];
@@ -60,21 +52,16 @@ export async function runKillRound(cluster: HaCluster, random: Random): Promise<
       change === 'switchover' ? beginSwitchover(cluster, main, random) : loseHost(cluster, main, random),
       killLater(victim, { downMs, isDead: change === 'failover' && victim.node === main }),
     ]);
-    const doneMs = monotonicMs();
-    const repair = await repairAsAdmin(cluster);
-    const settledMs = monotonicMs() - doneMs;
+    const { main: next } = await repairAsAdmin(cluster);
     await clients.waitForAcks(150);
     await clients.stop();
-    const changes = (await cluster.countPromotions(repair.main)) - before;
-    const kept = await cluster.idsOn(repair.main);
+    const changes = (await cluster.countPromotions(next)) - before;
+    const kept = await cluster.idsOn(next);
     return {
       description,
-      changes,
-      settledMs,
-      rejoined: repair.rejoined,
       lost: findLostRows(clients.acks, kept).map(({ id }) => id),
       excessTurns: Math.max(0, countTurns(clients.acks) - changes),
-      otherHistories: await findOtherHistories(cluster, repair.main),
+      otherHistories: await findOtherHistories(cluster, next),
     };
   } catch (error) {
     throw new Error(`${description}: ${error instanceof Error ? error.message : String(error)}`, { cause: error });

@@ -34,8 +34,6 @@ export interface ClusterOptions {
   environment?: Record<string, string>;
   /** True: each server has a disk that can lose unsynced data. */
   perishableDisks?: boolean;
-  /** Size of these disks in MB. Default 4 096. */
-  diskMb?: number;
   /** Default true. Use false for tests that do not depend on the disk. */
   fsync?: boolean;
   /**
@@ -77,9 +75,7 @@ async function fillTestbed(testbed: Testbed, options: ClusterOptions): Promise<H
   const names = Array.from({ length: 1 + (options.secondaries ?? 1) }, (_, index) => `server-${index + 1}`);
   const nodes = await Promise.all(
     names.map(async (name): Promise<HaNode> => {
-      const disk = options.perishableDisks
-        ? await makePerishableDisk(testbed.workspace, name, options.diskMb)
-        : undefined;
+      const disk = options.perishableDisks ? await makePerishableDisk(testbed.workspace, name) : undefined;
       const server = await testbed.addServer(name, {
         environment: environmentOf(options),
         postgresFsync: options.fsync ?? true,

@@ -9,20 +9,15 @@ const pgbench = ({ server }: HaNode, ...args: string[]): string[] => [
   ...[`--host=${server.address}`, `--username=${WRITER_ROLE}`, ...args, 'proxpanel'],
 ];
 
-/** Creates pgbench's tables. Scale 70 is 1 GB with indexes. */
-export async function initialisePgbench(main: HaNode, scale = 70): Promise<void> {
-  const command = pgbench(main, '--initialize', `--scale=${scale}`, '--quiet');
+/** Creates pgbench's tables: 1 GB with indexes. */
+export async function initialisePgbench(main: HaNode): Promise<void> {
+  const command = pgbench(main, '--initialize', '--scale=70', '--quiet');
   const { exitCode, stderr } = await main.server.run(command, { timeoutMs: 900_000 });
   if (exitCode !== 0) throw new TestbedError('COMMAND_FAILED', `pgbench ended with ${exitCode}: ${stderr}`);
 }
 
-/**
- * Starts the load.
- *
- * @param perSecond transactions per second. Default: as many as main can do.
- */
-export function startPgbench(main: HaNode, perSecond?: number): Promise<Daemon> {
-  const rate = perSecond === undefined ? [] : [`--rate=${perSecond}`];
-  const args = ['--client=8', '--jobs=2', '--time=600', '--no-vacuum', ...rate];
+/** Starts as many transactions as main can do. */
+export function startPgbench(main: HaNode): Promise<Daemon> {
+  const args = ['--client=8', '--jobs=2', '--time=600', '--no-vacuum'];
   return main.server.startProgram(pgbench(main, ...args), join(main.server.directory, 'pgbench.log'));
 }

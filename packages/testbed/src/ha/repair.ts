@@ -10,8 +10,6 @@ import { findFaults, waitUntilSteady } from './wait-until-steady.ts';
 
 export interface Repair {
   main: HaNode;
-  /** Number of servers that had diverged and got main's data again. */
-  rejoined: number;
 }
 
 /**
@@ -41,7 +39,7 @@ export async function repairAsAdmin(cluster: HaCluster, deadlineMs = 240_000): P
       until: ({ length }) => length === 0,
     },
   );
-  return { main: await waitUntilSteady(cluster, 30_000), rejoined: rejoined.size };
+  return { main: await waitUntilSteady(cluster, 30_000) };
 }
 
 /** Allows the next automatic failover within the hour. */

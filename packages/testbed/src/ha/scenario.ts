@@ -25,7 +25,6 @@ export interface Measure {
 
 export interface ScenarioRun {
   rounds: number;
-  seed: number;
   /** Size of each fresh cluster's database in MB. Default: the scenario's own. */
   databaseMb?: number;
   /** Prints a line of progress for the person who runs the program. */

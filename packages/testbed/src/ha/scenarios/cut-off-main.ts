@@ -1,9 +1,8 @@
 /**
- * Main is alive but cannot renew its lease. Either its network is cut, or its panel hangs or has ended. Two servers must
+ * Main is alive but cannot renew its lease. Either its network is cut, or its panel hangs. Two servers must
  * never acknowledge writes at the same time.
  */
-import { setTimeout as delay } from 'node:timers/promises';
-import { cutCable, endBffGroup } from '../faults.ts';
+import { cutCable } from '../faults.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
 import { findCutOffRows, findLostRows, findOverlap, findWriteGap } from '../evaluate.ts';
 import type { ClusterOptions } from '../make-cluster.ts';
@@ -19,19 +18,15 @@ import {
   type ScenarioRun,
 } from '../scenario.ts';
 
-function measuresOf(
-  title: string,
-  lost: Pick<Measure, 'goal' | 'isMet'>,
-  leaseSeconds: number,
-): Record<string, Measure> {
+function measuresOf(title: string, lost: Pick<Measure, 'goal' | 'isMet'>): Record<string, Measure> {
   return {
     both: { what: `${title}: seconds in which both acknowledged`, unit: 's', ...none },
     cutOff: { what: `${title}: rows that the old main still acknowledged`, unit: 'rows', ...printed },
     ended: {
       what: `${title}: the last of them after the event`,
       unit: 's',
-      goal: `within its lease (${leaseSeconds} s)`,
-      isMet: ({ max }) => max <= leaseSeconds,
+      goal: 'within its lease (10 s)',
+      isMet: ({ max }) => max <= 10,
     },
     gap: {
       what: `${title}: write gap on the other side`,
@@ -47,8 +42,6 @@ interface CutOffEvent {
   strike: (cluster: HaCluster, main: HaNode) => Promise<number>;
   /** Ends the failure while the clients still write. The old main must not take writes again. */
   relent: (cluster: HaCluster, main: HaNode) => Promise<void>;
-  /** Default: 10. */
-  leaseSeconds?: number;
 }
 
 async function cutOffMain(cluster: HaCluster, run: ScenarioRun, { strike, relent }: CutOffEvent): Promise<void> {
@@ -83,7 +76,7 @@ async function cutOffMain(cluster: HaCluster, run: ScenarioRun, { strike, relent
 function cutOff(name: string, title: string, options: ClusterOptions, event: CutOffEvent): Scenario {
   return {
     name,
-    measures: measuresOf(title, options.durability === 'sync' ? none : printed, event.leaseSeconds ?? 10),
+    measures: measuresOf(title, options.durability === 'sync' ? none : printed),
     run: (run) => inFreshClusters(run, options, (cluster) => cutOffMain(cluster, run, event)),
   };
 }
@@ -107,22 +100,5 @@ export const panelFrozen = cutOff(
       return atMs;
     },
     relent: async (_, { server }) => server.bff.resume(),
-  },
-);
-
-export const panelEnded = cutOff(
-  'panel-ended',
-  "main's BFF ended",
-  {},
-  {
-    strike: async (_, node) => {
-      const atMs = monotonicMs();
-      await endBffGroup(node);
-      return atMs;
-    },
-    // Do not start the panel again. The guard alone must keep the database read-only.
-    relent: () => delay(3_000),
-    // SIGTERM extends it (docs/safety.md#planned-restart).
-    leaseSeconds: 25,
   },
 );

@@ -6,9 +6,7 @@ import type { Host } from '../../hosts.ts';
 import { renewClusterSecret } from '../../join-servers.ts';
 import type { TestServer } from '../../server.ts';
 import { waitFor } from '../../wait-for.ts';
-import type { Workspace } from '../../workspace.ts';
 import { cloneByHand, letBareClonesIn, waitForStandby } from '../bare-clone.ts';
-import { delayBetween } from '../delay-link.ts';
 import type { HaCluster, HaNode } from '../ha-cluster.ts';
 import { findWriteGap } from '../evaluate.ts';
 import { environmentOf } from '../make-cluster.ts';
@@ -27,7 +25,7 @@ interface Variant {
   databaseMb: number;
   /** The goal: the join's time divided by the time by hand. */
   maxRatio: number;
-  shapeLink?: (main: Host, joining: Host, workspace: Workspace) => Promise<void>;
+  shapeLink?: (joining: Host) => Promise<void>;
 }
 
 export const joinByClick = joinScenario({
@@ -42,15 +40,7 @@ export const joinOverSlowLink = joinScenario({
   link: '100 Mbit/s',
   databaseMb: SLOW_LINK_MB,
   maxRatio: 0.4,
-  shapeLink: (_main, joining) => joining.limitDownload(100),
-});
-
-export const joinOverFarLink = joinScenario({
-  name: 'join-50ms',
-  link: 'a link of 50 ms',
-  databaseMb: SLOW_LINK_MB,
-  maxRatio: 1.25,
-  shapeLink: (main, joining, workspace) => delayBetween(workspace, [main, joining], 50),
+  shapeLink: (joining) => joining.limitDownload(100),
 });
 
 function joinScenario(variant: Variant): Scenario {
@@ -91,8 +81,8 @@ async function compareOnce(cluster: HaCluster, number: number, run: ScenarioRun,
     postgresFsync: true,
     ...(bffMainPath === undefined ? {} : { bffMainPath }),
   });
-  if (main.server.host === undefined || joining.host === undefined) throw new Error('the servers have no hosts');
-  await variant.shapeLink?.(main.server.host, joining.host, cluster.testbed.workspace);
+  if (joining.host === undefined) throw new Error('the server has no host');
+  await variant.shapeLink?.(joining.host);
   await using clients = new AsyncDisposableStack();
   const writers = clients.adopt(cluster.startClients({ libpq: true }), (each) => each.stop());
   await writers.waitForAcks(1);

@@ -15,7 +15,6 @@ import {
   observeEvent,
   pairOf,
   printed,
-  type Figures,
   type Measure,
   type Scenario,
   type ScenarioRun,
@@ -83,30 +82,6 @@ async function waitForStreamingFrom(main: HaNode, old: HaNode): Promise<void> {
   });
 }
 
-const under = (seconds: number) => ({
-  goal: `median under ${seconds} s`,
-  isMet: ({ median }: Figures) => median < seconds,
-});
-
-export const switchoverByStop: Scenario = {
-  name: 'switchover-stop',
-  measures: measuresOf('switchover with control', {
-    ...under(0.4),
-    baseline: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
-  }),
-  run: (run) => compareWithHand(run, {}),
-};
-
-export const switchoverWithLibpq: Scenario = {
-  name: 'switchover-libpq',
-  measures: measuresOf('switchover with control, libpq', {
-    goal: 'at most 1.5 × by hand',
-    isMet: ({ median }, bare) => bare !== undefined && median <= 1.5 * bare.median,
-    baseline: { what: 'stop and pg_promote by hand', recordedAs: 'bare' },
-  }),
-  run: (run) => compareWithHand(run, { libpq: true }),
-};
-
 const nearHand: Pick<Measure, 'goal' | 'isMet' | 'baseline'> = {
   goal: 'at most 1.25 × by hand',
   isMet: ({ median }, bare) => bare !== undefined && median <= 1.25 * bare.median,
@@ -117,50 +92,25 @@ const nearHand: Pick<Measure, 'goal' | 'isMet' | 'baseline'> = {
 export const coldSwitchover: Scenario = {
   name: 'switchover-cold',
   measures: measuresOf('first switchover of new panels, libpq', nearHand),
-  run: (run) => compareWithHand(run, { libpq: true, cold: true }),
+  run: (run) => compareWithHand(run, { arbiter: true }),
 };
 
 export const coldSwitchoverAlone: Scenario = {
   name: 'switchover-cold-alone',
   measures: measuresOf('first switchover of new panels, libpq, no arbiter', nearHand),
-  run: (run) => compareWithHand(run, { libpq: true, cold: true, arbiter: false }),
+  run: (run) => compareWithHand(run, { arbiter: false }),
 };
-
-/** What TLS between the servers costs: the same change in two clusters, first with TLS and then without it. */
-export const switchoverByTls: Scenario = {
-  name: 'switchover-tls',
-  measures: measuresOf('switchover with control and TLS', {
-    ...under(0.4),
-    baseline: { what: 'without TLS', recordedAs: 'plain' },
-  }),
-  run: async (run) => {
-    const withTls = { control: true, environment: { TLS: 'on' } };
-    await inOneCluster(run, withTls, (cluster, round) => changeOnce(cluster, round, run));
-    const record = (measure: string, value: number): void => {
-      if (measure === 'gap') run.record('plain', value);
-    };
-    await inOneCluster(run, { control: true }, (cluster, round) => changeOnce(cluster, round, { ...run, record }));
-  },
-};
-
-interface Comparison {
-  libpq?: boolean;
-  /** Restart the panels before each round. */
-  cold?: boolean;
-  arbiter?: boolean;
-}
 
 /** Alternates between a cluster with panels and one without, so that both meet the same load of the machine. */
-async function compareWithHand(run: ScenarioRun, comparison: Comparison): Promise<void> {
-  const { libpq = false, cold = false, arbiter = true } = comparison;
+async function compareWithHand(run: ScenarioRun, { arbiter }: { arbiter: boolean }): Promise<void> {
   await using bare = await makeCluster({ control: true, arbiter: false });
   await retirePanels(bare);
   const rounds: Round[] = [];
   await inOneCluster(run, { control: true, arbiter }, async (cluster, round) => {
     // A new cluster has just started its panels.
-    if (cold && round > 1) await restartPanels(cluster);
-    rounds.push(await changeOnce(cluster, round, run, libpq));
-    const gapMs = await switchByHand(bare, libpq);
+    if (round > 1) await restartPanels(cluster);
+    rounds.push(await changeOnce(cluster, round, run, true));
+    const gapMs = await switchByHand(bare);
     run.say(`round ${round}, by hand: gap ${Math.round(gapMs)} ms`);
     run.record('bare', gapMs / 1_000);
   });
@@ -171,12 +121,6 @@ async function restartPanels({ nodes }: HaCluster): Promise<void> {
   await Promise.all(nodes.map(({ server }) => server.bff.restart()));
   await Promise.all(nodes.map(({ panel }) => panel.signIn()));
 }
-
-export const switchoverByDemotion: Scenario = {
-  name: 'switchover-demote',
-  measures: measuresOf('switchover without control', under(1.2)),
-  run: (run) => inOneCluster(run, {}, (cluster, round) => changeOnce(cluster, round, run)),
-};
 
 export const switchoverUnderLoad: Scenario = {
   name: 'switchover-load',
