@@ -1,34 +1,15 @@
 /** Tests that no join stops main's writes when a real etcd is away (docs/safety.md#newcomers). */
-import pg from 'pg';
 import { expect, onTestFinished, test } from 'vitest';
 import type { SetupSecondaryReply, TestConnectionReply } from '@proxpanel/contracts/cluster/membership';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { configureMain, renewClusterSecret, waitForStreaming } from '@proxpanel/testbed/join-servers';
-import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli } from './support/command-line.ts';
+import { failHalfWay } from './support/failed-join.ts';
 import { expectRefusal, readNodeFile, waitForStatus } from './support/panel-status.ts';
 import { runScript } from './support/scripts.ts';
 import { startPanelWriters } from './support/writers.ts';
-
-/** Kills the joining panel while main's insert of its row waits for a lock. So main's reply reaches nobody. */
-async function failHalfWay(main: TestServer, joining: TestServer, join: () => Promise<unknown>): Promise<void> {
-  const client = new pg.Client({ connectionString: main.postgres.url() });
-  await client.connect();
-  try {
-    await client.query('BEGIN; LOCK TABLE cluster_nodes IN SHARE MODE');
-    // The panel is killed, so the call fails.
-    const reply = join().catch(() => null);
-    const waiting = `SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~* 'INSERT INTO .cluster_nodes'`;
-    await waitFor(async () => (await main.postgres.query(waiting)).length > 0, { describe: "main's insert" });
-    await joining.bff.kill();
-    expect(await reply).toBeNull();
-  } finally {
-    await client.end();
-  }
-  await waitFor(() => readNodeFile(main).membership?.peers.length === 2, { describe: 'main to list the server' });
-}
 
 test(
   'safety.md#newcomers: main writes on if the arbiter is away before a join, after half of one, or during the clone',

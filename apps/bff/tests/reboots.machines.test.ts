@@ -12,6 +12,7 @@ import {
   cutPower,
   expectEveryRow,
   expectRadius,
+  expectSale,
   installProviderPair,
   messagesOf,
   report,
@@ -59,6 +60,7 @@ async function expectWholePair(): Promise<void> {
   [main, spare] = await waitUntilBothProtected(pair);
   await waitForWrite(main);
   await expectEveryRow(pair.members, pair.writer);
+  await expectSale(main, pair.members);
   await Promise.all(pair.members.map(expectRadius));
 }
 
@@ -69,6 +71,7 @@ async function expectHandOver(command: string): Promise<void> {
   await shutDown(main, command);
   const off = secondsSince(atMs);
   expect((await readStatus(successor.panel)).writes.allowed).toBe(true);
+  await expectSale(successor, [successor]);
   await expectRadius(successor);
   // With the space, the message's link does not count.
   await waitForMessage(pair, ` ${successor.machine.host.address}`);
@@ -120,6 +123,19 @@ test("reboot hands over although the spare's Redis is down", async () => {
   report(`reboot without the spare's Redis: ${gapSince(atMs)}`);
   await waitForMessage(pair, 'Protected again');
   expect(messagesOf(pair).join('\n')).not.toContain('outage is over');
+});
+
+test('after a hand-over, the new main resumes by itself after its own reboot', async () => {
+  const [former, successor] = [main, spare];
+  await shutDown(former, 'poweroff');
+  await waitForWrite(successor);
+  await shutDown(successor, 'reboot');
+  await boot(successor);
+  await waitForWrite(successor, 240_000);
+  await waitForIdleMain(successor.panel);
+  await expectSale(successor, [successor]);
+  await boot(former);
+  await expectWholePair();
 });
 
 test.each([

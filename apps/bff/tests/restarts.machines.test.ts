@@ -16,6 +16,7 @@ import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { addFirstCustomer, expectSale } from './support/provider-pair.ts';
 
 let workspace: Workspace;
 let pair: [Member, Member];
@@ -24,7 +25,8 @@ let arbiter: SystemdMachine;
 beforeAll(async () => {
   workspace = await openWorkspace();
   const network = await openHostNetwork(workspace);
-  pair = await installPair(workspace, network);
+  pair = await installPair(workspace, network, { hasRadius: true });
+  await addFirstCustomer(pair[0], network.gatewayAddress);
   arbiter = await addArbiter(workspace, network, pair);
 });
 
@@ -110,6 +112,7 @@ test('a reboot of main hands over its role and its lease', async () => {
   process.stdout.write(`reboot with an arbiter: write gap ${findWriteGap(writer.acks, atMs).gapMs.toFixed(0)} ms\n`);
   expect((await readStatus(secondary.machine)).failover).toMatchObject({ last_failover: null });
   expect(findLostRows(writer.acks, await readWrittenIds(secondary.machine))).toEqual([]);
+  await expectSale(secondary, pair);
 });
 
 test('safety.md#arbiter-login: slow logins do not pile up when all three reboot', async () => {

@@ -15,7 +15,7 @@ import type { Workspace } from '@proxpanel/testbed/workspace';
 import { readStatus } from './panel-status.ts';
 
 const SECRET = 'a-secret-of-the-router';
-const SUBSCRIBER = { username: 'anna', password: 'anna-password' };
+const SUBSCRIBER = { username: 'anna', password: 'anna-password', service_id: 1 };
 
 export interface ProviderPair {
   readonly members: readonly [Member, Member];
@@ -26,6 +26,13 @@ export interface ProviderPair {
   readonly receiver: HttpReceiver;
 }
 
+/** Adds the router, a service and its first subscriber. */
+export async function addFirstCustomer({ panel }: Member, routerAddress: string): Promise<void> {
+  await panel.expectOk(panel.post('/api/nas', { name: 'router', address: routerAddress, secret: SECRET }));
+  await panel.expectOk(panel.post('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 }));
+  await panel.expectOk(panel.post('/api/subscribers', SUBSCRIBER));
+}
+
 export async function installProviderPair(workspace: Workspace, kind: MachineKind = {}): Promise<ProviderPair> {
   const network = await openHostNetwork(workspace);
   const gateway = await network.addHost('gateway');
@@ -33,17 +40,9 @@ export async function installProviderPair(workspace: Workspace, kind: MachineKin
   for (const { machine } of members) await machine.host.setGateway(gateway);
   const receiver = await startHttpReceiver(undefined, network.gatewayAddress);
   const [{ panel }] = members;
-  const add = (path: string, body: object): Promise<{ id: number }> =>
-    panel.expectOk(panel.post<{ id: number }>(path, body));
-  await add('/api/nas', { name: 'router', address: network.gatewayAddress, secret: SECRET });
-  const { id } = await add('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 });
-  await add('/api/subscribers', { ...SUBSCRIBER, service_id: id });
-  await add('/api/cluster/notifications/channels', {
-    kind: 'webhook',
-    name: 'NOC',
-    format: 'slack',
-    url: receiver.url,
-  });
+  await addFirstCustomer(members[0], network.gatewayAddress);
+  const channel = { kind: 'webhook', name: 'NOC', format: 'slack', url: receiver.url };
+  await panel.expectOk(panel.post('/api/cluster/notifications/channels', channel));
   await waitFor(() => bash(members[1], 'grep NOC /var/lib/proxpanel/notification-targets.json'), {
     describe: 'the secondary to know the channel',
     intervalMs: 500,
@@ -107,10 +106,25 @@ export async function expectEveryRow(members: readonly Member[], writer: Writers
   }
 }
 
+const routerOf = ({ machine }: Member): RadiusClient =>
+  new RadiusClient({ entries: [{ address: machine.host.address, port: 1812, accountingPort: 1813 }], secret: SECRET });
+
+/** Expects that `seller` makes a sale through the API, and that each of `answering` signs the new customer in. */
+export async function expectSale({ panel }: Member, answering: readonly Member[]): Promise<void> {
+  const username = `sold-${randomUUID()}`;
+  await panel.expectOk(panel.post('/api/subscribers', { ...SUBSCRIBER, username }));
+  const login = { 'User-Name': username, 'User-Password': SUBSCRIBER.password };
+  for (const member of answering) {
+    using stack = new DisposableStack();
+    const router = stack.adopt(routerOf(member), (each) => each.close());
+    const signIn = async (): Promise<string | undefined> => (await router.request('Access-Request', login))?.code;
+    await expect.poll(signIn, { timeout: 60_000, interval: 500 }).toBe('Access-Accept');
+  }
+}
+
 /** Expects that the member signs the subscriber in, and that the session comes back to its database by way of main. */
 export async function expectRadius(member: Member): Promise<void> {
-  const entries = [{ address: member.machine.host.address, port: 1812, accountingPort: 1813 }];
-  const client = new RadiusClient({ entries, secret: SECRET });
+  const client = routerOf(member);
   const session = randomUUID();
   try {
     const user = { 'User-Name': SUBSCRIBER.username };

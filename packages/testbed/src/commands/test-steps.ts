@@ -104,7 +104,7 @@ export const steps = {
     run: vitest(['system'], { tagFilter: 'long' }),
   },
   'long-hosts': {
-    title: 'sweeps and recipes in network namespaces',
+    title: 'guarantees, sweeps and recipes in network namespaces',
     needs: [...HOSTS_NEEDS, 'openssl', 'radius'],
     needsRoot: true,
     run: vitest(['hosts'], { tagFilter: 'long', within: OWN_NETWORK }),
