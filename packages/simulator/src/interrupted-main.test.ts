@@ -103,3 +103,11 @@ test.each([
   const { world } = await aPair(true, [at(40, crash), at(40 + seconds, crash)]);
   expect(await writersAt(world, 180)).toEqual(writers);
 });
+
+test.each([true, false])('a dead database is handed over although no Redis answers (hangs: %s)', async (hangs) => {
+  const crash = { kind: 'database_killed', node: 1, forMs: HOUR_MS } as const;
+  const noRedis = [1, 2].map((node) => at(35, { kind: 'redis_away', node, hangs, forMs: HOUR_MS }));
+  const { world } = await aPair(true, [...noRedis, at(40, crash), at(55, crash)]);
+  expect(await writersAt(world, 85)).toEqual([2]);
+  expect(world.servers[1]?.panel?.context.roles.view().writesAllowed).toBe(true);
+});
