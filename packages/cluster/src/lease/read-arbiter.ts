@@ -99,8 +99,10 @@ async function renewOldRecord(context: LeaseContext, membership: Membership, vie
   if (record?.state === 'sync') {
     const alone = { state: 'async', nodeIds: [], since: new Date(context.clock.nowMs()).toISOString() } as const;
     const { cluster_id: clusterId } = membership;
+    const revision = await context.arbiter.writeDurability(clusterId, lease.leaseId, alone, modRevision);
     // If the lease or the record has changed since the look, the next look repeats this.
-    if ((await context.arbiter.writeDurability(clusterId, lease.leaseId, alone, modRevision)) === null) return;
+    if (revision === null) return;
+    arbiter.writtenRevision = revision;
   }
   arbiter.isRecordOld = false;
 }
