@@ -9,6 +9,7 @@ say() { printf '%s\\n' "$*"; }
 fail() { say "$*" >&2; exit 1; }
 in_panel() { "$@"; }
 in_database() { "$@"; }
+enable_checksums() { :; }
 proxpanel-cluster() { "$NODE" "$TREE/apps/bff/dist/cli.js" "$@"; }
 export -f proxpanel-cluster
 for part in database key recipient archive directory verify make schedule restore undelete; do
