@@ -4,6 +4,7 @@
  */
 import type { Promotion, TimelineFork } from '@proxpanel/contracts/cluster/role-change';
 import type { ReceiverError, RecoverySetting } from '@proxpanel/contracts/cluster/own-replication';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 import type { WayBack } from '@proxpanel/contracts/health/paths';
 import type { Decision } from '@proxpanel/failover/decision/decision';
 import type { DatabaseDisk, DiskName, DiskSpace } from '@proxpanel/failover/health/disk-space';
@@ -245,8 +246,10 @@ interface ObservingMemory extends DecisionFacts {
   diskWrite: { readonly disk: DatabaseDisk; readonly sinceMs: BootMs } | null;
   /** The disk without room, and when the first and the last probe in a row have found it so. */
   noRoom: (FullDisk & { readonly sinceMs: BootMs; readonly seenMs: BootMs }) | null;
-  /** Main: a hand-over or a switchover was rolled back since a probe last found room. */
+  /** Main: a hand-over or a switchover was rolled back since a probe last found room, or a database that takes writes. */
   hasHandOverFailed: boolean;
+  /** Main: why it could not be fenced at its last attempt to hand over for a lack of room. */
+  fenceRefusal: Sentence | null;
 }
 
 export function createObservingMemory(): ObservingMemory {
@@ -302,6 +305,7 @@ export function createObservingMemory(): ObservingMemory {
     diskWrite: null,
     noRoom: null,
     hasHandOverFailed: false,
+    fenceRefusal: null,
   };
 }
 

@@ -12,7 +12,8 @@ export async function watchRoom(context: ObservingContext): Promise<void> {
   const askedMs = bootMs(context);
   const full = await probe(context);
   if (full === undefined) return;
-  if (full === null) memory.hasHandOverFailed = false;
+  if (full === null || context.database.view().state === 'writable') memory.hasHandOverFailed = false;
+  if (full === null) memory.fenceRefusal = null;
   memory.noRoom = full === null ? null : { ...full, sinceMs: memory.noRoom?.sinceMs ?? askedMs, seenMs: askedMs };
 }
 

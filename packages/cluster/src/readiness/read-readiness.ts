@@ -25,9 +25,9 @@ export function ownReadiness(context: ReadinessContext): ReadinessReport {
   };
 }
 
-function ownFullDisk({ memory: { decision, noRoom } }: ReadinessContext): ReadinessReport['full_disk'] {
+function ownFullDisk({ memory: { decision, noRoom, fenceRefusal } }: ReadinessContext): ReadinessReport['full_disk'] {
   const isWaiting = noRoom !== null && decision !== null && RULES_WITHOUT_ROOM.includes(decision.rules[0] ?? 0);
-  return isWaiting ? { name: noRoom.disk, why: inTurn(decision) } : undefined;
+  return isWaiting ? { name: noRoom.disk, why: inTurn(fenceRefusal ?? decision) } : undefined;
 }
 
 /** undefined: there is no current report. null: that member's panel is older, and makes none. */

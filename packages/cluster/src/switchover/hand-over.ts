@@ -40,11 +40,7 @@ export async function handOver(
   isForRoom = false,
 ): Promise<void> {
   if (bootMs(context) - context.memory.handOverFailedMs < AGAIN_AFTER_MS) return;
-  if (isForRoom) {
-    // Somebody may have freed space since the last probe.
-    await watchRoom(context);
-    if (context.memory.noRoom === null) return;
-  }
+  if (isForRoom && !(await mayFenceForRoom(context))) return;
   const run = isForRoom ? runForRoom(toNodeId) : handOverRun(toNodeId);
   const candidate = candidatePeer(context, toNodeId);
   const view = context.database.view();
@@ -94,6 +90,16 @@ export function handOverRun(candidateNodeId: number): PlanRun<SwitchoverContext>
       return tellFailure(context, operation, failed);
     },
   };
+}
+
+/** Somebody may have freed space since the last probe. And a fence that PostgreSQL refuses must not first end the clients. */
+async function mayFenceForRoom(context: SwitchoverContext): Promise<boolean> {
+  const { memory, database, replication } = context;
+  await watchRoom(context);
+  if (memory.noRoom === null) return false;
+  const refusals = database.view().state === 'writable' ? (await replication.checkForShutdown()).refusals : [];
+  memory.fenceRefusal = refusals.find(({ code }) => code === 'RESTART_AFTER_CRASH_OFF') ?? null;
+  return memory.fenceRefusal === null;
 }
 
 /** As after a demotion, main gives the grant only to a candidate that has replayed all of its WAL. */

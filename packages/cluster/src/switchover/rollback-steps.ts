@@ -15,6 +15,7 @@ import { extendGuardDeadline } from '../lease/hold-lease.ts';
 import { configuredRole, requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
+import { watchRoom } from '../observing/watch-room.ts';
 import { probePeers } from '../peers/probe-peers.ts';
 import { promoteAndSave } from '../promotion/promote-database.ts';
 import { recordPromotion as recordAnyPromotion } from '../promotion/record-promotion.ts';
@@ -44,9 +45,9 @@ const withdraw: RunStep<SwitchoverContext> = async (context, operation) => {
 const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, signal) => {
   // A promotion that the shutdown cuts off would leave the secondary on a timeline that it cannot prove, unable to take over.
   if (isDeparting(context)) return { detail: say('This server is shutting down.'), skipped: true };
-  // Without room, PostgreSQL can neither start nor be promoted. The panel's loop does that later.
-  const { noRoom } = context.memory;
-  if (noRoom !== null && (await context.database.look()).state !== 'writable')
+  // A PostgreSQL that a lack of room has ended cannot start. The panel's loop starts it later, as after any crash.
+  const { noRoom, handover: live } = context.memory;
+  if (noRoom !== null && live.withoutRoomId === operation.id && (await context.database.look()).state === 'down')
     return { detail: sayNoRoom(noRoom.disk), skipped: true };
   const handover = handoverOf(context, 'main', operation.id);
   if (handover === null) {
@@ -67,6 +68,9 @@ const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, si
   // This server stays read-only, like every main after a restart. The panel's loop asks the other servers again, or an admin
   // says that this server is main.
   if (!mayGoBack) return { detail: say('No other server says whether this one is still main.'), skipped: true };
+  // A promotion without room would end PostgreSQL. The panel's loop promotes it as soon as it has room.
+  await watchRoom(context);
+  if (context.memory.noRoom !== null) return { detail: sayNoRoom(context.memory.noRoom.disk), skipped: true };
   // If main's machine lost power, another server may hold writes that are missing here.
   const returned = evaluateLostWal(context);
   if (returned.state !== 'whole') return { detail: returned.why, skipped: true };
@@ -122,7 +126,7 @@ export async function untilUp(context: SwitchoverContext, signal: AbortSignal) {
   const { postgresControl: control } = context;
   for (let isFirst = true; ; isFirst = false) {
     const view = await context.database.look();
-    if (view.state === 'writable' || view.state === 'recovery') return view;
+    if (view.state === 'writable' || view.state === 'recovery' || view.isOutOfRoom === true) return view;
     if (signal.aborted) throw new Fault('DATABASE_DOWN', inTurn(say('PostgreSQL is not back yet:'), view));
     if (isFirst && view.state === 'down' && control.kind !== null) {
       await control.endStop(signal);

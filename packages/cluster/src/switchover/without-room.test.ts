@@ -1,6 +1,7 @@
 /** Role changes from a main whose disk is full (docs/safety.md#cannot-save). */
 import { expect, test } from 'vitest';
 import { noRoomOf, watchRoom } from '../observing/watch-room.ts';
+import { ownReadiness } from '../readiness/read-readiness.ts';
 import { lastOperation, twoServersInMemory } from '../testing/two-servers.ts';
 import { handOver } from './hand-over.ts';
 import { switchOver } from './switch-over.ts';
@@ -68,6 +69,9 @@ test('main is not shut if the candidate does not get its WAL', async () => {
   await main.clock.runFor(10_000);
   expect(lastOperation(main)).toMatchObject({ state: 'rolled_back', outcome: expect.stringContaining('last WAL') });
   expect([main.calls.includes('replication.fence'), main.context.roles.view().writesAllowed]).toEqual([false, true]);
+  // If it crashes later, it has crashed by itself.
+  await watchRoom(main.context);
+  expect(noRoomOf(main.context)?.hasHandOverFailed).toBe(false);
 });
 
 test('if the fence ends PostgreSQL, the candidate takes over once its last process is gone', async () => {
@@ -116,4 +120,31 @@ test('a switchover that fails does not promote a main without room, which would 
   await main.clock.runFor(30_000);
   expect([lastOperation(main)?.state, main.outside.database.state]).toEqual(['rolled_back', 'recovery']);
   expect(main.context.memory.hasHandOverFailed).toBe(true);
+});
+
+test('a switchover that fails starts a PostgreSQL that it has stopped, although one probe has found no room', async () => {
+  await using two = await twoServersInMemory();
+  const { main } = two;
+  await switchOver(main.context, { mode: 'switchover' }, 'rania');
+  const stopWatching = main.context.database.onChange(() => {
+    stopWatching();
+    Object.assign(main.context.memory, { noRoom: { ...FULL, sinceMs: 0, seenMs: 0 } });
+    Object.assign(main.members.get(2) ?? {}, { askMs: Infinity });
+  });
+  await main.clock.runFor(30_000);
+  expect([lastOperation(main)?.state, main.outside.database.state]).toEqual(['rolled_back', 'writable']);
+});
+
+test('no client is ended for a fence that PostgreSQL would refuse, and the page says why', async () => {
+  const refusals = [{ code: 'RESTART_AFTER_CRASH_OFF', sentence: 'Set it to on.' }];
+  await using two = await twoServersInMemory({
+    main: { findFullDisk: () => FULL, checkForShutdown: () => ({ refusals }) },
+  });
+  const { context, operations } = two.main;
+  Object.assign(context.memory, { decision: { rules: [90], ...why } });
+  await handOver(context, 2, why, true);
+  expect([operations.size, ownReadiness(context).full_disk]).toMatchObject([
+    0,
+    { name: 'data', why: { sentence: 'Set it to on.' } },
+  ]);
 });

@@ -1,4 +1,4 @@
-/** Tests a real PostgreSQL on a disk without room (docs/safety.md#cannot-save). Needs root. */
+/** Tests a real PostgreSQL whose data and WAL have a disk each, and one has no room (docs/safety.md#cannot-save). Needs root. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -15,6 +15,7 @@ import { findFullDisk } from './probe-room.ts';
 
 let workspace: Workspace;
 let disk: PowerLossDisk;
+let walDisk: PowerLossDisk;
 let server: PostgresServer;
 let connections: TestConnections;
 
@@ -33,6 +34,12 @@ beforeAll(async () => {
   // The testbed's shared memory would need room on this disk.
   const settings = { autovacuum: false, dynamic_shared_memory_type: 'posix' };
   server = await startPostgres({ workspace, name: 'full', hbaLines, settings });
+  walDisk = await makePerishableDisk(workspace, 'wal', 100);
+  await server.stop();
+  await runChecked(['sh', '-c', 'mv pg_wal "$0" && ln -s "$0/pg_wal"', walDisk.directory], {
+    cwd: server.dataDirectory,
+  });
+  await server.start();
   connections = connect(server);
 });
 
@@ -57,6 +64,20 @@ test.each([
   expect(await probe()).toEqual({ disk: 'data', temporaryBytes: 0 });
   await rm(join(disk.directory, 'filler'), { recursive: true });
   expect(await probe()).toBeNull();
+});
+
+test('a probe names the disk of the WAL if only that one is full', async () => {
+  const filler = await walDisk.fillUp();
+  expect(await probe()).toEqual({ disk: 'wal', temporaryBytes: 0 });
+  await rm(filler);
+});
+
+test('the files of a parallel query count as temporary', async () => {
+  const set = join(server.dataDirectory, 'base/pgsql_tmp/pgsql_tmp1.0.fileset');
+  await runChecked(['sh', '-c', 'mkdir -p "$0" && truncate --size=1000 "$0/i1of2.p0.0"', set]);
+  const filler = await disk.fillUp();
+  expect(await probe()).toEqual({ disk: 'data', temporaryBytes: 1_000 });
+  await Promise.all([rm(filler), rm(join(set, '..'), { recursive: true })]);
 });
 
 test("a probe names a query's temporary files, and a write says that the disk is full and keeps its session", async () => {

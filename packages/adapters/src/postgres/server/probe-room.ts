@@ -9,7 +9,13 @@ import { succeedsOnServer } from './server-files.ts';
 /** PostgreSQL extends a table by at most 512 kB at once. */
 const PROBE_BYTES = 1024 * 1024;
 
-const TEMPORARY_BYTES_SQL = 'SELECT coalesce(sum(size), 0)::bigint AS bytes FROM pg_ls_tmpdir()';
+/** A parallel query keeps its files in a directory, which `pg_ls_tmpdir` leaves out. */
+const TEMPORARY_BYTES_SQL = `
+  WITH sets AS MATERIALIZED (
+    SELECT 'base/pgsql_tmp/' || name AS path FROM pg_ls_dir('base/pgsql_tmp', true, false) AS name WHERE name LIKE '%fileset')
+  SELECT coalesce(sum(size), 0)::bigint AS bytes FROM (
+    SELECT size FROM pg_ls_tmpdir() UNION ALL
+    SELECT (pg_stat_file(path || '/' || file, true)).size FROM sets, pg_ls_dir(path, true, false) AS file) AS files`;
 
 /**
  * A new file also meets a lack of inodes, a quota and root's reserve, which `df` does not show. It is deleted before it is
@@ -18,7 +24,7 @@ const TEMPORARY_BYTES_SQL = 'SELECT coalesce(sum(size), 0)::bigint AS bytes FROM
 function probeCommand(directory: string): string {
   const file = `${directory}/proxpanel.room.$$`;
   const fill = `{ rm -f ${file} && head -c ${PROBE_BYTES} /dev/zero; } > ${file}`;
-  return `export LC_ALL=C; ! ( ${fill} ) 2>&1 | grep -qiE 'no space left|quota exceeded'`;
+  return `! ( export LC_ALL=C; ${fill} ) 2>&1 | grep -qiE 'no space left|quota exceeded'`;
 }
 
 /** Returns the disk without room, or null. The data come first, so `wal` means a disk of its own. Works in recovery. */
