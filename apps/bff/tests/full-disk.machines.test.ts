@@ -1,5 +1,4 @@
 /** A runaway log fills the disk of two Debian machines as installed, while staff sell. Each test prints its figures. */
-import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { Member } from '@proxpanel/testbed/ha/package-cluster';
@@ -18,30 +17,17 @@ import {
   waitUntilBothProtected,
   type ProviderPair,
 } from './support/provider-pair.ts';
+import { startSelling, type Selling } from './support/selling.ts';
 
 const LONG_MS = 900_000;
 const LOG = '/var/log/runaway.log';
 
 let workspace: Workspace;
 let pair: ProviderPair;
-let selling: Promise<void>;
-const closed = new AbortController();
-const sales: { username: string; member: Member; sentMs: number }[] = [];
-
-/** Every two seconds, staff try each server's page. */
-async function sell(): Promise<void> {
-  for (let count = 1; !closed.signal.aborted; count += 1) {
-    const attempts = pair.members.map(async (member) => {
-      const [username, sentMs] = [`sold-${member.machine.host.name}-${String(count)}`, monotonicMs()];
-      const reply = member.panel.post('/api/subscribers', { username, password: 'a-password' }, { timeoutMs: 5_000 });
-      if ((await reply.catch(() => null))?.status === 201) sales.push({ username, member, sentMs });
-    });
-    await Promise.all([...attempts, delay(2_000)]);
-  }
-}
+let selling: Selling;
 
 function waitForSale(member: Member, sinceMs = monotonicMs()) {
-  return waitFor(() => sales.find((sale) => sale.member === member && sale.sentMs > sinceMs) ?? false, {
+  return waitFor(() => selling.sales.find((sale) => sale.member === member && sale.sentMs > sinceMs) ?? false, {
     describe: `a sale on ${member.machine.host.name}`,
     deadlineMs: 120_000,
   });
@@ -60,7 +46,7 @@ async function fillDisk(member: Member): Promise<void> {
 const freeDisk = (member: Member) => bash(member, `systemctl stop runaway; rm ${LOG}`);
 
 async function expectEverySale(member: Member): Promise<void> {
-  const sold = sales.map(({ username }) => username);
+  const sold = selling.sales.map(({ username }) => username);
   const kept = await bash(
     member,
     'cd /; runuser -u postgres -- psql -XAt proxpanel -c "SELECT username FROM subscribers"',
@@ -71,14 +57,13 @@ async function expectEverySale(member: Member): Promise<void> {
 beforeAll(async () => {
   workspace = await openWorkspace();
   pair = await installProviderPair(workspace, { varMegabytes: 3_000 });
-  selling = sell();
+  selling = startSelling(pair.members);
 }, LONG_MS);
 
 afterEach(() => reportMessages(pair));
 
 afterAll(async () => {
-  closed.abort();
-  await selling;
+  await selling.stop();
   await workspace.dispose();
   await pair.receiver.stop();
 });

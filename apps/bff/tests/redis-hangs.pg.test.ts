@@ -1,7 +1,6 @@
 /** Role changes while the Redis of both servers hangs (docs/safety.md#redis). */
 import { expect, test } from 'vitest';
 import { makePair, waitUntilSettled } from '@proxpanel/testbed/pair';
-import { waitFor } from '@proxpanel/testbed/wait-for';
 import { addSubscriber, subscribersOf, waitForIdleMain, waitForStatus } from './support/panel-status.ts';
 
 test('the role moves to the preferred main, and the old main follows', async () => {
@@ -15,5 +14,5 @@ test('the role moves to the preferred main, and the old main follows', async () 
   await waitForStatus(otherPanel, 'the switchover', ({ writes }) => writes.allowed, 90_000);
   await waitForIdleMain(otherPanel);
   await addSubscriber(otherPanel, 'after-switchover');
-  await waitFor(async () => (await subscribersOf(one)).length === 1, { describe: 'the old main to follow' });
+  await expect.poll(() => subscribersOf(one), { timeout: 60_000 }).toEqual(['after-switchover']);
 }, 300_000);

@@ -17,8 +17,8 @@ test('the topic of a condition is "cluster", except for these', () => {
   expect(lines).toMatchInlineSnapshot(`
     [
       "arbiter: arbiter_away arbiter_beside arbiter_certificate_expires arbiter_forgot arbiter_open arbiter_task_failed",
+      "postgresql: cannot_save copy_down copy_not_starting data_damaged database_down postgres_orphans time_zone_unknown",
       "replication: clone_failed indicator_failed",
-      "postgresql: copy_down copy_not_starting data_damaged database_down postgres_orphans time_zone_unknown",
       "ports: path_down way_back_closed",
       "radius: radius_no_database radius_not_set_up radius_off radius_outdated radius_set_aside radius_silent radius_spool_late radius_spool_unknown radius_unknown",
       "redis: redis_alert redis_down redis_task_failed",
