@@ -40,7 +40,8 @@ export async function setStandbySource(pool: DatabasePool, wanted: StandbySource
     await pool.session(work, { discard: true });
   }
   const isSame = matchesSource(now.conninfo, source, now.data_directory) && now.slot_name === source.slotName;
-  // An older version has set no keep-alives.
+  // An older version has set no keep-alives. Only connecting needs them, and a change would break the stream during an update.
+  if (isSame && now.is_streaming) return;
   const conninfo = isSame ? withKeepalives(now.conninfo) : conninfoOf(source);
   if (!isSame || conninfo !== now.conninfo) await setSource(pool, conninfo, source.slotName);
 }

@@ -67,7 +67,7 @@ test("with replay paused and 50 MB written, both sides report PostgreSQL's own d
   }
 });
 
-test('a source of an older version gets keep-alives once; a new password is only written', async () => {
+test('a source of an older version gets keep-alives when its stream has ended; a new password is only written', async () => {
   const receiver = async (): Promise<unknown> =>
     (await pair.secondary.server.query<{ pid: number }>('SELECT pid FROM pg_stat_wal_receiver'))[0]?.pid;
   const loaded = async (): Promise<unknown> =>
@@ -82,7 +82,16 @@ test('a source of an older version gets keep-alives once; a new password is only
       until: ([row]) => new RegExp(words).test(row?.conninfo ?? ''),
     });
   await waitForReceiver('passfile=/');
-  await pair.secondary.replication.setStandbySource(pair.source);
+  await waitForStreaming(pair.main);
+  const { server, replication } = pair.secondary;
+  await replication.setStandbySource(pair.source);
+  expect(await server.query("SELECT FROM pg_file_settings WHERE setting LIKE '%keepalives_idle%'")).toEqual([]);
+  await pair.main.server.stop();
+  await waitFor(async () => (await server.query('SELECT FROM pg_stat_wal_receiver')).length === 0, {
+    describe: 'the stream to end',
+  });
+  await replication.setStandbySource(pair.source);
+  await pair.main.server.start();
   await waitForReceiver(
     'passfile=/.*keepalives_idle=10 keepalives_interval=5 keepalives_count=3 tcp_user_timeout=25000',
   );
