@@ -22,6 +22,7 @@ const RELEASES = {
 } as const;
 
 export interface MachineKind {
+  /** Default: 13. */
   readonly debian?: keyof typeof RELEASES;
   readonly hasLxcfs?: boolean;
   /** Default: whether PROXPANEL_UUTILS is 1. */
@@ -168,7 +169,7 @@ export async function bootMachine(
   workspace: Workspace,
   host: Host,
   {
-    debian = 12,
+    debian = 13,
     hasLxcfs = false,
     hasUutils = process.env['PROXPANEL_UUTILS'] === '1',
     varMegabytes,

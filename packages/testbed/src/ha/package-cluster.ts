@@ -22,7 +22,7 @@ export interface Member {
 }
 
 function sql(machine: SystemdMachine, statement: string): Promise<string> {
-  return machine.check(['runuser', '-u', 'postgres', '--', PSQL, '-XAtq', '-d', 'proxpanel', '-c', statement]);
+  return machine.check(['runuser', '-u', 'postgres', '--', 'psql', '-XAtq', '-d', 'proxpanel', '-c', statement]);
 }
 
 async function buildPackage(workspace: Workspace): Promise<string> {
@@ -36,12 +36,12 @@ async function buildPackage(workspace: Workspace): Promise<string> {
 export async function installPair(
   workspace: Workspace,
   network: HostNetwork,
-  { hasRadius = false, ...kind }: Omit<MachineKind, 'debian'> & { hasRadius?: boolean } = {},
+  { hasRadius = false, ...kind }: MachineKind & { hasRadius?: boolean } = {},
 ): Promise<[Member, Member]> {
   const file = process.env['PROXPANEL_PACKAGE'] ?? (await buildPackage(workspace));
   const machines = await bootMachines(workspace, network, ['first', 'second'], kind);
   const install = `DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends /opt/proxpanel.deb &&
-    sed -i '1i host proxpanel ${WRITER_ROLE} all trust' /etc/postgresql/15/main/pg_hba.conf`;
+    sed -i '1i host proxpanel ${WRITER_ROLE} all trust' /etc/postgresql/*/main/pg_hba.conf`;
   await Promise.all(
     machines.map(async (machine) => {
       if (hasRadius)
