@@ -1,16 +1,16 @@
 #!/bin/sh
-# build-release.sh DIRECTORY: makes the package of the first release in packaging/releases.txt, and prints its name. The upgrade test
-# begins with it. The release is built by its own scripts, from its own commit. DIRECTORY keeps the package for the next run.
+# build-release.sh DIRECTORY VERSION: makes the package of this release in packaging/releases.txt, and prints its name. Tests of updates
+# begin with it. The release is built by its own scripts, from its own commit. DIRECTORY keeps the package for the next run.
 set -eu
 umask 022
 mkdir -p "$1"
 target=$(realpath "$1")
 cd "$(dirname "$0")/../.."
 read -r version commit <<RELEASE
-$(grep -m 1 '^[0-9]' packaging/releases.txt)
+$(awk -v version="$2" '$1 == version' packaging/releases.txt)
 RELEASE
 git cat-file -e "$commit^{commit}" 2>/dev/null || {
-  echo "This checkout does not have the commit of release $version (packaging/releases.txt)." >&2
+  echo "This checkout does not have the commit of release $2 (packaging/releases.txt)." >&2
   exit 1
 }
 kept=$target/$commit.deb

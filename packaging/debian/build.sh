@@ -32,8 +32,11 @@ put 0644 system/needrestart.conf etc/needrestart/conf.d/proxpanel.conf
 put 0644 system/apt-preferences etc/apt/preferences.d/proxpanel
 put 0755 system/pg_upgradecluster-hook.sh etc/postgresql-common/pg_upgradecluster.d/proxpanel
 put 0755 root-agent.sh usr/lib/proxpanel/root-agent
-put 0755 watch-shutdown.sh usr/lib/proxpanel/watch-shutdown
-put 0644 system/logind.conf usr/lib/systemd/logind.conf.d/20-proxpanel.conf
+put 0755 stop-at-shutdown.sh usr/lib/proxpanel/stop-at-shutdown
+# proxpanel-hand-over.target cannot name the instances of a template.
+for template in postgresql openvpn openvpn-client openvpn-server wg-quick; do
+  put 0644 system/stop-after-panel.conf "lib/systemd/system/$template@.service.d/proxpanel-hand-over.conf"
+done
 put 0755 pg_ctlcluster.sh usr/lib/proxpanel/bin/pg_ctlcluster
 # Elsewhere, PostgreSQL starts the same guard (packages/adapters/src/postgres/fencing/guard.ts).
 postgres_adapter=../../packages/adapters/src/postgres
@@ -43,7 +46,7 @@ postgres_adapter=../../packages/adapters/src/postgres
   cat "$postgres_adapter/fencing/sh/guard.sh"
 } | put 0755 /dev/stdin usr/lib/proxpanel/proxpanel-guard
 for unit in proxpanel.service proxpanel-agent.socket proxpanel-agent@.service proxpanel-guard@.service \
-  proxpanel-inhibitor.socket proxpanel-inhibitor@.service; do
+  proxpanel-hand-over.target; do
   put 0644 "system/$unit" "lib/systemd/system/$unit"
 done
 put 0644 dpkg/copyright usr/share/doc/proxpanel/copyright

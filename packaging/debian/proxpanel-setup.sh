@@ -219,7 +219,7 @@ protect_address() {
 # The variable is only the first value of a new cluster's setting. A member's file stays as it is, which saves it a restart.
 lacks_hand_over() {
   local read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).membership?.is_active'
-  [[ ${HAS_INHIBITOR:-no} == yes && -z $(known HAND_OVER_ON_SHUTDOWN) ]] &&
+  [[ ${CAN_HAND_OVER:-no} == yes && -z $(known HAND_OVER_ON_SHUTDOWN) ]] &&
     [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) != true ]]
 }
 

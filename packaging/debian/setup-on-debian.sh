@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # proxpanel-setup reads this file, and uses its names
 # What proxpanel-setup does on a Debian server, with the PostgreSQL, the Redis and the systemd of this server.
+CAN_HAND_OVER=yes
 CHECKSUMS_UNIT=proxpanel-checksums.service
 FIRST_START=/run/proxpanel-first-start.env
-HAS_INHIBITOR=yes
 REDIS_FILE=/etc/redis/redis.conf
 SETUP=proxpanel-setup
 SHOW_LOG='journalctl -u proxpanel'

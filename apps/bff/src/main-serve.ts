@@ -5,33 +5,30 @@
 import { flushCompileCache } from 'node:module';
 import { extendLeaseForRestart } from '@proxpanel/cluster/lease/planned-restart';
 import { leaveIfCopied } from '@proxpanel/cluster/peers/end-membership';
-import { cancelShutdown, prepareForShutdown } from '@proxpanel/cluster/loops/prepare-for-shutdown';
+import { prepareForShutdown } from '@proxpanel/cluster/loops/prepare-for-shutdown';
 import { createHookPort } from '@proxpanel/adapters/host/hooks/hook-port';
 import { createContext, type Context } from './context/context.ts';
 import { createHttpsListener, readStoredListener } from './context/https-listener.ts';
 import { createRadiusFollower } from './context/radius-follower.ts';
 import { EnvironmentFault, readEnvironment, type Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
-import { createShutdownInhibitor, isSystemStopping } from '@proxpanel/adapters/host/system-shutdown';
+import { isSystemStopping } from '@proxpanel/adapters/host/system-shutdown';
 import { sendSignsOfLife } from '@proxpanel/adapters/host/systemd-watchdog';
 import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
 import { besideAddedListener } from './http/added-https.ts';
 import { startHttpServer, type HttpServer } from './http/connections/server.ts';
 import { waitBeforeRetry } from '@proxpanel/cluster/operations/run-plan';
-import { startServices, type RunningServices, type Service } from '@proxpanel/cluster/loops/service';
+import { startServices, type RunningServices } from '@proxpanel/cluster/loops/service';
 import { createLogger } from '@proxpanel/adapters/log';
 
 /** Running replies get this time to end. docker stop kills the process after 10 s. */
 const SHUTDOWN_LIMIT_MS = 5_000;
 
-function hostServices({ cluster }: Context): Service[] {
-  if (cluster.own.installation.installed_by !== 'debian') return [];
-  return [
-    createShutdownInhibitor(cluster, {
-      prepare: () => prepareForShutdown(cluster),
-      cancel: () => cancelShutdown(cluster),
-    }),
-  ];
+/** Runs while the panel still serves and its loops still run, because a hand-over needs both. */
+async function prepareForStop({ cluster }: Context): Promise<void> {
+  const isShutdown = isSystemStopping();
+  if (isShutdown) await prepareForShutdown(cluster);
+  await extendLeaseForRestart(cluster, isShutdown);
 }
 
 async function start(): Promise<void> {
@@ -59,7 +56,7 @@ async function start(): Promise<void> {
   while (await leaveIfCopied(context.cluster)) await waitBeforeRetry(context.cluster, 1_000);
   // The first comparison with the other members must not find https missing.
   context.cluster.memory.https = await readStoredListener(environment);
-  const services: RunningServices = startServices([...context.services, ...hostServices(context)], context.cluster);
+  const services: RunningServices = startServices(context.services, context.cluster);
   log.info({ host: server.address.host, port: server.address.port, version: environment.panelVersion }, 'serving');
   // Write the cache now, and not only at the end: a panel may be killed.
   flushCompileCache();
@@ -69,7 +66,7 @@ async function start(): Promise<void> {
     if (stopping) return;
     stopping = true;
     log.info({ signal }, 'stopping');
-    extendLeaseForRestart(context.cluster, isSystemStopping())
+    prepareForStop(context)
       .then(() => Promise.all([server.stop(SHUTDOWN_LIMIT_MS), services.stop()]))
       .then(() => context.close())
       .then(

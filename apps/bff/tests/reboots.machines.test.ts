@@ -1,6 +1,5 @@
 /** Reboots and power cuts of two Debian machines. Each test begins with a protected pair, and prints its figures. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
-import { findWriteGap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { stagger, type Member } from '@proxpanel/testbed/ha/package-cluster';
 import { switchOnce } from '@proxpanel/testbed/ha/package-switchover';
@@ -11,8 +10,11 @@ import {
   boot,
   cutPower,
   expectEveryRow,
+  expectHandOver,
   expectRadius,
   expectSale,
+  expectWhole,
+  gapSince,
   installProviderPair,
   messagesOf,
   report,
@@ -20,6 +22,7 @@ import {
   secondsSince,
   shutDown,
   waitForMessage,
+  waitForWrite,
   waitUntilBothProtected,
   type ProviderPair,
 } from './support/provider-pair.ts';
@@ -50,38 +53,8 @@ afterAll(async () => {
   await pair.receiver.stop();
 });
 
-async function waitForWrite({ machine }: Member, deadlineMs = 60_000): Promise<void> {
-  await pair.writer.waitForAck(monotonicMs(), { server: machine.host.name, deadlineMs });
-}
-
-const gapSince = (atMs: number): string => `write gap ${findWriteGap(pair.writer.acks, atMs).gapMs.toFixed(0)} ms`;
-
 async function expectWholePair(): Promise<void> {
-  [main, spare] = await waitUntilBothProtected(pair);
-  await waitForWrite(main);
-  await expectEveryRow(pair.members, pair.writer);
-  await expectSale(main, pair.members);
-  await Promise.all(pair.members.map(expectRadius));
-}
-
-/** Shuts main down, and boots it when the spare has shown that it serves. */
-async function expectHandOver(command: string): Promise<void> {
-  const successor = spare;
-  const atMs = monotonicMs();
-  await shutDown(main, command);
-  const off = secondsSince(atMs);
-  expect((await readStatus(successor.panel)).writes.allowed).toBe(true);
-  await expectSale(successor, [successor]);
-  await expectRadius(successor);
-  // With the space, the message's link does not count.
-  await waitForMessage(pair, ` ${successor.machine.host.address}`);
-  await boot(main);
-  await expectWholePair();
-  report(`${command}: ${gapSince(atMs)}, off after ${off}, protected after ${secondsSince(atMs)}`);
-  expect(main.machine.host.name).toBe(successor.machine.host.name);
-  await waitForMessage(pair, 'Protected again');
-  expect(messagesOf(pair)).toHaveLength(2);
-  expect(messagesOf(pair).join('\n')).not.toMatch(/critical/i);
+  [main, spare] = await expectWhole(pair);
 }
 
 test('write gap: clicked switchovers, for comparison', async () => {
@@ -94,20 +67,21 @@ test('write gap: clicked switchovers, for comparison', async () => {
 });
 
 test('write gap: reboot hands over, and the role returns', async () => {
-  await expectHandOver('reboot');
+  await expectHandOver(pair, 'reboot');
+  [main, spare] = [spare, main];
   reportMessages(pair);
   const setHealthyTime = ({ panel }: Member, ms: number): Promise<unknown> =>
     panel.expectOk(panel.patch('/api/cluster/placement', { healthy_for_ms: ms }));
   const atMs = monotonicMs();
   await setHealthyTime(main, 5_000);
-  await waitForWrite(spare);
+  await waitForWrite(pair, spare);
   await expectWholePair();
-  report(`return of the role: ${gapSince(atMs)}`);
+  report(`return of the role: ${gapSince(pair, atMs)}`);
   await setHealthyTime(main, 600_000);
   await waitForMessage(pair, 'Switchover');
 });
 
-test('write gap: poweroff hands over', () => expectHandOver('poweroff'));
+test('write gap: poweroff hands over', () => expectHandOver(pair, 'poweroff'));
 
 test("reboot hands over although the spare's Redis is down", async () => {
   const successor = spare;
@@ -120,7 +94,7 @@ test("reboot hands over although the spare's Redis is down", async () => {
   await boot(main);
   await bash(successor, 'systemctl start redis-server');
   await expectWholePair();
-  report(`reboot without the spare's Redis: ${gapSince(atMs)}`);
+  report(`reboot without the spare's Redis: ${gapSince(pair, atMs)}`);
   await waitForMessage(pair, 'Protected again');
   expect(messagesOf(pair).join('\n')).not.toContain('outage is over');
 });
@@ -128,17 +102,17 @@ test("reboot hands over although the spare's Redis is down", async () => {
 test('after a hand-over, the new main resumes by itself after its own reboot', async () => {
   const [former, successor] = [main, spare];
   await shutDown(former, 'poweroff');
-  await waitForWrite(successor);
+  await waitForWrite(pair, successor);
   await shutDown(successor, 'reboot');
   await boot(successor);
-  await waitForWrite(successor, 240_000);
+  await waitForWrite(pair, successor, 240_000);
   await waitForIdleMain(successor.panel);
   await expectSale(successor, [successor]);
   await boot(former);
   await expectWholePair();
 });
 
-test.each([
+const UPS_ROUNDS = [
   { stopsFirst: 'main', stopGapS: 0, bootsFirst: 'main', bootGapS: 10 },
   { stopsFirst: 'spare', stopGapS: 0, bootsFirst: 'spare', bootGapS: 10 },
   { stopsFirst: 'main', stopGapS: 1, bootsFirst: 'spare', bootGapS: 10 },
@@ -146,13 +120,17 @@ test.each([
   { stopsFirst: 'spare', stopGapS: 10, bootsFirst: 'spare', bootGapS: 10 },
   // The server that boots first lacks 10 s of rows, and is alone for longer than a failover takes.
   { stopsFirst: 'main', stopGapS: 10, bootsFirst: 'main', bootGapS: 300 },
-])(
-  'a UPS stops $stopsFirst $stopGapS s earlier, and $bootsFirst boots $bootGapS s earlier',
-  async ({ stopsFirst, stopGapS, bootsFirst, bootGapS }) => {
+];
+/** A UPS's own program, and the host of two containers. */
+const UPS_COMMANDS = ['shutdown -h now', 'kill -s RTMIN+4 1'];
+
+test.each(UPS_COMMANDS.flatMap((command) => UPS_ROUNDS.map((round) => ({ ...round, command }))))(
+  'a UPS stops $stopsFirst $stopGapS s earlier, and $bootsFirst boots $bootGapS s earlier ($command)',
+  async ({ stopsFirst, stopGapS, bootsFirst, bootGapS, command }) => {
     const inOrder = (first: string): [Member, Member] => (first === 'main' ? [main, spare] : [spare, main]);
     const former = main;
     const atMs = monotonicMs();
-    await stagger(inOrder(stopsFirst), stopGapS * 1_000, (member) => shutDown(member, 'shutdown -h now'));
+    await stagger(inOrder(stopsFirst), stopGapS * 1_000, (member) => shutDown(member, command));
     const off = secondsSince(atMs);
     await stagger(inOrder(bootsFirst), bootGapS * 1_000, boot);
     const bootedMs = monotonicMs();
@@ -215,8 +193,8 @@ test(
   async () => {
     const atMs = monotonicMs();
     await cutPower(main);
-    await waitForWrite(spare, 300_000);
-    report(`power cut of main: ${gapSince(atMs)}`);
+    await waitForWrite(pair, spare, 300_000);
+    report(`power cut of main: ${gapSince(pair, atMs)}`);
     await waitForIdleMain(spare.panel);
     await spare.panel.expectOk(spare.panel.post('/api/cluster/former-main-off', {}));
     pair.writer.acks.length = 0;
@@ -225,7 +203,7 @@ test(
     await cutPower(spare);
     const poweredMs = monotonicMs();
     await boot(spare);
-    await waitForWrite(spare, 240_000);
+    await waitForWrite(pair, spare, 240_000);
     report(`power cut of the survivor: writes ${secondsSince(poweredMs)} after the power is back`);
     await expectEveryRow([spare], pair.writer);
     await expectRadius(spare);

@@ -48,7 +48,8 @@ beforeAll(async () => {
   );
   const network = await openHostNetwork(workspace);
   gateway = network.gatewayAddress;
-  [main, secondary] = await bootMachines(workspace, network, ['main', 'secondary']);
+  // The first release is as old as Debian 12.
+  [main, secondary] = await bootMachines(workspace, network, ['main', 'secondary'], { debian: 12 });
   const install = async (machine: SystemdMachine) => {
     await machine.put(older, PACKAGE);
     await bash(machine, 'apt-get install --yes ./proxpanel_*');
@@ -157,7 +158,6 @@ test('one command on each server updates the pair from the first release; anothe
   expect(promotions).toEqual(['switchover_completed', 'switchover_completed']);
   expect(await versionOf(main)).toBe(await versionOf(secondary));
   expect(await sql(main, 'SELECT pg_is_in_recovery()')).toBe('f');
-  expect(await bash(main, 'systemd-inhibit --list')).toContain('ProxPanel');
   expect(await bash(main, 'proxpanel-cluster setup-list')).toMatch(/open +reboots/);
   await expectRedisWithSnapshots();
   // May be repeated, and then changes nothing.

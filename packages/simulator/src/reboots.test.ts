@@ -74,7 +74,7 @@ test.each([
   ['commits wait for the secondary', [], { durability: 'sync' }],
   ['failover is paused', [at(30, { kind: 'hold', node: 2, forMs: HOUR_MS })], {}],
   ['a check warns', [at(30, { kind: 'updated', node: 2, version: '1.1.0' })], {}],
-  ['the secondary shuts down too', [at(39, { kind: 'shutdown_cancelled', node: 2, forMs: HOUR_MS })], {}],
+  ['the secondary shuts down too', [at(39.9, shutDown(2))], {}],
 ])('main keeps its role, and does not delay its shutdown, if %s', LIMIT, async (_, before, settings) => {
   const { writers, when } = await run([...before, at(40, shutDown(1))], 50, settings);
   expect(writers).toEqual([]);
@@ -102,20 +102,21 @@ test('a slow checkpoint cancels the hand-over before writes pause', LIMIT, async
   expect(when('cancelled before writes paused')).toBeLessThan(62);
 });
 
-test.each([5_000, HOUR_MS])(
-  'a server that stays up after all follows again (told after %i ms)',
-  LIMIT,
-  async (forMs) => {
-    const { writers, verdicts } = await run(
-      [at(40, { kind: 'shutdown_cancelled', node: 1, forMs })],
-      200,
-      {},
-      NOTIFIES,
-    );
-    expect(writers).toEqual(['Tripoli']);
-    expect(verdicts.map((verdict) => verdict?.code)).toEqual(['protected', 'protected']);
-  },
-);
+test('a server that stays up after all follows again', LIMIT, async () => {
+  const faults = [at(40, { kind: 'shutdown_cancelled', node: 1, forMs: 5_000 })];
+  const { writers, verdicts } = await run(faults, 200, {}, NOTIFIES);
+  expect(writers).toEqual(['Tripoli']);
+  expect(verdicts.map((verdict) => verdict?.code)).toEqual(['protected', 'protected']);
+});
+
+test.each([
+  [{}, /^Nobody can take over: Tripoli was shut down/],
+  // Without its record, it may take over after a short reboot.
+  [{ hand_over_on_shutdown: false }, /Tripoli may take over in/],
+])('main says whether a secondary that was shut down may take over (%o)', LIMIT, async (settings, message) => {
+  const { messages } = await run([at(40, shutDown(2))], 200, settings, NOTIFIES);
+  expect(messages).toEqual([expect.stringMatching(message)]);
+});
 
 test.each([-10, -1, 0, 0.2, 1, 10].flatMap((gap) => [1, 2].map((late) => [gap, late] as const)))(
   'a UPS stops the secondary %d s after main, and server %i boots 5 min late',

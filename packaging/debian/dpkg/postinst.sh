@@ -56,9 +56,12 @@ for unit in proxpanel-agent.socket proxpanel.service; do
   if deb-systemd-helper --quiet was-enabled $unit; then deb-systemd-helper enable $unit >/dev/null; fi
 done
 [ -d /run/systemd/system ] || exit 0
+# Left by 2.1.0, which also raised logind's InhibitDelayMaxSec. The unit of logind has no reload in Debian 12.
+if [ -S /run/proxpanel-inhibitor.sock ]; then
+  systemctl stop proxpanel-inhibitor.socket || true
+  systemctl kill --kill-whom=main --signal=HUP systemd-logind.service 2>/dev/null || true
+fi
 systemctl daemon-reload
-# logind reads our InhibitDelayMaxSec, if it runs. Its unit in Debian 12 has no reload.
-systemctl kill --kill-whom=main --signal=HUP systemd-logind.service 2>/dev/null || true
 deb-systemd-invoke restart proxpanel-agent.socket
 # A guard that runs gets its new program. Its deadline is in a file, so nothing is lost.
 systemctl try-restart --no-block 'proxpanel-guard@*.service'

@@ -3,11 +3,7 @@
 set -e
 # shellcheck source=/dev/null
 if [ "$1" = purge ] && [ -e /usr/share/debconf/confmodule ]; then . /usr/share/debconf/confmodule; fi
-if [ -d /run/systemd/system ]; then
-  systemctl daemon-reload
-  # logind forgets our InhibitDelayMaxSec.
-  systemctl kill --kill-whom=main --signal=HUP systemd-logind.service 2>/dev/null || true
-fi
+if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi
 [ "$1" = purge ] || exit 0
 
 # FreeRADIUS' copy of the key. Without it, our configuration cannot work, so its service stops. The spool stays.

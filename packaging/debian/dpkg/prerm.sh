@@ -17,6 +17,6 @@ TEXT
 
 if [ "$1" = remove ] && [ -d /run/systemd/system ]; then
   if [ -e /etc/proxpanel/panel.env ] && [ "${PROXPANEL_REMOVE_MEMBER:-}" != yes ]; then refuse_member; fi
-  deb-systemd-invoke stop proxpanel.service proxpanel-agent.socket proxpanel-inhibitor.socket
+  deb-systemd-invoke stop proxpanel.service proxpanel-agent.socket proxpanel-hand-over.target
 fi
 rm -rf /usr/lib/proxpanel/apps/bff/dist/compile-cache

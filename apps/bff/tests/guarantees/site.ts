@@ -57,7 +57,7 @@ export class Site {
     return (disk === undefined ? killHost : cutPower)(this.pair, { server, disk });
   }
 
-  /** Stops the services in systemd's order. There is no logind here, and so no hand-over. */
+  /** Stops the services in systemd's order. The panel does not learn of the shutdown, so it hands nothing over. */
   async shutDown(server: TestServer): Promise<void> {
     await Promise.all([server.bff.stop(), this.work.radiusOf(server).stop()]);
     await Promise.all([server.postgres.stop(), server.redis.stop()]);

@@ -2,14 +2,19 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
+import { findLostRows, findWriteGap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
-import { installPair, readWrittenIds, startWriter, type Member } from '@proxpanel/testbed/ha/package-cluster';
+import {
+  installPair,
+  readWrittenIds,
+  startWriter,
+  type Member,
+  type PairKind,
+} from '@proxpanel/testbed/ha/package-cluster';
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork, type Host } from '@proxpanel/testbed/hosts';
 import { startHttpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
 import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
-import type { MachineKind } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { Workspace } from '@proxpanel/testbed/workspace';
 import { readStatus } from './panel-status.ts';
@@ -33,7 +38,7 @@ export async function addFirstCustomer({ panel }: Member, routerAddress: string)
   await panel.expectOk(panel.post('/api/subscribers', SUBSCRIBER));
 }
 
-export async function installProviderPair(workspace: Workspace, kind: MachineKind = {}): Promise<ProviderPair> {
+export async function installProviderPair(workspace: Workspace, kind: PairKind = {}): Promise<ProviderPair> {
   const network = await openHostNetwork(workspace);
   const gateway = await network.addHost('gateway');
   const members = await installPair(workspace, network, { ...kind, hasRadius: true });
@@ -141,6 +146,57 @@ export async function expectRadius(member: Member): Promise<void> {
   }
   const count = `runuser -u postgres -- psql -XAt proxpanel -c "SELECT count(*) FROM radacct WHERE acctsessionid = '${session}'"`;
   await expect.poll(() => bash(member, count), { timeout: 120_000, interval: 1_000 }).toBe('1');
+}
+
+export async function waitForWrite({ writer }: ProviderPair, { machine }: Member, deadlineMs = 60_000): Promise<void> {
+  await writer.waitForAck(monotonicMs(), { server: machine.host.name, deadlineMs });
+}
+
+export const gapSince = ({ writer }: ProviderPair, atMs: number): string =>
+  `write gap ${findWriteGap(writer.acks, atMs).gapMs.toFixed(0)} ms`;
+
+/** Expects protection, every row, a sale and RADIUS. Returns main, then the secondary. */
+export async function expectWhole(pair: ProviderPair): Promise<[Member, Member]> {
+  const [main, spare] = await waitUntilBothProtected(pair);
+  await waitForWrite(pair, main);
+  await expectEveryRow(pair.members, pair.writer);
+  await expectSale(main, pair.members);
+  await Promise.all(pair.members.map(expectRadius));
+  return [main, spare];
+}
+
+/** Returns all that the member's page says, from its first answer until "Protected". */
+async function readVerdictsOfBoot({ panel }: Member): Promise<string> {
+  const said = new Set<string>();
+  const look = async (): Promise<boolean> => {
+    const { verdict } = await readStatus(panel);
+    for (const { code, sentence } of [verdict, ...verdict.also]) said.add(`${code}: ${sentence}`);
+    return verdict.level === 'protected';
+  };
+  await waitFor(look, { describe: 'protection after the boot', intervalMs: 50, deadlineMs: 240_000 });
+  return [...said].join('\n');
+}
+
+/** Shuts main down, and boots it when the spare has shown that it serves. People get two messages, and no alarm. */
+export async function expectHandOver(pair: ProviderPair, command: string, label = command): Promise<void> {
+  const [main, successor] = await waitUntilBothProtected(pair);
+  const atMs = monotonicMs();
+  await shutDown(main, command);
+  const off = secondsSince(atMs);
+  expect((await readStatus(successor.panel)).writes.allowed).toBe(true);
+  await expectSale(successor, [successor]);
+  await expectRadius(successor);
+  // With the space, the message's link does not count.
+  await waitForMessage(pair, ` ${successor.machine.host.address}`);
+  const [said] = await Promise.all([readVerdictsOfBoot(main), boot(main)]);
+  report(said);
+  expect(said).not.toMatch(/Redis does not run|has handed over/);
+  const [newMain] = await expectWhole(pair);
+  report(`${label}: ${gapSince(pair, atMs)}, off after ${off}, protected after ${secondsSince(atMs)}`);
+  expect(newMain.machine.host.name).toBe(successor.machine.host.name);
+  await waitForMessage(pair, 'Protected again');
+  expect(messagesOf(pair)).toHaveLength(2);
+  expect(messagesOf(pair).join('\n')).not.toMatch(/critical/i);
 }
 
 /** Prints the messages of the test that has ended, and forgets them. */

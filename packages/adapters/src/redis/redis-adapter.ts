@@ -41,7 +41,7 @@ export function createRedisAdapter(parts: RedisAdapterParts): RedisPort & { clos
   const history = createMetricHistory(connection, log);
   const inTurn = pLimit(1);
   const way = createWay(parts.tunnel);
-  let view: RedisView = downView(say('Redis was not looked at yet.'));
+  let view: RedisView = { ...downView(say('Redis was not looked at yet.')), isUnasked: true };
 
   /** Creates the replicas' users. They may copy only when there is no alert about the data. Returns the alert, or null. */
   async function assertReplicas(info: RedisInfo, users: ReplicationUsers): Promise<Sentence | null> {

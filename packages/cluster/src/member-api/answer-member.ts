@@ -67,7 +67,10 @@ export const memberAnswers: MemberAnswers = {
     await acceptUpdate(context, body.version, peer.nodeId);
     return ok;
   },
-  peerStatus: (context) => Promise.resolve(answerPeerStatus(context)),
+  peerStatus(context, { peer }) {
+    context.memory.shutdown?.heardBy.add(peer.nodeId);
+    return Promise.resolve(answerPeerStatus(context));
+  },
   noteChange({ memory }) {
     memory.hasPeerChanged = true;
     return Promise.resolve(ok);

@@ -205,6 +205,8 @@ export interface ClusterRowsPort extends ClusterRows {
 
 export interface RedisView extends Sentence {
   readonly state: RedisState;
+  /** The panel has just started. Its `down` says nothing about Redis. */
+  readonly isUnasked?: true;
   readonly linkUp: boolean | null;
   /** The host:port of the Redis that this Redis follows; null when it follows none. */
   readonly follows: string | null;

@@ -21,7 +21,7 @@ async function hasCaughtUp({ own, main = {}, isShuttingDown = false }: Given): P
   copy.mainAnswers({ write_lsn: '0/4000000', ...main });
   if (main !== null) await probePeer(context, requireMembership(context.nodeFile.get()), peerOf(1), context.ending);
   context.memory.positions = await context.replication.positions();
-  if (isShuttingDown) context.memory.shutdown = { isDeparting: false, prepared: Promise.resolve() };
+  if (isShuttingDown) context.memory.shutdown = { isDeparting: false, heardBy: new Set() };
   await noteCaughtUp(context);
   return copy.membership()?.must_catch_up === undefined;
 }

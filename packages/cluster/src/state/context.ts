@@ -136,8 +136,8 @@ export function createStateMemory(): StateMemory {
 export interface Shutdown {
   /** Main has begun to hand over. Once its database is shut, it stays so. */
   isDeparting: boolean;
-  /** Resolves when the shutdown may go on. */
-  readonly prepared: Promise<void>;
+  /** The members that have asked for this server's status since the last change of its records. */
+  readonly heardBy: Set<number | null>;
 }
 
 interface PlacementMemory {

@@ -12,6 +12,9 @@ const member = (nodeId: number, changes: Partial<SetupMember> = {}): SetupMember
   address: `10.0.0.${String(nodeId)}`,
   isMain: nodeId === 1,
   commands: debian,
+  version: '2.2.0',
+  isManualOnly: false,
+  fault: null,
   radius: 'answering',
   hasHeardRouter: nodeId === 1,
   hasWitness: true,
@@ -22,6 +25,7 @@ const member = (nodeId: number, changes: Partial<SetupMember> = {}): SetupMember
 });
 
 const settings: SetupFacts['settings'] = {
+  auto_failover: true,
   tls: 'on',
   forward_writes: true,
   hand_over_on_shutdown: true,
@@ -35,6 +39,7 @@ const finished: SetupFacts = {
   hasArbiter: false,
   channels: [{ name: 'NOC', hasDelivered: true }],
   otherBackupTool: null,
+  takeOverBlocker: null,
 };
 const onB = (changes: Partial<SetupMember>) => ({ members: [member(1), member(2, changes)] });
 const onBoth = (changes: Partial<SetupMember>) => ({ members: [member(1, changes), member(2, changes)] });
@@ -127,4 +132,33 @@ test('a line names the server that lacks something', () => {
 test.each([onB, onBoth])('without the package, the line says how to make a backup: %#', (on) => {
   const commands = { ...usualCommands, installed_by: 'hand' } as const;
   expect(sentenceOf('backups', on({ commands, has_backup_schedule: false }))).toMatch(/pg_dump.*only records/);
+});
+
+const unlogged = { sentence: 'Unlogged tables will be empty.' };
+
+test.each<[string, Partial<SetupFacts>, string]>([
+  ['Automatic failover is switched off', { settings: { ...settings, auto_failover: false } }, 'open'],
+  ['Only an admin may promote B', onB({ isManualOnly: true }), 'open'],
+  ['"A" says: Unlogged tables', onBoth({ switchover_obstacle: unlogged }), 'open'],
+  ['no other server', { members: [member(1)] }, 'done'],
+  ['"A" does not have the Debian package', { members: [member(1, { commands: docker }), member(2)] }, 'done'],
+  ['ann paused', { takeOverBlocker: { sentence: 'ann paused automatic failover.' } }, 'done'],
+  ['B is not ready', onB({ fault: { sentence: 'B is not ready.' } }), 'done'],
+  ['2.1.0 on "B"', onB({ version: '2.1.0' }), 'done'],
+  [
+    'sorts text',
+    { members: [member(1, { text_order: { glibc: '2.36' } }), member(2, { text_order: { glibc: '2.41' } })] },
+    'done',
+  ],
+])('the list does not promise a hand-over that cannot happen: %s', (reason, changes, state) => {
+  const line = evaluateSetup({ ...finished, ...changes }).find(({ name }) => name === 'reboots');
+  expect(line).toMatchObject({ state, commands: [], sentence: expect.stringContaining(reason) });
+  expect(line?.sentence).not.toContain('Main hands over');
+});
+
+test.each<[string, Partial<SetupFacts>]>([
+  ["a secondary's PostgreSQL", onB({ switchover_obstacle: unlogged })],
+  ['one of two secondaries', { members: [member(1), member(2, { version: '2.1.0' }), member(3)] }],
+])('%s does not keep main from a hand-over', (_, changes) => {
+  expect(sentenceOf('reboots', changes)).toBe('Main hands over before it reboots or powers off.');
 });

@@ -2,29 +2,38 @@
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import { setupNames, type SetupLine, type SetupName } from '@proxpanel/contracts/health/setup-list';
-import { backupCommand, panelCommand, quoted, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import { backupCommand, panelCommand, quoted } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RadiusState } from '@proxpanel/contracts/radius/status';
 import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
 import type { NotificationsMemory } from '../notifications/context.ts';
+import {
+  findLastingObstacle,
+  findPassingObstacle,
+  type HandOverFacts,
+  type HandOverMember,
+} from './hand-over-outlook.ts';
 
 /** A member as it last reported. undefined: not known. */
-export interface SetupMember extends Pick<ParityFacts, 'has_backup_schedule' | 'has_https' | 'hooks'> {
+export interface SetupMember extends HandOverMember, Pick<ParityFacts, 'has_backup_schedule' | 'has_https' | 'hooks'> {
   readonly nodeId: number;
-  readonly name: string;
   readonly address: string;
-  readonly isMain: boolean;
-  readonly commands: HostCommands;
   readonly radius: RadiusState;
   readonly hasHeardRouter: boolean;
   readonly hasWitness: boolean | undefined;
 }
 
-export interface SetupFacts {
+export interface SetupFacts extends HandOverFacts {
   readonly members: readonly SetupMember[];
   readonly settings: Pick<
     ClusterSettings,
-    'durability' | 'forward_writes' | 'hand_over_on_shutdown' | 'isolation_checks' | 'setup_declined' | 'tls'
+    | 'auto_failover'
+    | 'durability'
+    | 'forward_writes'
+    | 'hand_over_on_shutdown'
+    | 'isolation_checks'
+    | 'setup_declined'
+    | 'tls'
   >;
   readonly hasArbiter: boolean;
   readonly channels: NotificationsMemory['enabledChannels'];
@@ -192,9 +201,15 @@ function evaluateReboots(facts: SetupFacts): Found | null {
   const { members, settings, hasArbiter } = facts;
   if (!members.some(({ commands }) => commands.installed_by === 'debian')) return null;
   if (settings.durability === 'sync' && !hasArbiter) return null;
-  return settings.hand_over_on_shutdown
+  const outage = say('Nobody can save while main reboots.');
+  if (!settings.hand_over_on_shutdown) return open(outage, onMain(facts, 'hand-over on'));
+  const lasting = findLastingObstacle(facts);
+  if (lasting !== null) return open(inTurn(outage, say('The hand-over is on, but cannot happen.'), lasting));
+  // No task for an admin, so the list does not reopen at each pause or update.
+  const passing = findPassingObstacle(facts);
+  return passing === null
     ? done(say('Main hands over before it reboots or powers off.'))
-    : open(say('Nobody can save while main reboots.'), onMain(facts, 'hand-over on'));
+    : done(inTurn(say('The hand-over is on, but main would keep its role if it shut down now.'), passing));
 }
 
 function evaluateWitness({ members, settings, hasArbiter }: SetupFacts): Found {

@@ -70,7 +70,7 @@ export async function readStatus(context: StatusContext): Promise<ClusterStatus>
     placement: membership === null ? undefined : readPlacement(context, membership),
     isolation: membership === null ? undefined : readIsolation(context, membership),
     readiness: readReadiness(context),
-    setup: membership === null ? undefined : readSetup(context, membership, health.nodes),
+    setup: membership === null ? undefined : readSetup(context, membership, health),
     join,
     reachable: await readReachable(context),
     operation,

@@ -1,15 +1,26 @@
-/** Finds the server whose absence is expected, because it has handed over at its shutdown (docs/failover.md#reboots). */
+/** Finds the servers whose absence is expected, because they have shut down in order (docs/failover.md#reboots). */
 import { SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
+import type { CopyFacts } from '@proxpanel/failover/health/facts';
 import type { Membership } from '../ports/node-file.ts';
 import { isDeparting } from '../state/handover.ts';
 import { configuredRole } from '../state/membership.ts';
-import { bootMs } from '../state/peer-contact.ts';
+import { bootMs, contactWith } from '../state/peer-contact.ts';
 import type { StatusContext } from './context.ts';
 
 /** A server with a slow firmware needs minutes to boot. */
 const REBOOT_MS = 10 * 60_000;
 /** After its panel's start, a fault is no part of the boot any more. */
 const ATTACH_MS = 60_000;
+/** A panel ends within this time once its machine shuts down. */
+const LAST_WORDS_MS = 30_000;
+
+/** Returns what the member has said about its shutdown, unless a later panel of it was heard. */
+export function shutdownOf(context: StatusContext, nodeId: number): CopyFacts['shutdown'] {
+  const reply = context.memory.probes.get(nodeId)?.reply;
+  const { heardMs, probedMs } = contactWith(context, nodeId);
+  if (reply?.is_staying_up !== false || (heardMs ?? 0) - (probedMs ?? 0) > LAST_WORDS_MS) return undefined;
+  return reply.blocks?.automatic.some(({ code }) => code === 'not_caught_up') === true ? 'must_catch_up' : 'announced';
+}
 
 /** On main: the member that has not followed since that hand-over, however long ago. */
 export function departedMember(

@@ -1,17 +1,32 @@
 /** Collects the facts for the set-up list. Reads only memory and node.json. */
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { SetupLine } from '@proxpanel/contracts/health/setup-list';
 import { isolationReport } from '../observing/isolation-facts.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { configuredRole } from '../state/membership.ts';
 import type { StatusContext } from './context.ts';
 import { evaluateSetup, type SetupMember } from './evaluate-setup.ts';
+import { faultIn } from './hand-over-outlook.ts';
+import { takeOverOutlook } from './take-over-outlook.ts';
 
 /** Allows for a weekly backup. */
 const MAX_OTHER_BACKUP_AGE_MS = 8 * 86_400_000;
 
-export function readSetup(context: StatusContext, membership: Membership, nodes: readonly StatusNode[]): SetupLine[] {
+interface Health {
+  readonly nodes: readonly StatusNode[];
+  readonly conditions: readonly Condition[];
+}
+
+export function readSetup(context: StatusContext, membership: Membership, { nodes, conditions }: Health): SetupLine[] {
+  const members = nodes
+    .filter(({ status }) => status !== 'removed')
+    .map((node) => ({ ...memberOf(context, membership, node), fault: faultIn(conditions, node.id) }));
+  // A secondary knows only whether it would take over itself.
+  const speaksForAll = configuredRole(membership) === 'main' || members.length === 2;
   return evaluateSetup({
-    members: nodes.filter(({ status }) => status !== 'removed').map((node) => memberOf(context, membership, node)),
+    members,
+    takeOverBlocker: speaksForAll ? (takeOverOutlook(context, membership).blockers[0] ?? null) : null,
     settings: membership.settings,
     hasArbiter: context.arbiter.configured,
     channels: context.memory.enabledChannels,
@@ -20,7 +35,7 @@ export function readSetup(context: StatusContext, membership: Membership, nodes:
 }
 
 /** Takes the last reports however old they are, so that an outage does not reopen the list. */
-function memberOf(context: StatusContext, membership: Membership, node: StatusNode): SetupMember {
+function memberOf(context: StatusContext, membership: Membership, node: StatusNode): Omit<SetupMember, 'fault'> {
   const { memory } = context;
   const reply = memory.probes.get(node.id)?.reply;
   const parity = node.is_self ? memory.parity : reply?.parity;
@@ -32,12 +47,16 @@ function memberOf(context: StatusContext, membership: Membership, node: StatusNo
     address: node.address,
     isMain: node.is_main,
     commands: node.commands ?? context.own.commands,
+    version: node.is_self ? context.own.version : (reply?.version ?? node.version),
+    isManualOnly: membership.placement?.manual_only_node_ids.includes(node.id) === true,
     radius: radius?.state ?? 'unknown',
     hasHeardRouter: (radius?.heard_routers.length ?? 0) > 0,
     hasWitness: node.is_self || reply != null ? (isolation?.witnesses.length ?? 0) > 0 : undefined,
     has_backup_schedule: parity?.has_backup_schedule,
     has_https: parity?.has_https,
     hooks: parity?.hooks,
+    switchover_obstacle: parity?.switchover_obstacle,
+    text_order: parity?.text_order,
   };
 }
 

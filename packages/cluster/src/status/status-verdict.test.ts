@@ -111,3 +111,13 @@ test('a restart of the panel does not begin it anew either, but a restart of the
   Object.assign(main.context.clock, { bootId: () => 'next-boot' });
   expect(readVerdict(main.context).since).not.toBe(since);
 });
+
+test('a Redis that the panel has not asked yet is not said to be down', () => {
+  const { context } = seenByMain();
+  const verdictWith = (view: object): string => {
+    Object.assign(context, { redis: { view: () => ({ state: 'down', alert: null, ...view }) } });
+    return JSON.stringify(readVerdict(context));
+  };
+  expect(verdictWith({ isUnasked: true })).not.toContain('Redis does not run');
+  expect(verdictWith({})).toContain('Redis does not run');
+});

@@ -19,7 +19,7 @@ import type { StatusContext } from './context.ts';
 import { configuredRole, otherPeers, peerById, slotNameOf } from '../state/membership.ts';
 import { bootMs, contactWith } from '../state/peer-contact.ts';
 import { rowOfPeer } from './status-nodes.ts';
-import { departedMember } from './status-reboot.ts';
+import { departedMember, shutdownOf } from './status-reboot.ts';
 
 /** A copy that attaches to main is neither good nor faulty yet. */
 const ATTACHING = { streams: null, isCatchingUp: true, lagSeconds: null, lagBytes: null } as const;
@@ -61,6 +61,7 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
       memory.probes.get(peer.node_id)?.reply?.role === 'main' ||
       formerMainOf(membership) !== null ||
       departedMember(context, membership)?.nodeId === peer.node_id,
+    shutdown: shutdownOf(context, peer.node_id),
     isInDoubt: isInDoubt(context, peer.node_id, streams) && answers,
     isCatchingUp: sender?.state === 'catchup',
     lagSeconds: lag.seconds,
@@ -127,6 +128,7 @@ function ownCopy(context: StatusContext, membership: Membership): CopyFacts {
     name: membership.display_name,
     isManualOnly: membership.placement?.manual_only_node_ids.includes(membership.node_id),
     answers,
+    shutdown: memory.shutdown === null ? undefined : 'announced',
     silentMs: 0,
     takesOverAt: inFuture(context, policyOf(context, membership).failoverAfterMs - silentMs),
     hasWitnesses: (isolationReport(context, membership)?.witnesses.length ?? 0) > 0,

@@ -55,7 +55,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     databaseState: state,
     startCommand: state === 'down' ? `${commands.restart_postgres}; ${commands.postgres_log}` : null,
     redis: {
-      isDown: redis.state === 'down',
+      isDown: redis.state === 'down' && redis.isUnasked !== true,
       alert: redis.alert,
       start: commands.restart_redis,
     },

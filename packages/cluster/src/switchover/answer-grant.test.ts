@@ -110,7 +110,7 @@ test.each([
   const { context } = main;
   Object.assign(context.own, { startId: 'leaving' });
   if (isLate) await answerGrant(context, question, 2);
-  context.memory.shutdown = { isDeparting: true, prepared: Promise.resolve() };
+  context.memory.shutdown = { isDeparting: true, heardBy: new Set() };
   const reply = await answerGrant(context, question, 2);
   expect([reply.departing_start_id, context.nodeFile.get().membership?.must_catch_up]).toEqual(expected);
 });

@@ -1,16 +1,15 @@
 /** Main's own preflight for a planned change (docs/safety.md#preflight). */
-import type { Reason } from '@proxpanel/contracts/primitives';
 import type { ShutdownChecks } from '../ports/postgres-ports.ts';
 import { evaluateStop } from '../promotion/shut-database.ts';
 import type { SwitchoverContext } from './context.ts';
 
 /**
  * Checks whether main's PostgreSQL can go into recovery. If the planned change would stop PostgreSQL for this, also checks
- * what a stop would wait for. A demotion (recovery without a stop) waits for none of this.
+ * what a stop would wait for. A demotion (recovery without a stop) waits for none of this, but at a shutdown the stop follows.
  */
 export async function checkForShutdown(context: SwitchoverContext): Promise<ShutdownChecks> {
   const checks = await context.replication.checkForShutdown();
-  if (wayToShut(context) === 'demote') return checks;
+  if (wayToShut(context) === 'demote' && context.memory.shutdown === null) return checks;
   const ofStop = evaluateStop(checks.hindrances);
   return {
     ...checks,
@@ -21,13 +20,9 @@ export async function checkForShutdown(context: SwitchoverContext): Promise<Shut
 
 /**
  * Returns how a planned change would end this main's writes (docs/safety.md#control): `stop` if the panel can stop and start
- * PostgreSQL, and its disk has room for the checkpoint of a stop. Otherwise `demote`.
+ * PostgreSQL, and its disk has room for the checkpoint of a stop. Otherwise `demote`, as during a shutdown, when systemd does
+ * not start root's helper.
  */
-export function wayToShut(context: SwitchoverContext): 'stop' | 'demote' {
-  return context.postgresControl.kind === null || context.memory.noRoom !== null ? 'demote' : 'stop';
-}
-
-/** Every switchover resets the statistics, and an admin can do nothing about it. */
-export function isAvoidable({ code }: Reason): boolean {
-  return code !== 'STATISTICS_RESET';
+export function wayToShut({ postgresControl, memory }: SwitchoverContext): 'stop' | 'demote' {
+  return postgresControl.kind === null || memory.noRoom !== null || memory.shutdown !== null ? 'demote' : 'stop';
 }

@@ -3,9 +3,9 @@ import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { isAvoidable } from '../ports/postgres-ports.ts';
 import type { Shutdown } from '../state/context.ts';
 import { otherPeers, requireMembership } from '../state/membership.ts';
-import { isAvoidable } from './check-for-shutdown.ts';
 import { evaluateSwitchover } from './choose-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
 import type { FaultOf } from './placement/reconcile-placement.ts';
@@ -36,7 +36,7 @@ export async function handOverAtShutdown(
   for (const candidate of candidates) {
     const request = { nodeId: candidate.node_id, actor: PLACEMENT_ACTOR, reason: SHUTDOWN_REASON };
     const checks = await checkSwitchover(context, request);
-    if (shutBefore.aborted || context.memory.shutdown !== shutdown) return say('The checks took too long.');
+    if (shutBefore.aborted) return say('The checks took too long.');
     const obstacle = firstFinding(checks) ?? whyNotArmed(context, candidate) ?? faultOf(candidate.node_id);
     if (obstacle === null) {
       const beforeBegin = (): void => {

@@ -10,7 +10,8 @@ import { explainClosedWayBack } from '@proxpanel/failover/health/way-back';
 import { tryWayBack } from '../readiness/try-way-back.ts';
 import type { SwitchoverContext } from './context.ts';
 import { makeEvent } from '../state/record-event.ts';
-import { isAvoidable, wayToShut } from './check-for-shutdown.ts';
+import { isAvoidable } from '../ports/postgres-ports.ts';
+import { wayToShut } from './check-for-shutdown.ts';
 import { checkSwitchover } from './switch-over.ts';
 
 type Check = RehearseReply['checks'][number];

@@ -201,6 +201,8 @@ export interface CopyFacts {
   readonly missing?: MissingRows | undefined;
   /** It was main when it was last heard, so it does not take over. */
   readonly wasMain?: boolean | undefined;
+  /** It has said that its machine shuts down, and is not back. `must_catch_up`: it cannot take over after its boot either. */
+  readonly shutdown?: 'announced' | 'must_catch_up' | undefined;
   /** Its WAL has just stopped, and it was not asked since. So it may be cut off. */
   readonly isInDoubt?: boolean | undefined;
   /** WAL arrives at this copy. null: not known now. */

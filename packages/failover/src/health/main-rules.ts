@@ -391,10 +391,11 @@ function cutOff({ role, mainsDatabase, arbiter, self, copies, takeOver, lateAfte
   if (!takeOver.isOn || takeOver.hold !== null || takeOver.isFlapping) return null;
   // Leave out the old main after a failover: it was lost, so it is silent and does not take over.
   const members = copies.filter(
-    ({ joining, nodeId, wasMain, standing, isManualOnly }) =>
+    ({ joining, nodeId, wasMain, standing, isManualOnly, shutdown }) =>
       joining === null &&
       nodeId !== checklist?.awaitedNodeId &&
       wasMain !== true &&
+      shutdown !== 'must_catch_up' &&
       standing !== 'diverged' &&
       isManualOnly !== true,
   );

@@ -25,7 +25,7 @@ type Trouble = 'joining' | 'diverged' | 'silent' | 'no_wal' | 'behind' | 'unknow
 function troubleOf(copy: CopyFacts, { offlineAfterMs }: VerdictFacts): Trouble | null {
   if (copy.joining !== null || copy.isRejoining) return 'joining';
   if (copy.standing === 'diverged') return 'diverged';
-  if (copy.silentMs >= offlineAfterMs) return 'silent';
+  if (copy.silentMs >= offlineAfterMs || (copy.shutdown !== undefined && copy.silentMs > 0)) return 'silent';
   if (copy.streams === false && copy.answers && copy.isInDoubt !== true) return 'no_wal';
   // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
   if (copy.lagSeconds !== null && copy.lagSeconds > LAG_LIMIT_SECONDS) return 'behind';
@@ -151,10 +151,23 @@ const away: readonly VerdictRow[] = [
         silent_ms: silentMs,
         full_in_ms: lastsMs,
         slot_released: Number(copy.isSlotReleased === true),
+        was_shut_down: Number(copy.shutdown !== undefined),
       };
     },
-    words: ({ main, other, silent_ms: silentMs, full_in_ms: fullInMs, slot_released: released }) => [
-      say('Nobody can take over: {other} has been silent for at least {silent_ms}.', { other, silent_ms: silentMs }),
+    words: ({
+      main,
+      other,
+      silent_ms: silentMs,
+      full_in_ms: fullInMs,
+      slot_released: released,
+      was_shut_down: wasShutDown,
+    }) => [
+      wasShutDown === 1
+        ? say('Nobody can take over: {other} was shut down, and is not back yet.', { other })
+        : say('Nobody can take over: {other} has been silent for at least {silent_ms}.', {
+            other,
+            silent_ms: silentMs,
+          }),
       inTurn(
         released === 1
           ? say('{main} goes on.', { main })

@@ -231,3 +231,17 @@ test('a secondary names itself as the server that can take over from a dead data
   const facts = secondaryFacts({ mainsDatabase: 'down', mainTakesWrites: false, ...copies({}) });
   expect(evaluate(facts)).toMatchObject({ code: 'database_down', params: { other: 'Tripoli DC2' } });
 });
+
+test.each<[string, VerdictFacts, string]>([
+  ['main, while it still answers', mainFacts(copies({ streams: false, shutdown: 'must_catch_up' })), 'has handed over'],
+  [
+    'main, which has not heard it since its own start',
+    mainFacts(copies({ ...away, wasMain: true })),
+    'has handed over',
+  ],
+  ['main, after its boot', mainFacts(copies({ streams: false })), 'is back'],
+  ['itself, before it is off', secondaryFacts(copies({ streams: false, shutdown: 'announced' })), 'has handed over'],
+  ['itself, after its boot', secondaryFacts(copies({ streams: false, answers: false })), 'is back'],
+])('a server that has handed over at its shutdown, as seen by %s', (_, facts, text) => {
+  expect(evaluate({ ...facts, rebootingNodeId: 2 })).toMatchObject({ code: 'rebooting', ...says(text) });
+});

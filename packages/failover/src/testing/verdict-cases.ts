@@ -94,7 +94,7 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     says: /^The link between Beirut DC1 and Tripoli DC2 is cut.*10\.0\.0\.2.*203\.0\.113\.11.*does not take over/,
   },
   rebooting: {
-    facts: mainFacts({ ...copy({ ...away, wasMain: true }), rebootingNodeId: 2 }),
+    facts: mainFacts({ ...copy({ ...away, wasMain: true, shutdown: 'must_catch_up' }), rebootingNodeId: 2 }),
     level: 'changing',
     says: /^Tripoli DC2 has handed over to Beirut DC1 for its shutdown/,
   },

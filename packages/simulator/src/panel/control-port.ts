@@ -18,7 +18,12 @@ export function createControlPort(
 ): PostgresControlPort {
   const { postgres } = server;
   const { canStart, isSupervised } = world.config;
-  const ask = <Answer>(answer: () => Answer): Promise<Answer> => process.ask(localCallMs(world), answer);
+  const ask = <Answer>(answer: () => Answer): Promise<Answer> =>
+    process.ask(localCallMs(world), () => {
+      if (server.stoppingBootId === server.machine.bootId && !isSupervised)
+        throw new Fault('HOST_FAULT', "Root's helper does not start during a shutdown.");
+      return answer();
+    });
   return {
     kind: isSupervised ? 'supervised' : canStart ? 'pg_ctl' : null,
     async stop(signal) {

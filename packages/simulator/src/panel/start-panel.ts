@@ -51,6 +51,7 @@ const IN_SOME_WORLDS: ReadonlySet<string> = new Set(['exchange', 'verdict', 'fig
 /** Starts the panel. It knows only what is on the disk. Does nothing if it runs, or if its machine does not. */
 export function startPanel(world: World, server: Server): void {
   if (server.panel !== null || server.machine.state !== 'running') return;
+  if (server.stoppingBootId === server.machine.bootId) return;
   const { panel, databaseService } = createPanel(world, server);
   server.panel = panel;
   const loops = LOOPS.filter(({ name }) => !IN_SOME_WORLDS.has(name) || world.config.exchangesState === true);

@@ -102,6 +102,8 @@ export interface Server {
   version: string;
   /** Its machine does not start until somebody has repaired it. */
   isBroken: boolean;
+  /** The boot that is being shut down. In it, systemd starts neither root's helper nor the panel. */
+  stoppingBootId?: string | undefined;
   /** null: the panel does not run. */
   panel: Panel | null;
   /** The connection to main lives, but no WAL arrives. */

@@ -32,13 +32,19 @@ async function buildPackage(workspace: Workspace): Promise<string> {
   return stdout.trim();
 }
 
-/** Installs `PROXPANEL_PACKAGE`, or a new build, on two machines, and joins them. The first is main. */
+export interface PairKind extends MachineKind {
+  readonly hasRadius?: boolean;
+  /** Default: `PROXPANEL_PACKAGE`, or a new build. */
+  readonly packageFile?: string | undefined;
+}
+
+/** Installs the package on two machines, and joins them. The first is main. */
 export async function installPair(
   workspace: Workspace,
   network: HostNetwork,
-  { hasRadius = false, ...kind }: MachineKind & { hasRadius?: boolean } = {},
+  { hasRadius = false, packageFile, ...kind }: PairKind = {},
 ): Promise<[Member, Member]> {
-  const file = process.env['PROXPANEL_PACKAGE'] ?? (await buildPackage(workspace));
+  const file = packageFile ?? process.env['PROXPANEL_PACKAGE'] ?? (await buildPackage(workspace));
   const machines = await bootMachines(workspace, network, ['first', 'second'], kind);
   const install = `DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends /opt/proxpanel.deb &&
     sed -i '1i host proxpanel ${WRITER_ROLE} all trust' /etc/postgresql/*/main/pg_hba.conf`;

@@ -3,18 +3,20 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { blockedBy } from '../../../api/reasons.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { RowButton } from '../row-button.tsx';
+import { saidText } from '../said.tsx';
 
 /** Shows whether main hands over at its shutdown, where that is possible (docs/failover.md#reboots). */
 export function RebootsRow({ status: { cluster, actions, setup = [] } }: { status: ClusterStatus }) {
-  if (cluster === null || !setup.some(({ name }) => name === 'reboots')) return null;
+  const line = setup.find(({ name }) => name === 'reboots');
+  if (cluster === null || line === undefined) return null;
   const isOn = cluster.settings.hand_over_on_shutdown;
   return (
     <ActRow
       title={t`Reboots`}
-      help={isOn ? t`Main hands over before it reboots or powers off.` : t`Nobody can save while main reboots.`}
+      help={saidText(line)}
       act={<RowButton opens={isOn ? 'hand_over_off' : 'hand_over_on'} reasons={blockedBy(actions.change_settings)} />}
     >
-      {isOn ? t`Main hands over` : t`Main keeps its role`}
+      {line.state === 'done' ? t`Main hands over` : t`Main keeps its role`}
     </ActRow>
   );
 }
