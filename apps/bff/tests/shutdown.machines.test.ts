@@ -176,7 +176,7 @@ describe('Debian 12, installed with 2.1.0', () => {
       await member.machine.put(process.env['PROXPANEL_PACKAGE'] ?? '', 'root/proxpanel_1_amd64.deb');
       await bash(member, `cd; ${blockNamed('update-panel')}`);
       expect(await bash(member, 'systemd-inhibit --list')).toContain('No inhibitors');
-      expect(await bash(member, 'systemctl list-units --all --plain --no-legend')).not.toContain('inhibitor');
+      expect(await bash(member, 'systemctl list-units --all --type=service,socket')).not.toContain('inhibitor');
       const manager = 'org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager';
       expect(await bash(member, `busctl get-property ${manager} InhibitDelayMaxUSec`)).toBe('t 5000000');
     }

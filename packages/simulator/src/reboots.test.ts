@@ -97,6 +97,26 @@ test('a main whose hand-over fails is not promoted again, and is replaced', LIMI
   expect(world.servers[0]?.postgres.end.timeline.number).toBe(1);
 });
 
+test.each([
+  [3_000, ['Tripoli']],
+  [HOUR_MS, []],
+])('main is demoted only when its WAL, which stalls for %i ms, has arrived', LIMIT, async (forMs, expected) => {
+  const { writers, when } = await run([at(40, { kind: 'receives_slowly', node: 2, forMs }), at(40, shutDown(1))], 60);
+  expect(writers).toEqual(expected);
+  expect(when("Main's last WAL has not reached the candidate") === undefined).toBe(expected.length > 0);
+});
+
+test.each([0.1, 0.3, 0.5, 0.8])(
+  'a shutdown %d s after a click on Promote does not wait for root',
+  LIMIT,
+  async (gap) => {
+    const { when, world } = await run([at(40, { kind: 'switchover', to: 2 }), at(40 + gap, shutDown(1))], 80);
+    expect(when('server 1 loses its power')).toBeLessThan(47);
+    const [first] = world.servers.map(membershipOf);
+    expect(first?.main_node_id === first?.node_id || first?.must_catch_up !== undefined).toBe(true);
+  },
+);
+
 test('a slow checkpoint cancels the hand-over before writes pause', LIMIT, async () => {
   const { when } = await run([at(40, shutDown(1))], 70, {}, { checkpointMs: 25_000 });
   expect(when('cancelled before writes paused')).toBeLessThan(62);

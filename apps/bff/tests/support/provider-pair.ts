@@ -189,7 +189,6 @@ export async function expectHandOver(pair: ProviderPair, command: string, label 
   // With the space, the message's link does not count.
   await waitForMessage(pair, ` ${successor.machine.host.address}`);
   const [said] = await Promise.all([readVerdictsOfBoot(main), boot(main)]);
-  report(said);
   expect(said).not.toMatch(/Redis does not run|has handed over/);
   const [newMain] = await expectWhole(pair);
   report(`${label}: ${gapSince(pair, atMs)}, off after ${off}, protected after ${secondsSince(atMs)}`);

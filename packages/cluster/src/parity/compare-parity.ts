@@ -11,9 +11,9 @@ import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
 import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ParityContext } from './context.ts';
-import { isAvoidable } from '../ports/postgres-ports.ts';
 import { ownHttps } from '../state/own-https.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
+import { findSwitchoverObstacle } from './switchover-obstacle.ts';
 import { watchTextOrder } from './watch-text-order.ts';
 
 /** Measures this server's own facts, and keeps them in `memory.parity`. Its replies to probes contain these facts. */
@@ -43,20 +43,6 @@ export async function measureParity(context: ParityContext): Promise<void> {
     hooks: context.memory.hookNames?.slice(0, MAX_COMPARED_HOOKS),
     switchover_obstacle: membership.settings.hand_over_on_shutdown ? await findSwitchoverObstacle(context) : undefined,
   };
-}
-
-async function findSwitchoverObstacle({ database, memory, replication }: ParityContext): Promise<Sentence | undefined> {
-  // A restart of PostgreSQL must not close the line of the set-up list.
-  const known = memory.parity?.switchover_obstacle;
-  if (database.view().state !== 'writable' && database.view().state !== 'recovery') return known;
-  try {
-    const { refusals, warnings } = await replication.checkForShutdown();
-    const obstacle = refusals[0] ?? warnings.find(isAvoidable);
-    return obstacle && inTurn(obstacle);
-  } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-    return known;
-  }
 }
 
 async function hashOfUploads(context: ParityContext): Promise<string | null> {

@@ -276,11 +276,6 @@ export interface ShutdownChecks {
   readonly hindrances: StopHindrances;
 }
 
-/** Every switchover resets the statistics, and an admin can do nothing about it. */
-export function isAvoidable({ code }: Reason): boolean {
-  return code !== 'STATISTICS_RESET';
-}
-
 export interface SynchronousState {
   /** `synchronous_standby_names`. An admin may have set other names by hand. */
   readonly names: string;

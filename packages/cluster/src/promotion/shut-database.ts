@@ -1,99 +1,20 @@
 /**
- * Ends all writes of main's database for a planned change, and checks first whether PostgreSQL would stop in time
- * (docs/safety.md#stop, docs/safety.md#demote, docs/safety.md#limits). PostgreSQL cannot cancel a fast stop, because it has
- * already ended its clients and refuses new ones. So the stop has a time limit. This file decides what happens when the
- * limit is over.
+ * Ends all writes of main's database for a planned change (docs/safety.md#stop, docs/safety.md#demote,
+ * docs/safety.md#limits). PostgreSQL cannot cancel a fast stop, because it has already ended its clients and refuses new ones.
+ * So the stop has a time limit. This file decides what happens when the limit is over.
  */
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
-import type { Reason } from '@proxpanel/contracts/primitives';
-import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
 import type { PromotionContext } from './context.ts';
 import type { ShutGate } from '../state/context.ts';
 import { requireHandover } from '../state/handover.ts';
-import type { ShutdownRecord, ArchiverFacts, SenderFacts, StopHindrances } from '../ports/postgres-ports.ts';
+import type { ShutdownRecord } from '../ports/postgres-ports.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
+import { deliverWal } from './deliver-wal.ts';
 import { shutWithoutRoom } from './shut-without-room.ts';
 import type { RunStep } from '../operations/run-plan.ts';
-
-/**
- * A healthy archiver takes each WAL file at once. If the oldest file has waited for longer than this, the archiver is
- * behind, and a stop would wait for about the same time.
- */
-const ARCHIVED_WITHIN_MS = 15_000;
-/**
- * PostgreSQL repeats a failed archive_command after a minute. So a failure that is younger than this limit means that the
- * command still fails.
- */
-const FAILED_LATELY_MS = 150_000;
-
-interface Evaluation {
-  readonly refusals: readonly Reason[];
-  readonly warnings: readonly Reason[];
-}
-
-const none: Evaluation = { refusals: [], warnings: [] };
-
-/**
- * Checks what a fast stop of main's PostgreSQL would wait for or interrupt (docs/safety.md#limits). A switchover
- * does this before it ends any writes. A demotion does not need this check: it also kills the archiver and the WAL
- * senders.
- */
-export function evaluateStop({ archiver, senders }: StopHindrances): Evaluation {
-  const { refusals, warnings } = archiver === null ? none : evaluateArchiver(archiver);
-  return { refusals: [...refusals, ...senders.flatMap(evaluateSender)], warnings };
-}
-
-/**
- * Returns a warning if the archiver's command fails: during a stop, the archiver then gives up after some tries. Returns a
- * refusal if the archiver hangs or has much to do: PostgreSQL would wait for it and not end.
- */
-function evaluateArchiver({ waiting, oldestMs, lastSuccessMs, lastFailureMs }: ArchiverFacts): Evaluation {
-  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
-  if (oldestMs === null || oldestMs <= ARCHIVED_WITHIN_MS) return none;
-  const state = inTurn(
-    say(
-      waiting === 1
-        ? "One WAL file waits for PostgreSQL's archiver, the oldest for {oldest_ms}."
-        : "{waiting} WAL files wait for PostgreSQL's archiver, the oldest for {oldest_ms}.",
-      { waiting, oldest_ms: oldestMs },
-    ),
-    lastSuccessMs === null
-      ? say('None was archived yet.')
-      : say('The last success was {ago_ms} ago.', { ago_ms: lastSuccessMs }),
-  );
-  const fails =
-    lastFailureMs !== null && lastFailureMs < FAILED_LATELY_MS && lastFailureMs < (lastSuccessMs ?? Infinity);
-  if (fails) {
-    const why = say('Its command fails; a stop tries it some times more, and writes are shut for longer.');
-    return { refusals: [], warnings: [{ code: 'ARCHIVER_FAILS', ...inTurn(state, why) }] };
-  }
-  const why = say('A stop would wait for all of them. Repair archive_command, or wait until it has caught up.');
-  return { refusals: [{ code: 'ARCHIVER_BEHIND', ...inTurn(state, why) }], warnings: [] };
-}
-
-function evaluateSender({ name, address, state, sinceMs, behindBytes }: SenderFacts): Reason[] {
-  if (state === 'backup') {
-    const values = { name, since_ms: sinceMs };
-    const who =
-      address === null
-        ? say('"{name}" has been taking a backup of PostgreSQL for {since_ms}.', values)
-        : say('"{name}" at {address} has been taking a backup of PostgreSQL for {since_ms}.', { ...values, address });
-    const why = say('A stop would break it off: wait until it has ended.');
-    return [{ code: 'BACKUP_RUNS', ...inTurn(who, why) }];
-  }
-  // Equivalent mutant (ConditionalExpression 3): In a comparison null counts as 0, which is below the limit.
-  if (behindBytes === null || behindBytes <= MAX_LAG_BYTES) return [];
-  const values = { name, behind_bytes: behindBytes };
-  const who =
-    address === null
-      ? say('"{name}" receives WAL and is {behind_bytes} behind.', values)
-      : say('"{name}" at {address} receives WAL and is {behind_bytes} behind.', { ...values, address });
-  const why = say('A stop would wait for it: end it, or wait until it has caught up.');
-  return [{ code: 'WAL_SENDER_BEHIND', ...inTurn(who, why) }];
-}
 
 const DEMOTE_LIMIT_MS = 60_000;
 /** Time limit for reading PostgreSQL's control file. The panel may have to start a container for it, which may be slow. */
@@ -112,9 +33,11 @@ interface Shut extends Sentence {
 }
 
 async function shutBy(context: PromotionContext, handover: MainsHandover, signal: AbortSignal): Promise<Shut> {
-  if (context.memory.handover.withoutRoomId !== handover.operation_id)
-    return handover.way === 'stop' ? stop(context, handover.operation_id, signal) : demote(context, signal);
-  return { ...(await shutWithoutRoom(context, handover.candidate_node_id, signal)), isCheckpoint: false };
+  if (context.memory.handover.withoutRoomId === handover.operation_id)
+    return { ...(await shutWithoutRoom(context, handover.candidate_node_id, signal)), isCheckpoint: false };
+  // A shutdown may have begun since the way was chosen.
+  if (handover.way === 'stop' && context.memory.shutdown === null) return stop(context, handover.operation_id, signal);
+  return demote(context, handover.candidate_node_id, signal);
 }
 
 /**
@@ -186,7 +109,18 @@ function isOfThisStop(record: ShutdownRecord, { lsn, timeline, systemIdentifier 
   return isSameData && lsn !== null && record.lsn >= lsn;
 }
 
-async function demote({ replication, clock }: PromotionContext, signal: AbortSignal): Promise<Shut> {
-  await replication.demote(AbortSignal.any([signal, clock.timeout(DEMOTE_LIMIT_MS)]));
+async function demote(context: PromotionContext, candidateNodeId: number, signal: AbortSignal): Promise<Shut> {
+  const { replication, clock, memory } = context;
+  const limit = AbortSignal.any([signal, clock.timeout(DEMOTE_LIMIT_MS)]);
+  if (memory.shutdown === null) await replication.demote(limit);
+  else {
+    // The machine may be off before the recovery ends, and a plain stop would have delivered every row.
+    await replication.withoutClients(async () => {
+      // A client that is told to end may still finish its commit, so deliver twice.
+      await deliverWal(context, candidateNodeId, limit);
+      await deliverWal(context, candidateNodeId, limit);
+      await replication.demote(limit);
+    });
+  }
   return { lsn: await replication.endOfWal(signal), isCheckpoint: false, ...say('PostgreSQL is in recovery.') };
 }

@@ -1,14 +1,12 @@
 /** Ends the writes of a main whose disk is full, without the checkpoint that would crash it (docs/safety.md#cannot-save). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { senderOf } from '../observing/observe-replication.ts';
 import { fenceDatabase } from '../peers/fence-database.ts';
 import { waitForLastProcess } from '../peers/orphans.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
 import type { PromotionContext } from './context.ts';
+import { deliverWal } from './deliver-wal.ts';
 
-const DELIVER_LIMIT_MS = 5_000;
-const POLL_MS = 20;
 const WATCH_MS = 250;
 
 /**
@@ -46,21 +44,6 @@ export async function shutWithoutRoom(
     return { lsn: delivered.lsn, ...say('PostgreSQL has ended, because its recovery needs room.') };
   } finally {
     done.abort();
-  }
-}
-
-/** Waits until main's present WAL is on the candidate's disk. Returns the end of a record that the candidate has replayed. */
-async function deliverWal(context: PromotionContext, candidateNodeId: number, signal: AbortSignal): Promise<bigint> {
-  const { replication, clock } = context;
-  const limit = AbortSignal.any([signal, clock.timeout(DELIVER_LIMIT_MS)]);
-  let positions = await replication.positions();
-  const end = positions.currentLsn ?? 0n;
-  for (;;) {
-    const sender = senderOf(positions, candidateNodeId);
-    if (sender?.flushLsn != null && sender.flushLsn >= end) return sender.replayLsn ?? 0n;
-    if (limit.aborted) throw new Fault('BLOCKED', say("Main's last WAL has not reached the candidate in time."));
-    await clock.sleep(POLL_MS, limit);
-    positions = await replication.positions();
   }
 }
 

@@ -11,14 +11,18 @@ import type { StatusContext } from './context.ts';
 const REBOOT_MS = 10 * 60_000;
 /** After its panel's start, a fault is no part of the boot any more. */
 const ATTACH_MS = 60_000;
-/** A panel ends within this time once its machine shuts down. */
-const LAST_WORDS_MS = 30_000;
+/** A secondary's panel and PostgreSQL usually end within this time of its last reply. A later sign may come from its next boot. */
+const LAST_SIGNS_MS = 20_000;
 
-/** Returns what the member has said about its shutdown, unless a later panel of it was heard. */
-export function shutdownOf(context: StatusContext, nodeId: number): CopyFacts['shutdown'] {
-  const reply = context.memory.probes.get(nodeId)?.reply;
+/** On main: returns what the member has said about its shutdown, unless it has been back since. */
+export function shutdownOf(context: StatusContext, membership: Membership, nodeId: number): CopyFacts['shutdown'] {
+  const { probes, verdict } = context.memory;
+  const reply = probes.get(nodeId)?.reply;
+  // Nobody probes during a switchover, so this reply may be older than the hand-over.
+  if (reply?.role === 'main' && departedMember(context, membership)?.nodeId === nodeId) return 'announced';
   const { heardMs, probedMs } = contactWith(context, nodeId);
-  if (reply?.is_staying_up !== false || (heardMs ?? 0) - (probedMs ?? 0) > LAST_WORDS_MS) return undefined;
+  const lastSignMs = Math.max(heardMs ?? 0, verdict.streamedMs.get(nodeId) ?? 0);
+  if (reply?.is_staying_up !== false || lastSignMs - (probedMs ?? 0) > LAST_SIGNS_MS) return undefined;
   return reply.blocks?.automatic.some(({ code }) => code === 'not_caught_up') === true ? 'must_catch_up' : 'announced';
 }
 

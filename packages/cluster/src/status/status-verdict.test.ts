@@ -121,3 +121,17 @@ test('a Redis that the panel has not asked yet is not said to be down', () => {
   expect(verdictWith({ isUnasked: true })).not.toContain('Redis does not run');
   expect(verdictWith({})).toContain('Redis does not run');
 });
+
+test('main warns again of a secondary that has streamed since its shutdown, although its panel is not heard', () => {
+  const automatic = [{ code: 'not_caught_up', sentence: 'It was shut down.' }];
+  const main = seenByMain([{ is_staying_up: false, blocks: { automatic, hand_over: [], planned: [] } }]);
+  Object.assign(contactWith(main.context, 2), { probedMs: BOOT_MS, heardMs: BOOT_MS, failedMs: BOOT_MS + 1_000 });
+  const codeAfter = (ms: number, senders: ReturnType<typeof senderOfNode>[]): string => {
+    main.pass(ms);
+    main.context.memory.positions = mainsPositions({ senders });
+    return readVerdict(main.context).code;
+  };
+  expect(codeAfter(2_000, [])).toBe('nobody_can_take_over');
+  codeAfter(60_000, [senderOfNode(2)]);
+  expect(codeAfter(2_000, [])).toBe('main_alone_cut_off');
+});

@@ -61,7 +61,7 @@ function copySeenByMain(context: StatusContext, membership: Membership, peer: Pe
       memory.probes.get(peer.node_id)?.reply?.role === 'main' ||
       formerMainOf(membership) !== null ||
       departedMember(context, membership)?.nodeId === peer.node_id,
-    shutdown: shutdownOf(context, peer.node_id),
+    shutdown: shutdownOf(context, membership, peer.node_id),
     isInDoubt: isInDoubt(context, peer.node_id, streams) && answers,
     isCatchingUp: sender?.state === 'catchup',
     lagSeconds: lag.seconds,

@@ -13,7 +13,6 @@ import { gateCodesOfTick } from '../state/gate.ts';
 import {
   changeHandover,
   endHandover,
-  isDeparting,
   remainingGrantMs,
   requireHandover,
   rolledBackAfterGrant,
@@ -210,7 +209,8 @@ const START_EVERY_MS = 2_000;
  * (docs/safety.md#following-main).
  */
 export const followNewMain: RunStep<SwitchoverContext> = async (context, operation, signal) => {
-  if (isDeparting(context)) return { detail: say('This server follows after its next boot.'), skipped: true };
+  if (context.memory.shutdown !== null)
+    return { detail: say('This server follows after its next boot.'), skipped: true };
   if (context.memory.noRoom !== null) return { detail: say('This server follows when it has room.'), skipped: true };
   await untilCompared(context, signal, follows);
   return tellDemoted(context, operation);
@@ -225,6 +225,8 @@ export async function untilCompared(
   // Start PostgreSQL in this step and not earlier: a start during the promotion of the new main would delay that promotion.
   let nextStartMs = -Infinity;
   while (!signal.aborted) {
+    // Root's helper would not start PostgreSQL any more.
+    if (context.memory.shutdown !== null) throw new Fault('DATABASE_DOWN', say('This server is shutting down.'));
     const { state } = await context.database.look();
     // Somebody has promoted it by hand, beside the new main. No operation may run while the panel's loop shuts it.
     if (state === 'writable') throw new Fault('NOT_SECONDARY', say('Its database was promoted and accepts writes.'));

@@ -1,6 +1,6 @@
 /** Main's own preflight for a planned change (docs/safety.md#preflight). */
 import type { ShutdownChecks } from '../ports/postgres-ports.ts';
-import { evaluateStop } from '../promotion/shut-database.ts';
+import { evaluateStop } from '../ports/shared/evaluate-stop.ts';
 import type { SwitchoverContext } from './context.ts';
 
 /**

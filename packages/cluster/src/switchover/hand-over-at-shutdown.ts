@@ -3,7 +3,7 @@ import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { isAvoidable } from '../ports/postgres-ports.ts';
+import { isAvoidable } from '../ports/shared/evaluate-stop.ts';
 import type { Shutdown } from '../state/context.ts';
 import { otherPeers, requireMembership } from '../state/membership.ts';
 import { evaluateSwitchover } from './choose-candidate.ts';

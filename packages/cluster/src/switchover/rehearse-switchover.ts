@@ -10,7 +10,7 @@ import { explainClosedWayBack } from '@proxpanel/failover/health/way-back';
 import { tryWayBack } from '../readiness/try-way-back.ts';
 import type { SwitchoverContext } from './context.ts';
 import { makeEvent } from '../state/record-event.ts';
-import { isAvoidable } from '../ports/postgres-ports.ts';
+import { isAvoidable } from '../ports/shared/evaluate-stop.ts';
 import { wayToShut } from './check-for-shutdown.ts';
 import { checkSwitchover } from './switch-over.ts';
 

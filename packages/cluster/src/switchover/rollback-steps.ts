@@ -10,7 +10,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { askToDiscard } from './ask-candidate.ts';
 import type { SwitchoverContext } from './context.ts';
-import { changeHandover, endHandover, handoverOf, isDeparting, rolledBackBeforeGrant } from '../state/handover.ts';
+import { changeHandover, endHandover, handoverOf, rolledBackBeforeGrant } from '../state/handover.ts';
 import { extendGuardDeadline } from '../lease/hold-lease.ts';
 import { configuredRole, requireMembership } from '../state/membership.ts';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -44,7 +44,7 @@ const withdraw: RunStep<SwitchoverContext> = async (context, operation) => {
 
 const resumeDatabase: RunStep<SwitchoverContext> = async (context, operation, signal) => {
   // A promotion that the shutdown cuts off would leave the secondary on a timeline that it cannot prove, unable to take over.
-  if (isDeparting(context)) return { detail: say('This server is shutting down.'), skipped: true };
+  if (context.memory.shutdown !== null) return { detail: say('This server is shutting down.'), skipped: true };
   // A PostgreSQL that a lack of room has ended cannot start. The panel's loop starts it later, as after any crash.
   const { noRoom, handover: live } = context.memory;
   if (noRoom !== null && live.withoutRoomId === operation.id && (await context.database.look()).state === 'down')

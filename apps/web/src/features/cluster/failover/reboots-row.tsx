@@ -16,7 +16,7 @@ export function RebootsRow({ status: { cluster, actions, setup = [] } }: { statu
       help={saidText(line)}
       act={<RowButton opens={isOn ? 'hand_over_off' : 'hand_over_on'} reasons={blockedBy(actions.change_settings)} />}
     >
-      {line.state === 'done' ? t`Main hands over` : t`Main keeps its role`}
+      {isOn ? t`The hand-over is on` : t`Main keeps its role`}
     </ActRow>
   );
 }
