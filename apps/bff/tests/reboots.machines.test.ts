@@ -121,10 +121,10 @@ const UPS_ROUNDS = [
   // The server that boots first lacks 10 s of rows, and is alone for longer than a failover takes.
   { stopsFirst: 'main', stopGapS: 10, bootsFirst: 'main', bootGapS: 300 },
 ];
-/** A UPS's own program, and the host of two containers. */
-const UPS_COMMANDS = ['shutdown -h now', 'kill -s RTMIN+4 1'];
+const roundsWith = (command: string) => UPS_ROUNDS.map((round) => ({ ...round, command }));
 
-test.each(UPS_COMMANDS.flatMap((command) => UPS_ROUNDS.map((round) => ({ ...round, command }))))(
+// A UPS's own program, and the host of two containers.
+test.each([...roundsWith('shutdown -h now'), ...roundsWith('kill -s RTMIN+4 1')])(
   'a UPS stops $stopsFirst $stopGapS s earlier, and $bootsFirst boots $bootGapS s earlier ($command)',
   async ({ stopsFirst, stopGapS, bootsFirst, bootGapS, command }) => {
     const inOrder = (first: string): [Member, Member] => (first === 'main' ? [main, spare] : [spare, main]);
