@@ -1,13 +1,10 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # a part of proxpanel-backup
 # How proxpanel-backup reaches the panel and PostgreSQL of the Debian package.
-# For find_postgres, as_postgres, enable_checksums and SETUP.
+# For find_postgres, as_panel, as_postgres, enable_checksums and SETUP.
 # shellcheck source=/dev/null
 source /usr/lib/proxpanel/setup-here
 
 in_panel() { timeout --foreground 1800 "$@"; }
-
-# Root must not write where the panel could have put a link.
-as_panel() { in_panel runuser --user proxpanel -- "$@"; }
 
 in_database() { as_postgres env -i PATH="$PATH" LC_ALL="$LC_ALL" PGCLUSTER="$VERSION/$CLUSTER" timeout "$MAX_STEP_SECONDS" "$@"; }
 

@@ -20,7 +20,9 @@ restore_panel() { # archive, address
   choose_logins
   # shellcheck disable=SC2016 # the inner shell expands it
   printf '%s\n' "${OWN_LOGINS[@]}" "NODE_ADDRESS=$2" | in_panel sh -c 'umask 077 && cat >"$0"' "$STAGED.new"
-  if ! with_panel_file "$1" proxpanel-cluster --env-file "$STAGED.new" restore "${RESTORE_OPTIONS[@]}" >/dev/null; then
+  # Its remarks on variables and hooks stay. The steps that it names are this program's.
+  if ! with_panel_file "$1" proxpanel-cluster --env-file "$STAGED.new" restore "${RESTORE_OPTIONS[@]}" |
+    sed -E '/^(Restored: |This server is in no cluster)/d'; then
     in_panel rm "$STAGED.new"
     exit 1
   fi
@@ -64,8 +66,8 @@ restore_backup() { # archive, address
   restore_database "$1"
   read_recipient
   if [[ -n $RECIPIENT ]]; then say "New backups will be encrypted to $RECIPIENT."; fi
-  as_panel rm -f "$SCHEDULE_FILE"
+  as_panel timeout 60 rm -f "$SCHEDULE_FILE"
   in_panel mv "$STAGED" "$ENV_FILE"
-  say "The data is restored. After the set-up, turn on backups, the arbiter, https and TLS between the servers again."
+  say "The data is restored. After the set-up, turn on backups, https and the outside monitor again."
   in_panel proxpanel-setup "$2" "${SETUP_OPTIONS[@]}" || fail "Correct the cause above, and run: $SETUP $2 ${SETUP_OPTIONS[*]}"
 }

@@ -7,13 +7,13 @@ SCHEDULE_FILE=/var/lib/proxpanel/backup-schedule
 
 note_schedule() { # timer|own|off
   # shellcheck disable=SC2016 # the inner shell expands them
-  as_panel sh -c 'echo "$1" >"$0.new" && mv "$0.new" "$0"' $SCHEDULE_FILE "$1" ||
+  as_panel timeout 60 sh -c 'echo "$1" >"$0.new" && mv "$0.new" "$0"' $SCHEDULE_FILE "$1" ||
     say 'The panel could not be told whether backups are scheduled here.' >&2
 }
 
 # A run by hand, beside the timer or after `off`, is no schedule. An older `on` has left no file.
 run_backup() { # directory
-  if ! as_panel grep -qsxE 'timer|off' $SCHEDULE_FILE && [[ ! -e $UNITS.timer ]] && is_prepared "$1"; then note_schedule own; fi
+  if ! as_panel timeout 60 grep -qsxE 'timer|off' $SCHEDULE_FILE && [[ ! -e $UNITS.timer ]] && is_prepared "$1"; then note_schedule own; fi
   make_backup "$1"
 }
 

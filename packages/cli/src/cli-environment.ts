@@ -100,6 +100,8 @@ export async function asAccount<Result>(
   work: () => Promise<Result>,
 ): Promise<Result> {
   if (process.getuid?.() !== 0) return work();
+  const groups = process.getgroups?.() ?? [];
+  process.setgroups?.([gid]);
   process.setegid?.(gid);
   process.seteuid?.(uid);
   try {
@@ -107,6 +109,7 @@ export async function asAccount<Result>(
   } finally {
     process.seteuid?.(0);
     process.setegid?.(0);
+    process.setgroups?.(groups);
   }
 }
 

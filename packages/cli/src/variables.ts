@@ -1,6 +1,5 @@
 /** The panel's environment variables, as text (docs/settings.md#environment). */
 import { clusterSettingsSchema } from '@proxpanel/contracts/cluster/settings';
-import { parseEnvFile, withVariables } from './env-file.ts';
 
 /** Variables without a secret. A support archive shows their values. */
 const OPEN = [
@@ -31,6 +30,10 @@ const SECRET = [
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
+export function isPanelVariable(name: string): boolean {
+  return [...OPEN, ...SECRET].includes(name);
+}
+
 /** Returns the panel's own variables, and none of the shell's others. */
 export function panelVariables(all: Variables): Record<string, string> {
   return pick(all, [...OPEN, ...SECRET]);
@@ -48,23 +51,4 @@ export function secretVariables(all: Variables): Record<string, string> {
 
 function pick(all: Variables, names: readonly string[]): Record<string, string> {
   return Object.fromEntries(names.flatMap((name) => (all[name] ? [[name, all[name]] as const] : [])));
-}
-
-/**
- * A restored server does not get these lines. The arbiter's login belongs to the old cluster (docs/safety.md#restores). The
- * certificates are not in the backup, and the panel does not start without the files that these lines name. Port 443 is for
- * https, and NODE_API_URL is an address of the old server.
- */
-const NOT_RESTORED = /^(ARBITER_|TLS_|NODE_API_URL=|PORT=443$)/;
-
-/**
- * Adds the lines of a backup to a server's own file. The server keeps its own logins and addresses. Only the key always comes
- * from the backup. The restored database contains passwords, and the panel reads them with this key.
- */
-export function mergeVariablesFiles(own: string, fromBackup: string): string {
-  const owned = parseEnvFile(own);
-  const added = Object.entries(parseEnvFile(fromBackup)).filter(([name, value]) =>
-    name === 'PANEL_ENCRYPTION_KEY' ? value !== '' : !(name in owned) && !NOT_RESTORED.test(`${name}=${value}`),
-  );
-  return withVariables(own, Object.fromEntries(added));
 }

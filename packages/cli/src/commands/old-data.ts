@@ -4,6 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { bytesInWords } from '@proxpanel/contracts/messages/say';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { deleteOldData, listOldData } from '@proxpanel/adapters/postgres/server/diagnostics';
+import { switchToOwnerOf } from '../cli-environment.ts';
 import { withSuperuser } from '../with-superuser.ts';
 
 export interface OldDataOptions {
@@ -17,6 +18,7 @@ export interface OldDataOptions {
  * `confirmYes`.
  */
 export async function runOldData(environment: Environment, terminal: Terminal, options: OldDataOptions): Promise<void> {
+  switchToOwnerOf(environment.stateDir);
   await withSuperuser(environment, async (pool) => {
     const { found, isNeeded } = await listOldData(pool);
     for (const { path, bytes } of found) terminal.say(`${bytesInWords(bytes).padStart(8)}  ${path}`);

@@ -14,13 +14,12 @@ import {
   type Account,
 } from '@proxpanel/adapters/host/account-files';
 import { findRadiusService } from '@proxpanel/adapters/radius/setup/radius-service';
-import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { endChange, mergeEdits, writeServiceFile } from '../radius-setup/configuration-directory.ts';
 import { findDirectory, findMachineDirectory } from '../radius-setup/find-directory.ts';
 import { ACCOUNT_NAME, generateFiles, openSpool } from '../radius-setup/generate.ts';
 import { membersKey, standingOf } from '../radius-setup/membership.ts';
 import { reconcileRadius } from '../radius-setup/reconcile.ts';
-import { readState, saveRecord } from '../radius-setup/record.ts';
+import { readPanelsNodeFile, readState, saveRecord } from '../radius-setup/record.ts';
 
 const ACTIONS = ['refresh', 'members', 'on', 'off'] as const;
 
@@ -46,7 +45,7 @@ export async function runRadius(environment: Environment, terminal: Terminal, op
   const owner = isRoot ? await findAccount(ACCOUNT_NAME) : null;
   const action = ACTIONS.find((name) => options[name] === true);
   // Says clearly if the panel was never started.
-  await readNodeFile(environment.stateDir);
+  await readPanelsNodeFile(environment.stateDir);
   const path = options.directory === undefined ? await findDirectory(environment) : resolve(options.directory);
   if (path === null) {
     if (action === 'on')

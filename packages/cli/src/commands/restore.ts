@@ -10,8 +10,8 @@ import {
   refuseWhileClusterLives,
 } from '../backup/refuse-restore.ts';
 import { membersIn, restoredNodeFile } from '../backup/restored-node-file.ts';
+import { restoredVariables } from '../backup/restored-variables.ts';
 import { decodeEnvFile, parseEnvFile } from '../env-file.ts';
-import { mergeVariablesFiles } from '../variables.ts';
 import { fileForm } from '@proxpanel/cluster/ports/file-form';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import type { Terminal } from '../terminal.ts';
@@ -22,9 +22,10 @@ import { databaseHostOf } from '@proxpanel/adapters/environment/shapes';
 import { findAccount, type Account } from '@proxpanel/adapters/host/account-files';
 import { random } from '@proxpanel/adapters/host/clock';
 import { writeFileAtomically } from '@proxpanel/adapters/host/state/atomic-file';
-import { isFileError } from '@proxpanel/adapters/host/state/state-directory';
+import { isFileError, orNull } from '@proxpanel/adapters/host/state/state-directory';
 import { stateLockFault, takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
 import { isOurs, LIST_NAME } from '@proxpanel/adapters/host/upload-names';
+import { installedBy } from '@proxpanel/adapters/installed-by';
 import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
 import { asAccount, findEnvFile, isShellGiven, PACKAGE_ENV_FILE } from '../cli-environment.ts';
 import { clock } from '../clock.ts';
@@ -57,11 +58,11 @@ export async function runRestore(terminal: Terminal, path: string, options: Rest
   }
   const envFile = findEnvFile(options.envFile) ?? PACKAGE_ENV_FILE;
   const own = await textOf(envFile);
-  const merged = mergeVariablesFiles(own, variables);
+  const { text: merged, leftOut } = restoredVariables(own, variables, installedBy());
   const environment = readEnvironment(parseEnvFile(merged));
   const { databaseUrl, stateDir, uploadsDir } = environment;
   refuseForeignDatabase(own, envFile, isThisMachine(databaseHostOf(databaseUrl)));
-  refuseMember(await textOf(join(stateDir, 'node.json')));
+  refuseMember(await presentNodeFile(stateDir));
   const commands = commandsOfHost(environment);
   refuseMissingLocales(await findMissingLocales(environment, backup), commands);
   const restored = restoredNodeFile(nodeFile, random.uuid(), clock.nowMs());
@@ -69,6 +70,9 @@ export async function runRestore(terminal: Terminal, path: string, options: Rest
   // The panel may read this file itself, so its owner stays.
   await writeFileAtomically(envFile, merged, 0o600, own === '' ? null : await stat(envFile));
   terminal.say(`Restored: ${envFile}, the images, and the logins for a restored database.`);
+  if (leftOut.length > 0)
+    terminal.say(`These variables of the backup were left out. Set those that you still need: ${leftOut.join(', ')}`);
+  if (leftOut.includes('ARBITER_URL')) terminal.say('The old cluster had an arbiter. Connect the new servers to it.');
   const { hooks } = backup.manifest;
   if (hooks.length > 0)
     terminal.say(`A backup has no hooks. Put these into ${environment.hooksDir} again: ${hooks.join(', ')}`);
@@ -76,6 +80,13 @@ export async function runRestore(terminal: Terminal, path: string, options: Rest
   const next =
     commands.installed_by === 'hand' ? commands.restart_panel : `${commands.in_panel}proxpanel-setup ADDRESS`;
   terminal.say(`This server is in no cluster. Now restore the database, and then run: ${next}`);
+  if (commands.installed_by === 'hand') terminal.say('Once it is main, run: proxpanel-cluster restore-notes');
+}
+
+/** Reads as the directory's owner, who could have put a link there. */
+async function presentNodeFile(stateDir: string): Promise<string> {
+  const owner = await orNull(stat(stateDir), 'ENOENT');
+  return owner === null ? '' : asAccount(owner, () => textOf(join(stateDir, 'node.json')));
 }
 
 async function writeState(

@@ -6,8 +6,15 @@ import { readRadiusRecord, writeRadiusRecord, type RadiusRecord } from '@proxpan
 import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { asAccount } from '../cli-environment.ts';
 
+/** @throws Fault HOST_FAULT, also if the panel was never started. */
+export async function readPanelsNodeFile(stateDir: string): Promise<NodeFile> {
+  // Without a directory, the reading fails and names the remedy.
+  const owner = await stat(stateDir).catch(() => null);
+  return owner === null ? readNodeFile(stateDir) : asAccount(owner, () => readNodeFile(stateDir));
+}
+
 export async function readState(stateDir: string): Promise<{ nodeFile: NodeFile; record: RadiusRecord | null }> {
-  const nodeFile = await readNodeFile(stateDir);
+  const nodeFile = await readPanelsNodeFile(stateDir);
   return { nodeFile, record: await asAccount(await stat(stateDir), () => readRadiusRecord(stateDir)) };
 }
 
