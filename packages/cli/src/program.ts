@@ -36,6 +36,8 @@ import { addImportCommand, runImport, type ImportFlags } from './commands/import
 import { runOldData, type OldDataOptions } from './commands/old-data.ts';
 import { findRadiusMisuse, runRadius, type RadiusOptions } from './commands/radius.ts';
 import { findSpool, runRadiusReplay } from './commands/radius-replay.ts';
+import { parseInvoiceNumber, runNextInvoice } from './commands/next-invoice.ts';
+import { runRestoreNotes } from './commands/restore-notes.ts';
 import { runRestore } from './commands/restore.ts';
 import { parseSeedNumber, runSeed, type SeedOptions } from './commands/seed.ts';
 import { addUndeleteCommands } from './commands/undelete.ts';
@@ -335,6 +337,17 @@ program
   .action((file: string, options: { apart?: boolean }) =>
     runRestore(terminal, file, { ...options, envFile: givenEnvFile() }),
   );
+
+program
+  .command('restore-notes')
+  .description('on a restored main: say again what to check')
+  .action(() => runRestoreNotes(readCliEnvironment(givenEnvFile()), terminal));
+
+program
+  .command('next-invoice')
+  .argument('[number]', 'raise it to this number; it can never be lowered', parseInvoiceNumber)
+  .description('on main: show or raise the number of the next invoice')
+  .action((number: number | undefined) => runNextInvoice(readCliEnvironment(givenEnvFile()), terminal, number));
 
 program
   .command('old-data')

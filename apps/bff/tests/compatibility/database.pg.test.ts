@@ -2,6 +2,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { root } from '@proxpanel/testbed/paths';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
@@ -10,6 +11,7 @@ import { SUBSCRIBER_PASSWORD } from './boundary-values.ts';
 import { runBackupScript } from './nightly-backup.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
 import { readRecorded, recordedPath, releases, releasesWith } from './releases.ts';
+import { cli } from '../support/command-line.ts';
 
 /** No release stores the start of the quota period: it is the first of the present month, which may end during the test. */
 function withPresentPeriod(key: string, value: unknown): unknown {
@@ -114,3 +116,32 @@ test.each(releasesWith('encrypted'))('the encrypted backup of %s is restored wit
   expect(await runBackupScript(root, script, recordedPath(release, 'encrypted'), server)).toMatchObject(restored);
   expect(await server.postgres.query('SELECT FROM subscribers')).toHaveLength(2);
 });
+
+test.each(releasesWith('backup.tar.gz'))(
+  'a server restored from %s keeps its settings, and skips numbers',
+  async (release) => {
+    await using testbed = await createTestbed();
+    const server = await testbed.addServer('restored', { start: { bff: false } });
+    await server.postgres.query(readRecorded(release, 'database.sql.gz'));
+    const [saved] = await server.postgres.query<{ settings: Record<string, unknown>; last: number }>(
+      'SELECT settings, (SELECT last_value::int FROM public.invoices_id_seq) AS last FROM public.cluster_config',
+    );
+    expect((await cli(server, 'restore', recordedPath(release, 'backup.tar.gz'), '--apart')).stderr).toBe('');
+    // As proxpanel-setup writes it.
+    await server.bff.restart({ HAND_OVER_ON_SHUTDOWN: 'true' });
+    await expect
+      .poll(() => server.postgres.query("SELECT FROM pg_roles WHERE rolname = 'proxpanel_radius'"))
+      .toHaveLength(1);
+    expect((await cli(server, 'setup-main')).stderr).toBe('');
+    const { settings } = (await readNodeFile(server.stateDirectory)).membership ?? {};
+    expect(settings).toMatchObject({
+      hand_over_on_shutdown: true,
+      auto_rejoin: defaultClusterSettings.auto_rejoin,
+      ...saved?.settings,
+      // The smallest lag limit is kept as 1.
+      max_failover_lag_bytes: saved?.settings['max_failover_lag_bytes'] || 1,
+      tls: expect.toBeOneOf(['starting', 'on']),
+    });
+    expect((await cli(server, 'next-invoice')).stdout).toContain(`INV-${String(Number(saved?.last) + 1_000_001)}.`);
+  },
+);

@@ -1,7 +1,7 @@
 /** Reads the node.json of a backup, and says what a restored server keeps of it (docs/safety.md#restores). */
 import { firstFile } from '@proxpanel/cluster/ports/shared-node-file';
 import { nodeFileSchema, type NodeFile } from '@proxpanel/cluster/ports/node-file';
-import { sayRestored } from '@proxpanel/cluster/state/record-backup';
+import { sayRestored } from '@proxpanel/cluster/ports/restored-server';
 
 export interface Member {
   readonly name: string;

@@ -3,11 +3,13 @@ import { randomBytes } from 'node:crypto';
 import { isIP } from 'node:net';
 import type { SetupMainBody, SetupMainReply } from '@proxpanel/contracts/cluster/membership';
 import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
+import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
 import { dropSlotsOfFormerMembers, formerMembersAsRemoved } from './end-copies.ts';
+import { restoredSettings } from './restored-settings.ts';
 import { refuseHarmfulSettings } from '../observing/recovery-settings.ts';
 import { withNewCluster, withNewClusterUndone } from '../state/begin-and-end.ts';
 import { copyMemberRows, openMember, makeLogins } from '../state/member-keys.ts';
@@ -16,6 +18,7 @@ import { newSecrets } from '../ports/cluster-secrets.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { ClusterRows } from '../ports/ports.ts';
 import { apiUrlAt, usualName } from '../ports/own-server.ts';
+import { isRestored } from '../ports/restored-server.ts';
 import { endRestoredBackups } from '../state/record-backup.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
@@ -83,6 +86,7 @@ interface ClusterPlan {
   readonly displayName: string;
   readonly address: string;
   readonly actor: string;
+  readonly settings: ClusterSettings;
 }
 
 /** Writes the cluster's rows and node.json. If one of the two writes fails, undoes the other. */
@@ -100,6 +104,9 @@ async function writeCluster(
     displayName: body.display_name ?? usualName(context.own, address),
     address,
     actor,
+    settings: isRestored(before)
+      ? restoredSettings((await context.rows.readConfig())?.settings ?? {}, context.own.initialSettings)
+      : context.own.initialSettings,
   };
   let written = false;
   try {
@@ -111,7 +118,7 @@ async function writeCluster(
       const logins = makeLogins(nodeId, 'a');
       await openMember(rows, { nodeId, publicKey: before.member_keys.public_key, logins });
       const removed = formerMembersAsRemoved(before.membership, nodeId, context.clock.nowMs());
-      const membership = newMembership(context, plan, { nodeId, logins, removed });
+      const membership = newMembership(plan, { nodeId, logins, removed });
       // Write node.json inside the transaction. If the rows were written and node.json was not, nobody would know the secret
       // of the cluster.
       await context.nodeFile.update((file) =>
@@ -168,7 +175,7 @@ async function writeRows(
     is_active: true,
     term: FIRST_TERM,
     secret_fingerprint: fingerprintOf(plan.secret),
-    settings: own.initialSettings,
+    settings: plan.settings,
   });
   const { actor } = plan;
   const message = say('{actor} configured "{name}" as the main server.', { actor, name: plan.displayName });
@@ -177,7 +184,6 @@ async function writeRows(
 }
 
 function newMembership(
-  context: MembershipContext,
   plan: ClusterPlan,
   made: {
     readonly nodeId: number;
@@ -197,7 +203,7 @@ function newMembership(
     main_node_id: nodeId,
     peers: [],
     slot_name: null,
-    settings: context.own.initialSettings,
+    settings: plan.settings,
     replication: logins.replication,
     redis_replication: logins.redis_replication,
     promotions: [],

@@ -10,6 +10,7 @@ import {
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { NodeFile } from '../ports/node-file.ts';
 import type { ClusterRows, Ports } from '../ports/ports.ts';
+import { isRestored } from '../ports/restored-server.ts';
 import { makeEvent } from './record-event.ts';
 
 type BackupContext = Pick<Ports, 'clock' | 'random' | 'rows'>;
@@ -74,20 +75,17 @@ export async function readNightlyBackup({ rows }: Pick<BackupContext, 'rows'>): 
   return last === undefined || data === undefined ? null : { ...data, at: last.at };
 }
 
-/** What node.json says of a restored server until it is in a cluster again. */
-export const sayRestored = (): Sentence => say('This server was restored from a backup. It is in no cluster.');
-
 /**
  * Call this when a server begins a cluster. A restored database has the reports of the old servers, but their schedules are gone.
  * Faults: those of the database.
  */
 export async function endRestoredBackups(
   context: Pick<Ports, 'clock' | 'random'> & { readonly rows: ClusterRows },
-  { ended_membership: ended }: Pick<NodeFile, 'ended_membership'>,
+  file: Pick<NodeFile, 'ended_membership'>,
   server: string,
   actor: string,
 ): Promise<void> {
-  if (ended?.sentence !== sayRestored().sentence) return;
+  if (!isRestored(file)) return;
   const body = { state: 'off', server, reason: '' } as const;
   const details = { ...body, verified_at: null };
   await context.rows.appendEvents([

@@ -8,6 +8,8 @@ import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { withPanelLogin } from '@proxpanel/cluster/ports/shared-node-file';
 import type { LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { PANEL_ROLE, type Connections } from '../connections/connection.ts';
+import { isRestored } from '@proxpanel/cluster/ports/restored-server';
+import { skipAfterRestore } from '../rows/invoice-numbers.ts';
 import { migrate } from '../migrations/migrations.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
@@ -77,6 +79,8 @@ export async function prepareDatabase(options: PreparationOptions): Promise<'pre
   // The migration has a pool of its own. The guard notes the damage that it meets.
   if ((await connections.cluster.guard(() => migrate(connections, log))) === 'in_recovery') return 'in_recovery';
   await inLockedTransaction(connections.cluster, RADIUS_ROLE_LOCK, restrictPrivateFunctions);
+  // Before the panel gets its login and its rights back, so that it issues no old number meanwhile.
+  if (isRestored(nodeFile.get())) await skipAfterRestore(connections.cluster, nodeFile.get().server_id);
   await ensurePanelRole(connections.cluster, nodeFile, connections.givenPanelRole);
   if (options.radius !== null) await ensureRadiusRole(connections.cluster, options.radius);
   return 'prepared';

@@ -7,6 +7,7 @@ import { listSubscribersQuerySchema } from '@proxpanel/contracts/panel/subscribe
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { ClusterConfigRow, ClusterRowsPort, NewNode } from '@proxpanel/cluster/ports/ports';
 import { createClusterRows } from './cluster-rows.ts';
+import { readNextInvoiceId, skipAfterRestore } from './invoice-numbers.ts';
 import { migrate } from '../migrations/migrations.ts';
 import { createPanelFacts } from '../panel-store/facts.ts';
 import { createSubscriberStore } from '../panel-store/subscribers.ts';
@@ -300,4 +301,13 @@ test('invoice numbers are skipped once for each promotion, without a standby, an
     { changes: { number: ['INV-000001', 'INV-001001'] } },
     { changes: { number: ['INV-001001', 'INV-002001'] } },
   ]);
+});
+
+test('a restore skips from a sequence that an admin has restarted, and once for two processes', async () => {
+  await server.query('ALTER SEQUENCE invoices_id_seq RESTART WITH 5000000');
+  const serverId = randomUUID();
+  await Promise.all([1, 2].map(() => skipAfterRestore(connections.cluster, serverId)));
+  expect(await readNextInvoiceId(connections.cluster)).toBe(6_000_000);
+  await skipAfterRestore(connections.cluster, randomUUID());
+  expect(await readNextInvoiceId(connections.cluster)).toBe(7_000_000);
 });
