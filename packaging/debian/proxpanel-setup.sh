@@ -14,6 +14,8 @@ ENV_FILE=/etc/proxpanel/panel.env
 NO_RADIUS_FILE=/etc/proxpanel/no-radius
 # "on" or "off": what a first set-up has still to do about TLS. It outlasts an interruption.
 FIRST_TLS_FILE=/etc/proxpanel/first-setup-tls
+# Exists until the set-up of a restored server has said what to check. It outlasts an interruption too.
+RESTORED_FILE=/etc/proxpanel/first-setup-restored
 # What depends on the kind of the installation: packaging/debian/setup-on-debian.sh or packaging/docker/setup-in-container.sh.
 # shellcheck source=/dev/null
 source /usr/lib/proxpanel/setup-here
@@ -374,6 +376,20 @@ apply_tls() {
   forget_tls
 }
 
+# Call this before the server becomes main, which ends node.json's record of the restore.
+notice_restore() {
+  local read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).ended_membership?.sentence'
+  if [[ $DRY_RUN == yes ]]; then return; fi
+  if [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) == 'This server was restored'* ]]; then
+    touch "$RESTORED_FILE"
+  fi
+  if [[ -e $RESTORED_FILE ]]; then FIRST_TLS=on; fi
+}
+
+show_restore_notes() {
+  if [[ $DRY_RUN == no && -e $RESTORED_FILE ]] && proxpanel-cluster restore-notes; then rm "$RESTORED_FILE"; fi
+}
+
 # Prints the command and the secrets for the other server.
 show_line() {
   local secret read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).membership.secret'
@@ -471,6 +487,7 @@ correct_address
 if [[ -n $MAIN ]]; then change "Copy the database of $MAIN and follow it" join_main; fi
 set_up_radius
 if [[ -n $MAIN ]]; then show_list && exit; fi
+notice_restore
 case $(role) in
   main) say 'This server is main already.' ;;
   secondary) say 'This server is a secondary already.' && show_list && exit ;;
@@ -479,4 +496,5 @@ esac
 apply_tls
 # Scripts take the join token from the last line.
 show_list
+show_restore_notes
 if [[ $DRY_RUN == no ]]; then show_line; fi
