@@ -432,7 +432,9 @@ test('after the last command, nothing of the server is left', async () => {
 test('after the loss of both servers, the backup brings back the accounts and RADIUS', async () => {
   const restore = blockNamed('docker-restore');
   await secondary.crash();
-  await follow(main, `cp backups/*.tar .; ${restore}`);
+  expect(await follow(main, `cp backups/*.tar .; ${restore}`)).toMatch(
+    /TLS between the servers is on.*next invoice is INV-1\d{6}.*docker exec .* next-invoice.*as old as the backup/s,
+  );
   await waitUntilItTakesWrites(main);
   expect(await sql(main, 'SHOW data_checksums')).toBe('on');
   await panelOf(main).signIn();

@@ -333,12 +333,13 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   expect(await kindsIn(fresh)).toEqual(['fresh.encrypted.tar']);
 
   await follow(third, `tar xf ${name}; mv panel.tar.gz panel-1.tar.gz; mv database.dump database-1.dump`);
-  expect(await follow(third, restoreTwoFiles)).toContain('--join');
+  expect(await follow(third, restoreTwoFiles)).toMatch(/next invoice is INV-1000001.*--join/s);
   expect(await sql(third, PRIVATE_FUNCTIONS)).toBe(privateFunctions);
   for (const machine of [fresh, third]) {
     const panel = await panelOf(machine).signIn();
     expect(JSON.stringify((await panel.get('/api/subscribers')).body)).toContain('"drill"');
     expect(await faultsOf(machine)).toEqual([]);
+    expect(await follow(machine, 'proxpanel-cluster tls')).toContain('is on');
     expect(await sql(machine, 'SHOW data_checksums')).toBe('on');
   }
 }, 900_000);
