@@ -186,6 +186,13 @@ test('root writes no backup where another user can write, also if that begins la
   await expect(follow(main, opened)).rejects.toThrow('Other users can write');
 });
 
+test("what proxpanel-backup runs as the panel's user cannot open root's terminal", async () => {
+  const probe = `source "$(dirname "$(realpath /usr/sbin/proxpanel-backup)")/here.sh"
+    true </dev/tty && as_panel sh -c 'id -un; true </dev/tty'`;
+  const said = await follow(main, "cat >probe; script -qc 'bash probe' /dev/null", probe);
+  expect(said).toMatch(/^proxpanel\s.*No such device or address/s);
+});
+
 test('a small disk and a missing mount are failures, and nothing is left there', async () => {
   const disk = '/mnt/a "disk" 100% $full';
   const onSmallDisk = `mkdir '${disk}'; mount -t tmpfs -o size=200k,mode=700 none '${disk}'; proxpanel-backup on '${disk}'`;
