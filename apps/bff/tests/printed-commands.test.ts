@@ -157,6 +157,8 @@ test('no other file writes a command for an admin', () => {
     'packages/cli/src/commands/doctor.ts',
     'packages/cli/src/commands/restore.ts',
     'packages/cli/src/commands/import.ts',
+    'packages/cli/src/commands/next-invoice.ts',
+    'packages/cli/src/commands/restore-notes.ts',
     'packages/cli/src/commands/seed.ts',
     'packages/cli/src/commands/tokens.ts',
     'packages/cli/src/https/switch-https.ts',
