@@ -10,13 +10,14 @@ export function RebootsRow({ status: { cluster, actions, setup = [] } }: { statu
   const line = setup.find(({ name }) => name === 'reboots');
   if (cluster === null || line === undefined) return null;
   const isOn = cluster.settings.hand_over_on_shutdown;
+  const whenOn = line.state === 'done' ? t`The hand-over is on` : t`The hand-over is on, but cannot happen.`;
   return (
     <ActRow
       title={t`Reboots`}
       help={saidText(line)}
       act={<RowButton opens={isOn ? 'hand_over_off' : 'hand_over_on'} reasons={blockedBy(actions.change_settings)} />}
     >
-      {isOn ? t`The hand-over is on` : t`Main keeps its role`}
+      {isOn ? whenOn : t`Main keeps its role`}
     </ActRow>
   );
 }
