@@ -17,7 +17,7 @@ import { installedBy, PACKAGED_PROGRAMS } from '@proxpanel/adapters/installed-by
 import { readDocument } from './support/documents.ts';
 import { printedCommands } from './support/printed-commands.ts';
 
-const debianCluster = 'pg_ctlcluster:15/main';
+const debianCluster = 'pg_ctlcluster:17/main';
 const commandsOf = (kind: HostCommands['installed_by']) =>
   hostCommands({ installed_by: kind, postgres_control: debianCluster, postgres_port: 5432 });
 const textOf = (path: string) => readFileSync(join(repositoryRoot, path), 'utf8');
@@ -25,11 +25,11 @@ const textOf = (path: string) => readFileSync(join(repositoryRoot, path), 'utf8'
 test('the Debian package', () => {
   expect(printedCommands(commandsOf('debian'))).toEqual([
     'proxpanel-cluster status',
-    'env -C / runuser -u postgres -- psql --cluster 15/main -c "SELECT pg_is_in_recovery()" -c "SELECT slot_name FROM pg_replication_slots"',
+    'env -C / runuser -u postgres -- psql --cluster 17/main -c "SELECT pg_is_in_recovery()" -c "SELECT slot_name FROM pg_replication_slots"',
     'pg_isready',
-    'tail -n 30 /var/log/postgresql/postgresql-15-main.log',
+    'tail -n 30 /var/log/postgresql/postgresql-17-main.log',
     'journalctl -u proxpanel -n 30 --no-pager',
-    'pg_ctlcluster 15 main restart',
+    'pg_ctlcluster 17 main restart',
     'systemctl restart redis-server; tail -n 30 /var/log/redis/redis-server.log',
     'systemctl restart proxpanel',
     'proxpanel-cluster update proxpanel_*.deb',
@@ -55,7 +55,7 @@ test('docker compose: each command is for the host, which has none of our progra
 test('by hand: the PostgreSQL of POSTGRES_CONTROL, and the panel of docs/install.md', () => {
   const byHand = (control: string, port = 5432) =>
     hostCommands({ installed_by: 'hand', postgres_control: control, postgres_port: port });
-  expect(byHand(debianCluster)).toMatchObject({ restart_postgres: 'pg_ctlcluster 15 main restart' });
+  expect(byHand(debianCluster)).toMatchObject({ restart_postgres: 'pg_ctlcluster 17 main restart' });
   expect(byHand('docker:db')).toMatchObject({
     in_panel: '',
     psql: 'docker exec db psql -U postgres',
