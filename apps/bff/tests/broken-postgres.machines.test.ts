@@ -12,7 +12,7 @@ import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 import { waitForStatus } from './support/panel-status.ts';
 
 const PRELUDE =
-  'cd /; DATA=/var/lib/postgresql/15/main; sql() { runuser -u postgres -- psql -XAtq proxpanel -c "$1"; }';
+  'cd /; DATA=/var/lib/postgresql/17/main; sql() { runuser -u postgres -- psql -XAtq proxpanel -c "$1"; }';
 
 let workspace: Workspace;
 let network: HostNetwork;
@@ -67,7 +67,7 @@ async function settledFileOf(table: string): Promise<string> {
 
 /** The restart empties PostgreSQL's buffers. Prints the time from the read to the verdict, and clones the secondary again. */
 async function expectDamageAfter(what: string, read: () => Promise<void>): Promise<void> {
-  await bash(secondary, 'systemctl restart postgresql@15-main');
+  await bash(secondary, 'systemctl restart postgresql@17-main');
   await waitUntilStreaming(secondary);
   await waitForVerdicts('protected');
   await read();
@@ -79,7 +79,7 @@ async function expectDamageAfter(what: string, read: () => Promise<void>): Promi
 }
 
 test('a secondary whose PostgreSQL cannot start is cloned again', async () => {
-  await bash(secondary, 'systemctl stop postgresql@15-main; truncate --size=0 $DATA/global/pg_control $DATA/pg_wal/0*');
+  await bash(secondary, 'systemctl stop postgresql@17-main; truncate --size=0 $DATA/global/pg_control $DATA/pg_wal/0*');
   await waitForText(main, 'has not come up');
   await bash(main, `sql "INSERT INTO subscribers (username) VALUES ('meanwhile')"`);
   await bash(secondary, 'proxpanel-cluster clone-again --confirm second --no-list --run; ls -d $DATA.before-rejoin-*');
@@ -138,14 +138,14 @@ test('troubleshooting.md: a running pair gets data checksums, one server after t
 }, 900_000);
 
 test('a program that was replaced by the same version needs a restart', async () => {
-  await bash(secondary, 'cd /usr/lib/postgresql/15/bin; cp -p postgres new; mv new postgres');
+  await bash(secondary, 'cd /usr/lib/postgresql/17/bin; cp -p postgres new; mv new postgres');
   await waitForText(secondary, 'its old program still runs');
-  await bash(secondary, 'systemctl restart postgresql@15-main');
+  await bash(secondary, 'systemctl restart postgresql@17-main');
   await waitForText(secondary, 'its old program still runs', false);
 });
 
 test("main writes again although an orphan ignores systemd's signal", async () => {
-  expect(await bash(main, '/usr/lib/proxpanel/ask-agent orphans 15 main')).toBe('');
+  expect(await bash(main, '/usr/lib/proxpanel/ask-agent orphans 17 main')).toBe('');
   // This search takes many minutes, and checks for no signal.
   await bash(
     main,
@@ -201,7 +201,7 @@ describe('data checksums on a new server', () => {
   });
 
   test('stay off on a standby', async () => {
-    await bash(fresh, `${AS_POSTGRES} touch $DATA/standby.signal; systemctl restart postgresql@15-main`);
+    await bash(fresh, `${AS_POSTGRES} touch $DATA/standby.signal; systemctl restart postgresql@17-main`);
     await expectUntouched(ENABLE);
     await bash(fresh, `${AS_POSTGRES} psql -c 'SELECT pg_promote()'`);
   });

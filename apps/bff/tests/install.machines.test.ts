@@ -95,21 +95,21 @@ test('safety.md#root: nobody but root can change what root runs, or ask root for
   const foreign = ['(', '!', '-user', 'root', '-o', '-perm', '/022', ')', '!', '-type', 'l'];
   expect(await main.check(['find', '/usr/lib/proxpanel', ...programs, '/etc/proxpanel', ...foreign])).toBe('');
 
-  expect(await askAgent(main, 'proxpanel', 'processes', '15', 'main')).toMatchObject({ exitCode: 0 });
+  expect(await askAgent(main, 'proxpanel', 'processes', '17', 'main')).toMatchObject({ exitCode: 0 });
   for (const words of [
     ['sh'],
     ['stop', '../..', 'main'],
-    ['stop', '15', '-H'],
+    ['stop', '17', '-H'],
     ['script', '../setup'],
-    ['start', '15', 'main', 'x'],
+    ['start', '17', 'main', 'x'],
     ['update', '--in-place'],
     ['update', './proxpanel.deb'],
   ]) {
     expect(await askAgent(main, 'proxpanel', ...words)).toMatchObject({ exitCode: 2 });
   }
-  expect((await askAgent(main, 'daemon', 'processes', '15', 'main')).stderr).toContain('Permission denied');
+  expect((await askAgent(main, 'daemon', 'processes', '17', 'main')).stderr).toContain('Permission denied');
   // Debian's program reads files of this user.
-  expect(await main.check(['systemctl', 'show', '--property=User', 'postgresql@15-main'])).toBe('User=postgres');
+  expect(await main.check(['systemctl', 'show', '--property=User', 'postgresql@17-main'])).toBe('User=postgres');
 });
 
 /** Returns the process id of a unit on main. 0: it does not run. */
@@ -138,8 +138,8 @@ test('a panel that hangs is started again; meanwhile main takes writes', async (
 });
 
 test('safety.md#guard: its unit outlives PostgreSQL; without a panel it is started again, and stops the writes', async () => {
-  const unit = 'proxpanel-guard@15-main';
-  const directory = '/var/lib/postgresql/15/main';
+  const unit = 'proxpanel-guard@17-main';
+  const directory = '/var/lib/postgresql/17/main';
   // As the panel writes it at each renewal of the lease. These servers have no arbiter, so their panels write none.
   const setDeadline = (seconds: number) =>
     main.check([
@@ -153,10 +153,10 @@ test('safety.md#guard: its unit outlives PostgreSQL; without a panel it is start
       until: (text: string) => text.startsWith(`${pid} `),
     });
   await setDeadline(600);
-  expect(await askAgent(main, 'proxpanel', 'guard', '15', 'main')).toMatchObject({ exitCode: 0 });
+  expect(await askAgent(main, 'proxpanel', 'guard', '17', 'main')).toMatchObject({ exitCode: 0 });
   const first = await waitForNewPid(unit, '0');
   await waitUntilItGuards(first);
-  await main.check(['systemctl', 'restart', 'postgresql@15-main']);
+  await main.check(['systemctl', 'restart', 'postgresql@17-main']);
   await waitUntilMainWrites();
   expect(await mainPidOf(unit)).toBe(first);
 
@@ -203,7 +203,7 @@ test('a planned change between two versions works after a warning; the old main 
   expect(refused.stdout + refused.stderr).toContain('They can work together.');
   await secondary.check([...promote, '--confirm', await hostNameOf(secondary)], { timeoutMs: SETUP_LIMIT_MS });
   await waitUntilItFollows(main);
-  expect((await main.check(['systemctl', 'is-active', 'postgresql@15-main'])).trim()).toBe('active');
+  expect((await main.check(['systemctl', 'is-active', 'postgresql@17-main'])).trim()).toBe('active');
   const readPassword = String.raw`sed -n 's|^REDIS_URL=redis://default:\(.*\)@.*|\1|p' /etc/proxpanel/panel.env`;
   const info = ['bash', '-c', `REDISCLI_AUTH=$(${readPassword}) redis-cli info replication`];
   await waitFor(() => main.check(info), {
@@ -234,9 +234,9 @@ test('the new main has run its hook, serves metrics for a token, and sends a web
 });
 
 test('safety.md#replay: a standby with lower settings than main is started with higher ones', async () => {
-  await main.check(['pg_conftool', '15', 'main', 'set', 'max_connections', '20']);
-  expect(await askAgent(main, 'proxpanel', 'stop', '15', 'main')).toMatchObject({ exitCode: 0 });
-  expect(await askAgent(main, 'proxpanel', 'start', '15', 'main')).toMatchObject({ exitCode: 0 });
+  await main.check(['pg_conftool', '17', 'main', 'set', 'max_connections', '20']);
+  expect(await askAgent(main, 'proxpanel', 'stop', '17', 'main')).toMatchObject({ exitCode: 0 });
+  expect(await askAgent(main, 'proxpanel', 'start', '17', 'main')).toMatchObject({ exitCode: 0 });
   expect(await sql(main, 'SHOW max_connections')).toBe('100');
   await waitUntilItFollows(main);
 });

@@ -120,7 +120,7 @@ test('an interrupted --no-tls lasts; a PostgreSQL that cannot offer TLS does not
   await bash(plain, `${interrupted}; ${setUp}`);
   expect(await bash(plain, 'proxpanel-cluster tls')).toContain('is off');
 
-  await bash(broken, "pg_conftool 15 main set ssl off; pg_conftool 15 main set ssl_ciphers 'none-of-them'");
+  await bash(broken, "pg_conftool 17 main set ssl off; pg_conftool 17 main set ssl_ciphers 'none-of-them'");
   const said = await bash(broken, `proxpanel-setup ${broken.host.address} --no-radius 2>&1`);
   expect(said).toContain('PostgreSQL does not offer TLS');
   expect(lastLineOf(said)).toMatch(/^\w{64}-\w{64}$/);
@@ -150,5 +150,5 @@ test('a server outside a cluster gets its old settings back', async () => {
   await setUpInPieces(main, '--undo');
   expect(await askPostgres(main, 'SHOW listen_addresses')).toBe('localhost');
   expect(await bash(main, 'redis-cli ping')).toBe('PONG');
-  expect(await bash(main, 'ls /etc/redis /etc/default /etc/postgresql/15/main/conf.d')).not.toContain('proxpanel');
+  expect(await bash(main, 'ls /etc/redis /etc/default /etc/postgresql/17/main/conf.d')).not.toContain('proxpanel');
 });

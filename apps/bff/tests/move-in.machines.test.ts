@@ -145,7 +145,7 @@ test('one command connects each server, without a failover or a crash of Postgre
   expect(await follow(main, connect, tokenOf('dc1'))).toContain('refuses callers without a login');
   const { failover, as_of: asOf } = await waitUntilProtected();
   expect(Date.parse(failover?.hold?.until ?? ''), 'the end of the pause').toBeLessThan(Date.parse(asOf));
-  expect(await bash(main, 'systemctl is-active proxpanel-guard@15-main')).toBe('active');
+  expect(await bash(main, 'systemctl is-active proxpanel-guard@17-main')).toBe('active');
   const pid = await pidOf(main, 'proxpanel');
   await bash(main, 'cat >token; proxpanel-setup --arbiter token', tokenOf('dc1'));
   expect(await pidOf(main, 'proxpanel')).toBe(pid);

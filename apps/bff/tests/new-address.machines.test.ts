@@ -66,7 +66,7 @@ async function expectRepair(afterCommand?: () => Promise<void>): Promise<void> {
   );
   await expectEveryRow(pair.members, pair.writer);
   const files =
-    '/etc/proxpanel/panel.env /etc/freeradius/proxpanel /etc/postgresql/15/main/pg_hba.conf /etc/redis/redis.conf';
+    '/etc/proxpanel/panel.env /etc/freeradius/proxpanel /etc/postgresql/17/main/pg_hba.conf /etc/redis/redis.conf';
   for (const member of pair.members) {
     await expectRadius(member);
     await expect.poll(() => bash(member, `grep -rlwF ${former} ${files} || true`), { timeout: 60_000 }).toBe('');

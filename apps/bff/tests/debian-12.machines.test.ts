@@ -1,4 +1,4 @@
-/** docs/install-debian.md on Debian 13, with its own PostgreSQL, Redis and FreeRADIUS: from a mistyped address to the removal. */
+/** docs/install-debian.md on Debian 12, with its own PostgreSQL, Redis and FreeRADIUS: from a mistyped address to the removal. */
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { installPackages } from '@proxpanel/testbed/debian-tree';
@@ -41,7 +41,7 @@ const waitUntilHealthy = (machine: SystemdMachine): Promise<string> =>
 beforeAll(async () => {
   workspace = await openWorkspace();
   [main, secondary] = await bootMachines(workspace, await openHostNetwork(workspace), ['main', 'secondary'], {
-    debian: 13,
+    debian: 12,
   });
   const prepare = async (machine: SystemdMachine): Promise<void> => {
     const files = join(workspace.makeDirectory('machines'), machine.host.name);
