@@ -36,6 +36,7 @@ test('a secondary follows main with a login that can only copy, and stops when t
     until: ({ linkUp }) => linkUp === true,
   });
   expect(view).toMatchObject({ state: 'replica', follows: `${mainRedis.host}:${mainRedis.port}`, alert: null });
+  for (const { software } of [view, main.adapter.view()]) expect(software).toMatch(/^(Redis|Valkey) \d+\.\d+\.\d+$/);
   expect(other.nodeFile.file.get().membership?.redis_dataset_id).toBe(
     main.nodeFile.file.get().membership?.redis_dataset_id,
   );

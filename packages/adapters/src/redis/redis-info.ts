@@ -8,6 +8,8 @@ export interface RedisInfo {
   readonly runId: string;
   /** The command-line client that comes with this server. */
   readonly client: 'redis-cli' | 'valkey-cli';
+  /** Such as "Redis 7.0.15". */
+  readonly software: string;
   readonly source: { readonly host: string; readonly port: number } | null;
   /** Whether the connection to the source works. null on a Redis that follows no other Redis. */
   readonly linkUp: boolean | null;
@@ -15,16 +17,18 @@ export interface RedisInfo {
 }
 
 /** INFO has about 200 lines, and is read each second. */
-const FIELDS = /^(role|run_id|valkey_version|master_\w+):(.*)/gm;
+const FIELDS = /^(role|run_id|redis_version|valkey_version|master_\w+):(.*)/gm;
 
 export async function readInfo(connection: RedisConnection): Promise<RedisInfo> {
   const fields = new Map<string, string>();
   for (const [, name = '', value = ''] of String(await connection.send('INFO')).matchAll(FIELDS))
     fields.set(name, value);
   const follows = fields.get('role') === 'slave';
+  const valkey = fields.get('valkey_version');
   return {
     runId: fields.get('run_id') ?? '',
-    client: fields.has('valkey_version') ? 'valkey-cli' : 'redis-cli',
+    client: valkey === undefined ? 'redis-cli' : 'valkey-cli',
+    software: valkey === undefined ? `Redis ${fields.get('redis_version') ?? 'unknown'}` : `Valkey ${valkey}`,
     source: follows ? { host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) } : null,
     linkUp: follows ? fields.get('master_link_status') === 'up' : null,
     syncing: fields.get('master_sync_in_progress') === '1',
@@ -35,6 +39,7 @@ export function viewOf(info: RedisInfo, alert: Phrase | null): RedisView {
   if (info.source === null) {
     return {
       state: 'main',
+      software: info.software,
       linkUp: null,
       follows: null,
       alert,
@@ -52,6 +57,7 @@ export function viewOf(info: RedisInfo, alert: Phrase | null): RedisView {
       );
   return {
     state: 'replica',
+    software: info.software,
     linkUp: info.linkUp,
     follows,
     alert: null,

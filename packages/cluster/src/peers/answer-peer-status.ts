@@ -83,10 +83,10 @@ type SeeingContext = Pick<PeersContext, 'clock' | 'memory' | 'redis'>;
  * servers. The other member may see this differently, so each server reports its own view.
  */
 export function whatIsSeen(context: SeeingContext, membership: Membership): WhatIsSeen {
-  const { state, linkUp } = context.redis.view();
+  const { state, linkUp, software } = context.redis.view();
   return {
     members: otherPeers(membership).map(({ node_id: nodeId }) => memberSeen(context, membership, nodeId)),
-    redis: { state, link_up: linkUp },
+    redis: { state, link_up: linkUp, software },
   };
 }
 

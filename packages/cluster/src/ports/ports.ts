@@ -207,6 +207,8 @@ export interface RedisView extends Sentence {
   readonly state: RedisState;
   /** The panel has just started. Its `down` says nothing about Redis. */
   readonly isUnasked?: true;
+  /** Such as "Redis 7.0.15". Missing while it is down. */
+  readonly software?: string;
   readonly linkUp: boolean | null;
   /** The host:port of the Redis that this Redis follows; null when it follows none. */
   readonly follows: string | null;

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { contactWith } from '../state/peer-contact.ts';
 import { BOOT_MS, mainsPositions, NOW_MS, seenByMain, type SeenCluster } from '../testing/seen-cluster.ts';
 import { readPaths } from './status-paths.ts';
+import { readHealth } from './status-verdict.ts';
 
 /** What the secondary says of its own paths while all is well. */
 const well: WhatIsSeen = {
@@ -93,4 +94,19 @@ test('a removed server has no paths', () => {
     peer.node_id === 2 ? { ...peer, status: 'removed' as const } : peer,
   );
   expect(readPaths(main.context, { ...main.membership, peers })).toEqual([]);
+});
+
+test.each([
+  ['Redis 7.0.15', false, 'Redis 7.0.15 on Node 2 is too old to copy Redis 8.0.2 on Node 1.'],
+  ['Redis 8.0.2', false, 'The Redis connection between Node 1 and Node 2 is down.'],
+  [undefined, false, 'The Redis connection between Node 1 and Node 2 is down.'],
+  ['Redis 7.0.15', true, undefined],
+])('names the cause if %s follows Redis 8, with link_up %s', (software, linkUp, sentence) => {
+  const main = seenByMain([{ sees: { ...well, redis: { state: 'replica', link_up: linkUp, software } } }]);
+  const view = { ...main.context.redis.view(), software: 'Redis 8.0.2' };
+  Object.assign(main.context.redis, { view: () => view });
+  readHealth(main.context);
+  main.pass(15_000);
+  const { conditions } = readHealth(main.context);
+  expect(conditions.find(({ code }) => code === 'path_down')?.sentence).toBe(sentence);
 });

@@ -5,6 +5,7 @@
 import type { ClusterPath, PathEnd, WhatIsSeen } from '@proxpanel/contracts/health/paths';
 import { SLOW_ANSWER_MS } from '@proxpanel/contracts/health/slow-answer';
 import { pathState } from '@proxpanel/failover/health/path-state';
+import { isTooOldToCopy } from '@proxpanel/failover/versions/redis-versions';
 import { whatIsSeen } from '../peers/answer-peer-status.ts';
 import { isSettling } from '../peers/settling.ts';
 import type { Membership } from '../ports/node-file.ts';
@@ -28,7 +29,10 @@ export function readPaths(context: StatusContext, membership: Membership): Clust
       const isNew = isSettling(context, membership, id === membership.node_id ? mainId : id);
       const replication = [
         { ...path('wal', id, { main: walEnd(main, id), secondary: walEnd(secondary, mainId) }), ...wayBack(main, id) },
-        redisPath(id, { main: redisEnd(main, 'main'), secondary: redisEnd(secondary, 'replica') }),
+        {
+          ...redisPath(id, { main: redisEnd(main, 'main'), secondary: redisEnd(secondary, 'replica') }),
+          ...tooOld(main, secondary),
+        },
       ];
       return [
         apiPath(context, membership, id, { main, secondary }),
@@ -122,4 +126,12 @@ function redisEnd(report: Report | null, wanted: 'main' | 'replica'): PathEnd {
   if (report === null) return end(null, null);
   const { state, link_up: linkUp } = report.seen.redis;
   return end(report, state === wanted && (wanted === 'main' || linkUp !== false));
+}
+
+/** An older Redis follows a newer one as long as it needs no snapshot, so only a link that is down counts. */
+function tooOld(main: Report | null, secondary: Report | null): Pick<ClusterPath, 'too_old'> {
+  if (secondary?.isCurrent !== true || secondary.seen.redis.link_up !== false) return {};
+  const [mains, own] = [main?.seen.redis.software, secondary.seen.redis.software];
+  if (mains === undefined || own === undefined || !isTooOldToCopy(own, mains)) return {};
+  return { too_old: { main: mains, secondary: own } };
 }

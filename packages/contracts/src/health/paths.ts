@@ -30,7 +30,12 @@ export type MemberSeen = z.infer<typeof memberSeenSchema>;
 /** What a server tells of its own paths when another member asks for its status. */
 export const whatIsSeenSchema = z.object({
   members: z.array(memberSeenSchema),
-  redis: z.object({ state: redisStateSchema, link_up: z.boolean().nullable() }),
+  redis: z.object({
+    state: redisStateSchema,
+    link_up: z.boolean().nullable(),
+    /** Such as "Redis 7.0.15". Missing: it is down, or an older panel. It only helps the page, so it never makes a reply invalid. */
+    software: z.string().max(50).optional().catch(undefined),
+  }),
 });
 export type WhatIsSeen = z.infer<typeof whatIsSeenSchema>;
 
@@ -59,5 +64,7 @@ export const clusterPathSchema = z.object({
   secondary: pathEndSchema,
   /** Only for `wal`, and no part of `state`. Missing: not known. */
   way_back: wayBackSchema.optional(),
+  /** Only for a `redis` link that is down because the secondary's Redis cannot load main's snapshots: what each end runs. */
+  too_old: z.object({ main: z.string(), secondary: z.string() }).optional(),
 });
 export type ClusterPath = z.infer<typeof clusterPathSchema>;

@@ -20,7 +20,7 @@ export interface ComponentFacts {
   readonly radius: readonly RadiusFacts[];
   readonly indicators: readonly (Sentence & { name: string; node_id: number | null; ok: boolean | null })[];
   readonly parity: readonly { node_id: number; lines: readonly (Sentence & { name: string; state: string })[] }[];
-  readonly paths: readonly Pick<ClusterPath, 'node_id' | 'kind' | 'state' | 'way_back'>[];
+  readonly paths: readonly Pick<ClusterPath, 'node_id' | 'kind' | 'state' | 'way_back' | 'too_old'>[];
   /** Also outside a cluster, where `nodes` is empty. */
   readonly ownDamage: Damage | undefined;
   /** Why the last "Clone again" has failed. */

@@ -1,4 +1,5 @@
 /** Conditions of the links between the servers: heartbeats, WAL and its replay. */
+import type { ClusterPath } from '@proxpanel/contracts/health/paths';
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { check, eachNode } from './check.ts';
 import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
@@ -114,7 +115,8 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
     when: eachNode(({ id, name, callFailure }, { main, components }) =>
       (components?.paths ?? [])
         .filter((path) => path.node_id === id && (path.state === 'dead' || path.state === 'one_way'))
-        .map(({ kind }) => {
+        .map(({ kind, too_old: tooOld }) => {
+          if (tooOld !== undefined) return { subject: kind, ...explainOldRedis(tooOld, { main, name }) };
           const service = { api: 'API', wal: 'PostgreSQL', redis: 'Redis' }[kind];
           const remedy = {
             api: callFailure ?? say("The other server's page says at which step its calls fail."),
@@ -161,6 +163,19 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
         .map((indicator) => ({ nodeId: indicator.node_id, subject: indicator.name, message: indicator })),
   }),
 ];
+
+function explainOldRedis(
+  { main: mains, secondary: own }: NonNullable<ClusterPath['too_old']>,
+  { main, name }: { main: string; name: string },
+): { message: Sentence; remedy: Sentence } {
+  return {
+    message: say('{own} on {name} is too old to copy {mains} on {main}.', { own, name, mains, main }),
+    remedy: inTurn(
+      say('Upgrade Redis on {name}, with Debian by upgrading the system.', { name }),
+      say('Redis holds only caches and metrics, so the database is not affected.'),
+    ),
+  };
+}
 
 function sayWhyNoWal(error: ReceiverError, name: string): Sentence {
   switch (error.kind) {
