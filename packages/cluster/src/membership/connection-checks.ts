@@ -88,7 +88,10 @@ export function checkPostgresVersion(
   }
   const own = majorVersionOf(ownVersionNum);
   if (own === mains) return checkIfTried(own, allowed);
-  const fix = say("Install PostgreSQL {mains} on this server: a replica needs main's major version.", { mains });
+  const fix = inTurn(
+    say("Install PostgreSQL {mains} on this server: a replica needs main's major version.", { mains }),
+    say('The manual has the steps: {page}', { page: 'docs/updating.md#a-replacement-server' }),
+  );
   return failed('postgres_version', say('Main runs PostgreSQL {mains}, this server {own}.', { mains, own }), fix);
 }
 
