@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { installPackages } from '@proxpanel/testbed/debian-tree';
 import { mountFailingDisk } from '@proxpanel/testbed/failing-disk';
 import { installPair, type Member } from '@proxpanel/testbed/ha/package-cluster';
 import { openHostNetwork, type HostNetwork } from '@proxpanel/testbed/hosts';
@@ -102,6 +103,7 @@ test('a read error on the secondary ends "Protected" once a list has met it', as
   const columns = 'name, download_kbps, upload_kbps, price_minor, expiry_unit, pool';
   await bash(main, `sql "INSERT INTO services (${columns}) VALUES ('basic', 1, 1, 1, 'month', '')"`);
   const file = await settledFileOf('services');
+  await installPackages(join(workspace.makeDirectory('machines'), secondary.host.name), ['e2fsprogs']);
   const disk = await mountFailingDisk('/srv/failing', secondary);
   await bash(secondary, `cp -p ${file} ${disk.directory}/table; ln -sf ${disk.directory}/table ${file}`);
   await disk.fail();
