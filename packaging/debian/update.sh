@@ -228,12 +228,32 @@ end_turn() {
   if [[ $(fact "$MY_TURN") == true ]]; then proxpanel-cluster hold --end; fi
 }
 
+# Prints each major version of PostgreSQL that apt offers and this server lacks, with the "-" that forbids apt to install it. The
+# package "postgresql" depends on the newest one.
+other_postgres_versions() {
+  local name
+  for name in $(apt-cache pkgnames postgresql- | grep -Ex 'postgresql-[0-9]+'); do
+    [[ $(dpkg-query --show --showformat='${db:Status-Status}' "$name" 2>/dev/null) =~ ^(|not-installed|config-files)$ ]] || continue
+    echo "$name-"
+  done
+}
+
+# Only unattended-upgrades makes a new kernel write /run/reboot-required.
+needs_reboot() {
+  [[ -e /run/reboot-required ]] ||
+    [[ -n $(find /boot -maxdepth 1 -name 'vmlinuz-*' -newerct "@$(awk '$1 == "btime" { print $2 }' /proc/stat)" 2>/dev/null) ]]
+}
+
 os_update() {
+  local -a forbidden
   apt-get update
   trap end_turn EXIT
   take_turn "Debian's updates"
-  apt-get upgrade --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold
-  if [[ -e /run/reboot-required ]]; then say 'Debian wants a restart of this machine. Do it now, before the other server.'; fi
+  mapfile -t forbidden < <(other_postgres_versions)
+  # A new kernel is a new package.
+  apt-get upgrade --yes --with-new-pkgs --no-remove --no-install-recommends -o DPkg::Lock::Timeout=300 \
+    -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold "${forbidden[@]}"
+  if needs_reboot; then say 'Debian wants a restart of this machine. Do it now, before the other server.'; fi
 }
 
 # systemd calls this before Debian's automatic updates. On a night without updates, main stays where it is.
