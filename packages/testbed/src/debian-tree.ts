@@ -47,12 +47,16 @@ export async function makeDebianTree(
 }
 
 /**
- * Installs Debian's packages on a machine, which is in a network without Debian's servers.
+ * Runs a command in the files of a machine, with access to Debian's servers, which the machine's own network lacks.
  *
  * @param directory the files of the machine, which may run meanwhile.
  */
-export async function installPackages(directory: string, packages: readonly string[]): Promise<void> {
-  const apt = ['apt-get', 'install', '--yes', '--quiet=2', '--no-install-recommends', ...packages];
-  const command = [...outside, 'env', 'DEBIAN_FRONTEND=noninteractive', 'chroot', directory, ...apt];
-  await runChecked(command, { timeoutMs: 300_000 });
+export async function runOutside(directory: string, command: readonly string[]): Promise<void> {
+  const enter = [...outside, 'env', 'DEBIAN_FRONTEND=noninteractive', 'chroot', directory];
+  await runChecked([...enter, ...command], { timeoutMs: 300_000 });
+}
+
+/** Installs Debian's packages in the files of a machine. */
+export function installPackages(directory: string, packages: readonly string[]): Promise<void> {
+  return runOutside(directory, ['apt-get', 'install', '--yes', '--quiet=2', '--no-install-recommends', ...packages]);
 }

@@ -1,5 +1,6 @@
 /** Two booted machines with the package as installed, at the default timers and without an arbiter, used as a provider does. */
 import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'vitest';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { findLostRows, findWriteGap } from '@proxpanel/testbed/ha/evaluate';
@@ -196,6 +197,35 @@ export async function expectHandOver(pair: ProviderPair, command: string, label 
   await waitForMessage(pair, 'Protected again');
   expect(messagesOf(pair)).toHaveLength(2);
   expect(messagesOf(pair).join('\n')).not.toMatch(/critical/i);
+}
+
+/**
+ * Runs `work` while a router that knows both members signs the subscriber in and reports a session, beginning with each member in
+ * turn. Expects that each request is answered. Returns the sessions.
+ */
+export async function whileSigningIn(members: readonly Member[], work: () => Promise<void>): Promise<string[]> {
+  const entries = members.map(({ machine }) => ({ address: machine.host.address, port: 1812, accountingPort: 1813 }));
+  const user = { 'User-Name': SUBSCRIBER.username };
+  const sessions: string[] = [];
+  const failures: string[] = [];
+  const end = new AbortController();
+  const route = async (order: typeof entries): Promise<void> => {
+    const router = new RadiusClient({ entries: order, secret: SECRET });
+    while (!end.signal.aborted) {
+      const session = randomUUID();
+      const stop = { ...user, 'Acct-Status-Type': 'Stop', 'Acct-Session-Id': session, 'Acct-Session-Time': 1 };
+      const login = await router.request('Access-Request', { ...user, 'User-Password': SUBSCRIBER.password });
+      if (login?.code !== 'Access-Accept')
+        failures.push(`${new Date().toISOString()} login: ${login?.code ?? 'no answer'}`);
+      if (await router.request('Accounting-Request', stop)) sessions.push(session);
+      else failures.push(`${new Date().toISOString()} accounting: no answer`);
+      await delay(500);
+    }
+    router.close();
+  };
+  await Promise.all([work().finally(() => end.abort()), route(entries), route(entries.toReversed())]);
+  expect(failures).toEqual([]);
+  return sessions;
 }
 
 /** Prints the messages of the test that has ended, and forgets them. */

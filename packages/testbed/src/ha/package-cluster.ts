@@ -36,13 +36,15 @@ export interface PairKind extends MachineKind {
   readonly hasRadius?: boolean;
   /** Default: `PROXPANEL_PACKAGE`, or a new build. */
   readonly packageFile?: string | undefined;
+  /** Runs on each machine before the package is installed. */
+  readonly prepare?: (machine: SystemdMachine) => Promise<unknown>;
 }
 
 /** Installs the package on two machines, and joins them. The first is main. */
 export async function installPair(
   workspace: Workspace,
   network: HostNetwork,
-  { hasRadius = false, packageFile, ...kind }: PairKind = {},
+  { hasRadius = false, packageFile, prepare, ...kind }: PairKind = {},
 ): Promise<[Member, Member]> {
   const file = packageFile ?? process.env['PROXPANEL_PACKAGE'] ?? (await buildPackage(workspace));
   const machines = await bootMachines(workspace, network, ['first', 'second'], kind);
@@ -50,6 +52,7 @@ export async function installPair(
     sed -i '1i host proxpanel ${WRITER_ROLE} all trust' /etc/postgresql/*/main/pg_hba.conf`;
   await Promise.all(
     machines.map(async (machine) => {
+      await prepare?.(machine);
       if (hasRadius)
         await installPackages(join(workspace.makeDirectory('machines'), machine.host.name), RADIUS_DOWNLOAD);
       await machine.put(file, 'opt/proxpanel.deb');
