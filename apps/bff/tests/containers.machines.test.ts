@@ -17,6 +17,7 @@ import type { MachineKind, SystemdMachine } from '@proxpanel/testbed/systemd-mac
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 
+/** Only the sandbox of Debian 12 hides the container's clock. */
 const KIND: MachineKind = { debian: 12, hasLxcfs: true, hasUutils: true };
 const GUARD = 'proxpanel-guard@15-main';
 
