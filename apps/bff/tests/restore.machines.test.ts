@@ -88,13 +88,13 @@ test('every setting is changed and backed up; after a failover and more invoices
 test('a restore that is killed twice skips once, and ends with what to check', async () => {
   restored = await bootNewServer('restored');
   const { address } = restored.machine.host;
-  await restored.machine.put(fileOn(first, 'opt/all.tar'), 'root/proxpanel-1.tar');
-  const restore = `proxpanel-backup restore /root/proxpanel-1.tar ${address}`;
+  await restored.machine.put(fileOn(first, 'opt/all.tar'), 'opt/proxpanel-1.tar');
+  const restore = `proxpanel-backup restore /opt/proxpanel-1.tar ${address}`;
   const killWhen = (sign: string): string =>
-    `setsid ${restore} >/root/said & until ${sign}; do kill -0 $!; sleep 0.01; done; kill -KILL -- -$!; cat /root/said`;
+    `setsid ${restore} >/opt/said & until ${sign}; do kill -0 $!; sleep 0.01; done; kill -KILL -- -$!; cat /opt/said`;
   await bash(restored, killWhen('pgrep -x pg_restore'));
   // Its set-up has started the panel, and has not yet made it main.
-  const before = await bash(restored, killWhen('grep -qs RADIUS /root/said && test -e /etc/freeradius/proxpanel'));
+  const before = await bash(restored, killWhen('grep -qs RADIUS /opt/said && test -e /etc/freeradius/proxpanel'));
   expect(before).toContain('left out. Set those that you still need: BASH_ENV, HOOKS_DIR');
   expect(await bash(restored, 'grep -E "^(LOG_LEVEL|BASH_ENV|HOOKS_DIR)" /etc/proxpanel/panel.env')).toBe(
     'LOG_LEVEL=debug',

@@ -16,7 +16,7 @@ export const MUTANTS_OF_ROOM: Readonly<Record<string, Mutant>> = {
     what: "safety.md#cannot-save: the candidate takes over without main's last WAL",
     scenario: 'mainHasNoRoom',
     edits: [
-      cluster('promotion/shut-without-room.ts', 'sender?.flushLsn != null && sender.flushLsn >= end', 'sender != null'),
+      cluster('promotion/deliver-wal.ts', 'sender?.flushLsn != null && sender.flushLsn >= end', 'sender != null'),
       cluster('promotion/shut-database.ts', 'const lastLsn = formatLsn(shut.lsn);', "const lastLsn = '0/0';"),
     ],
   },
