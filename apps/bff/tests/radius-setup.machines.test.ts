@@ -73,12 +73,14 @@ test('an update whose configuration does not start is rolled back; the next try 
   const dropIns = '/etc/systemd/system/freeradius.service.d';
   await bash(first, `mkdir ${dropIns}; cat >${dropIns}/test.conf`, refuseNew);
   await bash(first, `sed -i 's/\tauth = no/\tauth = yes/' ${DIRECTORY}/radiusd.conf`);
+  const readFiles = (): Promise<string> => bash(first, `cat ${DIRECTORY}/{radiusd,servers}.conf`);
+  const old = await readFiles();
   expect(await bash(first, 'apt-get install ./new.deb')).toContain('It did not start');
-  const old = await signIn(first, 1645);
-  expect(old).toContain('Access-Accept');
-  expect(old).not.toContain('Message-Authenticator');
+  expect(await signIn(first, 1645)).toContain('Access-Accept');
+  expect(await readFiles()).toBe(old);
 
   await bash(first, `rm -r ${dropIns}; dpkg-reconfigure proxpanel`);
+  expect(await readFiles()).not.toBe(old);
   expect(await signIn(first, 1645)).toContain('Message-Authenticator');
   expect(await bash(first, `cat ${DIRECTORY}/radiusd.conf`)).toMatch(/\/var\/spool\/own\n[^]*\tauth = yes/);
   await bash(first, 'setpriv --reuid=proxpanel --regid=proxpanel --clear-groups ls -lR /var/spool/own');
