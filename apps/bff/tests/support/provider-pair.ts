@@ -191,6 +191,9 @@ export async function expectHandOver(pair: ProviderPair, command: string, label 
   await waitForMessage(pair, ` ${successor.machine.host.address}`);
   const [said] = await Promise.all([readVerdictsOfBoot(main), boot(main)]);
   expect(said).not.toMatch(/Redis does not run|has handed over/);
+  // Names the unit that has made a shutdown slow.
+  const late = await bash(main, "journalctl --boot -1 --output cat _PID=1 | grep 'timed out' || true");
+  if (late !== '') report(late);
   const [newMain] = await expectWhole(pair);
   report(`${label}: ${gapSince(pair, atMs)}, off after ${off}, protected after ${secondsSince(atMs)}`);
   expect(newMain.machine.host.name).toBe(successor.machine.host.name);
