@@ -7,6 +7,7 @@ import { root } from '@proxpanel/testbed/paths';
 import { createTestbed } from '@proxpanel/testbed/testbed';
 import { readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { migrations } from '@proxpanel/adapters/postgres/migrations/migrations';
+import { findUnintendedPublicFunctions } from '@proxpanel/adapters/postgres/testing/public-functions';
 import { SUBSCRIBER_PASSWORD } from './boundary-values.ts';
 import { runBackupScript } from './nightly-backup.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
@@ -51,6 +52,7 @@ test.each(releases)('the rows of %s are read whole, before and after the migrati
 
   await postgres.query('SELECT pg_promote()');
   await expect.poll(() => postgres.query('SELECT FROM kysely_migration')).toHaveLength(Object.keys(migrations).length);
+  await expect.poll(() => findUnintendedPublicFunctions(postgres)).toEqual([]);
   expect(await findFailingReads(panel)).toEqual([]);
   expect(await readRows(panel, paths)).toMatchObject(replies);
   const opened = await postgres.query(

@@ -1,4 +1,7 @@
-/** `pg_restore --no-acl` lets every role run every function, and the migrations that forbid it do not run again. */
+/**
+ * Keeps PUBLIC from running our private functions. `pg_restore --no-acl` lets every role run every function, and the migrations
+ * that forbid it do not run again.
+ */
 import type { Session } from '../connections/session.ts';
 
 /** The functions that the migrations revoke from PUBLIC. */
@@ -28,12 +31,20 @@ const PRIVATE_FUNCTIONS = [
   'panel_write_radusergroup()',
 ].map((signature) => `public.${signature}`);
 
-/** Acts only if one of them has lost its list of privileges, so an admin's own GRANT stays. */
+/** No migration revokes these. They are a group of their own, so that an update does not look like a restore. */
+const LEFT_PUBLIC = ['public.panel_count_of_resellers()'];
+
 export async function restrictPrivateFunctions(session: Session): Promise<void> {
+  await restrictGroup(session, PRIVATE_FUNCTIONS);
+  await restrictGroup(session, LEFT_PUBLIC);
+}
+
+/** Acts only if one of them has no list of privileges, so an admin's own GRANT stays. */
+async function restrictGroup(session: Session, signatures: readonly string[]): Promise<void> {
   const functions = await session.query<{ signature: string; is_lost: boolean }>(
     `SELECT signature, proacl IS NULL AS is_lost
        FROM unnest($1::text[]) AS signature JOIN pg_proc ON pg_proc.oid = to_regprocedure(signature)`,
-    [PRIVATE_FUNCTIONS],
+    [signatures],
   );
   if (!functions.some((row) => row.is_lost)) return;
   await session.query(`REVOKE ALL ON FUNCTION ${functions.map((row) => row.signature).join(', ')} FROM public`);
