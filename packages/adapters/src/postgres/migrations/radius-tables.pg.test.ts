@@ -1,6 +1,6 @@
 /** Tests FreeRADIUS' tables with a login as other programs have it, for example a billing program (docs/radius.md). */
 import pg from 'pg';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 
@@ -180,6 +180,26 @@ test.each([
     hint: expect.stringMatching(/\S/),
   });
   expect(await subscriberOf('eve')).toBeUndefined();
+});
+
+test("PostgreSQL's log quotes the password of a refused write, unless it is a parameter or the login's quoting is off", async () => {
+  const refuse = async (client: pg.Client, value: string, values: string[] = []): Promise<void> => {
+    const statements = [
+      `INSERT INTO radcheck (username, attribute, op, value) VALUES ('no name', 'Cleartext-Password', ':=', ${value})`,
+      `INSERT INTO nas (nasname, shortname, secret) VALUES ('no address', 'refused', ${value})`,
+    ];
+    for (const text of statements) await expect(client.query(text, values)).rejects.toThrow(/user name|no address/);
+  };
+  await refuse(tool, '$1', ['in-a-parameter']);
+  await database.server.query('ALTER ROLE billing SET log_min_error_statement = panic');
+  const quiet = await connectAsTool(`-c proxpanel.encryption_key=${encryptionKey}`);
+  onTestFinished(() => quiet.end());
+  await refuse(quiet, "'of-a-quiet-login'");
+  // This connection is older than the setting.
+  await refuse(tool, "'in-the-statement'");
+  await expect.poll(() => database.server.readLog()).toContain("'refused', 'in-the-statement'");
+  expect(database.server.readLog()).toContain("':=', 'in-the-statement'");
+  expect(database.server.readLog()).not.toMatch(/in-a-parameter|of-a-quiet-login/);
 });
 
 test('a login cannot use the functions of these tables without the right to write the tables', async () => {
