@@ -94,6 +94,8 @@ parse_arguments() {
   fi
 }
 
+has_radius_port() { grep -qsE '^ *[0-9]+: [0-9A-F]+:071[45] ' /proc/net/udp /proc/net/udp6; }
+
 random() { head -c "$1" /dev/urandom | od -An -v -tx1 | tr -d ' \n'; }
 
 # Prints the value of a variable in panel.env or in a copy of it; nothing if it is not there.
@@ -441,6 +443,16 @@ show_list() {
   if [[ $DRY_RUN == no ]]; then proxpanel-cluster setup-list "${LIST_OPTIONS[@]}" || true; fi
 }
 
+# Call this after show_list, which waits for RADIUS.
+show_ports() {
+  local page radius=''
+  if [[ $DRY_RUN == yes ]]; then return; fi
+  page=$(known PORT)
+  if has_radius_port; then radius='; UDP 1812 and 1813 (RADIUS)'; fi
+  say "Open ports: TCP ${page:-80} (the page), $PORT (PostgreSQL) and 6379 (Redis)$radius."
+  say 'The set-up changes no firewall. Let only the other server reach PostgreSQL and Redis: see docs/security.md#ports.'
+}
+
 remember_radius_choice() {
   case $DRY_RUN,$RADIUS in
     no,no) touch "$NO_RADIUS_FILE" ;;
@@ -486,15 +498,16 @@ start_panel
 correct_address
 if [[ -n $MAIN ]]; then change "Copy the database of $MAIN and follow it" join_main; fi
 set_up_radius
-if [[ -n $MAIN ]]; then show_list && exit; fi
+if [[ -n $MAIN ]]; then show_list && show_ports && exit; fi
 notice_restore
 case $(role) in
   main) say 'This server is main already.' ;;
-  secondary) say 'This server is a secondary already.' && show_list && exit ;;
+  secondary) say 'This server is a secondary already.' && show_list && show_ports && exit ;;
   *) change 'A new cluster with this server as main' become_main ;;
 esac
 apply_tls
 # Scripts take the join token from the last line.
 show_list
+show_ports
 show_restore_notes
 if [[ $DRY_RUN == no ]]; then show_line; fi

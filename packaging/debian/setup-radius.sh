@@ -27,7 +27,7 @@ find_foreign_radius() {
     if [[ -L $link ]] && ! grep -qswF -- "${link##*/}" /var/lib/dpkg/info/freeradius-config.postinst; then echo "$link was added"; fi
   done
   compgen -G '/etc/systemd/system/freeradius.service*' | sed 's/$/ exists/'
-  if ! systemctl is-active --quiet freeradius && grep -qsE '^ *[0-9]+: [0-9A-F]+:071[45] ' /proc/net/udp /proc/net/udp6; then
+  if ! systemctl is-active --quiet freeradius && has_radius_port; then
     echo 'another program uses port 1812 or 1813'
   fi
 }

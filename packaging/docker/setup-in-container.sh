@@ -59,7 +59,7 @@ restart_service() {
 configure_radius() {
   local radius=/var/lib/proxpanel-radius
   if [[ -e $radius/configuration/pg_service.conf ]]; then return; fi
-  if grep -qsE '^ *[0-9]+: [0-9A-F]+:071[45] ' /proc/net/udp /proc/net/udp6; then
+  if has_radius_port; then
     say 'RADIUS: left alone, because another program of this host uses port 1812 or 1813.'
     return
   fi

@@ -42,7 +42,7 @@ beforeAll(async () => {
   const host = [
     `FIRST_START=${at('first-start.env')} SETUP=proxpanel-setup`,
     ...done.split(' ').map((name) => `${name}() { :; }`),
-    'find_postgres() { VERSION=15 CLUSTER=main; }',
+    'find_postgres() { VERSION=15 CLUSTER=main PORT=5433; }',
     'as_panel() { "$@"; }',
     `proxpanel-cluster() { ${at('cli')} --env-file "$ENV_FILE" "$@"; }`,
     `restart_service() { proxpanel-cluster status --json >${at('at-restart.json')} || true; }`,
@@ -71,6 +71,14 @@ test('set-up keeps an exported key, and gives it to the other server', async () 
   const { stdout, stderr } = await setUpWith(` export PANEL_ENCRYPTION_KEY = "${key}" # keep\r\n`);
   expect(stdout, stderr).toContain(`-${key}`);
   expect(await storedKey()).toBe(key);
+});
+
+test('set-up names the open ports and the firewall section, and the join token stays the last line', async () => {
+  const { stdout } = await setUpWith(`PANEL_ENCRYPTION_KEY=${key}`);
+  const { port } = new URL(server.url);
+  expect(stdout).toContain(`Open ports: TCP ${port} (the page), 5433 (PostgreSQL) and 6379 (Redis)`);
+  expect(stdout).toContain('docs/security.md#ports');
+  expect(stdout.split('\n').at(-1)).toMatch(new RegExp(`^  [0-9a-f]{64}-${key}$`));
 });
 
 test('set-up restarts main under a hold, and ends it', async () => {

@@ -5,7 +5,7 @@ import { readDocument } from '../support/documents.ts';
 const PRINTED = `arbiter.md arbiter.md#compaction arbiter.md#replacing-the-arbiter arbiter.md#your-own-etcd
   backup.md backup.md#a-wrong-or-lost-key backup.md#after-a-mistake backup.md#encryption backup.md#the-file backup.md#the-test-restore
   decisions.md hooks.md install-docker.md joining.md monitoring.md radius-setup.md radius.md settings.md updating.md
-  safety.md#fail-safe safety.md#guard safety.md#restores safety.md#root`.split(/\s+/);
+  safety.md#fail-safe safety.md#guard safety.md#restores safety.md#root security.md#ports`.split(/\s+/);
 
 test.each(PRINTED)('the manual still has %s', async (address) => {
   expect(await readDocument(address)).toMatch(/^#+ /);
