@@ -402,7 +402,7 @@ user
 user
   .command('add')
   .argument('<name>', 'user name')
-  .requiredOption('--role <role>', 'admin, viewer (sees everything, changes nothing) or reseller')
+  .requiredOption('--role <role>', 'admin, viewer (can look, but changes nothing) or reseller')
   .description('adds a user; the password is read from standard input, or made and printed once')
   .action(async (name: string, options: { role: string }) => {
     await addUser(readCliEnvironment(givenEnvFile()), name, options.role);

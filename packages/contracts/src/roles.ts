@@ -75,6 +75,6 @@ export type EventType = z.infer<typeof eventTypeSchema>;
 export const severitySchema = z.enum(['info', 'warning', 'critical']);
 export type Severity = z.infer<typeof severitySchema>;
 
-/** A viewer sees what an admin sees, and changes nothing (docs/panel.md#people). */
+/** A viewer sees most of what an admin sees, and changes nothing (docs/panel.md#people). */
 export const userRoleSchema = z.enum(['admin', 'viewer', 'reseller']);
 export type UserRole = z.infer<typeof userRoleSchema>;

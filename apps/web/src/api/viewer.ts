@@ -1,5 +1,5 @@
 /**
- * A viewer sees what an admin sees, and changes nothing (docs/panel.md#people). The server refuses every change. The page says
+ * A viewer sees most of what an admin sees, and changes nothing (docs/panel.md#people). The server refuses every change. The page says
  * so at each button, before the viewer clicks.
  */
 import { t } from '@lingui/core/macro';
@@ -8,7 +8,7 @@ import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useMe } from './session.ts';
 
 const noReasons: readonly string[] = [];
-const viewerSentence = () => t`You are a viewer: you see everything, and change nothing.`;
+const viewerSentence = () => t`You are a viewer: you can look, but not change anything.`;
 
 /** Returns why this person may change nothing. Empty for other people than viewers. */
 export function useViewerReasons(): readonly string[] {

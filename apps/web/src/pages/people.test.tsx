@@ -8,7 +8,7 @@ import { mainStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
 
-const VIEWER = 'You are a viewer: you see everything, and change nothing.';
+const VIEWER = 'You are a viewer: you can look, but not change anything.';
 const admin: Person = { username: 'admin', role: 'admin', is_active: true, has_second_factor: true };
 const vera: Person = { username: 'vera', role: 'viewer', is_active: true, has_second_factor: false };
 const rita: Person = { username: 'rita', role: 'reseller', is_active: false, has_second_factor: false };
@@ -61,6 +61,34 @@ test('an admin adds a viewer, and later switches the viewer off', async () => {
       { is_active: false, own_password: 'admins-own' },
     ]);
   });
+});
+
+test('marks the active accounts that need a new password, and says what to do', async () => {
+  const marked = { needs_new_password: true };
+  server.use(signedInAs('admin'));
+  peopleAre([
+    { ...admin, needs_new_password: false },
+    { ...rita, ...marked },
+    { ...rita, ...marked, username: 'rami', is_active: true },
+    { ...vera, ...marked },
+  ]);
+  openPanel('/settings/people');
+  const rows = within(await screen.findByRole('table')).getAllByRole('row');
+  expect(rows.slice(1).map((row) => row.firstChild?.textContent)).toEqual([
+    'admin second factor',
+    'rita no sign-in',
+    'rami needs a new password',
+    'vera needs a new password',
+  ]);
+  expect(screen.getByText(/set a new password on main, or disable the account again/)).toBeTruthy();
+});
+
+test('gives no advice about a disabled account that needs a new password', async () => {
+  server.use(signedInAs('admin'));
+  peopleAre([admin, { ...rita, needs_new_password: true }]);
+  openPanel('/settings/people');
+  await screen.findByRole('table');
+  expect(screen.queryByText(/new password/)).toBeNull();
 });
 
 test("an admin ends another person's session", async () => {

@@ -11,6 +11,11 @@ export const personSchema = z.object({
   is_active: z.boolean(),
   /** False: the password alone is enough to sign in. */
   has_second_factor: z.boolean(),
+  /**
+   * True: the account was changed on another server, and this server's database lacks that change. Nobody can sign in to it here
+   * until the change arrives or it gets a new password. Older servers leave it out.
+   */
+  needs_new_password: z.boolean().optional(),
 });
 export type Person = z.infer<typeof personSchema>;
 

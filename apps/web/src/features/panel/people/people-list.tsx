@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Person } from '@proxpanel/contracts/accounts/staff';
+import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
@@ -8,44 +9,85 @@ import { userRoleText } from '../../../api/user-role.ts';
 import { useViewerReasons } from '../../../api/viewer.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
+import { Banner } from '../../../ui/banner.tsx';
 import { buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
+import { LeaverReminder } from './leaver-reminder.tsx';
 import { PersonDialog } from './person-dialog.tsx';
 import { SessionsDialog } from './sessions-dialog.tsx';
 
 type OpenDialog = { kind: 'edit'; person: Person | null } | { kind: 'sessions'; person: Person };
 
+const isDisabledAdmin = (person: Person): boolean => person.role === 'admin' && !person.is_active;
+const needsNewPassword = (person: Person): boolean => person.is_active && person.needs_new_password === true;
+
 /** Lists everybody who may sign in. Admins add people here, and switch them off. */
 export function PeopleList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
+  const [justDisabled, setJustDisabled] = useState<readonly string[]>([]);
   const list = useApiQuery('listPeople');
   const { reasons } = useWrites();
   const people = list.data?.people ?? null;
   const close = (): void => {
     setDialog(null);
   };
+  const noteSaved = ({ username, is_active: isActive }: Person): void => {
+    if (!isActive && dialog?.person?.is_active === true) setJustDisabled([...justDisabled, username]);
+  };
   return (
-    <Card
-      title={t`People`}
-      aside={
-        <WriteButton
-          kind="primary"
-          reasons={reasons}
-          onClick={() => {
-            setDialog({ kind: 'edit', person: null });
-          }}
-        >
-          {t`Add a person`}
-        </WriteButton>
-      }
-    >
-      {people === null ? <NotLoaded {...notLoaded(list)} /> : <PeopleTable people={people} onOpen={setDialog} />}
-      {dialog?.kind === 'edit' ? <PersonDialog person={dialog.person} onClose={close} /> : null}
-      {dialog?.kind === 'sessions' ? <SessionsDialog username={dialog.person.username} onClose={close} /> : null}
-    </Card>
+    <div className="flex flex-col gap-4">
+      {people?.filter(isDisabledAdmin).map(({ username }) => (
+        <LeaverReminder key={username} name={username} isJustDisabled={justDisabled.includes(username)} />
+      ))}
+      <Card
+        title={t`People`}
+        aside={
+          <WriteButton
+            kind="primary"
+            reasons={reasons}
+            onClick={() => {
+              setDialog({ kind: 'edit', person: null });
+            }}
+          >
+            {t`Add a person`}
+          </WriteButton>
+        }
+      >
+        {people?.some(needsNewPassword) === true ? <NewPasswordAdvice /> : null}
+        {people === null ? <NotLoaded {...notLoaded(list)} /> : <PeopleTable people={people} onOpen={setDialog} />}
+        {dialog?.kind === 'edit' ? <PersonDialog person={dialog.person} onSaved={noteSaved} onClose={close} /> : null}
+        {dialog?.kind === 'sessions' ? <SessionsDialog username={dialog.person.username} onClose={close} /> : null}
+      </Card>
+    </div>
+  );
+}
+
+function NewPasswordAdvice() {
+  return (
+    <div className="mb-2">
+      <Banner tone="warn" role="status">
+        <p>{t`A marked account cannot sign in on this server, which lacks its last change: set a new password on main, or disable the account again if that was the change.`}</p>
+      </Banner>
+    </div>
+  );
+}
+
+function PersonName({ person }: { person: Person }) {
+  return (
+    <span className="inline-flex flex-wrap items-center gap-1 font-medium break-all">
+      <bdi>{person.username}</bdi> {person.is_active ? null : <Badge tone="warn">{t`no sign-in`}</Badge>}
+      {needsNewPassword(person) ? (
+        <Badge tone="warn">
+          <TriangleAlert aria-hidden="true" className="size-3.5 shrink-0" />
+          {/* On a phone it wraps, so that the row's buttons stay in view. */}
+          <span className="break-normal whitespace-normal">{t`needs a new password`}</span>
+        </Badge>
+      ) : null}
+      {person.has_second_factor ? <Badge tone="good">{t`second factor`}</Badge> : null}
+    </span>
   );
 }
 
@@ -58,16 +100,7 @@ function PeopleTable({ people, onOpen }: PeopleTableProps) {
   const { reasons } = useWrites();
   const viewerReasons = useViewerReasons();
   const columns: Column<Person>[] = [
-    {
-      key: 'username',
-      title: t`User name`,
-      cell: ({ username, is_active: isActive, has_second_factor: hasFactor }) => (
-        <span className="inline-flex flex-wrap items-center gap-1 font-medium break-all">
-          <bdi>{username}</bdi> {isActive ? null : <Badge tone="warn">{t`no sign-in`}</Badge>}
-          {hasFactor ? <Badge tone="good">{t`second factor`}</Badge> : null}
-        </span>
-      ),
-    },
+    { key: 'username', title: t`User name`, cell: (person) => <PersonName person={person} /> },
     { key: 'role', title: t`Role`, cell: ({ role }) => userRoleText(role) },
     {
       key: 'actions',

@@ -39,8 +39,14 @@ function said(values: PersonValues): [string, string][] {
   ];
 }
 
+interface PersonDialogProps {
+  person: Person | null;
+  onSaved: (saved: Person) => void;
+  onClose: () => void;
+}
+
 /** Adds an admin or a viewer, or changes the password and the right to sign in. */
-export function PersonDialog({ person, onClose }: { person: Person | null; onClose: () => void }) {
+export function PersonDialog({ person, onSaved, onClose }: PersonDialogProps) {
   const rowForm = useRowForm({
     row: person,
     schema: (person === null ? newSchema : changedSchema) as z.ZodType<PersonOutput, PersonValues>,
@@ -53,6 +59,7 @@ export function PersonDialog({ person, onClose }: { person: Person | null; onClo
     readNewer: readPerson,
     onSaved: (saved) => {
       toast.success(person === null ? t`Added ${{ name: saved.username }}.` : t`Saved ${{ name: saved.username }}.`);
+      onSaved(saved);
       onClose();
     },
   });
@@ -76,7 +83,7 @@ export function PersonDialog({ person, onClose }: { person: Person | null; onClo
             {...register('username')}
           />
           <SelectField label={t`Role`} error={errors.role?.message} {...register('role')}>
-            <option value="viewer">{t`${{ role: userRoleText('viewer') }}: sees everything, changes nothing`}</option>
+            <option value="viewer">{t`${{ role: userRoleText('viewer') }}: can look, but changes nothing`}</option>
             <option value="admin">{t`${{ role: userRoleText('admin') }}: may do everything`}</option>
           </SelectField>
         </>
