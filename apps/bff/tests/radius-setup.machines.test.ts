@@ -95,7 +95,7 @@ test('a join needs no restart of FreeRADIUS; --no-radius lasts until --radius', 
   expect(await unitOf(first, 'MainPID')).toBe(pid);
   await setUp();
   expect(await unitOf(second, 'LoadState')).toBe('not-found');
-  expect(await setUp('--radius')).toContain('RADIUS is on.');
+  expect(await setUp('--radius')).toMatch(/RADIUS is on\.[^]*Open ports: .*; UDP 1812 and 1813/);
   expect(await signIn(second, 1812)).toContain('Access-Accept');
   const started = await unitOf(second, 'MainPID');
   await setUp();
