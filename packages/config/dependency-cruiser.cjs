@@ -23,7 +23,7 @@ const PANEL_STORE = `${ADAPTERS}postgres/panel-store/`;
 const RADIUS_TEXTS = `${ADAPTERS}radius/([^/]+$|conf/|released/)`;
 const ADAPTER = `${ADAPTERS}(?!environment/)([^/]+)/`;
 /** The environment, the log and small helpers. They connect no modules. */
-const SHARED = [`${ADAPTERS}([^/]+\\.ts$|environment/)`, `${PANEL}caller-address\\.ts$`];
+const SHARED = [`${ADAPTERS}([^/]+\\.ts$|environment/)`, `${PANEL}(caller-address|revocation-ids)\\.ts$`];
 const DIAGNOSTICS = `${CLI}(doctor/|backup/|(archive|env-file|variables)\\.ts$)`;
 const CLUSTER_COMMANDS = `${CLI}(cluster/|terminal\\.ts$)`;
 const WIRING = [`${BFF}main[^/]*\\.ts$`, `${BFF}context/`];

@@ -1,11 +1,14 @@
 /** Tests the panel's people on two servers (docs/panel.md#people). */
 import { beforeAll, expect, test } from 'vitest';
+import { z } from 'zod';
 import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
-import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName, type ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { expectRefusal } from './support/panel-status.ts';
+import { SECRET } from './support/second-factor.ts';
 import { sharedPair } from './support/shared-pair.ts';
 
 let main: TestServer;
@@ -22,7 +25,7 @@ const waitForCopy = (username: string) =>
     until: (rows) => rows.length === 1,
   });
 
-test('a viewer sees on both servers what an admin sees, and changes nothing but the own password', async () => {
+test('a viewer reads records and the cluster on both servers, and changes nothing but the own password', async () => {
   const vera = { username: 'vera', role: 'viewer', password: 'only-looks-at-it' };
   const own = { own_password: main.adminPassword };
   expectRefusal(await mainPanel.post('/api/people', { ...vera, own_password: 'a guess' }), 'BAD_CREDENTIALS');
@@ -100,4 +103,40 @@ test("an admin ends another person's session on main, and the audit log says so"
   expect(rows).toMatchObject([
     { actor: 'admin', entity: 'user', entity_id: 'will', changes: { sessions: 'one ended' } },
   ]);
+});
+
+test('all routes that ask for your own password share one limit on guesses', async () => {
+  const [own, current] = [{ own_password: 'a guess' }, { current_password: 'a guess' }];
+  const guesses = {
+    changePassword: { ...current, new_password: 'a-long-password' },
+    turnOnSecondFactor: { ...current, secret: SECRET, code: '123456' },
+    turnOffSecondFactor: { ...current, code: '123456' },
+    createPerson: { ...own, username: 'mole', role: 'admin', password: 'a-long-password' },
+    changePerson: own,
+    createToken: { ...own, name: 'mole', scopes: ['metrics'] },
+  };
+  const asking = Object.entries<Endpoint>(endpoints).filter(
+    ([, { body }]) =>
+      body !== undefined &&
+      /"(own|current)_password"/.test(JSON.stringify(z.toJSONSchema(body, { io: 'input', unrepresentable: 'any' }))),
+  );
+  expect(asking.map(([name]) => name).toSorted()).toEqual(Object.keys(guesses).toSorted());
+  const gina = { username: 'gina', role: 'admin', password: 'a-long-password', own_password: main.adminPassword };
+  await mainPanel.expectOk(mainPanel.post('/api/people', gina));
+  const stolen = await main.panel().signIn(gina.username, gina.password);
+  const round = async (): Promise<number[]> => {
+    const statuses = [];
+    for (const [name, body] of Object.entries(guesses)) {
+      const { method, path } = endpoints[name as EndpointName];
+      const send = method.toLowerCase() as 'post';
+      statuses.push((await stolen[send](path.replace(':name', 'admin'), body)).status);
+    }
+    return statuses;
+  };
+  expect([await round(), await round(), await round()].flat()).toEqual([
+    ...Array<number>(10).fill(401),
+    ...Array<number>(8).fill(429),
+  ]);
+  // Other people are not held up.
+  await mainPanel.expectOk(mainPanel.patch('/api/people/gina', { is_active: false, own_password: main.adminPassword }));
 });

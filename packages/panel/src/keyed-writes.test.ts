@@ -35,3 +35,10 @@ test('a wrong password under a used key stays a wrong password', async () => {
   const wrong = new Fault('BAD_CREDENTIALS', 'The present password is wrong.');
   await expect(createKeyedWrites(store, 'a0')(request, () => Promise.reject(wrong))).rejects.toBe(wrong);
 });
+
+test('beyond the limit on guesses, a repeat does not tell that its password is right', async () => {
+  const limited = new Fault('TOO_MANY_REQUESTS', 'Too many wrong passwords.');
+  const stored = { fingerprint: String(await fingerprint('a0', {})), reply: {} };
+  const writes = createKeyedWrites({ ...store, confirm: () => Promise.resolve(stored) }, 'a0');
+  await expect(writes(request, () => Promise.reject(limited))).rejects.toBe(limited);
+});

@@ -41,9 +41,9 @@ export async function writeWithReply<Result, Reply>(
 }
 
 function replay(key: PendingKey, stored: StoredKey | null, refusal: Fault): unknown {
-  if (stored === null) throw refusal;
+  // Beyond the limit on guesses, a repeated reply would tell that a password is the right one.
+  if (stored === null || refusal.code === 'TOO_MANY_REQUESTS') throw refusal;
   if (stored.fingerprint !== key.fingerprint) {
-    // A wrong password must still count towards the limit on guesses.
     if (refusal.code === 'BAD_CREDENTIALS') throw refusal;
     throw new Fault('KEY_REUSED', 'This Idempotency-Key was used for another request. Nothing was saved.');
   }

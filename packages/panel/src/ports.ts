@@ -22,16 +22,17 @@ import type {
   SubscriberListReply,
 } from '@proxpanel/contracts/panel/subscribers';
 import type { Upload, UploadKind } from '@proxpanel/contracts/panel/uploads';
+import type { Credentials } from './revocation-ids.ts';
 
-export interface StoredUser {
-  readonly username: string;
+export interface Account extends Credentials {
   readonly role: UserRole;
+}
+
+export interface StoredUser extends Account {
   /** The password's hash (argon2id), in the standard text form (PHC). */
   readonly passwordHash: string;
   /** False: the user may not sign in. */
   readonly isActive: boolean;
-  /** Sessions that began before this time are refused (ms since 1970; whole seconds). 0: all are accepted. */
-  readonly sessionsFromMs: number;
   /** null: the password is enough to sign in. */
   readonly secondFactor: StoredSecondFactor | null;
 }
@@ -54,11 +55,14 @@ export interface UserStore {
   count(): Promise<number>;
 }
 
-export type Account = Pick<StoredUser, 'role' | 'sessionsFromMs'>;
+export interface AccountChange extends Partial<Pick<StoredUser, 'passwordHash' | 'isActive' | 'secondFactor'>> {
+  /** If the account has another value by now, the change is refused with NOT_SIGNED_IN. */
+  readonly ifSessionsFromMs?: number;
+}
 
 export interface AccountStore {
-  /** Returns each user who may sign in, by name. */
-  accounts(): Promise<ReadonlyMap<string, Account>>;
+  /** Returns each user who may sign in, sorted by name. */
+  accounts(): Promise<Account[]>;
   /** Returns all users, sorted by name. */
   list(): Promise<StoredUser[]>;
   /**
@@ -66,11 +70,7 @@ export interface AccountStore {
    * Without a change, it does only this. Returns the user. Throws NOT_FOUND. Throws IN_USE if this would switch off the last
    * admin.
    */
-  change(
-    username: string,
-    change: Partial<Pick<StoredUser, 'passwordHash' | 'isActive' | 'secondFactor'>>,
-    actor: string,
-  ): Promise<StoredUser>;
+  change(username: string, change: AccountChange, actor: string): Promise<StoredUser>;
 }
 
 /**

@@ -51,8 +51,8 @@ export function connectWriteForwarding(cluster: ClusterContext, panel: Panel, po
     async refresh(path, isReplayed) {
       try {
         if (path.startsWith('/api/uploads/')) await pullAfterUpload(cluster);
-        if (isReplayed && /^\/api\/(auth|people|resellers)\b/.test(path)) await panel.accounts.look();
-        if (isReplayed && path.includes('/sessions/')) await panel.revocations.synchronize(true);
+        if (isReplayed && /^\/api\/(auth|people|resellers)\b/.test(path)) await panel.accounts.refresh();
+        if (isReplayed && path.includes('/sessions/')) await panel.revocations.refresh();
       } catch (error) {
         log.warn(errorFields(error), 'refreshing local state after a forwarded write failed; main has saved the write');
       }

@@ -12,9 +12,6 @@ const LONGEST_REVOCATION_INTERVAL_MS = 5_000;
  * reading took. Otherwise a busy server would learn too late that a session has ended.
  */
 const PAUSE_PER_REVOCATION_MS = 0.05;
-const SOON_MS = 100;
-/** While the database is away, the other sources are read no more often than this. */
-const WITHOUT_DATABASE_MS = 1_000;
 
 /** `canAsk` returns true while the panel's database can answer queries. */
 export function createPanelTasks(
@@ -29,30 +26,20 @@ export function createPanelTasks(
   });
   return {
     targets: asking(() => refreshChannels(channels, clock)),
-    accounts: asking(() => accounts.look()),
+    accounts: asking(() => accounts.refresh()),
     apiTokens: asking(() => apiTokens.synchronize()),
-    revocations: createRevocationTask(revocations, clock, canAsk),
+    revocations: createRevocationTask(revocations, canAsk),
     signIns: { tick: () => signIns.synchronize(canAsk()) },
   };
 }
 
-function createRevocationTask(revocations: Panel['revocations'], clock: ClockPort, canAsk: () => boolean): Task {
-  let knowsRevoked = false;
-  let lastAtMs = -Infinity;
+function createRevocationTask(revocations: Panel['revocations'], canAsk: () => boolean): Task {
   let count = 0;
   return {
-    pauseMs(intervalMs) {
-      // Until the database has answered, this server may accept a session that was signed out on another server.
-      if (!knowsRevoked) return SOON_MS;
-      return Math.min(Math.max(intervalMs, PAUSE_PER_REVOCATION_MS * count), LONGEST_REVOCATION_INTERVAL_MS);
-    },
+    pauseMs: (intervalMs) =>
+      Math.min(Math.max(intervalMs, PAUSE_PER_REVOCATION_MS * count), LONGEST_REVOCATION_INTERVAL_MS),
     async tick() {
-      const asksDatabase = canAsk();
-      const now = clock.steadyMs();
-      if (!knowsRevoked && !asksDatabase && now - lastAtMs < WITHOUT_DATABASE_MS) return;
-      lastAtMs = now;
-      count = await revocations.synchronize(asksDatabase);
-      knowsRevoked ||= asksDatabase;
+      count = await revocations.synchronize(canAsk());
     },
   };
 }

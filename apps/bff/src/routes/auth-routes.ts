@@ -9,7 +9,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { Call, Register } from '../http/endpoints/call.ts';
 import { browserOf } from '../http/sessions/browser-words.ts';
 import { DEVICE_LIFETIME_MS, type Devices } from '../http/sessions/device-cookie.ts';
-import { createLoginLimiters, createPasswordLimiter } from '../http/sessions/login-limiter.ts';
+import { createLoginLimiters } from '../http/sessions/login-limiter.ts';
 import { RawReply } from '../http/endpoints/raw-reply.ts';
 import { cookieWith, type CookiePlace } from '../http/sessions/session-cookie.ts';
 import type { IssuedSession, OpenedSession, Sessions } from '@proxpanel/panel/sessions/session';
@@ -19,17 +19,14 @@ import {
   turnOffSecondFactor,
   turnOnSecondFactor,
 } from '@proxpanel/panel/accounts/change-second-factor';
-import { signIn, type SignInDeps } from '@proxpanel/panel/accounts/sign-in';
+import { signIn } from '@proxpanel/panel/accounts/sign-in';
 import type { Revocations } from '@proxpanel/panel/accounts/revocations';
 import type { SignIns } from '@proxpanel/panel/accounts/sign-ins';
 
-export interface AuthRouteDeps {
-  readonly users: ChangeAccountDeps['users'];
-  readonly signInQueue: SignInDeps['signInQueue'];
-  readonly secondFactors: SignInDeps['secondFactors'];
+export interface AuthRouteDeps extends ChangeAccountDeps {
   readonly browsers: Devices;
   readonly nowMs: () => number;
-  readonly sessions: SignInDeps['sessions'] & Pick<Sessions, 'renew'>;
+  readonly sessions: Pick<Sessions, 'issue' | 'renew'>;
   readonly revocations: Pick<Revocations, 'revoke' | 'take'>;
   readonly signIns: Pick<SignIns, 'note' | 'take' | 'list' | 'find'>;
   /**
@@ -54,10 +51,8 @@ export function registerAuthRoutes(register: Register, deps: AuthRouteDeps): voi
     { before: createLoginLimiters(deps.browsers, deps.nowMs) },
   );
 
-  register(
-    'changePassword',
-    async ({ user, body, ...place }) => signedIn(await changeOwnPassword(deps, user, body), place),
-    { before: [createPasswordLimiter(deps.nowMs)] },
+  register('changePassword', async ({ user, body, ...place }) =>
+    signedIn(await changeOwnPassword(deps, user, body), place),
   );
 
   register('endOtherSessions', async ({ user, ...place }) => signedIn(await endOtherSessions(deps, user), place));
@@ -97,20 +92,13 @@ export function registerAuthRoutes(register: Register, deps: AuthRouteDeps): voi
 
 function registerSecondFactor(register: Register, deps: AuthRouteDeps): void {
   const signedIn = replierOf(deps);
-  const limited = { before: [createPasswordLimiter(deps.nowMs)] };
   register('readSecondFactor', ({ user }) => readSecondFactor(deps, user));
-  register(
-    'turnOnSecondFactor',
-    async ({ user, body, ...place }) => {
-      const { session, recoveryCodes } = await turnOnSecondFactor(deps, user, body);
-      return signedIn(session, place, { recovery_codes: recoveryCodes });
-    },
-    limited,
-  );
-  register(
-    'turnOffSecondFactor',
-    async ({ user, body, ...place }) => signedIn(await turnOffSecondFactor(deps, user, body), place),
-    limited,
+  register('turnOnSecondFactor', async ({ user, body, ...place }) => {
+    const { session, recoveryCodes } = await turnOnSecondFactor(deps, user, body);
+    return signedIn(session, place, { recovery_codes: recoveryCodes });
+  });
+  register('turnOffSecondFactor', async ({ user, body, ...place }) =>
+    signedIn(await turnOffSecondFactor(deps, user, body), place),
   );
 }
 

@@ -1,6 +1,5 @@
 /** Routes for the panel's people (docs/panel.md#people). */
 import type { Register } from '../http/endpoints/call.ts';
-import { createPasswordLimiter } from '../http/sessions/login-limiter.ts';
 import { changePerson, createPerson, listPeople, type PeopleDeps } from '@proxpanel/panel/accounts/staff';
 import type { Revocations } from '@proxpanel/panel/accounts/revocations';
 import type { SignIns } from '@proxpanel/panel/accounts/sign-ins';
@@ -10,14 +9,12 @@ export interface PeopleRouteDeps extends PeopleDeps {
   readonly signIns: Pick<SignIns, 'list' | 'find'>;
   readonly revocations: Pick<Revocations, 'revoke'>;
   readonly audit: AuditTrail;
-  readonly nowMs: () => number;
 }
 
 export function registerPeopleRoutes(register: Register, deps: PeopleRouteDeps): void {
   register('listPeople', async () => ({ people: await listPeople(deps) }));
-  const limited = { before: [createPasswordLimiter(deps.nowMs)] };
-  register('createPerson', ({ user, body }) => createPerson(deps, user, body), limited);
-  register('changePerson', ({ user, params, body }) => changePerson(deps, user, params.name, body), limited);
+  register('createPerson', ({ user, body }) => createPerson(deps, user, body));
+  register('changePerson', ({ user, params, body }) => changePerson(deps, user, params.name, body));
   register('listSessionsOf', ({ user, params }) => deps.signIns.list(params.name, user));
   register('endSessionOf', async ({ user, params }) => {
     const session = await deps.signIns.find(params.name, params.id);

@@ -1,11 +1,10 @@
 /** Routes with which an admin manages API tokens (docs/api.md#api-tokens). */
-import { requirePassword } from '@proxpanel/panel/accounts/change-account';
-import type { SignInDeps } from '@proxpanel/panel/accounts/sign-in';
+import { requirePassword, type OwnAccountDeps } from '@proxpanel/panel/accounts/own-account';
 import type { ApiTokens } from '@proxpanel/panel/tokens/api-tokens';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Register } from '../http/endpoints/call.ts';
 
-interface TokenRouteDeps extends Pick<SignInDeps, 'users' | 'signInQueue'> {
+interface TokenRouteDeps extends OwnAccountDeps {
   readonly apiTokens: ApiTokens;
 }
 

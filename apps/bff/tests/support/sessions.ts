@@ -1,5 +1,6 @@
 /** An admin's sessions on real servers, with both tokens. */
 import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
+import type { PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 
@@ -8,11 +9,14 @@ export interface SignedIn {
   refreshToken: string;
 }
 
-export async function signIn(server: TestServer): Promise<SignedIn> {
-  const panel = server.panel();
-  const body = { username: 'admin', password: server.adminPassword };
-  const reply = await panel.post<LoginReply>('/api/auth/login', body);
-  const { token } = await panel.expectOk(reply);
+export function signIn(server: TestServer, username = 'admin', password = server.adminPassword): Promise<SignedIn> {
+  return sessionOf(server, server.panel().post('/api/auth/login', { username, password }));
+}
+
+/** Returns the session that a reply has opened. */
+export async function sessionOf(server: TestServer, asked: Promise<PanelReply<LoginReply>>): Promise<SignedIn> {
+  const reply = await asked;
+  const { token } = await server.panel().expectOk(reply);
   const cookies = [reply.headers['set-cookie'] ?? []].flat();
   const refreshToken = cookies.map((cookie) => /^proxpanel_refresh_\d+=([^;]+);/.exec(cookie)?.[1]).find(Boolean);
   if (refreshToken === undefined) throw new Error(`no refresh cookie: ${cookies.join()}`);

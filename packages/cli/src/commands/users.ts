@@ -4,6 +4,10 @@ import { userRoleSchema } from '@proxpanel/contracts/roles';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
 import { createUser, newPassword } from '@proxpanel/panel/accounts/create-user';
+import type { StoredUser } from '@proxpanel/panel/ports';
+import { idOfCredentials } from '@proxpanel/panel/revocation-ids';
+import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
+import { createRevocationStore } from '@proxpanel/adapters/postgres/panel-store/revocations';
 import { createUserStore } from '@proxpanel/adapters/postgres/panel-store/users';
 import { actorOfHost } from '../cli-environment.ts';
 import { withDatabase } from '../with-database.ts';
@@ -34,10 +38,11 @@ export async function turnOffSecondFactor(environment: Environment, username: st
     program: 'proxpanel-cluster user second-factor',
     readOnlySentence: 'This server is a secondary; change the user on the main server.',
   };
-  await withDatabase(work, ({ panel }) =>
-    createUserStore(panel).change(username, { secondFactor: null }, actorOfHost()),
-  );
-  process.stdout.write(`${username} signs in with the password alone.\n`);
+  await withDatabase(work, async ({ panel }) => {
+    const user = await createUserStore(panel).change(username, { secondFactor: null }, actorOfHost());
+    process.stdout.write(`${username} signs in with the password alone.\n`);
+    await warnIfOutdated(panel, user);
+  });
 }
 
 /**
@@ -64,14 +69,23 @@ export async function changeUser(
       process.stdout.write(`${username} has a new password${shownOnce(madePassword)}.\n`);
       return;
     }
-    await users.change(username, change === 'sign-out' ? {} : { isActive: change === 'enable' }, actor);
+    const user = await users.change(username, change === 'sign-out' ? {} : { isActive: change === 'enable' }, actor);
     const done = {
       disable: 'can no longer sign in',
       enable: 'can sign in again',
       'sign-out': 'is signed out everywhere',
     };
     process.stdout.write(`${username} ${done[change]}.\n`);
+    await warnIfOutdated(panel, user);
   });
+}
+
+async function warnIfOutdated(panel: DatabasePool, user: StoredUser): Promise<void> {
+  const id = idOfCredentials(user);
+  if (!user.isActive || !(await createRevocationStore(panel).list()).some(({ jti }) => jti === id)) return;
+  process.stderr.write(
+    `But this server has missed a change of ${user.username}, who needs a new password first: proxpanel-cluster user password NAME\n`,
+  );
 }
 
 function shownOnce(madePassword: string | null): string {

@@ -33,3 +33,8 @@ export function createBoundedStore(
     },
   };
 }
+
+/** Returns the value for `Retry-After`. */
+export function secondsUntil(resetTime: Date | undefined, nowMs: number): number {
+  return Math.max(1, Math.ceil(((resetTime?.getTime() ?? nowMs) - nowMs) / 1000));
+}

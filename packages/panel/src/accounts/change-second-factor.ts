@@ -2,7 +2,8 @@
 import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenedSession } from '../sessions/session.ts';
-import { openAgain, requirePassword, type ChangeAccountDeps } from './change-account.ts';
+import { changeOwnAccount, type ChangeAccountDeps } from './change-account.ts';
+import { requirePassword } from './own-account.ts';
 
 interface Caller {
   readonly username: string;
@@ -21,19 +22,18 @@ export async function readSecondFactor(
 /**
  * Returns the caller's new session, and the recovery codes, which the panel never shows again.
  *
- * Faults: BAD_CREDENTIALS, WRONG_CODE; DUPLICATE if it is on already; NOT_AVAILABLE without
- * PANEL_ENCRYPTION_KEY; TOO_MANY_REQUESTS, NOT_FOUND, READ_ONLY, DATABASE_DOWN.
+ * Faults: those of `requirePassword`; WRONG_CODE; DUPLICATE if it is on already; NOT_AVAILABLE without PANEL_ENCRYPTION_KEY;
+ * READ_ONLY.
  */
 export async function turnOnSecondFactor(
   deps: ChangeAccountDeps,
   { username }: Caller,
   { current_password, secret, code }: BodyOf<'turnOnSecondFactor'>,
 ): Promise<{ session: OpenedSession; recoveryCodes: string[] }> {
-  const { secondFactor } = await requirePassword(deps, username, { current_password });
-  if (secondFactor !== null) throw new Fault('DUPLICATE', 'The second factor is on already. Turn it off first.');
+  const user = await requirePassword(deps, username, { current_password });
+  if (user.secondFactor !== null) throw new Fault('DUPLICATE', 'The second factor is on already. Turn it off first.');
   const { stored, recoveryCodes } = await deps.secondFactors.make(username, secret, code);
-  const user = await deps.users.change(username, { secondFactor: stored }, username);
-  return { session: await openAgain(deps, user), recoveryCodes };
+  return { session: await changeOwnAccount(deps, user, { secondFactor: stored }), recoveryCodes };
 }
 
 /** Faults: the same as above, but neither DUPLICATE nor NOT_AVAILABLE with a recovery code. */
@@ -44,5 +44,5 @@ export async function turnOffSecondFactor(
 ): Promise<OpenedSession> {
   const user = await requirePassword(deps, username, { current_password });
   await deps.secondFactors.check(user, code, true);
-  return openAgain(deps, await deps.users.change(username, { secondFactor: null }, username));
+  return changeOwnAccount(deps, user, { secondFactor: null });
 }

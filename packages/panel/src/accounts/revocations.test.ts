@@ -4,7 +4,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { pino } from 'pino';
 import { createRevocationList } from '../sessions/revocation-list.ts';
 import type { KeptRevocation, RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
-import { createRevocations, LONGEST_REVOCATION_MS } from './revocations.ts';
+import { LONGEST_REVOCATION_MS } from '../revocation-ids.ts';
+import { createRevocations } from './revocations.ts';
 
 const NOW = Date.UTC(2026, 10, 1);
 const END = NOW + 60_000;

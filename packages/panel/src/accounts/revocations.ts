@@ -15,6 +15,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { RevocationList } from '../sessions/revocation-list.ts';
 import type { SessionUser } from '../sessions/session.ts';
 import type { RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
+import { LONGEST_REVOCATION_MS } from '../revocation-ids.ts';
 import { withTimeLimit } from '../time-limit.ts';
 import { createAttempts, type Attempt } from './attempts.ts';
 
@@ -38,9 +39,11 @@ export interface Revocations {
    * DATABASE_DOWN.
    */
   take(revoked: readonly RevokedSession[]): Promise<void>;
+  /** The part of `synchronize` for which a person may wait: reads both databases, and on main fills Redis. Never rejects. */
+  refresh(): Promise<void>;
   /**
-   * Reads the revocations of other servers. Stores missing revocations in the databases, or sends them to main. Called at
-   * the start and every few seconds. Returns the number of revoked sessions.
+   * Reads the revocations of other servers. Stores missing revocations in the databases, or sends them to main. Called
+   * every few seconds. Returns the number of revoked sessions.
    */
   synchronize(canAskDatabase: boolean): Promise<number>;
 }
@@ -64,9 +67,7 @@ export interface RevocationDeps {
   readonly log: Pick<Logger, 'warn' | 'info'>;
 }
 
-/** A secondary with a wrong clock must not fill the table for ever. Used recovery codes are stored for the longest time. */
-export const LONGEST_REVOCATION_MS = 10 * 365 * 24 * 3_600_000;
-/** The longest time that a person has to wait when signing out. */
+/** The longest time that a person has to wait for PostgreSQL here. */
 const STORE_LIMIT_MS = 2_000;
 
 export function createRevocations(deps: RevocationDeps): Revocations {
@@ -100,11 +101,23 @@ export function createRevocations(deps: RevocationDeps): Revocations {
     if (!own.inDatabase.has(jti)) await own.save();
   }
 
+  const readDatabase = () => attempt('PostgreSQL', () => withTimeLimit(STORE_LIMIT_MS, database.list()));
+
+  /** Reads Redis while `reading` reads the database. On main, gives Redis what it lacks. Returns the database's ids. */
+  async function exchange(reading: Promise<RevokedSession[] | null> | null): Promise<Set<string> | null> {
+    const found = await Promise.all([reading, attempt('Redis', () => cache.list())]);
+    const [held, cached] = [learn(list, found[0]), learn(list, found[1])];
+    if (mayStore())
+      for (const batch of batchesOf(lacking(list, cached))) await attempt('Redis', () => cache.add(batch));
+    return held;
+  }
+
   return {
     revoke,
+    refresh: async () => void (await exchange(readDatabase())),
     async spend(id, endsAtMs) {
       // Another server may have used it a moment ago. Replication brings this sooner than the next synchronization.
-      learn(list, await attempt('PostgreSQL', () => withTimeLimit(STORE_LIMIT_MS, database.list())));
+      learn(list, await readDatabase());
       if (list.has(id)) return false;
       await revoke({ jti: id, sessionEndsAtMs: endsAtMs });
       return true;
@@ -118,15 +131,10 @@ export function createRevocations(deps: RevocationDeps): Revocations {
       await Promise.all([storeInDatabase(revoked), attempt('Redis', () => cache.add(revoked))]);
     },
     async synchronize(canAskDatabase) {
-      const found = await Promise.all([
-        canAskDatabase ? attempt('PostgreSQL', () => database.list()) : null,
-        attempt('Redis', () => cache.list()),
-      ]);
-      const [held, cached] = [learn(list, found[0]), learn(list, found[1])];
+      const held = await exchange(canAskDatabase ? attempt('PostgreSQL', () => database.list()) : null);
       if (held !== null) own.inDatabase = held;
       if (mayStore()) {
         for (const batch of batchesOf(lacking(list, held))) await attempt('PostgreSQL', () => storeInDatabase(batch));
-        for (const batch of batchesOf(lacking(list, cached))) await attempt('Redis', () => cache.add(batch));
       } else {
         await attempt('main', () => sendToMain(lacking(list, own.inDatabase)));
       }

@@ -7,10 +7,11 @@
 import { createHash } from 'node:crypto';
 import { Fault } from '@proxpanel/contracts/fault';
 import { Secret, TOTP } from 'otpauth';
-import { createBoundedStore } from './attempt-store.ts';
+import { createBoundedStore, secondsUntil } from './attempt-store.ts';
 import type { StoredSecondFactor, StoredUser } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
-import { LONGEST_REVOCATION_MS, type Revocations } from './revocations.ts';
+import { idOfUsedCode, LONGEST_REVOCATION_MS } from '../revocation-ids.ts';
+import type { Revocations } from './revocations.ts';
 import { normalizeTyped } from '@proxpanel/contracts/values/text';
 
 /**
@@ -65,13 +66,13 @@ export function createSecondFactors({ seal, revocations, nowMs }: SecondFactorDe
   async function takeAppCode(username: string, secret: string, code: string): Promise<boolean> {
     const step = stepOf(secret, code, nowMs());
     // The code is valid until one step later.
-    return step !== null && revocations.spend(idOf(username, secret, String(step)), (step + 3) * STEP_MS);
+    return step !== null && revocations.spend(idOfUsedCode(username, secret, String(step)), (step + 3) * STEP_MS);
   }
 
   function takeRecoveryCode({ username, secondFactor }: Owner, typed: string): Promise<boolean> {
     const hash = hashOf(typed);
     if (secondFactor?.recovery_hashes.includes(hash) !== true) return Promise.resolve(false);
-    return revocations.spend(idOf(username, hash), nowMs() + LONGEST_REVOCATION_MS);
+    return revocations.spend(idOfUsedCode(username, hash), nowMs() + LONGEST_REVOCATION_MS);
   }
 
   return {
@@ -87,7 +88,7 @@ export function createSecondFactors({ seal, revocations, nowMs }: SecondFactorDe
       }
       const key = `${String(isKnown)} ${username}`;
       const { totalHits, resetTime } = await wrong.increment(key);
-      if (totalHits > WRONG_CODES) throw tooManyCodes((resetTime?.getTime() ?? nowMs()) - nowMs());
+      if (totalHits > WRONG_CODES) throw tooManyCodes(secondsUntil(resetTime, nowMs()));
       const secret = seal.open(Buffer.from(secondFactor.secret_sealed, 'base64'));
       if (!(await takeAppCode(username, secret, code))) throw wrongCode();
       await wrong.resetKey(key);
@@ -99,7 +100,7 @@ export function createSecondFactors({ seal, revocations, nowMs }: SecondFactorDe
       return { stored: { secret_sealed: sealed, recovery_hashes: recoveryCodes.map(hashOf) }, recoveryCodes };
     },
     codesLeft: ({ username, secondFactor }) =>
-      (secondFactor?.recovery_hashes ?? []).filter((hash) => !revocations.isSpent(idOf(username, hash))).length,
+      (secondFactor?.recovery_hashes ?? []).filter((hash) => !revocations.isSpent(idOfUsedCode(username, hash))).length,
   };
 }
 
@@ -121,8 +122,7 @@ function wrongCode(): Fault {
   return new Fault('WRONG_CODE', 'The code is wrong, or was used already.', { field: 'code' });
 }
 
-function tooManyCodes(waitMs: number): Fault {
-  const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1000));
+function tooManyCodes(retryAfterSeconds: number): Fault {
   const sentence = `Too many wrong codes; try again in ${String(retryAfterSeconds)} s, or use a recovery code.`;
   return new Fault('TOO_MANY_REQUESTS', sentence, { retryAfterSeconds });
 }
@@ -136,12 +136,4 @@ function newRecoveryCode(): string {
 function hashOf(recoveryCode: string): string {
   const letters = recoveryCode.toUpperCase().replaceAll(/[^A-Z2-7]/g, '');
   return createHash('sha256').update(letters).digest('base64url');
-}
-
-/** Returns the id under which a used code is stored. It has the form of a session's id, and does not contain the code. */
-function idOf(...parts: readonly string[]): string {
-  const hex = createHash('sha256')
-    .update(JSON.stringify(['proxpanel/used-code', ...parts]))
-    .digest('hex');
-  return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-8${hex.slice(13, 16)}-8${hex.slice(17, 20)}-${hex.slice(20, 32)}`;
 }

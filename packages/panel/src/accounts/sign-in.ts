@@ -5,6 +5,8 @@
 import type { OpenedSession, Sessions } from '../sessions/session.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import type { AccountList } from './account-list.ts';
+import type { CredentialRules } from '../sessions/credentials.ts';
 import { passwordMatches } from './password.ts';
 import type { StoredUser, UserStore } from '../ports.ts';
 import type { SecondFactors } from './second-factor.ts';
@@ -19,6 +21,8 @@ const NOBODYS_HASH =
 
 export interface SignInDeps {
   readonly users: UserStore;
+  readonly accounts: Pick<AccountList, 'all' | 'untilFirstRead' | 'refreshAfterMiss'>;
+  readonly credentials: CredentialRules;
   readonly sessions: Pick<Sessions, 'issue'>;
   readonly signInQueue: SignInQueue;
   readonly secondFactors: SecondFactors;
@@ -31,17 +35,38 @@ export interface SignInDeps {
  *
  * @param isKnown true if this user has signed in before in the same browser.
  */
-export async function signIn(deps: SignInDeps, credentials: BodyOf<'login'>, isKnown = false): Promise<OpenedSession> {
+export async function signIn(deps: SignInDeps, typed: BodyOf<'login'>, isKnown = false): Promise<OpenedSession> {
   const { user, matches } = await deps.signInQueue.enter(isKnown, async (takeTurn) => {
-    const found = await findUser(deps.users, credentials.username);
+    await deps.accounts.untilFirstRead();
+    const found = await findUser(deps.users, typed.username);
     const hash = found?.passwordHash ?? NOBODYS_HASH;
-    return { user: found, matches: await takeTurn(() => passwordMatches(hash, credentials.password)) };
+    return { user: found, matches: await takeTurn(() => passwordMatches(hash, typed.password)) };
   });
   // A user who was switched off gets the same answer as an unknown user.
-  if (user === null || !matches || !user.isActive)
-    throw new Fault('BAD_CREDENTIALS', 'The user name or the password is wrong.');
-  await deps.secondFactors.check(user, credentials.code, isKnown);
-  return deps.sessions.issue({ username: user.username, role: user.role }, user.sessionsFromMs);
+  if (user === null || !matches || !user.isActive) throw await wrongPassword(deps);
+  if (deps.credentials.isOutdated(user)) throw outdatedAccount('This account was changed on another server');
+  await deps.secondFactors.check(user, typed.code, isKnown);
+  return deps.sessions.issue(user, user.sessionsFromMs);
+}
+
+/**
+ * If this server has missed an admin's new password, that password is wrong here, and the admin must learn the way back. Every name
+ * gets that hint, so that it reveals none.
+ */
+async function wrongPassword({ accounts, credentials }: SignInDeps): Promise<Fault> {
+  const lacksChange = (): boolean =>
+    accounts.all().some((account) => account.role === 'admin' && credentials.isOutdated(account));
+  // The list in memory may only be a second old.
+  if (lacksChange()) await accounts.refreshAfterMiss();
+  if (!lacksChange()) return new Fault('BAD_CREDENTIALS', 'The user name or the password is wrong.');
+  return outdatedAccount('The user name or the password is wrong, or the account was changed on another server');
+}
+
+function outdatedAccount(cause: string): Fault {
+  const sentence =
+    `${cause}, and this server lacks the change. Sign in on main. If there is no main, run \`proxpanel-cluster promote\`. ` +
+    'If main refuses too, run `proxpanel-cluster user password NAME` there.';
+  return new Fault('BAD_CREDENTIALS', sentence, { reasons: [{ code: 'needs_new_password', sentence }] });
 }
 
 /**

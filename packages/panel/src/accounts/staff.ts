@@ -3,18 +3,17 @@ import type { User } from '@proxpanel/contracts/accounts/auth';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import type { Person } from '@proxpanel/contracts/accounts/staff';
 import type { AccountStore, StoredUser } from '../ports.ts';
-import { requirePassword } from './change-account.ts';
+import { requirePassword, type OwnAccountDeps } from './own-account.ts';
 import { hashPassword } from './password.ts';
-import type { SignInDeps } from './sign-in.ts';
 import { writeWithReply } from '../keyed-writes.ts';
 
-export interface PeopleDeps extends Pick<SignInDeps, 'signInQueue'> {
-  readonly users: SignInDeps['users'] & Pick<AccountStore, 'list' | 'change'>;
+export interface PeopleDeps extends OwnAccountDeps {
+  readonly users: OwnAccountDeps['users'] & Pick<AccountStore, 'list' | 'change'>;
 }
 
 /** Returns all people, sorted by name. Fault: DATABASE_DOWN. */
-export async function listPeople({ users }: PeopleDeps): Promise<Person[]> {
-  return (await users.list()).map(personOf);
+export async function listPeople(deps: PeopleDeps): Promise<Person[]> {
+  return (await deps.users.list()).map((user) => personOf(deps, user));
 }
 
 /** Adds an admin or a viewer, who can sign in at once. Faults: BAD_CREDENTIALS, DUPLICATE, READ_ONLY, DATABASE_DOWN. */
@@ -47,9 +46,14 @@ export async function changePerson(
     ...(isActive === undefined ? {} : { isActive }),
     ...(password === undefined ? {} : { passwordHash: await hashPassword(password) }),
   };
-  return writeWithReply(() => deps.users.change(username, change, user.username), personOf);
+  return writeWithReply(
+    () => deps.users.change(username, change, user.username),
+    (changed) => personOf(deps, changed),
+  );
 }
 
-function personOf({ username, role, isActive, secondFactor }: StoredUser): Person {
-  return { username, role, is_active: isActive, has_second_factor: secondFactor !== null };
+function personOf({ credentials }: PeopleDeps, user: StoredUser): Person {
+  const { username, role, isActive, secondFactor } = user;
+  const person = { username, role, is_active: isActive, has_second_factor: secondFactor !== null };
+  return credentials.isOutdated(user) ? { ...person, needs_new_password: true } : person;
 }

@@ -71,7 +71,7 @@ export function refusalOf(
 ): Fault | null {
   const roles: readonly UserRole[] = isForPeople(access) ? rolesByAccess[access] : [];
   if (!roles.includes(role)) {
-    const why = role === 'viewer' ? 'A viewer sees everything, and changes nothing.' : 'Only an admin may do this.';
+    const why = role === 'viewer' ? 'A viewer may not do this. Ask an admin.' : 'Only an admin may do this.';
     return new Fault('ADMIN_ONLY', why);
   }
   if (scope !== 'cluster' || CALLABLE_AFTER_JOIN.test(path)) return null;

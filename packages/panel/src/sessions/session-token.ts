@@ -32,6 +32,8 @@ export interface Token extends User {
   readonly sessionEndsAtMs: number;
   /** Public key of the server on which the session began. The session is valid only while that server is accepted. */
   readonly begunBy: string;
+  /** The account's value at the sign-in (docs/safety.md#credentials). null in a server token, and in an older panel's token. */
+  readonly sessionsFromMs: number | null;
 }
 
 export interface CheckedToken extends Token {
@@ -47,12 +49,14 @@ const claimsSchema = z.object({
   exp: z.int(),
   session_exp: z.int(),
   begun_by: z.string().optional(),
+  sessions_from_ms: z.int().optional(),
 });
 
 export function signToken(token: Token, keys: ServerKeys, nowMs: number): Promise<string> {
-  const { role, sessionEndsAtMs, begunBy } = token;
+  const { role, sessionEndsAtMs, begunBy, sessionsFromMs } = token;
   const begun = begunBy === keys.public_key ? {} : { begun_by: begunBy };
-  return new SignJWT({ role, session_exp: sessionEndsAtMs / 1000, ...begun })
+  const credentials = sessionsFromMs === null ? {} : { sessions_from_ms: sessionsFromMs };
+  return new SignJWT({ role, session_exp: sessionEndsAtMs / 1000, ...begun, ...credentials })
     .setProtectedHeader({ alg: 'EdDSA', typ: 'JWT', kid: keys.public_key })
     .setAudience(KINDS[token.kind].audience)
     .setSubject(token.username)
@@ -77,6 +81,7 @@ export function signAsServer(actor: string, keys: ServerKeys, nowMs: number, jti
     role: 'admin',
     jti,
     begunBy: keys.public_key,
+    sessionsFromMs: null,
   } as const;
   return signToken({ ...token, expiresAtMs: endsAtMs, sessionEndsAtMs: endsAtMs }, keys, nowMs);
 }
@@ -108,7 +113,16 @@ export async function checkToken(
     const isWithinLimits = (exp - iat) * 1000 <= KINDS[kind].longestMs && iat * 1000 <= nowMs + CLOCK_SKEW_MS;
     if (!isWithinLimits) return null;
     const times = { expiresAtMs: exp * 1000, sessionEndsAtMs: sessionExp * 1000 };
-    return { kind, username, role, jti, ...times, begunBy, signedBy };
+    return {
+      kind,
+      username,
+      role,
+      jti,
+      ...times,
+      begunBy,
+      signedBy,
+      sessionsFromMs: claims.data.sessions_from_ms ?? null,
+    };
   } catch (error) {
     // An invalid token is expected (it has ended, or its key is not accepted). Any other error is a fault.
     if (error instanceof errors.JOSEError) return null;

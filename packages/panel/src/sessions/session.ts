@@ -5,10 +5,11 @@
  * ends.
  *
  * Each request checks three things in memory: whether this server accepts the token's signer (session-signers.ts), whether
- * the session was signed out, and what its user may do now.
+ * the session was signed out or its credentials have changed (credentials.ts), and what its user may do now.
  */
 import { hash } from 'node:crypto';
 import type { User } from '@proxpanel/contracts/accounts/auth';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
 import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
@@ -16,6 +17,8 @@ import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import { LRUCache } from 'lru-cache';
 import type { ClockPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
 import type { ServerKeys } from '@proxpanel/cluster/ports/server-keys';
+import type { Account } from '../ports.ts';
+import type { CredentialRules, SessionOrigin } from './credentials.ts';
 import type { RevocationList } from './revocation-list.ts';
 import {
   isWaitingForMainsCopy,
@@ -31,12 +34,11 @@ const CACHED_SESSIONS = 10_000;
 /** Events and the audit log accept at most this many characters for the name of the person who did something. */
 const ACTOR_CHARACTERS = 100;
 
-export interface SessionUser extends User {
+export interface SessionUser extends User, SessionOrigin {
   /** The session's id. When the user signs out, the panel revokes this id, and with it all tokens of the session. */
   readonly jti: string;
   /** When the access token ends, in milliseconds since 1970. */
   readonly expiresAtMs: number;
-  readonly sessionEndsAtMs: number;
   readonly scope: Scope;
 }
 
@@ -56,13 +58,15 @@ export interface Sessions {
   /**
    * Creates a new session when a user signs in.
    *
-   * @param notBeforeMs the session counts as begun at this time at the earliest. Sessions that began before are refused
-   *   (`sessionsFromMs` of the user).
+   * @param notBeforeMs the user's `sessionsFromMs`, read together with the password that was checked. The tokens carry it. The
+   *   session also counts as begun at this time at the earliest, because an older member goes by that.
    */
   issue(user: User, notBeforeMs?: number): Promise<OpenedSession>;
   /**
    * Returns the user of a valid access token or server token. null if the token is not valid. If the same token was checked
    * before, this takes only microseconds.
+   *
+   * @throws Fault DATABASE_DOWN if this server knows no accounts. So does `renew`.
    */
   verify(token: string): Promise<SessionUser | null>;
   /** Returns the session's next access token, with the user's current role. null when the refresh token is not valid now. */
@@ -76,15 +80,18 @@ export interface Sessions {
   tokenForMain(user: SessionUser, token: string): Promise<string>;
 }
 
-/** The accounts that are valid on this server, kept in memory. */
+/** The accounts that may sign in on this server, kept in memory. */
 export interface AccountsView {
+  get(username: string): Account | undefined;
+  /** False while neither the database nor this server's file has named any. */
+  areKnown(): boolean;
   /**
-   * Returns the user's role in a session that began at this time (ms since 1970). null: the user does not exist, is switched
-   * off, or has ended the sessions of that time. undefined: the accounts could not be read yet.
+   * Waits for this process's first attempt to read the accounts and the revocations. Their files lack what has happened while the
+   * panel was off, so nobody is admitted before (docs/safety.md#credentials).
    */
-  roleOf(username: string, beganAtMs: number): UserRole | null | undefined;
-  /** Reads the accounts again, within about a second. Also resolves if the accounts cannot be read. */
-  lookAgain(): Promise<void>;
+  untilFirstRead(): Promise<void>;
+  /** Reads the accounts again, within about a second. Also resolves if they cannot be read. */
+  refreshAfterMiss(): Promise<void>;
 }
 
 export interface SessionDeps {
@@ -93,6 +100,7 @@ export interface SessionDeps {
   readonly random: RandomPort;
   readonly revocations: RevocationList;
   readonly accounts: AccountsView;
+  readonly credentials: Pick<CredentialRules, 'accepts'>;
   /**
    * Waits until this server knows which members have left. Normally resolves at once. But while this process starts,
    * node.json may still list a server that left the cluster in the meantime.
@@ -101,28 +109,26 @@ export interface SessionDeps {
 }
 
 export function createSessions(deps: SessionDeps): Sessions {
-  const { nodeFile, clock, random, accounts } = deps;
+  const { nodeFile, clock, random } = deps;
   const seen = new LRUCache<string, CheckedToken>({ max: CACHED_SESSIONS });
   const check = (token: string, kinds: Parameters<typeof checkToken>[1]) => {
     const nowMs = clock.nowMs();
     return checkToken(token, kinds, (signer) => verifierOf(nodeFile.get(), signer, nowMs), nowMs);
-  };
-  const admit = async (token: CheckedToken): Promise<SessionUser | null> => {
-    const { public_key: own } = nodeFile.get().member_keys;
-    if (token.signedBy !== own || token.begunBy !== own) await deps.untilMembersAreKnown();
-    const user = userOf(deps, token);
-    if (user !== null || accounts.roleOf(token.username, beginOf(token)) !== null) return user;
-    // Somebody may have created the account a moment ago, perhaps on another server. So read the accounts again.
-    await accounts.lookAgain();
-    return userOf(deps, token);
   };
 
   return {
     async issue({ username, role }, notBeforeMs = 0) {
       const nowMs = clock.nowMs();
       const keys = keysOfNewSessions(nodeFile.get());
-      const sessionEndsAtMs = Math.max(wholeSeconds(nowMs), notBeforeMs) + SESSION_LIFETIME_MS;
-      const begun = { username, role, jti: random.uuid(), sessionEndsAtMs, begunBy: keys.public_key };
+      const sessionEndsAtMs = Math.max(wholeSeconds(nowMs), wholeSeconds(notBeforeMs + 999)) + SESSION_LIFETIME_MS;
+      const begun = {
+        username,
+        role,
+        jti: random.uuid(),
+        sessionEndsAtMs,
+        begunBy: keys.public_key,
+        sessionsFromMs: notBeforeMs,
+      };
       const refresh = { ...begun, kind: 'refresh', expiresAtMs: wholeSeconds(nowMs) + SESSION_LIFETIME_MS } as const;
       const refreshToken = await signToken(refresh, keys, nowMs);
       return { ...(await signAccess(begun, keys, nowMs)), refreshToken, begunBy: keys.public_key };
@@ -130,14 +136,14 @@ export function createSessions(deps: SessionDeps): Sessions {
     async verify(token) {
       const digest = digestOf(token);
       const checked = seen.get(digest) ?? (await check(token, ['access', 'server']));
-      const user = checked === null ? null : await admit(checked);
+      const user = checked === null ? null : await admit(deps, checked);
       if (checked === null || user === null) seen.delete(digest);
       else seen.set(digest, checked);
       return user;
     },
     async renew(refreshToken) {
       const checked = await check(refreshToken, ['refresh']);
-      const user = checked === null ? null : await admit(checked);
+      const user = checked === null ? null : await admit(deps, checked);
       if (checked === null || user === null) return null;
       const session = { ...checked, role: user.role, begunBy: checked.signedBy };
       return signAccess(session, nodeFile.get().member_keys, clock.nowMs());
@@ -145,9 +151,8 @@ export function createSessions(deps: SessionDeps): Sessions {
     isOpen({ jti, username, expires_at: end, begun_by: begunBy }) {
       const endsAtMs = Date.parse(end);
       const times = { expiresAtMs: endsAtMs, sessionEndsAtMs: endsAtMs };
-      return (
-        userOf(deps, { kind: 'refresh', jti, username, role: 'viewer', ...times, begunBy, signedBy: begunBy }) !== null
-      );
+      const origin = { begunBy, signedBy: begunBy, sessionsFromMs: null };
+      return userOf(deps, { kind: 'refresh', jti, username, role: 'viewer', ...times, ...origin }) !== null;
     },
     async tokenForMain({ scope, role, username }, token) {
       if (scope === 'all' || role !== 'admin') return token;
@@ -164,8 +169,31 @@ function digestOf(token: string): string {
   return hash('sha256', token, 'base64url');
 }
 
+/** Like `userOf`, but first reads what this server may have missed. Fault: DATABASE_DOWN. */
+async function admit(deps: SessionDeps, token: CheckedToken): Promise<SessionUser | null> {
+  const { nodeFile, accounts } = deps;
+  const { public_key: own } = nodeFile.get().member_keys;
+  if (token.signedBy !== own || token.begunBy !== own) await deps.untilMembersAreKnown();
+  if (token.kind === 'server') return userOf(deps, token);
+  await accounts.untilFirstRead();
+  const known = userOf(deps, token);
+  if (known !== null || !mayBeAhead(deps, token)) return known;
+  await accounts.refreshAfterMiss();
+  const user = userOf(deps, token);
+  if (user !== null || accounts.areKnown()) return user;
+  // Not NOT_SIGNED_IN, because the page would end a session that may be valid.
+  throw new Fault('DATABASE_DOWN', 'This server cannot check your session until its database answers.');
+}
+
+/** True if the account may have been created or changed a moment ago, perhaps on another server or on the command line. */
+function mayBeAhead({ accounts }: SessionDeps, { username, sessionsFromMs }: Token): boolean {
+  const account = accounts.get(username);
+  return account === undefined || sessionsFromMs !== account.sessionsFromMs;
+}
+
 /** Returns the user who may act with this token now. null when the token gives no access. */
-function userOf({ nodeFile, clock, revocations, accounts }: SessionDeps, token: CheckedToken): SessionUser | null {
+function userOf(deps: SessionDeps, token: CheckedToken): SessionUser | null {
+  const { nodeFile, clock, revocations } = deps;
   const nowMs = clock.nowMs();
   const file = nodeFile.get();
   const signer = signerOf(file, token.signedBy, nowMs);
@@ -173,10 +201,10 @@ function userOf({ nodeFile, clock, revocations, accounts }: SessionDeps, token: 
   // if another server has renewed them.
   const origin = signerOf(file, token.begunBy, nowMs);
   if (signer === null || origin === null || token.expiresAtMs <= nowMs || revocations.has(token.jti)) return null;
-  const { jti, expiresAtMs, sessionEndsAtMs } = token;
-  const session = { jti, expiresAtMs, sessionEndsAtMs, scope: origin.scope };
+  const { jti, expiresAtMs, sessionEndsAtMs, sessionsFromMs } = token;
+  const session = { jti, expiresAtMs, sessionEndsAtMs, sessionsFromMs, scope: origin.scope };
   if (token.kind === 'server') return { ...session, role: 'admin', username: nameOfServers(token, signer, file) };
-  const role = isWaitingForMainsCopy(file) ? roleBeforeCopy(token, origin) : roleNow(token, origin, accounts);
+  const role = isWaitingForMainsCopy(file) ? roleBeforeCopy(token, origin) : roleNow(token, origin, deps);
   return role === null ? null : { ...session, role, username: token.username };
 }
 
@@ -194,16 +222,11 @@ function roleBeforeCopy({ role }: User, { nodeId }: Signer): UserRole | null {
  * In such a session, an admin stays admin of this server. A reseller loses access, because main's reseller with the same
  * name may be another person.
  */
-function roleNow(token: Token, { scope }: Signer, accounts: AccountsView): UserRole | null {
+function roleNow(token: Token, { scope }: Signer, { accounts, credentials }: SessionDeps): UserRole | null {
   const { username, role } = token;
   if (scope === 'cluster') return role === 'admin' ? role : null;
-  const now = accounts.roleOf(username, beginOf(token));
-  return now === undefined ? role : now;
-}
-
-/** Returns when the session began, in ms since 1970. All sessions last equally long, so the token does not contain it. */
-function beginOf({ sessionEndsAtMs }: Pick<Token, 'sessionEndsAtMs'>): number {
-  return sessionEndsAtMs - SESSION_LIFETIME_MS;
+  const account = accounts.get(username);
+  return account !== undefined && credentials.accepts(account, token) ? account.role : null;
 }
 
 /**
@@ -223,7 +246,7 @@ async function signAccess(
   nowMs: number,
 ): Promise<IssuedSession> {
   const expiresAtMs = Math.min(wholeSeconds(nowMs) + ACCESS_LIFETIME_MS, session.sessionEndsAtMs);
-  const { username, role, jti, sessionEndsAtMs, begunBy } = session;
-  const user = { username, role, jti, expiresAtMs, sessionEndsAtMs };
+  const { username, role, jti, sessionEndsAtMs, sessionsFromMs, begunBy } = session;
+  const user = { username, role, jti, expiresAtMs, sessionEndsAtMs, sessionsFromMs };
   return { token: await signToken({ ...user, kind: 'access', begunBy }, keys, nowMs), user };
 }

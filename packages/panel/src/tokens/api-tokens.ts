@@ -6,11 +6,13 @@ import type { ApiToken, NewToken, StoredToken } from '@proxpanel/contracts/accou
 import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { scopesFor } from '@proxpanel/contracts/api/token-scopes';
 import { Fault } from '@proxpanel/contracts/fault';
+import type { AccountList } from '../accounts/account-list.ts';
 import { createAttempts } from '../accounts/attempts.ts';
+import { createMirror, type MirrorDeps } from '../accounts/mirror.ts';
 import type { Revocations } from '../accounts/revocations.ts';
-import type { AccountsView, SessionUser } from '../sessions/session.ts';
+import type { TokenStore } from '../ports.ts';
+import type { SessionUser } from '../sessions/session.ts';
 import { DAY_MS, hashToken, makeToken } from './stored-token.ts';
-import { createTokenMirror, type TokenMirrorDeps } from './token-mirror.ts';
 
 export interface ApiTokens {
   /** Returns as whom the token acts. Faults: NOT_SIGNED_IN; ADMIN_ONLY outside its scopes. */
@@ -24,9 +26,10 @@ export interface ApiTokens {
   synchronize(): Promise<void>;
 }
 
-interface ApiTokenDeps extends TokenMirrorDeps {
+interface ApiTokenDeps extends MirrorDeps<StoredToken> {
+  readonly store: TokenStore;
   readonly revocations: Pick<Revocations, 'revoke' | 'isSpent'>;
-  readonly accounts: Pick<AccountsView, 'roleOf'>;
+  readonly accounts: Pick<AccountList, 'get' | 'isRead' | 'untilFirstRead'>;
   readonly mayStore: () => boolean;
   readonly random: { uuid(): string };
   readonly nowMs: () => number;
@@ -34,7 +37,7 @@ interface ApiTokenDeps extends TokenMirrorDeps {
 
 export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
   const { store, revocations, mayStore, nowMs, log } = deps;
-  const mirror = createTokenMirror(deps);
+  const mirror = createMirror({ name: 'API tokens', read: () => store.list(), keyOf: (row) => row.token_hash }, deps);
   const attempt = createAttempts(log, {
     fails: 'deleting a revoked API token failed; it is still refused',
     works: 'deleting revoked API tokens works again',
@@ -52,7 +55,12 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
 
   return {
     synchronize,
-    admit: async (token, endpoint) => callerOf(deps, await mirror.find(hashToken(token)), endpoint),
+    async admit(token, endpoint) {
+      await deps.accounts.untilFirstRead();
+      const tokenHash = hashToken(token);
+      if (mirror.get(tokenHash) === undefined) await mirror.refreshAfterMiss();
+      return callerOf(deps, mirror.get(tokenHash), endpoint);
+    },
     async list() {
       await mirror.refresh();
       return mirror.all().flatMap((token) => (revocations.isSpent(token.id) ? [] : [describe(deps, token)]));
@@ -95,14 +103,15 @@ function callerOf(deps: ApiTokenDeps, token: StoredToken | undefined, endpoint: 
   const expiresAtMs = Date.parse(token.expires_at);
   // No account has a colon in its name, so a token is never mistaken for a person.
   const username = `token:${token.name}`;
-  return { username, role: 'admin', scope: 'all', jti: token.id, expiresAtMs, sessionEndsAtMs: expiresAtMs };
+  const session = { jti: token.id, expiresAtMs, sessionEndsAtMs: expiresAtMs, sessionsFromMs: null };
+  return { username, role: 'admin', scope: 'all', ...session };
 }
 
 function stateOf({ accounts, nowMs }: ApiTokenDeps, token: StoredToken): ApiToken['state'] {
   if (Date.parse(token.expires_at) <= nowMs()) return 'expired';
-  // Infinity: a new password ends the owner's sessions, but must not stop the monitoring.
-  const role = token.owner === null ? 'admin' : accounts.roleOf(token.owner, Infinity);
-  const isSuspended = role === undefined ? token.is_suspended : role !== 'admin';
+  if (token.owner === null) return 'active';
+  // Only the role counts: a new password ends the owner's sessions, but must not stop the monitoring.
+  const isSuspended = accounts.isRead() ? accounts.get(token.owner)?.role !== 'admin' : token.is_suspended;
   return isSuspended ? 'suspended' : 'active';
 }
 

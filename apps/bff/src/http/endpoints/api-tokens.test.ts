@@ -47,10 +47,10 @@ test('a token ends at its expiry time', async () => {
 test("a token outlasts its creator's sessions, but not the right to sign in", async () => {
   const { panel, read } = await startWithToken('cluster:read');
   panel.state.users.admin = { role: 'admin', isActive: true, sessionsFromMs: panel.state.nowMs + 1000 };
-  await panel.accounts.look();
+  await panel.accounts.refresh();
   expect((await read()).status).toBe(200);
   panel.state.users.admin = { role: 'admin', isActive: false };
-  await panel.accounts.look();
+  await panel.accounts.refresh();
   expect((await read()).status).toBe(401);
   expect(await panel.apiTokens.list()).toMatchObject([{ state: 'suspended' }]);
 });

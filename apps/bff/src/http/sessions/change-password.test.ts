@@ -57,3 +57,20 @@ test('a password that is too short changes nothing', async () => {
   expect([reply.status, reply.json]).toMatchObject([400, { field: 'new_password' }]);
   expect(await me(app, token)).toBe(200);
 });
+
+test('a session that a new password has just ended cannot get another one by signing out everywhere else', async () => {
+  const app = await startTestApp();
+  const { token } = await signIn(app, PASSWORDS.reseller);
+  // As the command line does it: the panel's list in memory has not seen this yet.
+  app.state.users.reseller = { role: 'reseller', isActive: true, sessionsFromMs: 5_000 };
+  expect(await me(app, token)).toBe(200);
+  expect((await app.ask('POST', '/api/auth/end-other-sessions', { token, body: {} })).status).toBe(401);
+});
+
+test('an account that was just disabled confirms nothing with its password', async () => {
+  const app = await startTestApp();
+  const { token } = await signIn(app, PASSWORDS.reseller);
+  app.state.users.reseller = { role: 'reseller', isActive: false };
+  const body = { current_password: PASSWORDS.reseller, new_password: NEW };
+  expect((await app.ask('POST', '/api/auth/password', { token, body })).json.code).toBe('NOT_SIGNED_IN');
+});

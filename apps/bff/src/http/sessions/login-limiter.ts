@@ -11,7 +11,7 @@
 import type { RequestHandler } from 'express';
 import { ipKeyGenerator, rateLimit } from 'express-rate-limit';
 import { Fault } from '@proxpanel/contracts/fault';
-import { createBoundedStore } from '@proxpanel/panel/accounts/attempt-store';
+import { createBoundedStore, secondsUntil } from '@proxpanel/panel/accounts/attempt-store';
 import type { Devices } from './device-cookie.ts';
 import { presentedDeviceMark } from './session-cookie.ts';
 
@@ -44,14 +44,6 @@ export function createLoginLimiters(devices: Devices, nowMs: () => number): Requ
   ];
 }
 
-/**
- * Returns the limiter for the present password, which users type to change it. Otherwise a stolen session could be used to guess
- * the password.
- */
-export function createPasswordLimiter(nowMs: () => number): RequestHandler {
-  return limiter({ limit: FAILURES_OF_A_NAME, keyGenerator: addressOf, whose: 'from this address', nowMs });
-}
-
 type LoginRequest = Parameters<RequestHandler>[0];
 type KeyOf = (request: LoginRequest) => string;
 
@@ -78,8 +70,7 @@ function limiter({ limit, keyGenerator, whose, nowMs, skip = () => false }: Limi
     keyGenerator,
     handler: (request, _response, next) => {
       const { resetTime } = (request as typeof request & { rateLimit: { resetTime?: Date } }).rateLimit;
-      const waitMs = resetTime === undefined ? WINDOW_MS : resetTime.getTime() - nowMs();
-      const retryAfterSeconds = Math.max(1, Math.ceil(waitMs / 1000));
+      const retryAfterSeconds = secondsUntil(resetTime, nowMs());
       const sentence = `Too many wrong passwords ${whose}; try again in ${String(retryAfterSeconds)} s.`;
       next(new Fault('TOO_MANY_REQUESTS', sentence, { retryAfterSeconds }));
     },

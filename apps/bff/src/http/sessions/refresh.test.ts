@@ -80,7 +80,7 @@ test('who is gone or was switched off is refused, and another role counts', asyn
   const { cookie } = await signInFor(testApp, 'reseller');
   const refreshAs = async (user: TestApp['state']['users']['reseller']) => {
     testApp.state.users.reseller = user;
-    await testApp.accounts.look();
+    await testApp.accounts.refresh();
     return (await refresh(testApp, cookie)).json as object;
   };
   const promoted = { username: 'reseller', role: 'admin' };
@@ -93,9 +93,9 @@ test('who is gone or was switched off is refused, and another role counts', asyn
 test('while the database is away the page stays signed in, with the role that the session has', async () => {
   const testApp = await startTestApp();
   const { cookie } = await signInFor(testApp, 'reseller');
-  await testApp.accounts.look();
+  await testApp.accounts.refresh();
   testApp.state.databaseFault = new Fault('DATABASE_DOWN', 'The database of this server does not answer now.');
-  await testApp.accounts.look();
+  await testApp.accounts.refresh();
   testApp.state.nowMs += ACCESS_LIFETIME_MS;
   const answer = await refresh(testApp, cookie);
   expect([answer.status, answer.json.user]).toEqual([200, { username: 'reseller', role: 'reseller' }]);

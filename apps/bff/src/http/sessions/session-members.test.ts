@@ -60,7 +60,14 @@ test('from its removal on nothing that a member has signed counts: begun, renewe
     expiresAtMs: main.clock.ms + SESSION_LIFETIME_MS,
     sessionEndsAtMs: main.clock.ms + SESSION_LIFETIME_MS,
   };
-  const forged = { ...admin, ...times, kind: 'refresh', jti: 'j', begunBy: keysOf[1].public_key } as const;
+  const forged = {
+    ...admin,
+    ...times,
+    kind: 'refresh',
+    jti: 'j',
+    sessionsFromMs: 0,
+    begunBy: keysOf[1].public_key,
+  } as const;
   const forgedRefresh = await signToken(forged, keysOf[3], main.clock.ms);
   const tokens = [
     begun.token,

@@ -68,17 +68,52 @@ test('a user who was made a moment ago is looked for before he is refused', asyn
   const { sessions, accounts } = sessionsWith();
   accounts.roles = {};
   const { token } = await sessions.issue(ann);
-  accounts.lookAgain = async () => void (accounts.roles = { ann: 'reseller' });
+  accounts.refreshAfterMiss = async () => void (accounts.roles = { ann: 'reseller' });
   expect(await sessions.verify(token)).toMatchObject(ann);
   expect(await sessions.verify(token)).toMatchObject(ann);
 });
 
-test('until the accounts were read once a session goes by the role that it began with', async () => {
-  const { sessions, accounts } = sessionsWith();
+test('a server that knows no accounts answers 503 to a person, and still admits the command line', async () => {
+  const { sessions, accounts, nodeFile, clock } = sessionsWith();
   accounts.roles = undefined;
   const { token, refreshToken } = await sessions.issue(ann);
+  await expect(sessions.verify(token)).rejects.toMatchObject({ code: 'DATABASE_DOWN', status: 503 });
+  await expect(sessions.renew(refreshToken)).rejects.toMatchObject({ code: 'DATABASE_DOWN' });
+  const servers = await signAsServer('root', nodeFile.get().member_keys, clock.ms, 'an id');
+  expect(await sessions.verify(servers)).toMatchObject({ role: 'admin' });
+  accounts.roles = { ann: 'reseller' };
   expect(await sessions.verify(token)).toMatchObject(ann);
-  expect((await sessions.renew(refreshToken))?.user).toMatchObject(ann);
+});
+
+test('no session is judged before the first attempt to read the accounts has ended', async () => {
+  const { sessions, accounts } = sessionsWith();
+  const { token } = await sessions.issue(ann);
+  accounts.untilFirstRead = async () => void (accounts.roles = await Promise.resolve({}));
+  expect(await sessions.verify(token)).toBeNull();
+});
+
+test('a session keeps the value of its sign-in through every renewal', async () => {
+  const { sessions, accounts, clock } = sessionsWith();
+  const { token, refreshToken } = await sessions.issue(ann, 0);
+  const renewed = await sessions.renew(refreshToken);
+  // The password was changed before this sign-in, on a server that this one had not heard from.
+  accounts.sessionsFromMs = clock.ms - 60_000;
+  expect([await sessions.verify(token), await sessions.verify(renewed?.token ?? '')]).toEqual([null, null]);
+  expect(await sessions.renew(refreshToken)).toBeNull();
+});
+
+test('a password that the command line has just set gives a session at once', async () => {
+  const { sessions, accounts, clock } = sessionsWith();
+  const { token } = await sessions.issue(ann, clock.ms);
+  accounts.refreshAfterMiss = async () => void (accounts.sessionsFromMs = clock.ms);
+  expect(await sessions.verify(token)).toMatchObject(ann);
+});
+
+test('a value that plain SQL has set, with milliseconds, gives a session too', async () => {
+  const { sessions, accounts, clock } = sessionsWith();
+  accounts.sessionsFromMs = clock.ms + 123;
+  const { token } = await sessions.issue(ann, accounts.sessionsFromMs);
+  expect(await sessions.verify(token)).toMatchObject({ sessionEndsAtMs: clock.ms + 1_000 + SESSION_LIFETIME_MS });
 });
 
 /** Signs claims as a holder of the keys may: whatever he likes. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { PASSWORDS, startTestApp, type TestApp } from '../testing/test-app.ts';
-import { nothing } from '../testing/test-ports.ts';
+import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
+import { nothing, sessionsWith } from '../testing/test-ports.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import { hashPassword, passwordMatches } from '@proxpanel/panel/accounts/password';
 import type { SecondFactors } from '@proxpanel/panel/accounts/second-factor';
@@ -44,6 +45,7 @@ test('a wrong user costs as much work as a wrong password', async () => {
     role: 'admin',
     passwordHash: await hashPassword('right password'),
     isActive: true,
+    createdAtMs: 0,
     sessionsFromMs: 0,
     secondFactor: null,
   };
@@ -58,7 +60,9 @@ test('a wrong user costs as much work as a wrong password', async () => {
     },
   };
   const signInQueue = createSignInQueue();
-  const deps = { users, sessions, signInQueue, secondFactors: nothing<SecondFactors>() };
+  const { accounts } = sessionsWith();
+  const credentials = createCredentialRules({ isRevoked: () => false, takesWrites: () => true });
+  const deps = { users, sessions, accounts, credentials, signInQueue, secondFactors: nothing<SecondFactors>() };
   // Processor time, since a busy machine stretches the clock.
   const costOf = async (username: string): Promise<number> => {
     const start = process.cpuUsage();

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { Writable } from 'node:stream';
 import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
+import type { UserRole } from '@proxpanel/contracts/roles';
 import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { onTestFinished } from 'vitest';
 import { VerificationFault, type PeerAuthPort } from '@proxpanel/cluster/ports/peer-ports';
@@ -10,6 +11,8 @@ import type { Logger } from 'pino';
 import { createClock, random } from '@proxpanel/adapters/host/clock';
 import { createLogger } from '@proxpanel/adapters/log';
 import { createAccountList, refreshingAfterChanges, type AccountList } from '@proxpanel/panel/accounts/account-list';
+import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
+import { createPasswordLimiter } from '@proxpanel/panel/accounts/password-limiter';
 import { hashPassword } from '@proxpanel/panel/accounts/password';
 import { memorySubscribers } from '@proxpanel/panel/testing/memory-subscribers';
 import type {
@@ -46,7 +49,11 @@ import { memoryTokens } from './test-tokens.ts';
 const clock = createClock();
 
 export const PASSWORDS = { admin: 'correct horse battery', reseller: 'resell-them-all' } as const;
-const hashes = { admin: hashPassword(PASSWORDS.admin), reseller: hashPassword(PASSWORDS.reseller) };
+const hashes = {
+  admin: hashPassword(PASSWORDS.admin),
+  reseller: hashPassword(PASSWORDS.reseller),
+  viewer: Promise.resolve(''),
+};
 
 /** What a test may change while the server runs. */
 export interface TestState {
@@ -56,7 +63,7 @@ export interface TestState {
   isSecondary: boolean;
   databaseFault: Fault | null;
   /** Who is a user, with his role now and whether he may sign in. */
-  users: Record<keyof typeof PASSWORDS, (Pick<StoredUser, 'role' | 'isActive'> & Partial<StoredUser>) | null>;
+  users: Record<UserRole, (Pick<StoredUser, 'role' | 'isActive'> & Partial<StoredUser>) | null>;
   accountsFromMainSince: string | null;
   forwarded: ForwardedCall[];
 }
@@ -127,7 +134,11 @@ function startingState(): TestState {
     role: { role: 'standalone', writable: true, streamingSecondary: false, databaseAnswers: true, lagBytes: null },
     isSecondary: false,
     databaseFault: null,
-    users: { admin: { role: 'admin', isActive: true }, reseller: { role: 'reseller', isActive: true } },
+    users: {
+      admin: { role: 'admin', isActive: true },
+      reseller: { role: 'reseller', isActive: true },
+      viewer: { role: 'viewer', isActive: true },
+    },
     accountsFromMainSince: null,
     forwarded: [],
   };
@@ -163,8 +174,10 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const log = createLogger(options.logLevel ?? 'info', collectInto(logLines));
   const nodeFile = fakeNodeFile();
   const { list, revoked, revocations } = memoryRevocations(state, log);
-  const accounts = createAccountList({ users: userStore(state), startTimer: clock.startTimer, log });
-  const parts = { nodeFile, revocations: list, accounts, untilMembersAreKnown: () => Promise.resolve() };
+  const file = { found: [], save: async () => undefined };
+  const accounts = createAccountList({ users: userStore(state), revocations, file, startTimer: clock.startTimer, log });
+  const credentials = createCredentialRules({ isRevoked: list.has, takesWrites: () => state.writes.allowed });
+  const parts = { nodeFile, revocations: list, accounts, credentials, untilMembersAreKnown: () => Promise.resolve() };
   const sessions = createSessions({ ...parts, clock: { nowMs: () => state.nowMs }, random });
   const seal = createColumnSeal(options.encryptionKey ?? null);
   const browsers = createDevices(nodeFile, { nowMs: () => state.nowMs }, random);
@@ -192,7 +205,10 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   });
   registerAuthRoutes(app.register, {
     nowMs: Date.now,
-    ...refreshingAfterChanges({ users: userStore(state), resellers: nothing<ResellerStore>() }, accounts),
+    ...refreshingAfterChanges({ users: userStore(state), resellers: nothing<ResellerStore>() }, accounts, revocations),
+    accounts,
+    credentials,
+    passwordLimiter: createPasswordLimiter(Date.now),
     signInQueue: createSignInQueue(),
     secondFactors: createSecondFactors({ seal, revocations, nowMs: () => state.nowMs }),
     browsers,
@@ -284,8 +300,14 @@ function collectInto(lines: string[]): Writable {
 function userStore(state: TestState): UserStore & AccountStore {
   async function list(): Promise<StoredUser[]> {
     if (state.databaseFault !== null) throw state.databaseFault;
-    const filled = (['admin', 'reseller'] as const).map(async (username) => {
-      const defaults = { username, sessionsFromMs: 0, secondFactor: null, passwordHash: await hashes[username] };
+    const filled = (['admin', 'reseller', 'viewer'] as const).map(async (username) => {
+      const defaults = {
+        username,
+        createdAtMs: 0,
+        sessionsFromMs: 0,
+        secondFactor: null,
+        passwordHash: await hashes[username],
+      };
       const user = state.users[username];
       return user === null ? [] : [{ ...defaults, ...user }];
     });
@@ -298,7 +320,7 @@ function userStore(state: TestState): UserStore & AccountStore {
     async change(username, change) {
       const user = await findByName(username);
       if (user === null) throw new Fault('NOT_FOUND', 'There is no such user.');
-      const sessionsFromMs = (Math.floor(state.nowMs / 1000) + 1) * 1000;
+      const sessionsFromMs = (Math.floor(Math.max(state.nowMs, user.sessionsFromMs) / 1000) + 1) * 1000;
       const changed = { ...user, ...change, sessionsFromMs };
       state.users[username as keyof typeof PASSWORDS] = changed;
       return changed;
@@ -307,9 +329,6 @@ function userStore(state: TestState): UserStore & AccountStore {
       throw new Fault('DUPLICATE', 'There is such a user.');
     },
     count: async () => 2,
-    accounts: async () => {
-      const active = (await list()).filter(({ isActive }) => isActive);
-      return new Map(active.map((user) => [user.username, user]));
-    },
+    accounts: async () => (await list()).filter(({ isActive }) => isActive),
   };
 }

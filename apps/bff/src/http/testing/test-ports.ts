@@ -2,7 +2,8 @@
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
 import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
-import type { RevocationStore, SignInStore } from '@proxpanel/panel/ports';
+import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
+import type { Account, RevocationStore, SignInStore } from '@proxpanel/panel/ports';
 import { makeServerKeys } from '@proxpanel/cluster/ports/server-keys';
 import { random } from '@proxpanel/adapters/host/clock';
 import { createRevocationList } from '@proxpanel/panel/sessions/revocation-list';
@@ -25,20 +26,26 @@ export function sessionsWith(file: Partial<NodeFile> = {}) {
   const clock = { ms: Date.UTC(2026, 10, 1) };
   const nodeFile = fakeNodeFile(file);
   const revocations = createRevocationList(() => clock.ms);
+  const account = (username: string, role: UserRole): Account => ({
+    username,
+    role,
+    createdAtMs: 0,
+    sessionsFromMs: accounts.sessionsFromMs,
+  });
   const accounts = {
     /** undefined: they were never read. */
     roles: { ann: 'reseller', admin: 'admin' } as Readonly<Record<string, UserRole>> | undefined,
-    /** Sessions that began before are refused. */
     sessionsFromMs: 0,
-    roleOf(username: string, beganAtMs: number) {
-      if (accounts.roles === undefined) return undefined;
-      return beganAtMs < accounts.sessionsFromMs ? null : (accounts.roles[username] ?? null);
-    },
-    lookAgain: async () => undefined,
+    all: (): Account[] => Object.entries(accounts.roles ?? {}).map(([username, role]) => account(username, role)),
+    get: (username: string) => accounts.all().find((each) => each.username === username),
+    areKnown: (): boolean => accounts.roles !== undefined,
+    untilFirstRead: async () => undefined,
+    refreshAfterMiss: async () => undefined,
   };
+  const credentials = createCredentialRules({ isRevoked: revocations.has, takesWrites: () => true });
   const members = { untilKnown: () => Promise.resolve() };
   const untilMembersAreKnown = (): Promise<void> => members.untilKnown();
-  const parts = { nodeFile, revocations, accounts, untilMembersAreKnown };
+  const parts = { nodeFile, revocations, accounts, credentials, untilMembersAreKnown };
   const sessions = createSessions({ ...parts, clock: { nowMs: () => clock.ms }, random });
   return { clock, nodeFile, revocations, accounts, members, sessions };
 }

@@ -1,8 +1,10 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, assert, beforeAll, expect, test } from 'vitest';
 import { resellerSchema } from '@proxpanel/contracts/panel/resellers';
 import { changeReseller, createReseller } from '@proxpanel/panel/accounts/resellers';
 import { passwordMatches } from '@proxpanel/panel/accounts/password';
 import type { ResellerStore } from '@proxpanel/panel/ports';
+import { idOfCredentials, type Credentials } from '@proxpanel/panel/revocation-ids';
+import { createRevocationStore } from './revocations.ts';
 import { createRecordStore } from './records.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import { createResellerStore, createUserStore } from './users.ts';
@@ -56,8 +58,9 @@ test('a new password, a disabled account and a sign-out end the sessions of befo
   const changed = await users.change('eve', { passwordHash: 'y' }, 'eve');
   expect(changed).toMatchObject({ passwordHash: 'y', isActive: true });
   expect(changed.sessionsFromMs).toBeGreaterThan(beforeMs);
-  expect(changed.sessionsFromMs).toBeLessThanOrEqual(second() + 1_000);
-  expect((await users.accounts()).get('eve')).toMatchObject({ role: 'admin', sessionsFromMs: changed.sessionsFromMs });
+  expect(changed.sessionsFromMs).toBeLessThanOrEqual(second() + 2_000);
+  const { createdAtMs, sessionsFromMs } = changed;
+  expect(await users.accounts()).toContainEqual({ username: 'eve', role: 'admin', createdAtMs, sessionsFromMs });
   await expect(users.change('eve', { isActive: false }, 'ann')).rejects.toMatchObject({ code: 'IN_USE' });
   await expect(users.change('nobody', {}, 'ann')).rejects.toMatchObject({ code: 'NOT_FOUND' });
   expect(await database.newAudit()).toMatchObject([
@@ -75,10 +78,70 @@ test('a new password, a disabled account and a sign-out end the sessions of befo
 
   const { id, row_version: seen } = await newReseller('rita');
   const fromOf = async () => (await users.findByName('rita'))?.sessionsFromMs;
+  const first = (await fromOf()) ?? 0;
+  expect(first).toBeGreaterThan(beforeMs);
   await resellers.update(id, { row_version: seen, display_name: 'Rita' }, 'ann');
-  expect(await fromOf()).toBe(0);
+  expect(await fromOf()).toBe(first);
   await resellers.update(id, { row_version: seen + 1, is_active: false }, 'ann');
-  expect(await fromOf()).toBeGreaterThan(beforeMs);
+  expect(await fromOf()).toBeGreaterThan(first);
+});
+
+const isRevoked = async (credentials: Credentials) =>
+  (await createRevocationStore(database.panel).list()).some(({ jti }) => jti === idOfCredentials(credentials));
+const revoke = (credentials: Credentials) =>
+  createRevocationStore(database.panel).add([{ jti: idOfCredentials(credentials), endsAtMs: Date.now() + 60_000 }]);
+
+async function newViewer(username: string) {
+  const users = createUserStore(database.panel);
+  await users.insert({ username, role: 'viewer', passwordHash: 'x' });
+  const user = await users.findByName(username);
+  assert(user !== null);
+  return { users, user };
+}
+
+test('each change raises the value and revokes the former one, also within a second or after a clock was ahead', async () => {
+  const { users } = await newViewer('vera');
+  await database.server.query("UPDATE users SET sessions_valid_from = '2100-01-01Z' WHERE username = 'vera'");
+  const changed = [];
+  for (const change of [{ passwordHash: 'y' }, {}, { isActive: false }])
+    changed.push(await users.change('vera', change, 'ann'));
+  expect(changed.map(({ sessionsFromMs }) => sessionsFromMs - Date.UTC(2100, 0))).toEqual([1_000, 2_000, 3_000]);
+  expect(await Promise.all(changed.map(isRevoked))).toEqual([true, true, false]);
+});
+
+test('a new password or a disabled account of a reseller revokes its value too', async () => {
+  const users = createUserStore(database.panel);
+  const { id } = await newReseller('rami');
+  for (const [version, change] of [{ password_hash: 'y' }, { is_active: false }].entries()) {
+    const before = await users.findByName('rami');
+    assert(before !== null);
+    expect(await isRevoked(before)).toBe(false);
+    await resellers.update(id, { row_version: version, ...change }, 'ann');
+    expect(await isRevoked(before)).toBe(true);
+  }
+});
+
+test('only a new password revives an account that has missed a change', async () => {
+  const { users, user } = await newViewer('walid');
+  await revoke(user);
+  for (const change of [{}, { isActive: false }, { isActive: true }, { secondFactor: null }])
+    expect([change, await isRevoked(await users.change('walid', change, 'ann'))]).toEqual([change, true]);
+  expect(await isRevoked(await users.change('walid', { passwordHash: 'y' }, 'ann'))).toBe(false);
+});
+
+test('a new value is none that another server has revoked', async () => {
+  const { users, user } = await newViewer('yara');
+  for (let seconds = 0; seconds < 60; seconds += 1)
+    await revoke({ ...user, sessionsFromMs: user.sessionsFromMs + seconds * 1_000 });
+  expect(await isRevoked(await users.change('yara', { passwordHash: 'y' }, 'ann'))).toBe(false);
+});
+
+test('a change for credentials that were just replaced is refused, and revokes nothing', async () => {
+  const { users, user } = await newViewer('ziad');
+  const changed = await users.change('ziad', { passwordHash: 'y', ifSessionsFromMs: user.sessionsFromMs }, 'ziad');
+  const late = users.change('ziad', { ifSessionsFromMs: user.sessionsFromMs }, 'ziad');
+  await expect(late).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' });
+  expect([await users.findByName('ziad'), await isRevoked(changed)]).toEqual([changed, false]);
 });
 
 test('his subscribers are counted and his money is summed up', async () => {

@@ -2,7 +2,15 @@
 import { sql, type Insertable } from 'kysely';
 import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { Fault } from '@proxpanel/contracts/fault';
-import type { AccountStore, ResellerStore, StoredSecondFactor, StoredUser, UserStore } from '@proxpanel/panel/ports';
+import type {
+  Account,
+  AccountChange,
+  AccountStore,
+  ResellerStore,
+  StoredSecondFactor,
+  StoredUser,
+  UserStore,
+} from '@proxpanel/panel/ports';
 import {
   differences,
   faultsOfConstraints,
@@ -12,6 +20,7 @@ import {
   withoutSecrets,
   type Changing,
 } from './audit.ts';
+import { endSessions, sessionsFromAfter } from './end-sessions.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
 
@@ -44,7 +53,7 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
     insert: ({ username, role, passwordHash }, actor = THIS_SERVER) =>
       withAuditRow(panel, async (change, audit) => {
         const row = { username, role, password_hash: passwordHash };
-        const { id } = await insertUser(change, row);
+        const { id } = await insertUser(panel, change, row);
         await audit({
           actor,
           action: 'create',
@@ -61,8 +70,8 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
       }),
     accounts: () =>
       panel.guard(async () => {
-        const rows = await storedUsers(db).where('is_active', '=', true).execute();
-        return new Map(rows.map((row) => [row.username, userOf(row)]));
+        const rows = await storedUsers(db).where('is_active', '=', true).orderBy('username').execute();
+        return rows.map(accountOf);
       }),
   };
 }
@@ -76,32 +85,31 @@ function storedUsers(db: Db) {
       'role',
       'password_hash as passwordHash',
       'is_active as isActive',
-      sql<string | null>`(to_jsonb(users) ->> 'sessions_valid_from')::timestamptz`.as('sessionsFrom'),
+      'created_at',
+      sql<string | null>`(to_jsonb(users) ->> 'sessions_valid_from')::timestamptz`.as('sessions_valid_from'),
       sql<StoredSecondFactor | null>`nullif(to_jsonb(users) -> 'second_factor', 'null')`.as('secondFactor'),
     ]);
 }
 
-interface UserRow extends Omit<StoredUser, 'sessionsFromMs'> {
-  readonly sessionsFrom: string | null;
+interface AccountRow extends Pick<Account, 'username' | 'role'> {
+  readonly created_at: string;
+  readonly sessions_valid_from: string | null;
 }
 
-function userOf({ sessionsFrom, ...user }: UserRow): StoredUser {
-  return { ...user, sessionsFromMs: sessionsFrom === null ? 0 : Date.parse(sessionsFrom) };
+function accountOf({ username, role, created_at: createdAt, sessions_valid_from: from }: AccountRow): Account {
+  return { username, role, createdAtMs: Date.parse(createdAt), sessionsFromMs: from === null ? 0 : Date.parse(from) };
 }
 
-/**
- * Returns the column that ends all sessions of a user. Sessions begin at whole seconds. So it names the next one: a sign-in with
- * the old password that runs at this moment must not get through.
- */
-function endOfSessions({ clock }: DatabasePool): { sessions_valid_from: string } {
-  return { sessions_valid_from: new Date((Math.floor(clock.nowMs() / 1000) + 1) * 1000).toISOString() };
+function userOf(row: AccountRow & Omit<StoredUser, keyof Account>): StoredUser {
+  const { passwordHash, isActive, secondFactor } = row;
+  return { ...accountOf(row), passwordHash, isActive, secondFactor };
 }
 
 /** Implements `AccountStore.change`. */
 async function changeUser(
   panel: DatabasePool,
   username: string,
-  { passwordHash, isActive, secondFactor }: Parameters<AccountStore['change']>[1],
+  { passwordHash, isActive, secondFactor, ifSessionsFromMs }: AccountChange,
   actor: string,
 ): Promise<StoredUser> {
   return withAuditRow(panel, async (change, audit) => {
@@ -119,10 +127,18 @@ async function changeUser(
     }
     const users = change.selectFrom('users').where('username', '=', username);
     const before = requireRow(await users.selectAll().forUpdate().executeTakeFirst(), 'user');
+    const account = accountOf(before);
+    if (ifSessionsFromMs !== undefined && ifSessionsFromMs !== account.sessionsFromMs) {
+      throw new Fault('NOT_SIGNED_IN', 'The account has just been changed. Sign in again.');
+    }
     const values = { password_hash: passwordHash, is_active: isActive };
+    const ended = await endSessions(change, account, {
+      nowMs: panel.clock.nowMs(),
+      setsPassword: passwordHash !== undefined,
+    });
     await change
       .updateTable('users')
-      .set({ ...values, ...columnOf(secondFactor), ...endOfSessions(panel), row_version: before.row_version + 1 })
+      .set({ ...values, ...columnOf(secondFactor), ...ended, row_version: before.row_version + 1 })
       .where('id', '=', before.id)
       .execute();
     const factor = secondFactor === undefined ? {} : { second_factor: secondFactor === null ? 'off' : 'on' };
@@ -137,11 +153,16 @@ function columnOf(secondFactor: StoredSecondFactor | null | undefined): { second
   return { second_factor: secondFactor === null ? null : JSON.stringify(secondFactor) };
 }
 
-function insertUser(change: Changing, row: Insertable<Tables['users']>): Promise<{ id: number }> {
+/** Gives the account a value at once, so that main refuses the sessions of a namesake that another server has created. */
+function insertUser(
+  { clock }: DatabasePool,
+  change: Changing,
+  row: Insertable<Tables['users']>,
+): Promise<{ id: number }> {
   const duplicate = { username: `There is already a user "${row.username}".` };
   return change
     .insertInto('users')
-    .values(row)
+    .values({ ...row, sessions_valid_from: new Date(sessionsFromAfter(clock.nowMs())).toISOString() })
     .returning('id')
     .executeTakeFirstOrThrow()
     .catch(faultsOfConstraints({ duplicate }));
@@ -178,7 +199,7 @@ export function createResellerStore(panel: DatabasePool): ResellerStore {
       }),
     insert: (reseller, actor) =>
       withAuditRow(panel, async (change, audit) => {
-        const { id } = await insertUser(change, { ...reseller, role: 'reseller' });
+        const { id } = await insertUser(panel, change, { ...reseller, role: 'reseller' });
         await audit({ actor, action: 'create', entity: 'reseller', entityId: id, changes: withoutSecrets(reseller) });
         return resellerWith(change, id);
       }),
@@ -195,10 +216,12 @@ export function createResellerStore(panel: DatabasePool): ResellerStore {
           'reseller',
         );
         requireSameVersion(`"${before.username}"`, seen, before.row_version);
-        const endsSessions = values.password_hash !== undefined || values.is_active === false;
+        const how = { nowMs: panel.clock.nowMs(), setsPassword: values.password_hash !== undefined };
+        const ended =
+          how.setsPassword || values.is_active === false ? await endSessions(change, accountOf(before), how) : {};
         await change
           .updateTable('users')
-          .set({ ...values, ...(endsSessions ? endOfSessions(panel) : {}), row_version: seen + 1 })
+          .set({ ...values, ...ended, row_version: seen + 1 })
           .where('id', '=', id)
           .execute();
         await audit({

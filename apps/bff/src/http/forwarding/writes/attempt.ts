@@ -74,7 +74,8 @@ function attemptOf(reply: RelayedReply, hasSessionExpired: boolean): Attempt {
 }
 
 function refusedSession(): Attempt {
-  const why = 'Main does not accept this session from another server. Compare their versions and clocks.';
+  const why =
+    'Main does not accept this session from another server. Sign in on main, or compare their versions and clocks.';
   return { outcome: 'refused', fault: notForwarded('session_refused', why) };
 }
 

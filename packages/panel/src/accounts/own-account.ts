@@ -1,0 +1,50 @@
+/** Checks the caller's own account in the database before a change that must not outlast the caller's access. */
+import { Fault } from '@proxpanel/contracts/fault';
+import type { StoredUser } from '../ports.ts';
+import type { PasswordLimiter } from './password-limiter.ts';
+import { passwordMatches } from './password.ts';
+import type { SignInDeps } from './sign-in.ts';
+
+export interface OwnAccountDeps extends Pick<SignInDeps, 'users' | 'signInQueue' | 'credentials'> {
+  readonly passwordLimiter: PasswordLimiter;
+}
+
+/**
+ * Reads the account anew, because the list in memory may be a second old.
+ *
+ * @throws Fault NOT_FOUND, NOT_SIGNED_IN, DATABASE_DOWN; BLOCKED if this server lacks a change of the account.
+ */
+export async function readOwnAccount(
+  { users, credentials }: Pick<OwnAccountDeps, 'users' | 'credentials'>,
+  username: string,
+): Promise<StoredUser> {
+  const user = await users.findByName(username);
+  if (user === null) throw new Fault('NOT_FOUND', `The account "${username}" has no password on this panel.`);
+  if (!user.isActive) throw new Fault('NOT_SIGNED_IN', 'Sign in first.');
+  if (!credentials.isOutdated(user)) return user;
+  const sentence =
+    'Your account was changed on another server, and this server lacks the change. You need a new password first: ' +
+    'ask an admin, or run `proxpanel-cluster user password NAME` on main.';
+  throw new Fault('BLOCKED', sentence, { reasons: [{ code: 'needs_new_password', sentence }] });
+}
+
+/**
+ * Checks the password that a signed-in person has typed once more. An unlocked computer or a stolen session must not be enough
+ * for some changes.
+ *
+ * @param typed the typed password. Its name is the field of the request, which a fault names.
+ * @throws Fault BAD_CREDENTIALS, TOO_MANY_REQUESTS, and the faults of `readOwnAccount`.
+ */
+export async function requirePassword<Field extends string>(
+  deps: OwnAccountDeps,
+  username: string,
+  typed: Readonly<Record<Field, string>>,
+): Promise<StoredUser> {
+  const [[field, password] = ['', '']] = Object.entries<string>(typed);
+  return deps.signInQueue.enter(true, async (takeTurn) => {
+    const user = await readOwnAccount(deps, username);
+    const matches = (): Promise<boolean> => passwordMatches(user.passwordHash, password);
+    if (await takeTurn(() => deps.passwordLimiter(username, matches))) return user;
+    throw new Fault('BAD_CREDENTIALS', 'The present password is wrong.', { field });
+  });
+}
