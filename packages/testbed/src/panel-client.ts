@@ -70,6 +70,13 @@ export class PanelClient {
     return this;
   }
 
+  /** Goes on with this access token, such as the one in the reply to a new password. It is not renewed. */
+  useToken(token: string): this {
+    this.#refreshToken = undefined;
+    this.#keep(token);
+    return this;
+  }
+
   #keep(token: string): void {
     this.#token = token;
     this.#refreshAtMs = performance.now() + REFRESH_AFTER_MS;
