@@ -10,6 +10,7 @@ import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { eventTypesOf } from '../support/promotions.ts';
+import { refusals, signIn, type SignedIn } from '../support/sessions.ts';
 import { askToSwitch, expectNothingLost, startClients, waitForOperation } from '../support/switchovers.ts';
 import { storeBoundaryRows, storeBoundarySettings } from './boundary-values.ts';
 import { findFailingReads, readRows } from './read-everything.ts';
@@ -52,6 +53,13 @@ async function expectForwarding(pair: Pair, release: string): Promise<void> {
   }
 }
 
+/** Both servers accept and renew each session so far, and one more that begins on `place`. */
+async function expectSignedIn({ one, other }: Pair, sessions: SignedIn[], place: TestServer): Promise<void> {
+  sessions.push(await signIn(place));
+  for (const server of [one, other])
+    for (const session of sessions) expect(await refusals(server, session), server.name).toEqual([200, 200]);
+}
+
 async function switchTo(pair: Pair, candidate: TestServer): Promise<void> {
   const main = candidate === pair.one ? pair.other : pair.one;
   const id = await askToSwitch(pair, main, { confirm: (await statusOf(pair, candidate)).server.display_name });
@@ -78,11 +86,15 @@ test.each(releases)('a pair of %s is updated under a writer', { timeout: 900_000
   const pair = await makePairAt(link);
   await using _testbed = pair.testbed;
   const { one, other } = pair;
+  // The first release's sessions end with the shared key (CHANGELOG.md#clusters-with-shared-logins).
+  const hasMemberKeys = release !== '3729eb0f';
+  const sessions = hasMemberKeys ? [await signIn(one), await signIn(other)] : [];
   const install = async (server: TestServer, build: string): Promise<void> => {
     await rm(link);
     await symlink(build, link);
     await server.bff.restart();
     await panelOf(pair, server).signIn();
+    if (hasMemberKeys) await expectSignedIn(pair, sessions, server);
   };
   await storeBoundaryRows(panelOf(pair, one));
   await storeBoundarySettings(panelOf(pair, one));

@@ -1,6 +1,6 @@
 /**
  * `npm run bench:panel`: measures the lists of subscribers with the data of a large provider, the time that the read-only
- * guard adds to a request, the load that heartbeats cause on main, what TLS between the panels costs, the CPU time of
+ * guard and the check of a session add to a request, the load that heartbeats cause on main, what TLS between the panels costs, the CPU time of
  * an idle pair, the import, the event loop's gaps under the worst requests, the list after a long split, and the cost of the change
  * journal. Prints one table at the end.
  *
@@ -12,7 +12,18 @@ import { formatBenchTable, type BenchRow } from './bench-table.ts';
 import { describeLoad, describeMachine, runBenchmark } from './run-benchmark.ts';
 import { abortOnSignals, formatDuration, formatTable } from './steps.ts';
 
-const names = ['lists', 'guard', 'heartbeats', 'tls', 'idle', 'import', 'event-loop', 'lost-rows', 'journal'] as const;
+const names = [
+  'lists',
+  'guard',
+  'sessions',
+  'heartbeats',
+  'tls',
+  'idle',
+  'import',
+  'event-loop',
+  'lost-rows',
+  'journal',
+] as const;
 type Name = (typeof names)[number];
 
 const options = new Command('bench:panel')
